@@ -285,7 +285,7 @@ public final class LogRecovery {
     if (found.next() == segment.first()) {
       return End.EMPTY;
     }
-    writeAgain(segment.file(), bytes.slice(found.unsyncedFrom(), found.end()), found, torn);
+    writeAgain(segment.file(), bytes.slice(found.unsyncedFrom(), found.end()), found);
     return End.WHOLE;
   }
 
@@ -316,13 +316,15 @@ public final class LogRecovery {
 
   /**
    * What reads well may not be on disk: the process was killed before its fsync, or that failed.
+   *
+   * <p>The file is truncated after its last entry even if only preallocated zeros follow. Ratis
+   * fails with "Resetting to invalid mark" if the zeros are longer than its entry size limit and
+   * the segment has an entry of more than half that limit. It never reads the end of a closed
+   * segment.
    */
-  private void writeAgain(Path file, ByteBuffer unsynced, Entries found, boolean torn)
-      throws IOException {
+  private void writeAgain(Path file, ByteBuffer unsynced, Entries found) throws IOException {
     try (FileChannel channel = disk.open(file)) {
-      if (torn) {
-        channel.truncate(found.end());
-      }
+      channel.truncate(found.end());
       DurableFiles.writeAgain(channel, found.unsyncedFrom(), unsynced);
     }
   }

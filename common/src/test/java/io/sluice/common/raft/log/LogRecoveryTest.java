@@ -13,6 +13,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LogRecoveryTest {
   private static final int BLOCK = 512;
@@ -68,13 +70,27 @@ class LogRecoveryTest {
   }
 
   @Test
-  void aWholeLogStaysAsItIs() throws IOException {
+  void aCompleteLogLosesOnlyItsPreallocatedZeros() throws IOException {
     log.write("log_0-9", 0, 9, 100);
-    log.write(OPEN, 10, 300, 100);
+    int end = log.write(OPEN, 10, 300, 100).get(291);
     byte[] before = Files.readAllBytes(log.file(OPEN));
     log.recover(-1);
     assertThat(log.read()).isEqualTo(indexes(0, 300));
-    assertThat(Files.readAllBytes(log.file(OPEN))).isEqualTo(before);
+    assertThat(Files.readAllBytes(log.file(OPEN))).isEqualTo(Arrays.copyOf(before, end));
+  }
+
+  /** The limits are those of a DataNode's log and of the ConfigNode's log. */
+  @ParameterizedTest
+  @ValueSource(ints = {(128 << 10) - 8, 2 << 20})
+  void zerosLongerThanTheEntrySizeLimitDoNotKeepRatisFromReadingTheLog(int entryBytesMax)
+      throws IOException {
+    for (String name : List.of("log_0-1", "log_inprogress_2")) {
+      long first = name.equals("log_0-1") ? 0 : 2;
+      log.write(name, first, first + 1, entryBytesMax * 3 / 4);
+      log.change(name, bytes -> Arrays.copyOf(bytes, bytes.length + 2 * entryBytesMax));
+    }
+    log.recover(-1);
+    assertThat(log.read(entryBytesMax)).isEqualTo(indexes(0, 3));
   }
 
   @Test

@@ -42,9 +42,9 @@ final class WrittenLog {
   List<Integer> write(String name, long first, long last, int contentBytes) throws IOException {
     File file = file(name).toFile();
     List<Integer> offsets = new ArrayList<>(List.of(SegmentBytes.HEADER_BYTES));
+    ByteBuffer buffer = ByteBuffer.allocateDirect(contentBytes + (1 << 17));
     try (SegmentedRaftLogOutputStream out =
-        new SegmentedRaftLogOutputStream(
-            file, false, SEGMENT_BYTES, PREALLOCATED_BYTES, ByteBuffer.allocateDirect(1 << 17))) {
+        new SegmentedRaftLogOutputStream(file, false, SEGMENT_BYTES, PREALLOCATED_BYTES, buffer)) {
       for (long index = first; index <= last; index++) {
         LogEntryProto entry = entry(index, contentBytes);
         out.write(entry);
@@ -84,12 +84,17 @@ final class WrittenLog {
 
   /** The indexes that Ratis reads; throws if it finds any corruption. */
   List<Long> read() throws IOException {
+    return read(SEGMENT_BYTES);
+  }
+
+  /** Like {@link #read()}, with the given entry size limit. */
+  List<Long> read(int entryBytesMax) throws IOException {
     List<Long> indexes = new ArrayList<>();
     for (Segment segment : Segment.of(group)) {
       LogSegment.readSegmentFile(
           segment.file().toFile(),
           LogSegmentPath.matchLogSegment(segment.file()).getStartEnd(),
-          SizeInBytes.valueOf(SEGMENT_BYTES),
+          SizeInBytes.valueOf(entryBytesMax),
           CorruptionPolicy.EXCEPTION,
           null,
           entry -> indexes.add(entry.getIndex()));

@@ -95,7 +95,8 @@ public final class LogBuffers extends RaftProperties {
           return false; // zeros behind the last entry
         }
         long next = blockStart + block.position() + length + CHECKSUM_BYTES;
-        if (length > SMALL_ENTRY_BYTES_MAX && next <= end) {
+        // When Ratis reads an entry, its length and checksum count against the limit.
+        if (next - at > SMALL_ENTRY_BYTES_MAX && next <= end) {
           return true;
         }
         at = next;
