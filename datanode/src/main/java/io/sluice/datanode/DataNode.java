@@ -15,6 +15,7 @@ import io.sluice.common.rpc.ConfigNodeLocation;
 import io.sluice.common.rpc.DataNodeService;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.thread.DaemonThreads;
 import io.sluice.common.thread.ThreadPool;
 import io.sluice.common.time.MonotonicClock;
@@ -42,9 +43,11 @@ import io.sluice.datanode.replication.RegionHost;
 import io.sluice.datanode.replication.replica.FileTools;
 import io.sluice.datanode.routing.CatalogRegions;
 import io.sluice.datanode.routing.DiskSpace;
+import io.sluice.datanode.routing.LoggedBytes;
 import io.sluice.datanode.routing.ParallelCalls;
 import io.sluice.datanode.routing.RegionRoutes;
 import io.sluice.datanode.rpc.ClientServer;
+import io.sluice.datanode.rpc.ProtocolSwitch;
 import io.sluice.datanode.rpc.call.ClientCalls;
 import io.sluice.datanode.statement.StatementExecutor;
 import io.sluice.datanode.statement.running.RunningQueries;
@@ -276,7 +279,8 @@ public final class DataNode implements AutoCloseable {
             new ClientServer(
                 options.clients(),
                 new ClientCalls(statements, users, memory),
-                pipes.protocolSwitch(),
+                new ProtocolSwitch.Sync(
+                    Opening.MAGIC, channel -> pipes.receiver().install(channel.pipeline())),
                 certificates::port,
                 clock));
     certificates.lookingBy(timer);

@@ -1,7 +1,6 @@
 package io.sluice.datanode.pipe;
 
 import io.sluice.common.file.DurableFiles;
-import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.thread.DaemonThreads;
 import io.sluice.common.thread.RepeatedTask;
 import io.sluice.common.thread.ThreadPool;
@@ -16,7 +15,6 @@ import io.sluice.datanode.pipe.outgoing.RegionSources;
 import io.sluice.datanode.pipe.outgoing.ReleasedChangeset;
 import io.sluice.datanode.pipe.outgoing.ShippingOrder;
 import io.sluice.datanode.routing.ClusterRegions;
-import io.sluice.datanode.rpc.ProtocolSwitch;
 import io.sluice.datanode.verify.Receiver;
 import io.sluice.datanode.verify.RowsFiles;
 import io.sluice.storage.region.LocalRegions;
@@ -149,11 +147,6 @@ public final class PipeService implements AutoCloseable {
   /** Writes the rows that are sent for receivers' corrupt files. */
   public RowsFiles rowsFiles() {
     return outgoingRows;
-  }
-
-  /** For the client port. */
-  public ProtocolSwitch protocolSwitch() {
-    return new ProtocolSwitch.Sync(Opening.MAGIC, channel -> receiver.install(channel.pipeline()));
   }
 
   /** What pipes have yet to send of the regions led here. */

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.datanode.access.Credentials;
 import io.sluice.datanode.rpc.call.ClientCalls;
-import io.sluice.datanode.rpc.call.Credentials;
 import io.sluice.datanode.statement.FakeCluster;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;

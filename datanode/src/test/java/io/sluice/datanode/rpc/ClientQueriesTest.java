@@ -2,7 +2,7 @@ package io.sluice.datanode.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.datanode.rpc.call.Credentials;
+import io.sluice.datanode.access.Credentials;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.iotdb.isession.SessionDataSet;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.datanode.access.Credentials;
 import io.sluice.datanode.rpc.call.ClientCalls;
-import io.sluice.datanode.rpc.call.Credentials;
 import io.sluice.datanode.statement.FakeCluster;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

@@ -3,9 +3,9 @@ package io.sluice.datanode.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.datanode.access.Credentials;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.rpc.call.ClientCalls;
-import io.sluice.datanode.rpc.call.Credentials;
 import io.sluice.datanode.statement.FakeCluster;
 import io.sluice.datanode.statement.PrintedTable;
 import io.sluice.datanode.statement.StatementContext;

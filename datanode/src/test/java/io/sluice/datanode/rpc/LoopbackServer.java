@@ -1,8 +1,8 @@
 package io.sluice.datanode.rpc;
 
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.datanode.access.Credentials;
 import io.sluice.datanode.rpc.call.ClientCalls;
-import io.sluice.datanode.rpc.call.Credentials;
 import io.sluice.datanode.statement.FakeCluster;
 import java.util.function.Supplier;
 import org.apache.iotdb.session.Session;

@@ -2,8 +2,8 @@ package io.sluice.datanode.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.datanode.access.Credentials;
 import io.sluice.datanode.rpc.call.ClientCalls;
-import io.sluice.datanode.rpc.call.Credentials;
 import io.sluice.datanode.statement.FakeCluster;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;

@@ -4,8 +4,8 @@ import static io.sluice.common.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.datanode.access.Credentials;
 import io.sluice.datanode.rpc.call.ClientCalls;
-import io.sluice.datanode.rpc.call.Credentials;
 import io.sluice.datanode.statement.FakeCluster;
 import io.sluice.datanode.statement.FakeRegionAccess;
 import java.nio.ByteBuffer;

@@ -3,7 +3,7 @@ package io.sluice.datanode.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sluice.datanode.rpc.call.Credentials;
+import io.sluice.datanode.access.Credentials;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.status.StatusCode;
+import io.sluice.datanode.access.Credentials;
 import io.sluice.datanode.rpc.call.ClientCalls;
-import io.sluice.datanode.rpc.call.Credentials;
 import io.sluice.datanode.statement.FakeCluster;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;

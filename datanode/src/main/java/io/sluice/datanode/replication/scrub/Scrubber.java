@@ -4,7 +4,6 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.replication.replica.RegionReplica;
-import io.sluice.datanode.verify.Progress;
 import io.sluice.storage.region.RegionScrub;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.scrub.CorruptFileRegister;

@@ -2,6 +2,7 @@ package io.sluice.datanode.rpc.call;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.access.Credentials;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.iotdb.common.rpc.thrift.TSStatus;

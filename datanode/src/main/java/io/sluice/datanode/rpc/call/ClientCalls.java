@@ -1,5 +1,6 @@
 package io.sluice.datanode.rpc.call;
 
+import io.sluice.datanode.access.Credentials;
 import io.sluice.datanode.statement.StatementExecutor;
 import io.sluice.storage.read.QueryMemory;
 

@@ -3,6 +3,7 @@ package io.sluice.datanode.rpc.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.datanode.access.Credentials;
 import io.sluice.datanode.rpc.ClientServer;
 import io.sluice.datanode.rpc.ClientServerOptions;
 import io.sluice.datanode.rpc.ProtocolSwitch;

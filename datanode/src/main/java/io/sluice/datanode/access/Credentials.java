@@ -1,4 +1,4 @@
-package io.sluice.datanode.rpc.call;
+package io.sluice.datanode.access;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;

@@ -1,6 +1,5 @@
-package io.sluice.datanode;
+package io.sluice.datanode.routing;
 
-import io.sluice.datanode.routing.EntryBytes;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.entry.LogEntryBytes;
 import java.io.IOException;
