@@ -74,6 +74,12 @@
       <dependency><groupId>io.sluice</groupId><artifactId>sluice-sync-sender</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.sluice</groupId><artifactId>sluice-sync-receiver</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.sluice</groupId><artifactId>sluice-storage</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode-replication</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode-cluster</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode-query</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode-pipe</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode-engine</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode-protocol</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.sluice</groupId><artifactId>sluice-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.sluice</groupId><artifactId>sluice-cluster-tools</artifactId><version>${project.version}</version></dependency>

@@ -82,7 +82,7 @@
               <target>
                 <property name="release" value="sluice-${project.version}"/>
                 <property name="archive" value="${project.build.directory}/${release}.tar.gz"/>
-                <loadproperties srcFile="${project.basedir}/../datanode/target/classes/io/sluice/datanode/version.properties" prefix="about."/>
+                <loadproperties srcFile="${project.basedir}/../datanode/engine/target/classes/io/sluice/datanode/version.properties" prefix="about."/>
                 <echo file="${project.build.directory}/dist/VERSION" message="${about.version} (${about.build})${line.separator}"/>
                 <tar destfile="${archive}" compression="gzip" longfile="posix">
                   <tarfileset dir="${project.build.directory}/dist" prefix="${release}" excludes="sluice,lib/.built,lib/*.jsa"/>

@@ -138,7 +138,8 @@ class TidyTest {
 
   private static List<Path> sources() throws IOException {
     List<Path> found = new ArrayList<>();
-    try (Stream<Path> modules = Files.list(ROOT)) {
+    try (Stream<Path> modules =
+        Stream.concat(Files.list(ROOT), Files.list(ROOT.resolve("datanode")))) {
       for (Path module : modules.filter(path -> Files.isDirectory(path.resolve("src"))).toList()) {
         try (Stream<Path> all = Files.walk(module.resolve("src"))) {
           all.filter(path -> path.toString().endsWith(".java")).forEach(found::add);
