@@ -5,8 +5,11 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.GlobalEventExecutor;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.tls.TlsIdentity;
 import io.sluice.sync.receiver.port.FakeTargetCluster;
@@ -27,6 +30,7 @@ final class ReceiverServer implements AutoCloseable {
   private final EventLoopGroup loops;
   private final SyncReceiver receiver;
   private final Channel server;
+  private final ChannelGroup senders = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
 
   ReceiverServer(
       SyncReceiverOptions options, String whiteList, Path staging, FakeTargetCluster cluster)
@@ -59,6 +63,7 @@ final class ReceiverServer implements AutoCloseable {
                 new ChannelInitializer<Channel>() {
                   @Override
                   protected void initChannel(Channel channel) {
+                    senders.add(channel);
                     if (identity != null) {
                       channel.pipeline().addLast(identity.listening().newHandler(channel.alloc()));
                     }
@@ -72,6 +77,11 @@ final class ReceiverServer implements AutoCloseable {
 
   int connections() {
     return receiver.connections();
+  }
+
+  /** Closes the open connections, as a network failure would. */
+  void disconnectSenders() {
+    senders.close().syncUninterruptibly();
   }
 
   int port() {

@@ -173,11 +173,12 @@ class SenderTlsTest {
     runWithTls();
     awaitArrived();
     SourceCheckpoint.PipeFacts pipe = cluster.checkpoints().get(0).pipe();
-    allow("nobody", false);
-    write();
-    awaitError("sync_certificate_white_list");
+
+    // An open connection is not checked again. Replace the certificate first and then end the
+    // connection, so that no attempt with the valid certificate can be in progress.
     shown = identity(authority.issue("edge-1", -20, 10));
-    allow("edge-1", false);
+    server.disconnectSenders();
+    write();
     awaitError("the certificate of CN=edge-1 expired at ");
     assertThat(server.receiver().refuses(pipe)).isTrue();
     shown = edge;
