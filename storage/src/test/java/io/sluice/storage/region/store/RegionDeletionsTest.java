@@ -29,6 +29,8 @@ import java.util.List;
 import java.util.UUID;
 import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deletions by clients and by pipes, and the drop of the whole database. */
 class RegionDeletionsTest extends StoreFixture {
@@ -165,5 +167,32 @@ class RegionDeletionsTest extends StoreFixture {
                 .deletion()
                 .series())
         .isTrue();
+  }
+
+  /** Senders of version 0.2.0 send such deletions when their pipe has a start time. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void deletionOfSeriesWithLimitedRangeHidesAllTimes(boolean sharedDevice) throws Exception {
+    apply(stage("a", null, position(5)));
+    if (sharedDevice) {
+      apply(row(DEVICE, "local", 1, 10));
+    }
+
+    apply(deletion(position(5), position(6), "s"));
+
+    assertThat(store.image().hidden().get(new SeriesKey(DEVICE, "s")))
+        .extracting(Hidden::range)
+        .containsExactly(TimeRange.ALL);
+  }
+
+  /** Manifests of version 0.2.0 contain such tombstones. */
+  @Test
+  void tombstoneOfRemovedSeriesHidesAllTimesAndRoutes() {
+    UUID relay = new UUID(8, 8);
+    Hidden stored = new Hidden(new TimeRange(10, 20), 7, Route.of(SOURCE.clusterId(), relay), true);
+
+    assertThat(stored.range()).isEqualTo(TimeRange.ALL);
+    assertThat(stored.hides(6, Route.of(relay))).isTrue();
+    assertThat(stored.hides(8, Route.of(relay))).isFalse();
   }
 }

@@ -194,12 +194,15 @@ public final class RegionSource implements SourceRegion {
     return held.isEmpty() ? deletion : logEnd();
   }
 
-  /** The changeset of a deletion, limited to the times that are sent. */
+  /**
+   * The changeset of a deletion. A deletion of points is limited to the times that are sent. A
+   * deletion of series is not, because an earlier pipe may have sent other times.
+   */
   private ReadyRange deleting(long start, LocalRegion.DeletionAt at, long cutBy, Wanted wanted)
       throws IOException {
     Deletion all = at.deletion();
     TimeRange sent = new TimeRange(wanted.startTimeMs(), Long.MAX_VALUE);
-    TimeRange range = all.range().intersect(sent);
+    TimeRange range = all.series() ? all.range() : all.range().intersect(sent);
     if (range.empty()) {
       return new ReadyRange(start, at.index(), cutBy, at.route(), Optional.empty());
     }

@@ -1,0 +1,65 @@
+package io.sluice.datanode.pipe;
+
+import static io.sluice.storage.region.Writes.spec;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.sluice.common.path.PathPattern;
+import io.sluice.common.rpc.PipeOperation;
+import io.sluice.storage.region.entry.LogEntry;
+import java.util.List;
+import java.util.stream.Stream;
+import org.apache.tsfile.enums.TSDataType;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Deletions that a pipe sends to a receiver which an earlier pipe has fed. */
+@Tag("slow")
+class ReplacedPipeTest extends ConnectedClusters {
+  private static final String DEVICE = "root.plant.d";
+
+  ReplacedPipeTest() {
+    super(1, 1);
+    syncDeletions = true;
+  }
+
+  private void write(String measurement, boolean aligned, long time, Object value)
+      throws Exception {
+    TSDataType type = value instanceof Long ? TSDataType.INT64 : TSDataType.DOUBLE;
+    LogEntry.Row row =
+        new LogEntry.Row(DEVICE, aligned, time, List.of(spec(measurement, type)), List.of(value));
+    edge.write(new LogEntry.InsertRows(List.of(row)), DEVICE);
+  }
+
+  private void deleteSeries(String measurement) throws Exception {
+    edge.write(
+        new LogEntry.DeleteSeries(List.of(PathPattern.parse(DEVICE + "." + measurement))), DEVICE);
+  }
+
+  private void awaitAtCloud(String... points) {
+    List<String> expected = Stream.of(points).map(point -> DEVICE + "." + point).toList();
+    await()
+        .atMost(PATIENCE)
+        .untilAsserted(
+            () ->
+                assertThat(cloud.points().keySet()).containsExactlyInAnyOrderElementsOf(expected));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, false", "true, true"})
+  void deletedSeriesDoesNotKeepPointsBeforeTheStartTime(boolean aligned, boolean newType)
+      throws Exception {
+    write("s", aligned, 5, 1L);
+    run(1);
+    awaitAtCloud("s 5");
+    operate(PipeOperation.DROP, 1);
+    run(2, 10);
+
+    deleteSeries("s");
+    awaitAtCloud();
+    write("s", aligned, 20, newType ? (Object) 2.5 : (Object) 2L);
+
+    awaitAtCloud("s 20");
+  }
+}
