@@ -16,8 +16,10 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
 /** A node's meters, served to Prometheus at {@code http://host:port/metrics}. Thread-safe. */
 public final class MetricsEndpoint implements AutoCloseable {
@@ -52,12 +54,11 @@ public final class MetricsEndpoint implements AutoCloseable {
           "cannot serve metrics on " + host + ":" + port + ": " + e.getMessage(), e);
     }
     executor = Executors.newSingleThreadExecutor(DaemonThreads.named("metrics"));
-    server.setExecutor(executor);
+    server.setExecutor(new ExchangeThreads());
     server.createContext(
         "/metrics",
         exchange -> {
-          refreshes.forEach(Runnable::run);
-          byte[] page = registry.scrape().getBytes(StandardCharsets.UTF_8);
+          byte[] page = scrape();
           exchange.getResponseHeaders().set("Content-Type", CONTENT_TYPE);
           exchange.sendResponseHeaders(200, page.length);
           try (OutputStream body = exchange.getResponseBody()) {
@@ -65,6 +66,25 @@ public final class MetricsEndpoint implements AutoCloseable {
           }
         });
     server.start();
+  }
+
+  /** Reads the meters on a thread that is not interrupted when an exchange is aborted. */
+  private byte[] scrape() throws IOException {
+    Future<String> page =
+        executor.submit(
+            () -> {
+              refreshes.forEach(Runnable::run);
+              return registry.scrape();
+            });
+    try {
+      return page.get().getBytes(StandardCharsets.UTF_8);
+    } catch (InterruptedException e) {
+      page.cancel(false);
+      Thread.currentThread().interrupt();
+      throw new IOException("the request was aborted to make room for a newer one", e);
+    } catch (ExecutionException e) {
+      throw new IOException("cannot read the meters", e.getCause());
+    }
   }
 
   /** Where components register their meters. */

@@ -1,0 +1,71 @@
+package io.sluice.common.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MetricsEndpointTest {
+  private static final int TIMEOUT_MS = 30_000;
+  private static final String REQUEST = "GET /metrics HTTP/1.0\r\n\r\n";
+
+  private final List<Socket> sockets = new ArrayList<>();
+  private MetricsEndpoint endpoint;
+  private int port;
+
+  @BeforeEach
+  void start() throws IOException {
+    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      port = free.getLocalPort();
+    }
+    endpoint = new MetricsEndpoint(InetAddress.getLoopbackAddress().getHostAddress(), port);
+  }
+
+  @AfterEach
+  void stop() throws IOException {
+    for (Socket socket : sockets) {
+      socket.close();
+    }
+    endpoint.close();
+  }
+
+  private Socket send(String text) throws IOException {
+    Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+    sockets.add(socket);
+    socket.setSoTimeout(TIMEOUT_MS);
+    socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
+    return socket;
+  }
+
+  private String scrape() throws IOException {
+    return new String(send(REQUEST).getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "GET /metr",
+        "GET /metrics HTTP/1.1\r\nHost: localhost\r\n",
+        "POST /metrics HTTP/1.1\r\nContent-Length: 10\r\n\r\nhalf"
+      })
+  void incompleteRequestsDoNotBlockAScrape(String incomplete) throws IOException {
+    // More than there are threads; each scrape lets the server take up the request before it.
+    for (int i = 0; i < ExchangeThreads.THREADS_MAX + 4; i++) {
+      send(incomplete);
+      assertThat(scrape()).startsWith("HTTP/1.1 200").contains("jvm_memory_used_bytes");
+    }
+    assertThatCode(() -> sockets.get(0).getInputStream().readAllBytes())
+        .as("the oldest stalled connection is closed")
+        .doesNotThrowAnyException();
+  }
+}
