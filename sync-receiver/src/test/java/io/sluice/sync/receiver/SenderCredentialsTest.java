@@ -3,7 +3,9 @@ package io.sluice.sync.receiver;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.common.credential.Challenge;
 import io.sluice.common.credential.PasswordKey;
+import io.sluice.common.credential.SaltedKey;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.credential.Verifier;
 import io.sluice.common.sync.Compression;
@@ -266,6 +268,49 @@ class SenderCredentialsTest {
               assertThat(refused.text()).contains(part);
             });
     sender.close();
+  }
+
+  /** Connects as user edge and proves its password. */
+  private RawSender authenticated(ReceiverServer server) throws Exception {
+    RawSender sender = new RawSender(server.port()).opening(Opening.OURS);
+    sender.hear();
+    SecretBytes nonce = SecretBytes.of(new byte[Challenge.NONCE_BYTES]);
+    Frame.ProofWanted wanted =
+        (Frame.ProofWanted) sender.say(new Frame.Identify("edge", nonce)).hear();
+    Challenge challenge =
+        new Challenge(
+            cluster.clusterId(), "edge", nonce, wanted.nonce(), wanted.salt(), wanted.iterations());
+    SaltedKey key =
+        SaltedKey.of(PasswordKey.of("edge", "secret"), wanted.salt(), wanted.iterations());
+    sender.say(new Frame.Proof(SecretBytes.of(challenge.senderProof(key))));
+    assertThat(sender.hear()).isInstanceOf(Frame.Believed.class);
+    return sender;
+  }
+
+  @Test
+  void aDeletionNeedsItsPrivilegeThoughTheHelloAnnouncedNone() throws Exception {
+    users.set("edge", "secret");
+    users.lacking.add(SenderUsers.Act.DELETE);
+    RawSender sender = authenticated(receiver());
+    assertThat(sender.say(hello()).hear()).isInstanceOf(Frame.Welcome.class);
+    sender.say(new Frame.FileBegin(0, 9, 77, 40, 3, Frame.Content.DELETION));
+    assertRefused(sender, "DELETE on root.a");
+  }
+
+  @Test
+  void aNoticeNeedsThePrivilegeToWriteToItsDatabase() throws Exception {
+    users.set("edge", "secret");
+    users.lacking.add(SenderUsers.Act.WRITE);
+    Frame.Notice notice = new Frame.Notice(hello().source(), 3, "root.a", Frame.Notice.What.DROP);
+    assertRefused(authenticated(receiver()).say(notice), "WRITE on root.a");
+  }
+
+  @Test
+  void aConnectionEndsWhenItsUserIsRecreatedWithTheSamePassword() throws Exception {
+    users.set("edge", "secret");
+    RawSender sender = authenticated(receiver());
+    users.set("edge", "secret");
+    assertRefused(sender.say(hello()), "the user was dropped");
   }
 
   /** Naming a user and not proving it is not the same as naming none. */

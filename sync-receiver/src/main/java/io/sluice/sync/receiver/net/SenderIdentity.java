@@ -39,6 +39,9 @@ final class SenderIdentity {
   /** Null until the sender has said what it feeds. */
   private Frame.Hello feeds;
 
+  /** Whether the sender has announced deletions in its HELLO or has begun to send one. */
+  private boolean deletes;
+
   SenderIdentity(SenderUsers users, UUID receiver, String address) {
     this.users = users;
     this.receiver = receiver;
@@ -94,6 +97,9 @@ final class SenderIdentity {
   Frame.Refused missing(Frame.FromSender frame) {
     if (frame instanceof Frame.Hello hello) {
       feeds = hello;
+      deletes |= hello.syncDeletions();
+    } else if (frame instanceof Frame.FileBegin begin) {
+      deletes |= begin.content() == Frame.Content.DELETION;
     }
     Frame.Refused missing = missing();
     if (missing != null || !proven) {
@@ -104,6 +110,8 @@ final class SenderIdentity {
       return lacking(wanted.asker().database(), Act.COMPARE);
     } else if (frame instanceof Frame.CorruptWanted wanted) {
       return lacking(wanted.asker().database(), Act.WRITE);
+    } else if (frame instanceof Frame.Notice notice) {
+      return lacking(notice.database(), Act.WRITE);
     }
     return frame instanceof Frame.Repair repair
         ? lacking(repair.asker().database(), Act.WRITE)
@@ -133,9 +141,7 @@ final class SenderIdentity {
       return null;
     }
     Frame.Refused toWrite = lacking(feeds.database(), Act.WRITE);
-    return toWrite == null && feeds.syncDeletions()
-        ? lacking(feeds.database(), Act.DELETE)
-        : toWrite;
+    return toWrite == null && deletes ? lacking(feeds.database(), Act.DELETE) : toWrite;
   }
 
   private Frame.Refused lacking(String database, Act act) {
