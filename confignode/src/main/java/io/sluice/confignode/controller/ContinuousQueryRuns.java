@@ -81,6 +81,7 @@ final class ContinuousQueryRuns implements AutoCloseable {
     troubled.keySet().retainAll(now.continuousQueries().keySet());
     List<ContinuousQuery> due =
         now.continuousQueries().values().stream()
+            .filter(ContinuousQuery::active)
             .filter(query -> query.dueAtMs() <= wallClock.nowMs() && !waits(query))
             .filter(query -> !running.contains(query.name()))
             .sorted(Comparator.comparingLong(ContinuousQuery::dueAtMs))

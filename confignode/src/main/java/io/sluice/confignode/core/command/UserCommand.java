@@ -3,9 +3,11 @@ package io.sluice.confignode.core.command;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.confignode.core.metadata.ClusterImage;
+import io.sluice.confignode.core.metadata.ContinuousQuery;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.User;
 import io.sluice.confignode.core.metadata.UserRights;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Wishes about users. Who may have them is the DataNode's to check: it knows the session. */
@@ -32,11 +34,13 @@ public sealed interface UserCommand extends Command {
             StatusCode.EXECUTE_ERROR,
             "there are " + USERS_MAX + " users already, which is the most");
       }
-      return withoutPrivileges
-          ? List.of(
-              new MetadataRecord.UserSet(user),
-              new MetadataRecord.UserRightsSet(name, UserRights.NONE))
-          : List.of(new MetadataRecord.UserSet(user));
+      // Versions before 0.3.0 left the name of a dropped user in its continuous queries.
+      List<MetadataRecord> records = detachContinuousQueries(image, name);
+      records.add(new MetadataRecord.UserSet(user));
+      if (withoutPrivileges) {
+        records.add(new MetadataRecord.UserRightsSet(name, UserRights.NONE));
+      }
+      return records;
     }
   }
 
@@ -48,7 +52,9 @@ public sealed interface UserCommand extends Command {
             StatusCode.NO_PERMISSION, "Default administrator cannot be deleted");
       }
       requireKnown(image, name);
-      return List.of(new MetadataRecord.UserGone(name));
+      List<MetadataRecord> records = detachContinuousQueries(image, name);
+      records.add(new MetadataRecord.UserGone(name));
+      return records;
     }
   }
 
@@ -78,5 +84,16 @@ public sealed interface UserCommand extends Command {
     if (!image.users().users().containsKey(name)) {
       throw new StatusException(StatusCode.USER_NOT_EXIST, "User " + name + " does not exist");
     }
+  }
+
+  /** Deactivates a user's queries, so that they never run as a later user of the same name. */
+  private static List<MetadataRecord> detachContinuousQueries(ClusterImage image, String user) {
+    List<MetadataRecord> records = new ArrayList<>();
+    for (ContinuousQuery query : image.continuousQueries().values()) {
+      if (query.user().equals(user)) {
+        records.add(new MetadataRecord.ContinuousQuerySet(query.withoutUser()));
+      }
+    }
+    return records;
   }
 }

@@ -6,7 +6,7 @@ package io.sluice.confignode.core.metadata;
  *
  * @param statement the whole CREATE statement, which DataNodes read again for each run
  * @param zone of the session that it came from
- * @param user with whose privileges it runs
+ * @param user with whose privileges it runs; empty after that user was dropped
  * @param everyMs between two runs
  * @param discards runs that are late are left out, else made up for
  * @param generation tells it from a dropped one of the same name
@@ -37,6 +37,26 @@ public record ContinuousQuery(
   public long nextDueMs(long nowMs) {
     long nextMs = dueAtMs + everyMs;
     return discards ? Math.max(nextMs, firstDueMs(nextMs, everyMs, nowMs)) : nextMs;
+  }
+
+  /** Returns whether the query runs, which it does until its user is dropped. */
+  public boolean active() {
+    return !user.isEmpty();
+  }
+
+  /** Returns this query detached from its user. No user can have the empty name. */
+  public ContinuousQuery withoutUser() {
+    return new ContinuousQuery(
+        name,
+        statement,
+        zone,
+        "",
+        everyMs,
+        startOffsetMs,
+        endOffsetMs,
+        discards,
+        generation,
+        dueAtMs);
   }
 
   ContinuousQuery due(long atMs) {

@@ -10,6 +10,7 @@ import io.sluice.confignode.core.command.ContinuousQueryCommand.DropContinuousQu
 import io.sluice.confignode.core.command.ContinuousQueryCommand.PassRun;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ContinuousQuery;
+import io.sluice.confignode.core.metadata.MetadataRecord;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,5 +71,23 @@ class ContinuousQueryCommandTest {
             new PassRun("hourly", dropped.generation(), dropped.dueAtMs())
                 .decide(anew, Images.NOW_MS))
         .isEqualTo(List.of());
+  }
+
+  @Test
+  void aQueryDoesNotPassToALaterUserOfTheSameName() {
+    Command createAnn = new UserCommand.CreateUser(Images.user("ann", 1), true);
+    Command annsQuery =
+        new CreateContinuousQuery(
+            new ContinuousQuery("q", "CREATE ...", "Z", "ann", 1_000, 2_000, 0, false, 0, 0), 0);
+    ClusterImage owned = after(CREATED, createAnn, annsQuery);
+    assertThat(owned.continuousQueries().get("q").active()).isTrue();
+
+    ClusterImage dropped = after(owned, new UserCommand.DropUser("ann"));
+    assertThat(dropped.continuousQueries().get("q").active()).isFalse();
+    assertThat(dropped.continuousQueries().get("hourly").user()).isEqualTo("root");
+
+    ClusterImage droppedByOlderVersion = owned.replay(List.of(new MetadataRecord.UserGone("ann")));
+    assertThat(after(droppedByOlderVersion, createAnn).continuousQueries())
+        .isEqualTo(dropped.continuousQueries());
   }
 }

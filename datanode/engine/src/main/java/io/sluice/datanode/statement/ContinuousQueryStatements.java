@@ -53,8 +53,13 @@ final class ContinuousQueryStatements {
     ResultTable table = new ResultTable().text("CQId", "Query", "State");
     answer
         .getQueries()
-        .forEach(query -> table.row(query.getName(), query.getStatement(), "ACTIVE"));
+        .forEach(query -> table.row(query.getName(), query.getStatement(), state(query)));
     return table.result();
+  }
+
+  /** The ConfigNode removes the user's name from a query when it drops the user. */
+  private static String state(ContinuousQueryInfo query) {
+    return query.getUser().isEmpty() ? "INACTIVE" : "ACTIVE";
   }
 
   /** Refuses queries that could never run, since nobody sees the errors of their runs. */

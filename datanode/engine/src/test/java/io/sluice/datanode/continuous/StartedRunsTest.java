@@ -100,6 +100,9 @@ class StartedRunsTest {
                 0,
                 false));
     assertThat(ask("show cqs")).startsWith("|CQId|Query|State|;|hourly|createcqhourly");
+    assertThat(ask("show cqs")).endsWith("|ACTIVE|");
+    cluster.configNode.continuousQueries.get("hourly").setUser("");
+    assertThat(ask("show cqs")).endsWith("|INACTIVE|");
     execute("drop cq hourly");
     assertThat(ask("show continuous queries")).isEqualTo("|CQId|Query|State|");
   }
