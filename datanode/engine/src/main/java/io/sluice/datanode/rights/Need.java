@@ -4,22 +4,33 @@ import io.sluice.common.path.PathPattern;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /** The privileges that a statement or a client call needs. Immutable. */
 public final class Need {
   /** Allowed for every logged-in user. */
-  public static final Need NOTHING = new Need(Privilege.READ_TIMESERIES, rights -> {});
+  public static final Need NOTHING = new Need(Privilege.READ_TIMESERIES, (rights, aliases) -> {});
 
   /** Allowed for root only. */
   public static final Need ROOT =
       new Need(
           Privilege.READ_TIMESERIES,
-          rights -> {
+          (rights, aliases) -> {
             if (!rights.root()) {
               throw refused("only root may do this");
             }
           });
+
+  /** The privileges whose statements accept an alias in place of a measurement. */
+  private static final Set<Privilege> THROUGH_ALIASES =
+      EnumSet.of(
+          Privilege.INSERT_TIMESERIES, Privilege.DELETE_TIMESERIES, Privilege.ALTER_TIMESERIES);
+
+  private static final List<PathPattern> ALL_PATHS = List.of(PathPattern.parse("root.**"));
 
   private final Privilege privilege;
   private final Check check;
@@ -35,7 +46,7 @@ public final class Need {
 
   @FunctionalInterface
   private interface Check {
-    void of(Rights rights) throws StatusException;
+    void of(Rights rights, AliasResolver aliases) throws StatusException;
   }
 
   private Need(Privilege privilege, Check check) {
@@ -51,17 +62,17 @@ public final class Need {
   /**
    * @throws StatusException 803 when the rights do not suffice
    */
-  public void check(Rights rights) throws StatusException {
-    check.of(rights);
+  public void check(Rights rights, AliasResolver aliases) throws StatusException {
+    check.of(rights, aliases);
   }
 
   /** Needs both; series are visible with this one's privilege. */
   public Need and(Need other) {
     return new Need(
         privilege,
-        rights -> {
-          check(rights);
-          other.check(rights);
+        (rights, aliases) -> {
+          check(rights, aliases);
+          other.check(rights, aliases);
         });
   }
 
@@ -69,7 +80,7 @@ public final class Need {
   public static Need of(Privilege privilege) {
     return new Need(
         privilege,
-        rights -> {
+        (rights, aliases) -> {
           if (!rights.everywhere(privilege)) {
             throw missing(privilege.name());
           }
@@ -78,27 +89,72 @@ public final class Need {
 
   /** Needs the privilege for all that the patterns match. */
   public static Need on(Privilege privilege, Paths paths) {
-    return on(privilege, paths, paths);
+    return on(privilege, () -> ALL_PATHS, paths);
   }
 
   /**
    * Needs the privilege for all that the patterns match.
    *
-   * @param wider patterns that include all others: if they are allowed, the others need not be
-   *     checked
+   * @param wider patterns that include all series of the devices concerned: if they are allowed,
+   *     the others and their aliases need not be checked
    */
   public static Need on(Privilege privilege, Paths wider, Paths paths) {
     return new Need(
         privilege,
-        rights -> {
+        (rights, aliases) -> {
           if (rights.everywhere(privilege)
               || wider.get().stream().allMatch(path -> rights.cover(privilege, path))) {
             return;
           }
-          for (PathPattern path : paths.get()) {
+          List<PathPattern> named = paths.get();
+          for (PathPattern path : named) {
             if (!rights.cover(privilege, path)) {
               throw missing(privilege + " on " + path);
             }
+          }
+          if (THROUGH_ALIASES.contains(privilege)) {
+            checkAliases(privilege, named, rights, aliases);
+          }
+        });
+  }
+
+  /** An alias stands for a series of the same device, so a privilege for the device suffices. */
+  private static void checkAliases(
+      Privilege privilege, List<PathPattern> paths, Rights rights, AliasResolver aliases)
+      throws StatusException {
+    List<PathPattern> doubtful =
+        paths.stream().filter(path -> !rights.cover(privilege, siblings(path))).toList();
+    for (Map.Entry<String, PathPattern> alias : aliases.resolve(doubtful).entrySet()) {
+      if (!rights.cover(privilege, alias.getValue())) {
+        throw missing(privilege + " on the series that has the alias " + alias.getKey());
+      }
+    }
+  }
+
+  private static PathPattern siblings(PathPattern path) {
+    List<String> nodes = new ArrayList<>(path.nodes());
+    nodes.set(nodes.size() - 1, "*");
+    return PathPattern.of(nodes);
+  }
+
+  /**
+   * Needs what a write needs to add a measurement to a template: UPDATE_TEMPLATE, or the privilege
+   * to insert into every series that this can create.
+   *
+   * @param created patterns of the new series, for all paths on which the template is set
+   */
+  public static Need extendingTemplate(
+      String template, String measurement, List<PathPattern> created) {
+    return new Need(
+        Privilege.INSERT_TIMESERIES,
+        (rights, aliases) -> {
+          if (!rights.everywhere(Privilege.UPDATE_TEMPLATE)
+              && !created.stream()
+                  .allMatch(path -> rights.cover(Privilege.INSERT_TIMESERIES, path))) {
+            throw missing(
+                ("UPDATE_TEMPLATE: the write would add measurement %s to template %s, which also"
+                        + " applies to devices that the user may not write to")
+                    .formatted(measurement, template));
           }
         });
   }
@@ -107,7 +163,7 @@ public final class Need {
   public static Need reading(Paths paths) {
     return new Need(
         Privilege.READ_TIMESERIES,
-        rights -> {
+        (rights, aliases) -> {
           if (rights.everywhere(Privilege.READ_TIMESERIES)) {
             return;
           }
@@ -123,7 +179,7 @@ public final class Need {
   public static Need readingBelow(PathPattern nodes) {
     return new Need(
         Privilege.READ_TIMESERIES,
-        rights -> {
+        (rights, aliases) -> {
           if (!rights.reachBelow(Privilege.READ_TIMESERIES, nodes)) {
             throw missing(Privilege.READ_TIMESERIES + " on " + nodes);
           }

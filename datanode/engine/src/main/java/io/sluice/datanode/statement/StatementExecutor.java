@@ -73,7 +73,6 @@ import java.util.stream.Stream;
 public final class StatementExecutor {
   private final WallClock clock;
   private final ServerVersion version;
-  private final PointWriter writer;
   private final QueryLimit limit = new QueryLimit();
   private final DefaultStorage storage;
   private final SeriesDefinitions definitions;
@@ -165,7 +164,7 @@ public final class StatementExecutor {
     Templates known = new Templates(ports.regions());
     TemplateDevices devices = new TemplateDevices(ports.regions(), ports.configNode(), known);
     SeriesTypes types = new SeriesTypes(ports.regions(), known);
-    this.writer =
+    PointWriter writer =
         new PointWriter(
             ports.regions(), storage, options.inferred(), types, devices, options.timesChecked());
     TemplateStatements templates =
@@ -319,16 +318,18 @@ public final class StatementExecutor {
   public List<WriteOutcome> executeBatch(List<String> sqls, StatementContext context) {
     List<WriteOutcome> outcomes = new ArrayList<>();
     List<Insert> inserts = new ArrayList<>();
+    PointWriter writer = null;
     for (String sql : sqls) {
       try {
         Statement statement = parse(sql, context);
         if (statement instanceof Insert insert) {
-          views.allowed(context.user(), StatementNeeds.of(insert, context.user()));
+          writer =
+              views.allowed(context.user(), StatementNeeds.of(insert, context.user())).writer();
           InsertStatements.check(insert);
           inserts.add(insert);
           continue;
         }
-        insertAll(inserts, outcomes);
+        insertAll(inserts, writer, outcomes);
         if (execute(statement, context) instanceof StatementResult.Rows rows) {
           rows.blocks().close();
           outcomes.add(
@@ -338,17 +339,20 @@ public final class StatementExecutor {
           outcomes.add(WriteOutcome.DONE);
         }
       } catch (StatusException e) {
-        insertAll(inserts, outcomes);
+        insertAll(inserts, writer, outcomes);
         outcomes.add(WriteOutcome.refused(e));
       }
     }
-    insertAll(inserts, outcomes);
+    insertAll(inserts, writer, outcomes);
     return outcomes;
   }
 
-  private void insertAll(List<Insert> inserts, List<WriteOutcome> outcomes) {
-    outcomes.addAll(InsertStatements.write(inserts, writer));
-    inserts.clear();
+  private static void insertAll(
+      List<Insert> inserts, PointWriter writer, List<WriteOutcome> outcomes) {
+    if (!inserts.isEmpty()) {
+      outcomes.addAll(InsertStatements.write(inserts, writer));
+      inserts.clear();
+    }
   }
 
   private Statement parse(String sql, StatementContext context) throws StatusException {

@@ -1,10 +1,12 @@
 package io.sluice.datanode.statement;
 
+import io.sluice.common.rights.Privilege;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.query.Queries;
 import io.sluice.datanode.query.into.IntoQueries;
 import io.sluice.datanode.query.user.UserFunctions;
+import io.sluice.datanode.rights.AliasResolver;
 import io.sluice.datanode.rights.AllowedRegions;
 import io.sluice.datanode.rights.CatalogRights;
 import io.sluice.datanode.rights.Need;
@@ -16,6 +18,7 @@ import io.sluice.datanode.statement.schema.DatabaseStatements;
 import io.sluice.datanode.statement.schema.SchemaStatements;
 import io.sluice.datanode.statement.schema.SeriesDefinitions;
 import io.sluice.datanode.statement.schema.TtlStatements;
+import io.sluice.datanode.template.TemplateDevices;
 import io.sluice.datanode.template.TemplateStatements;
 import io.sluice.datanode.template.Templates;
 import io.sluice.datanode.write.PointWriter;
@@ -31,6 +34,7 @@ final class UserViews {
   private final QueryLimit limit;
   private final Shared shared;
   private final CatalogRights rights;
+  private final AliasResolver aliases;
   private final UserView everything;
 
   /** The services that do not depend on the user. */
@@ -48,7 +52,8 @@ final class UserViews {
     this.limit = limit;
     this.shared = shared;
     this.rights = new CatalogRights(regions::catalog);
-    this.everything = view(regions);
+    this.aliases = new AliasResolver(regions);
+    this.everything = view(regions, shared.writer());
   }
 
   /**
@@ -56,19 +61,26 @@ final class UserViews {
    */
   UserView allowed(String user, Need need) throws StatusException {
     Rights own = rights.of(user);
-    need.check(own);
-    return own.everywhere(need.privilege())
-        ? everything
-        : view(new AllowedRegions(regions, own, need.privilege()));
+    need.check(own, aliases);
+    boolean seesAll = own.everywhere(need.privilege());
+    if (seesAll && own.everywhere(Privilege.INSERT_TIMESERIES)) {
+      return everything;
+    }
+    TemplateDevices.ExtensionCheck check =
+        (template, measurement, created) ->
+            Need.extendingTemplate(template, measurement, created).check(own, aliases);
+    return view(
+        seesAll ? regions : new AllowedRegions(regions, own, need.privilege()),
+        shared.writer().restrictedBy(check));
   }
 
-  private UserView view(ClusterRegions seen) {
+  private UserView view(ClusterRegions seen, PointWriter writer) {
     ClusterRegions timed = new TimedRegions(seen, limit);
     Queries queries = new Queries(timed, shared.functions());
     return new UserView(
-        shared.writer(),
+        writer,
         queries,
-        new IntoQueries(queries, timed, new CopiedPoints(shared.writer())),
+        new IntoQueries(queries, timed, new CopiedPoints(writer)),
         new SchemaStatements(seen, shared.types(), shared.definitions(), shared.known()),
         shared.templates(),
         new DatabaseStatements(seen, configNode, shared.types()),

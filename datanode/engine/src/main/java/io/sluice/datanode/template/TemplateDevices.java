@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -60,8 +61,25 @@ public final class TemplateDevices {
     }
   }
 
-  /** A device, and the series that a write has points for. */
-  public record Written(String device, List<SeriesSpec> columns) {}
+  /**
+   * A device, and the series that a write has points for.
+   *
+   * @param valid false if the write is going to be rejected for its content; evaluated only for a
+   *     write that would extend a template
+   */
+  public record Written(String device, List<SeriesSpec> columns, BooleanSupplier valid) {}
+
+  /** Decides whether the writing user may add a measurement to a template. */
+  @FunctionalInterface
+  public interface ExtensionCheck {
+    /**
+     * Returns if the user may.
+     *
+     * @param created patterns of all series that the new measurement can create
+     */
+    void check(String template, String measurement, List<PathPattern> created)
+        throws StatusException;
+  }
 
   public TemplateDevices(ClusterRegions regions, ConfigNodeClient configNode, Templates templates) {
     this.regions = regions;
@@ -75,38 +93,50 @@ public final class TemplateDevices {
    *
    * @return the failures by device; writes to the other devices may proceed
    */
-  public <T> Map<String, ApplyResult> prepare(List<T> writes, Function<T, Written> written) {
+  public <T> Map<String, ApplyResult> prepare(
+      List<T> writes, Function<T, Written> written, ExtensionCheck check) {
     TemplateIndex index = templates.now();
-    return index.nowhereSet() ? Map.of() : prepare(index, writes.stream().map(written).toList());
+    return index.nowhereSet()
+        ? Map.of()
+        : prepare(index, writes.stream().map(written).toList(), check);
   }
 
-  private Map<String, ApplyResult> prepare(TemplateIndex index, List<Written> writes) {
-    Map<String, Map<String, SeriesSpec>> added = new LinkedHashMap<>();
+  private Map<String, ApplyResult> prepare(
+      TemplateIndex index, List<Written> writes, ExtensionCheck check) {
     Set<String> devices = new LinkedHashSet<>();
+    Map<String, ApplyResult> refused = new HashMap<>();
+    TemplateExtensions extensions = new TemplateExtensions(regions, templates, check);
     for (Written write : writes) {
       DeviceTemplate template = index.of(write.device()).map(Use::template).orElse(null);
-      if (template != null) {
+      if (template == null || refused.containsKey(write.device())) {
+        continue;
+      }
+      List<SeriesSpec> unknown =
+          write.columns().stream()
+              .filter(column -> !template.series().containsKey(column.measurement()))
+              .toList();
+      if (unknown.isEmpty()) {
         devices.add(write.device());
-        for (SeriesSpec column : write.columns()) {
-          if (!template.series().containsKey(column.measurement())) {
-            added
-                .computeIfAbsent(template.name(), name -> new LinkedHashMap<>())
-                .putIfAbsent(column.measurement(), column);
-          }
-        }
+      } else if (write.valid().getAsBoolean()) {
+        devices.add(write.device());
+        extensions
+            .add(write.device(), template.name(), unknown)
+            .ifPresent(why -> refused.put(write.device(), why));
       }
     }
-    Map<String, ApplyResult> refused = new HashMap<>();
-    added.forEach(
-        (template, series) -> {
-          try {
-            extend(template, series.values());
-          } catch (StatusException e) {
-            devices.stream()
-                .filter(device -> index.of(device).orElseThrow().template().name().equals(template))
-                .forEach(device -> refused.put(device, refusal(e)));
-          }
-        });
+    extensions
+        .accepted()
+        .forEach(
+            (template, series) -> {
+              try {
+                extend(template, series.values());
+              } catch (StatusException e) {
+                devices.stream()
+                    .filter(
+                        device -> index.of(device).orElseThrow().template().name().equals(template))
+                    .forEach(device -> refused.put(device, refusal(e)));
+              }
+            });
     devices.removeAll(refused.keySet());
     refused.putAll(complete(devices));
     return refused;

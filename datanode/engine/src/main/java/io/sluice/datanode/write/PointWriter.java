@@ -7,6 +7,8 @@ import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.datanode.template.TemplateDevices;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.region.memtable.MalformedTabletException;
+import io.sluice.storage.region.memtable.WrittenPoints;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -37,6 +39,7 @@ public final class PointWriter {
   private final SeriesTypes types;
   private final TemplateDevices templates;
   private final WrittenTimes times;
+  private final TemplateDevices.ExtensionCheck extensionCheck;
 
   public PointWriter(
       ClusterRegions regions,
@@ -51,6 +54,22 @@ public final class PointWriter {
     this.types = types;
     this.templates = templates;
     this.times = new WrittenTimes(regions, timesChecked);
+    this.extensionCheck = (template, measurement, created) -> {};
+  }
+
+  private PointWriter(PointWriter base, TemplateDevices.ExtensionCheck extensionCheck) {
+    this.regions = base.regions;
+    this.storage = base.storage;
+    this.inferred = base.inferred;
+    this.types = base.types;
+    this.templates = base.templates;
+    this.times = base.times;
+    this.extensionCheck = extensionCheck;
+  }
+
+  /** Returns a writer whose writes extend a template only if {@code check} accepts it. */
+  public PointWriter restrictedBy(TemplateDevices.ExtensionCheck check) {
+    return new PointWriter(this, check);
   }
 
   /** Encodings and compression of series that a write creates. */
@@ -75,7 +94,19 @@ public final class PointWriter {
 
   private Map<String, ApplyResult> prepare(List<LogEntry.InsertTablet> tablets) {
     return templates.prepare(
-        tablets, tablet -> new TemplateDevices.Written(tablet.device(), tablet.columns()));
+        tablets,
+        tablet ->
+            new TemplateDevices.Written(tablet.device(), tablet.columns(), () -> isValid(tablet)),
+        extensionCheck);
+  }
+
+  private boolean isValid(LogEntry.InsertTablet tablet) {
+    try {
+      WrittenPoints.of(tablet);
+    } catch (MalformedTabletException e) {
+      return false;
+    }
+    return Arrays.stream(WrittenTimes.of(tablet)).allMatch(times::accepts);
   }
 
   private record PendingTablet(
@@ -151,7 +182,12 @@ public final class PointWriter {
   }
 
   private Map<String, ApplyResult> prepareRows(List<LogEntry.Row> rows) {
-    return templates.prepare(rows, row -> new TemplateDevices.Written(row.device(), row.columns()));
+    return templates.prepare(
+        rows,
+        row ->
+            new TemplateDevices.Written(
+                row.device(), row.columns(), () -> times.accepts(row.time())),
+        extensionCheck);
   }
 
   private WriteOutcome writeFitted(LogEntry.Row row) {

@@ -29,12 +29,16 @@ record WrittenTimes(ClusterRegions regions, boolean checked) {
     }
   }
 
+  boolean accepts(long timeMs) {
+    return !checked || (timeMs <= TIME_MS_MAX && timeMs >= -TIME_MS_MAX);
+  }
+
   /**
    * @throws StatusException 701 for a time stamp that must be of another precision
    */
   void check(long... timesMs) throws StatusException {
     for (long timeMs : timesMs) {
-      if (checked && (timeMs > TIME_MS_MAX || timeMs < -TIME_MS_MAX)) {
+      if (!accepts(timeMs)) {
         throw new StatusException(
             StatusCode.SEMANTIC_ERROR,
             ("time stamp %d is too large for milliseconds, the precision of this server: is it in"

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.sluice.common.rights.Grants;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.statement.FakeCluster;
 import io.sluice.sql.SqlParser;
 import io.sluice.sql.refusal.SqlException;
 import io.sluice.sql.statement.Statement;
@@ -129,7 +130,9 @@ class StatementNeedsTest {
 
   private static String refusal(String sql, Rights rights) {
     StatusException refusal =
-        catchThrowableOfType(StatusException.class, () -> need(sql).check(rights));
+        catchThrowableOfType(
+            StatusException.class,
+            () -> need(sql).check(rights, new AliasResolver(new FakeCluster())));
     if (refusal == null) {
       return "-";
     }

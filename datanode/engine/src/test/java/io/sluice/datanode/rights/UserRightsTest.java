@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.sluice.common.rights.Privilege;
 import io.sluice.common.rpc.PathGrant;
 import io.sluice.common.rpc.RoleInfo;
 import io.sluice.common.rpc.UserInfo;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What users see and do who may not do everything. */
 class UserRightsTest {
@@ -124,7 +126,39 @@ class UserRightsTest {
     cluster.grant("ann", "root.a.d.s", DELETE_TIMESERIES);
     assertThat(ann(query)).doesNotContain("open");
     assertThat(ann("COUNT TIMESERIES root.b.e.open")).isEqualTo("|count(timeseries)|\n|0|\n");
-    assertThat(refusal("DELETE TIMESERIES root.a.d.s, root.b.e.open")).startsWith("508");
+    assertThat(refusal("DELETE TIMESERIES root.a.d.s, root.b.e.open")).startsWith("803");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "INSERT INTO root.b.e(time, open) VALUES (1, 1)",
+        "SELECT s INTO root.b.e(open) FROM root.a.d",
+        "SELECT s INTO root.b.${2}(open) FROM root.a.d",
+        "DELETE FROM root.b.e.open",
+        "DELETE FROM root.b.*.open",
+        "DELETE TIMESERIES root.**.open",
+        "ALTER TIMESERIES root.b.e.open ADD TAGS k=v"
+      })
+  void aChangeThroughAnAliasNeedsThePrivilegeForItsSeries(String sql) throws Exception {
+    as("root", "CREATE TIMESERIES root.b.e.s(open) DOUBLE");
+    as("root", "CREATE TIMESERIES root.b.d.open DOUBLE");
+    Privilege[] changing = {INSERT_TIMESERIES, DELETE_TIMESERIES, Privilege.ALTER_TIMESERIES};
+    cluster.grant("ann", "root.**.open", changing);
+    cluster.grant("ann", "root.a.**", READ_TIMESERIES);
+    int entries = cluster.entries(LogEntry.class).size();
+
+    assertThat(refusal(sql))
+        .startsWith("803")
+        .endsWith("on the series that has the alias root.b.e.open");
+    assertThat(cluster.entries(LogEntry.class)).hasSize(entries);
+
+    as("ann", "INSERT INTO root.b.d(time, open) VALUES (1, 1)");
+    as("ann", "INSERT INTO root.c.d(time, open) VALUES (1, 1)");
+    cluster.grant("ann", "root.b.e.s", changing);
+    if (as("ann", sql) instanceof StatementResult.Rows rows) {
+      rows.blocks().close();
+    }
   }
 
   @Test
