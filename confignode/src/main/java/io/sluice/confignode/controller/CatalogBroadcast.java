@@ -1,10 +1,15 @@
 package io.sluice.confignode.controller;
 
+import io.sluice.common.node.CatalogLease;
 import io.sluice.common.rpc.Status;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.DataNodeMember;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.thrift.TException;
 import org.slf4j.Logger;
@@ -37,20 +42,50 @@ final class CatalogBroadcast {
   void run() {
     ClusterImage now = image.get();
     CompletableFuture.allOf(
-            health.up(now.nodes().dataNodes().keySet()).stream()
-                .map(id -> now.nodes().dataNodes().get(id))
+            up(now).stream()
                 .map(node -> CompletableFuture.runAsync(() -> tell(node, now), executor))
                 .toArray(CompletableFuture[]::new))
         .join();
   }
 
-  private void tell(DataNodeMember node, ClusterImage now) {
+  /**
+   * Returns when each DataNode that is up has the catalog, or when the {@link CatalogLease} of
+   * those that do not answer has expired.
+   */
+  void revokeLeases() throws InterruptedException {
+    ClusterImage now = image.get();
+    List<DataNodeMember> nodes = up(now);
+    CountDownLatch confirmed = new CountDownLatch(nodes.size());
+    for (DataNodeMember node : nodes) {
+      executor.execute(
+          () -> {
+            if (tell(node, now)) {
+              confirmed.countDown();
+            }
+          });
+    }
+    if (!confirmed.await(CatalogLease.DURATION_MS, TimeUnit.MILLISECONDS)) {
+      LOG.debug("Waited for the catalog leases of {} DataNode(s) to expire", confirmed.getCount());
+    }
+  }
+
+  private List<DataNodeMember> up(ClusterImage now) {
+    return health.up(now.nodes().dataNodes().keySet()).stream()
+        .map(id -> now.nodes().dataNodes().get(id))
+        .toList();
+  }
+
+  /** Returns whether the node has the catalog. */
+  private boolean tell(DataNodeMember node, ClusterImage now) {
+    Optional<CallFailure> failure;
     try {
       Status answer = calls.operate(node, client -> client.takeCatalog(now.catalogVersion()));
-      CallFailure.of(node, answer).ifPresent(CatalogBroadcast::late);
+      failure = CallFailure.of(node, answer);
     } catch (TException e) {
-      late(CallFailure.of(node, e));
+      failure = Optional.of(CallFailure.of(node, e));
     }
+    failure.ifPresent(CatalogBroadcast::late);
+    return failure.isEmpty();
   }
 
   private static void late(CallFailure failure) {

@@ -258,6 +258,11 @@ public final class LeaderTasks implements AutoCloseable {
     broadcast.run();
   }
 
+  /** See {@link CatalogBroadcast#revokeLeases}. */
+  public void revokeCatalogLeases() throws InterruptedException {
+    broadcast.revokeLeases();
+  }
+
   /** Whether regions of a database on these DataNodes may go into shared logs. */
   public boolean sharedLogs(Collection<Integer> dataNodes) {
     return sharedLogs.possible(dataNodes);

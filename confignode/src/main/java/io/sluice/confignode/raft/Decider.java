@@ -155,6 +155,9 @@ public final class Decider implements AutoCloseable {
               p -> fail(batch, p, new UnknownOutcomeException("this ConfigNode is closing", e)));
           throw e;
         }
+      } else if (!group.isCurrent()) {
+        // Without a log entry, nothing else shows that the decisions rest on the latest image.
+        outcome = MetadataProposals.Outcome.LOST;
       }
       switch (outcome) {
         case TOOK_EFFECT -> {

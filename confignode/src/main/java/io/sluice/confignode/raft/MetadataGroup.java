@@ -204,6 +204,24 @@ public final class MetadataGroup implements AutoCloseable {
     return member.machine().image();
   }
 
+  /**
+   * The image with every change that any leader acknowledged before this call. A deposed leader
+   * that has not noticed its successor yet has an older {@link #image}.
+   *
+   * @throws NotLeadingException if no quorum confirms this member's leadership
+   */
+  public ClusterImage currentImage() throws NotLeadingException, InterruptedException {
+    if (!isCurrent()) {
+      throw new NotLeadingException();
+    }
+    return image();
+  }
+
+  /** Asks a quorum only if the leader's lease has expired. */
+  boolean isCurrent() throws InterruptedException {
+    return proposals.isCurrent(options.electionTimeoutMsMax());
+  }
+
   /** The term this member leads in, if it leads and is ready to. */
   public OptionalLong leadingTerm() {
     long term = leadingTerm;

@@ -81,14 +81,9 @@ final class MetadataProposals {
 
   private void submit(Proposal proposal, CompletableFuture<Outcome> outcome) throws IOException {
     var request =
-        RaftClientRequest.newBuilder()
-            .setClientId(clientId)
-            .setServerId(self)
-            .setGroupId(groupId)
-            .setCallId(callIds.incrementAndGet())
-            .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(proposal.toBytes())))
-            .setType(RaftClientRequest.writeRequestType())
-            .build();
+        request(
+            Message.valueOf(UnsafeByteOperations.unsafeWrap(proposal.toBytes())),
+            RaftClientRequest.writeRequestType());
     server
         .get()
         .submitClientRequestAsync(request)
@@ -103,6 +98,34 @@ final class MetadataProposals {
                 LOG.debug("proposal {} was answered {}", proposal.id(), reply);
               }
             });
+  }
+
+  /**
+   * Whether this member has applied every entry that was committed before this call. False for a
+   * leader that cannot confirm its leadership with a quorum within {@code timeoutMs}.
+   */
+  boolean isCurrent(long timeoutMs) throws InterruptedException {
+    try {
+      return server
+          .get()
+          .submitClientRequestAsync(request(Message.EMPTY, RaftClientRequest.readRequestType()))
+          .get(timeoutMs, TimeUnit.MILLISECONDS)
+          .isSuccess();
+    } catch (TimeoutException | ExecutionException | IOException e) {
+      LOG.debug("Could not confirm leadership with a quorum within {} ms", timeoutMs, e);
+      return false;
+    }
+  }
+
+  private RaftClientRequest request(Message message, RaftClientRequest.Type type) {
+    return RaftClientRequest.newBuilder()
+        .setClientId(clientId)
+        .setServerId(self)
+        .setGroupId(groupId)
+        .setCallId(callIds.incrementAndGet())
+        .setMessage(message)
+        .setType(type)
+        .build();
   }
 
   private static boolean neverAppended(RaftClientReply reply) {

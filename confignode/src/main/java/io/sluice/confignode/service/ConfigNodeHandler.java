@@ -35,6 +35,7 @@ import io.sluice.confignode.core.command.TemplateCommand;
 import io.sluice.confignode.core.metadata.Database;
 import io.sluice.confignode.core.metadata.SinkOptions;
 import io.sluice.confignode.raft.MetadataGroup;
+import io.sluice.confignode.raft.NotLeadingException;
 import io.sluice.confignode.thrift.ContinuousQueryConverter;
 import io.sluice.confignode.thrift.ImageConverter;
 import io.sluice.confignode.thrift.SinkConverter;
@@ -116,7 +117,7 @@ public final class ConfigNodeHandler extends RightsCalls {
   @Override
   public CatalogResp getCatalog(long knownVersion, boolean changes) {
     return leading.answer(
-        leader -> catalog.since(knownVersion, changes, group.image()), CatalogResp::new);
+        leader -> catalog.since(knownVersion, changes, group.currentImage()), CatalogResp::new);
   }
 
   @Override
@@ -125,7 +126,7 @@ public final class ConfigNodeHandler extends RightsCalls {
         leader ->
             nodesOnly
                 ? states.nodes(group.image(), leader.health())
-                : states.of(group.image(), leader.health()),
+                : states.of(group.currentImage(), leader.health()),
         ClusterStateResp::new);
   }
 
@@ -180,6 +181,7 @@ public final class ConfigNodeHandler extends RightsCalls {
     return leading.run(
         leader -> {
           leader.decide(new DatabaseCommand.DeleteDatabases(names));
+          leader.revokeCatalogLeases();
           leader.settleRegions(Set.copyOf(names));
         });
   }
@@ -374,8 +376,8 @@ public final class ConfigNodeHandler extends RightsCalls {
         PipeDetailsResp::new);
   }
 
-  private PipeStates pipes(LeaderTasks leader) {
-    return new PipeStates(group.image(), leader.pipeHealth());
+  private PipeStates pipes(LeaderTasks leader) throws NotLeadingException, InterruptedException {
+    return new PipeStates(group.currentImage(), leader.pipeHealth());
   }
 
   @Override

@@ -25,6 +25,7 @@ import io.sluice.datanode.access.CatalogUsers;
 import io.sluice.datanode.access.SendingUsers;
 import io.sluice.datanode.access.Users;
 import io.sluice.datanode.catalog.CatalogCache;
+import io.sluice.datanode.catalog.CatalogFreshness;
 import io.sluice.datanode.catalog.Expiry;
 import io.sluice.datanode.catalog.SureExpiry;
 import io.sluice.datanode.continuous.StartedRuns;
@@ -168,6 +169,9 @@ public final class DataNode implements AutoCloseable {
                 configNode.configNodes(
                     nodes.stream().map(ConfigNodeLocation::getInternal).toList()),
             clock);
+    ExecutorService refresher = ThreadPool.started(DaemonThreads.named("catalog-refresh"), 1);
+    opened.push(refresher::shutdownNow);
+    CatalogFreshness freshness = new CatalogFreshness(catalog::probe, refresher, clock);
 
     ThriftPeers peers =
         closing(new ThriftPeers(joined.nodeId(), catalog, ThriftPeers.Options.DEFAULT, tls, clock));
@@ -200,7 +204,8 @@ public final class DataNode implements AutoCloseable {
     ClockWatch watch = closing(options.clockWatch(clock)).lookingBy(timer);
     Expiry expiry = new Expiry(catalog::index, watch.time());
     ParallelCalls parts = closing(new ParallelCalls());
-    CatalogRegions cluster = new CatalogRegions(catalog, configNode, routes::to, expiry, parts);
+    CatalogRegions cluster =
+        new CatalogRegions(catalog, freshness, configNode, routes::to, expiry, parts);
     Users users = new Users(new CatalogUsers(catalog), clock);
     SendingUsers senders =
         new SendingUsers(users, catalog, settings.get(Parameters.SYNC_REQUIRE_CREDENTIALS));
@@ -262,7 +267,10 @@ public final class DataNode implements AutoCloseable {
                 new InternalService.Ports(
                     catalog,
                     here,
-                    identity::heard,
+                    () -> {
+                      identity.heard();
+                      freshness.heartbeatReceived();
+                    },
                     peers,
                     pipes.control(),
                     tasks,

@@ -1,8 +1,16 @@
 package io.sluice.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.common.net.InternalClients;
+import io.sluice.common.net.NodeTls;
+import io.sluice.common.rpc.CatalogResp;
+import io.sluice.common.rpc.ConfigNodeService;
+import io.sluice.common.rpc.DatabaseInfo;
+import io.sluice.common.rpc.Endpoint;
+import io.sluice.common.status.StatusCode;
 import io.sluice.it.LiveFiles;
 import io.sluice.it.Members;
 import io.sluice.it.Sql;
@@ -18,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
+import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -45,6 +54,78 @@ class StatementsOnSeveralNodesIT {
   @BeforeAll
   static void start() throws Exception {
     cluster = CLUSTERS.named("several", Map.of("data_replication_factor", "3")).start(3, 3);
+  }
+
+  /** Several rounds, because a heartbeat may bring the catalog in time by chance. */
+  @Test
+  void statementsSeeDatabasesThatAnotherNodeJustCreatedOrDropped() throws Exception {
+    try (Sql one = Sql.at(cluster.dataNodes().get(0));
+        Sql other = Sql.at(cluster.dataNodes().get(1));
+        Sql third = Sql.at(cluster.dataNodes().get(2))) {
+      // The first write of a cluster waits for its logs to elect their leaders.
+      await()
+          .atMost(PATIENCE)
+          .ignoreExceptions()
+          .untilAsserted(() -> other.run("INSERT INTO root.known.fresh(time,s) VALUES (9,1)"));
+      for (int round = 0; round < 3; round++) {
+        one.run("INSERT INTO root.created.fresh(time,s) VALUES (1,1),(2,1)");
+        assertThat(third.table("SELECT s FROM root.*.fresh").rows()).hasSize(3);
+        other.run("DELETE FROM root.*.fresh.s WHERE time <= 1");
+        assertThat(one.table("SELECT s FROM root.created.fresh").rows()).hasSize(1);
+
+        other.run("INSERT INTO root.created.fresh(time,s) VALUES (3,1)");
+        one.run("DELETE DATABASE root.created");
+        other.run("INSERT INTO root.created.fresh(time,s) VALUES (4,'text')");
+        assertThat(third.table("SELECT s FROM root.created.fresh").rows())
+            .containsExactly(List.of("4", "text"));
+        one.run("DELETE DATABASE root.created");
+
+        one.run("CREATE DATABASE root.listed");
+        assertThat(other.table("SHOW DATABASES root.listed").rows()).hasSize(1);
+        one.run("DELETE DATABASE root.listed");
+      }
+    }
+  }
+
+  @Test
+  void aDeposedConfigNodeDoesNotAnswerWithItsOldCatalog() throws Exception {
+    try (Sql sql = Sql.at(cluster.dataNodes().get(0));
+        var clients =
+            new InternalClients<>(
+                new ConfigNodeService.Client.Factory(), NodeTls.OFF, 60_000, 60_000)) {
+      LocalNode deposed = Members.leader(cluster, sql);
+      Endpoint address = new Endpoint("127.0.0.1", deposed.port("cn_internal_port"));
+      CatalogResp answer =
+          clients.callFresh(
+              address,
+              client -> {
+                client.getCatalog(-1, false);
+                whilePaused(
+                    deposed,
+                    () -> {
+                      sql.table("SHOW CONFIGNODES");
+                      sql.run("INSERT INTO root.successor.d(time,s) VALUES (1,1)");
+                      client.send_getCatalog(-1, false);
+                    });
+                return client.recv_getCatalog();
+              });
+      if (answer.getStatus().getCode() != StatusCode.NOT_LEADER) {
+        assertThat(answer.getCatalog().getDatabases())
+            .extracting(DatabaseInfo::getName)
+            .contains("root.successor");
+      }
+      Members.awaitRunning(cluster, sql);
+    }
+  }
+
+  /** Repeats the steps until they succeed. */
+  private static void whilePaused(LocalNode node, ThrowingRunnable steps) {
+    assertThatCode(node::pause).doesNotThrowAnyException();
+    try {
+      await().atMost(PATIENCE).ignoreExceptions().untilAsserted(steps);
+    } finally {
+      assertThatCode(node::resume).doesNotThrowAnyException();
+    }
   }
 
   /**

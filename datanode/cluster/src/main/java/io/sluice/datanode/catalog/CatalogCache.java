@@ -108,13 +108,35 @@ public final class CatalogCache {
    * ConfigNode's was when this was called.
    */
   public void refresh() throws StatusException {
+    fetch(configNode::read);
+  }
+
+  /** Like {@link #refresh}, but gives up sooner: see {@link ConfigNodeClient#probe}. */
+  public void probe() throws StatusException {
+    fetch(configNode::probe);
+  }
+
+  private interface Caller {
+    CatalogResp call(ConfigNodeClient.Call<CatalogResp> call) throws StatusException;
+  }
+
+  private void fetch(Caller caller) throws StatusException {
     long askedAtMs = clock.nowMs();
     boolean taken = false;
     while (!taken) {
       long known = current.version();
-      CatalogResp answer = configNode.read(leader -> leader.getCatalog(known, true));
+      CatalogResp answer = caller.call(leader -> leader.getCatalog(known, true));
       if (answer.getStatus().getCode() != StatusCode.SUCCESS) {
         throw new StatusException(answer.getStatus().getCode(), answer.getStatus().getMessage());
+      }
+      if (answer.isSetCatalog() && answer.getCatalog().getVersion() < known) {
+        throw new StatusException(
+            StatusCode.INTERNAL_ERROR,
+            "The ConfigNode has catalog version "
+                + answer.getCatalog().getVersion()
+                + ", but this DataNode already has version "
+                + known
+                + ". The ConfigNode has lost its leadership or was restored from a backup.");
       }
       taken = take(answer);
     }

@@ -233,6 +233,14 @@ public final class CatalogIndex {
     return List.copyOf(names);
   }
 
+  /**
+   * Whether everything the pattern matches lies in one known database. Databases do not nest, so no
+   * database created later can match such a pattern while that one exists.
+   */
+  public boolean confinesToOneDatabase(PathPattern pattern) {
+    return databaseOf(String.join(".", pattern.fixedNodes())).isPresent();
+  }
+
   /** Where a region is; empty when the catalog does not have it. */
   public Optional<Place> place(UUID region) {
     return Optional.ofNullable(places.get(region));

@@ -23,6 +23,14 @@ public interface ConfigNodeClient extends AutoCloseable {
   }
 
   /**
+   * Like {@link #read}, for a caller that can continue without an answer. It tries the next
+   * ConfigNode sooner, and fails at once if every ConfigNode refuses the connection.
+   */
+  default <T> T probe(Call<T> call) throws StatusException {
+    return read(call);
+  }
+
+  /**
    * One remote call. The caller checks the status of the answer, except NOT_LEADER, after which the
    * leader is called.
    */

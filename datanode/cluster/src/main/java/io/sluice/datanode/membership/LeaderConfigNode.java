@@ -33,10 +33,20 @@ public final class LeaderConfigNode implements ConfigNodeClient {
   /** Limit of followed hints in one round, in case two nodes name each other. */
   private static final int HINTS_PER_ROUND_MAX = 4;
 
+  /** Time for one ConfigNode's answer to a {@link #probe}. */
+  private static final int PROBE_ANSWER_MS_MAX = 1_000;
+
+  private enum Kind {
+    CHANGE,
+    READ,
+    PROBE
+  }
+
   private final Options options;
   private final MonotonicClock clock;
   private final InternalClients<ConfigNodeService.Client> writing;
   private final InternalClients<ConfigNodeService.Client> reading;
+  private final InternalClients<ConfigNodeService.Client> probing;
   private final SuccessorProbe successors;
   private final List<Endpoint> seeds;
   private final SeenConfigNodes seen;
@@ -92,6 +102,7 @@ public final class LeaderConfigNode implements ConfigNodeClient {
     this.reading =
         new InternalClients<>(
             factory, tls, options.connectTimeoutMs(), options.readAnswerTimeoutMs());
+    this.probing = new InternalClients<>(factory, tls, PROBE_ANSWER_MS_MAX, PROBE_ANSWER_MS_MAX);
     this.successors = new SuccessorProbe(() -> known, tls, options.suspectMs(), clock);
   }
 
@@ -112,22 +123,28 @@ public final class LeaderConfigNode implements ConfigNodeClient {
         node ->
             writing.callFresh(
                 node, successors.patience(node), client -> call.run(RedirectedCall.over(client))),
-        options.totalMs(),
-        false);
+        Kind.CHANGE);
   }
 
   @Override
   public <T> T read(Call<T> call) throws StatusException {
     return ask(
         node -> reading.callIdempotent(node, client -> call.run(RedirectedCall.over(client))),
-        options.readTotalMs(),
-        true);
+        Kind.READ);
+  }
+
+  @Override
+  public <T> T probe(Call<T> call) throws StatusException {
+    return ask(
+        node -> probing.callIdempotent(node, client -> call.run(RedirectedCall.over(client))),
+        Kind.PROBE);
   }
 
   @Override
   public void close() {
     writing.close();
     reading.close();
+    probing.close();
     successors.close();
   }
 
@@ -135,8 +152,10 @@ public final class LeaderConfigNode implements ConfigNodeClient {
     T on(Endpoint node) throws TException;
   }
 
-  private <T> T ask(Attempt<T> attempt, long totalMs, boolean repeatable) throws StatusException {
-    long deadlineMs = clock.nowMs() + totalMs;
+  private <T> T ask(Attempt<T> attempt, Kind kind) throws StatusException {
+    long beganAtMs = clock.nowMs();
+    long deadlineMs = beganAtMs + (kind == Kind.CHANGE ? options.totalMs() : options.readTotalMs());
+    boolean answered = false;
     Map<Endpoint, String> failures = new LinkedHashMap<>();
     while (true) {
       Deque<Endpoint> round = new ArrayDeque<>(candidates());
@@ -148,6 +167,7 @@ public final class LeaderConfigNode implements ConfigNodeClient {
           leader = node;
           return answer;
         } catch (NotLeaderException e) {
+          answered = true;
           failures.put(node, "does not lead");
           if (e.leader() != null && hints++ < HINTS_PER_ROUND_MAX) {
             round.remove(e.leader());
@@ -156,7 +176,7 @@ public final class LeaderConfigNode implements ConfigNodeClient {
         } catch (TException e) {
           failures.put(node, RemoteFailure.text(e));
           failed(node);
-          if (!repeatable && !RemoteFailure.neverSent(e)) {
+          if (kind == Kind.CHANGE && !RemoteFailure.neverSent(e)) {
             throw new StatusException(StatusCode.INTERNAL_ERROR, unknownOutcome(node, e), e);
           }
           LOG.debug("ConfigNode {} failed", text(node), e);
@@ -164,6 +184,10 @@ public final class LeaderConfigNode implements ConfigNodeClient {
         if (clock.nowMs() >= deadlineMs) {
           throw new StatusException(StatusCode.INTERNAL_ERROR, noAnswer(failures));
         }
+      }
+      boolean allRefused = !answered && clock.nowMs() - beganAtMs < PROBE_ANSWER_MS_MAX;
+      if (kind == Kind.PROBE && allRefused) {
+        throw new StatusException(StatusCode.INTERNAL_ERROR, noAnswer(failures));
       }
       pause(failures);
     }

@@ -7,6 +7,7 @@ import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.catalog.CatalogCache;
+import io.sluice.datanode.catalog.CatalogFreshness;
 import io.sluice.datanode.catalog.CatalogIndex;
 import io.sluice.datanode.catalog.Expiry;
 import io.sluice.datanode.membership.ConfigNodeClient;
@@ -26,6 +27,7 @@ public final class CatalogRegions implements ClusterRegions {
   private static final int DEFAULT_DATABASE_NODES = 2;
 
   private final CatalogCache cache;
+  private final CatalogFreshness freshness;
   private final ConfigNodeClient configNode;
   private final Function<UUID, RegionAccess> access;
   private final Expiry expiry;
@@ -42,11 +44,13 @@ public final class CatalogRegions implements ClusterRegions {
    */
   public CatalogRegions(
       CatalogCache cache,
+      CatalogFreshness freshness,
       ConfigNodeClient configNode,
       Function<UUID, RegionAccess> access,
       Expiry expiry,
       ParallelCalls calls) {
     this.cache = cache;
+    this.freshness = freshness;
     this.configNode = configNode;
     this.access = access;
     this.expiry = expiry;
@@ -60,7 +64,7 @@ public final class CatalogRegions implements ClusterRegions {
 
   @Override
   public List<String> databasesOf(List<PathPattern> patterns) {
-    return cache.index().databasesOf(patterns);
+    return leased().databasesOf(patterns);
   }
 
   @Override
@@ -90,7 +94,7 @@ public final class CatalogRegions implements ClusterRegions {
 
   @Override
   public RegionAccess regionForWriting(String device) throws StatusException {
-    Optional<UUID> region = regionOf(cache.index(), device);
+    Optional<UUID> region = regionOf(leased(), device);
     return access.apply(region.isPresent() ? region.get() : regionInNewDatabase(device));
   }
 
@@ -112,6 +116,51 @@ public final class CatalogRegions implements ClusterRegions {
   @Override
   public void refresh() throws StatusException {
     cache.refresh();
+  }
+
+  @Override
+  public void refreshIfReachable() {
+    freshness.refreshIfReachable();
+  }
+
+  @Override
+  public void refreshForRead(List<PathPattern> patterns) throws StatusException {
+    if (!inKnownDatabases(patterns)
+        && !freshness.refreshIfReachable()
+        && cache.index().databasesOf(patterns).isEmpty()) {
+      throw new StatusException(
+          StatusCode.INTERNAL_ERROR,
+          "No ConfigNode answers as leader, and this DataNode knows no database that matches the"
+              + " paths. Try again when a ConfigNode is reachable.");
+    }
+  }
+
+  @Override
+  public void refreshForDeletion(List<PathPattern> patterns) throws StatusException {
+    if (patterns.stream().noneMatch(PathPattern::hasWildcard) && inKnownDatabases(patterns)) {
+      freshness.refreshIfReachable();
+      return;
+    }
+    try {
+      cache.refresh();
+    } catch (StatusException e) {
+      throw new StatusException(
+          e.code(),
+          "Nothing was deleted because this DataNode cannot get the current list of databases. Try"
+              + " again when a ConfigNode is reachable. "
+              + e.getMessage(),
+          e);
+    }
+  }
+
+  private boolean inKnownDatabases(List<PathPattern> patterns) {
+    return patterns.stream().allMatch(leased()::confinesToOneDatabase);
+  }
+
+  /** The catalog without dropped databases; it may lack new ones. */
+  private CatalogIndex leased() {
+    freshness.renewLease();
+    return cache.index();
   }
 
   private UUID regionInNewDatabase(String device) throws StatusException {
@@ -141,7 +190,7 @@ public final class CatalogRegions implements ClusterRegions {
 
   /** Repeats a look-up after refreshing the catalog if it finds nothing at first. */
   private <T> Optional<T> found(Function<CatalogIndex, Optional<T>> lookUp) throws StatusException {
-    Optional<T> found = lookUp.apply(cache.index());
+    Optional<T> found = lookUp.apply(leased());
     if (found.isPresent()) {
       return found;
     }

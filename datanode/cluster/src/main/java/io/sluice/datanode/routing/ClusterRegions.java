@@ -35,4 +35,22 @@ public interface ClusterRegions {
 
   /** Refreshes the catalog, after a statement that changed it. */
   void refresh() throws StatusException;
+
+  /** Makes {@link #catalog} current if a ConfigNode is reachable; otherwise leaves it as it is. */
+  void refreshIfReachable();
+
+  /**
+   * Makes {@link #databasesOf} current for these patterns if a ConfigNode is reachable.
+   *
+   * @throws StatusException if none is reachable and no known database matches
+   */
+  void refreshForRead(List<PathPattern> patterns) throws StatusException;
+
+  /**
+   * Makes {@link #databasesOf} current for these patterns.
+   *
+   * @throws StatusException if no ConfigNode is reachable, unless every pattern is the full path of
+   *     a series in a known database
+   */
+  void refreshForDeletion(List<PathPattern> patterns) throws StatusException;
 }

@@ -52,4 +52,19 @@ public interface ForwardingRegions extends ClusterRegions {
   default void refresh() throws StatusException {
     regions().refresh();
   }
+
+  @Override
+  default void refreshIfReachable() {
+    regions().refreshIfReachable();
+  }
+
+  @Override
+  default void refreshForRead(List<PathPattern> patterns) throws StatusException {
+    regions().refreshForRead(patterns);
+  }
+
+  @Override
+  default void refreshForDeletion(List<PathPattern> patterns) throws StatusException {
+    regions().refreshForDeletion(patterns);
+  }
 }

@@ -10,6 +10,7 @@ import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TrustedTime;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.catalog.CatalogCache;
+import io.sluice.datanode.catalog.CatalogFreshness;
 import io.sluice.datanode.catalog.Expiry;
 import io.sluice.datanode.internal.client.ThriftPeers;
 import io.sluice.datanode.internal.server.FakeContinuousRuns;
@@ -31,6 +32,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -141,8 +143,13 @@ public abstract class LoopbackNode {
         new Expiry(
             catalog::index,
             new TrustedTime(WallClock.SYSTEM, MonotonicClock.SYSTEM, 0, TrustedTime.UNKNOWN));
+    ExecutorService refresher = Executors.newSingleThreadExecutor();
+    open.push(refresher::shutdownNow);
+    CatalogFreshness freshness =
+        new CatalogFreshness(catalog::probe, refresher, MonotonicClock.SYSTEM);
     clusterRegions =
-        new CatalogRegions(catalog, client, routes::to, expiry, closing(new ParallelCalls(2, 2)));
+        new CatalogRegions(
+            catalog, freshness, client, routes::to, expiry, closing(new ParallelCalls(2, 2)));
   }
 
   /** Starts serving calls. */

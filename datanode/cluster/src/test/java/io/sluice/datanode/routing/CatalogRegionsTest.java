@@ -153,7 +153,9 @@ class CatalogRegionsTest {
           catalog.getDatabases().clear();
         });
 
-    cache.refresh();
+    assertThatExceptionOfType(StatusException.class)
+        .isThrownBy(cache::refresh)
+        .withMessageContaining("already has version " + newest);
 
     assertThat(cache.catalog().getVersion()).isEqualTo(newest);
     assertThat(cache.catalog().getDatabases()).hasSize(1);

@@ -33,6 +33,7 @@ public final class SeriesTypes {
   private final Templates templates;
   private final Cache<String, Known> devices =
       Caffeine.newBuilder().maximumSize(DEVICES_MAX).expireAfterWrite(USED_FOR).build();
+  private volatile long catalogVersion;
 
   public SeriesTypes(ClusterRegions regions, Templates templates) {
     this.regions = regions;
@@ -53,6 +54,7 @@ public final class SeriesTypes {
    * others.
    */
   Known of(String device, Collection<String> measurements) throws StatusException {
+    forgetAfterCatalogChange();
     Known known = devices.get(device, absent -> Known.NOTHING);
     List<PathPattern> missing = new ArrayList<>();
     for (String measurement : measurements) {
@@ -63,6 +65,15 @@ public final class SeriesTypes {
     return missing.isEmpty()
         ? known
         : withTemplate(with(known, device, missing), device, measurements);
+  }
+
+  /** Another node may have dropped a database, whose types must not pass to its successor. */
+  private void forgetAfterCatalogChange() {
+    long version = regions.catalog().getVersion();
+    if (version != catalogVersion) {
+      forgetAll();
+      catalogVersion = version;
+    }
   }
 
   private Known withTemplate(Known known, String device, Collection<String> measurements) {

@@ -269,6 +269,21 @@ public final class FakeCluster implements ClusterRegions {
     refreshes++;
   }
 
+  @Override
+  public void refreshIfReachable() {
+    refresh();
+  }
+
+  @Override
+  public void refreshForRead(List<PathPattern> patterns) {
+    refresh();
+  }
+
+  @Override
+  public void refreshForDeletion(List<PathPattern> patterns) {
+    refresh();
+  }
+
   private final class Client implements ConfigNodeClient {
     @Override
     public <T> T call(Call<T> call) throws StatusException {

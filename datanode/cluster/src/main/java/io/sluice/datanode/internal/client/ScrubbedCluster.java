@@ -26,6 +26,8 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.thrift.TException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Has the DataNodes look at the sealed files of regions, all at the same time, and gathers what
@@ -33,6 +35,8 @@ import org.apache.thrift.TException;
  * slowest node.
  */
 public final class ScrubbedCluster {
+  private static final Logger LOG = LoggerFactory.getLogger(ScrubbedCluster.class);
+
   /** A node that has not answered for so long is left out. */
   private static final long SILENT_MS_MAX = 20_000;
 
@@ -103,6 +107,11 @@ public final class ScrubbedCluster {
 
   private List<RegionInfo> regions(Collection<Integer> numbers) throws StatusException {
     if (numbers.isEmpty()) {
+      try {
+        catalog.probe();
+      } catch (StatusException e) {
+        LOG.warn("SCRUB checks only the regions that this DataNode knows: {}", e.getMessage());
+      }
       return catalog.catalog().getRegions();
     }
     Map<Integer, RegionInfo> known = known();

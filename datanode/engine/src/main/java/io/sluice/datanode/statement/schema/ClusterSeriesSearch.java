@@ -20,23 +20,13 @@ final class ClusterSeriesSearch {
   record Found(SeriesInfo series, String database, RegionAccess region) {}
 
   /**
-   * Series that any pattern matches, by path or alias, once, ordered by key. When there is none,
-   * the catalog is fetched again: another node may just have created the database.
+   * Series that any pattern matches, by path or alias, once, ordered by key.
    *
    * @param filter null for all
    */
   static List<Found> matching(ClusterRegions regions, List<PathPattern> patterns, Filter filter)
       throws StatusException {
-    List<Found> found = known(regions, patterns, filter);
-    if (found.isEmpty()) {
-      regions.refresh();
-      return known(regions, patterns, filter);
-    }
-    return found;
-  }
-
-  private static List<Found> known(
-      ClusterRegions regions, List<PathPattern> patterns, Filter filter) throws StatusException {
+    regions.refreshForRead(patterns);
     TagFilter wanted =
         filter instanceof Filter.Tag tag
             ? new TagFilter(tag.key(), tag.value(), tag.contains())

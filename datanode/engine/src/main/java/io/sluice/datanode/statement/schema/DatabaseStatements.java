@@ -54,6 +54,7 @@ public final class DatabaseStatements {
       delete(drop.patterns().stream().map(PathPattern::of).toList());
       return new StatementResult.Done();
     }
+    regions.refreshIfReachable();
     if (statement instanceof DatabaseStatement.Show show) {
       return show(PathPattern.of(show.pattern()), show.details())
           .slice(show.rows().limit(), show.rows().offset())
@@ -247,6 +248,7 @@ public final class DatabaseStatements {
   public StatementResult flush(ClusterStatement.Flush flush) throws StatusException {
     List<String> names = flush.databases().stream().map(path -> String.join(".", path)).toList();
     if (names.isEmpty()) {
+      regions.refreshIfReachable();
       names = regions.catalog().getDatabases().stream().map(DatabaseInfo::getName).toList();
     } else {
       for (String name : names) {

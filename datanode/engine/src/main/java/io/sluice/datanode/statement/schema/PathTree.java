@@ -40,6 +40,7 @@ final class PathTree {
 
   /** Paths one node below those that the pattern matches, with their types. */
   Map<String, NodeType> children(PathPattern pattern) throws StatusException {
+    regions.refreshIfReachable();
     TreeMap<String, NodeType> children = new TreeMap<>();
     for (DatabaseInfo database : regions.catalog().getDatabases()) {
       List<String> nodes = PathPattern.split(database.getName());
@@ -83,6 +84,7 @@ final class PathTree {
    * @param level 0 for root
    */
   int nodes(PathPattern pattern, int level) throws StatusException {
+    regions.refreshIfReachable();
     List<List<String>> paths = new ArrayList<>();
     for (DatabaseInfo database : regions.catalog().getDatabases()) {
       paths.add(PathPattern.split(database.getName()));

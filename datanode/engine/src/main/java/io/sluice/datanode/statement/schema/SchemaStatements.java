@@ -205,6 +205,7 @@ public final class SchemaStatements {
    * @throws StatusException 508 when a pattern matches nothing else; nothing is removed then
    */
   public void deleteSeries(List<PathPattern> patterns) throws StatusException {
+    regions.refreshForDeletion(patterns);
     List<SelectedSeries.Found> found = SelectedSeries.matching(regions, patterns);
     List<SelectedSeries.Found> removed = templated.without(found);
     for (PathPattern pattern : patterns) {
@@ -240,6 +241,7 @@ public final class SchemaStatements {
       throw new StatusException(
           StatusCode.SEMANTIC_ERROR, "the range of time to delete ends before it begins");
     }
+    regions.refreshForDeletion(patterns);
     List<SelectedSeries.Found> found = SelectedSeries.matching(regions, patterns);
     for (PathPattern pattern : patterns) {
       if (found.stream().noneMatch(one -> pattern.matches(one.series().key().path()))) {

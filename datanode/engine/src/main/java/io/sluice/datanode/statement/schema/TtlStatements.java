@@ -47,6 +47,7 @@ public final class TtlStatements {
   }
 
   private StatementResult show(List<PathPattern> patterns) {
+    regions.refreshIfReachable();
     ResultTable table = new ResultTable().text("Database").columns(TSDataType.INT64, "TTL");
     regions.catalog().getDatabases().stream()
         .filter(info -> patterns.stream().anyMatch(pattern -> pattern.matches(info.getName())))

@@ -65,22 +65,10 @@ public final class SelectedSeries {
         regions, List.copyOf(patterns), wild ? WildcardOrder.of(found) : found);
   }
 
-  /**
-   * Every series that matches any of the patterns, once, ordered by key. When there is none, the
-   * catalog is fetched again: another node may just have created the database.
-   */
+  /** Every series that matches any of the patterns, once, ordered by key. */
   public static List<Found> matching(ClusterRegions regions, List<PathPattern> patterns)
       throws StatusException {
-    List<Found> found = known(regions, patterns);
-    if (found.isEmpty()) {
-      regions.refresh();
-      found = known(regions, patterns);
-    }
-    return found;
-  }
-
-  private static List<Found> known(ClusterRegions regions, List<PathPattern> patterns)
-      throws StatusException {
+    regions.refreshForRead(patterns);
     List<Asked> asked = new ArrayList<>();
     for (String database : regions.databasesOf(patterns)) {
       regions.regions(database).forEach(region -> asked.add(new Asked(database, region)));

@@ -1,0 +1,83 @@
+package io.sluice.datanode.routing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.sluice.common.Patience;
+import io.sluice.common.path.PathPattern;
+import io.sluice.common.status.StatusException;
+import io.sluice.datanode.loopback.ClusterOfFakes;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A DataNode that knows {@code root.old} and has not heard that another created {@code root.b}. */
+@Tag("slow")
+class CurrentCatalogTest {
+  @TempDir Path folder;
+  private ClusterOfFakes cluster;
+  private CatalogRegions stale;
+
+  @BeforeEach
+  void open() throws Exception {
+    cluster = new ClusterOfFakes(folder, 2);
+    stale = cluster.nodes.get(0).clusterRegions;
+    stale.regionForWriting("root.old.d");
+    cluster.nodes.get(1).clusterRegions.regionForWriting("root.b.d");
+  }
+
+  @AfterEach
+  void close() {
+    cluster.close();
+  }
+
+  private static List<PathPattern> patterns(String... texts) {
+    return Stream.of(texts).map(PathPattern::parse).toList();
+  }
+
+  @Test
+  void aReadFindsTheNewDatabase() throws Exception {
+    List<PathPattern> oldAndNew = patterns("root.old.d.s", "root.b.d.s");
+    stale.refreshForRead(oldAndNew);
+    assertThat(stale.databasesOf(oldAndNew)).containsExactly("root.b", "root.old");
+  }
+
+  @Test
+  void aDeletionFindsTheNewDatabase() throws Exception {
+    stale.refreshForDeletion(patterns("root.*.d.s"));
+    assertThat(stale.databasesOf(patterns("root.*.d.s"))).containsExactly("root.b", "root.old");
+  }
+
+  @Test
+  void withoutALeaderReadsContinueAndWildcardDeletionsFail() throws Exception {
+    cluster.configNode.leads = false;
+
+    stale.refreshForRead(patterns("root.**"));
+    assertThat(stale.databasesOf(patterns("root.**"))).contains("root.old");
+    stale.refreshForDeletion(patterns("root.old.d.s"));
+    assertThatExceptionOfType(StatusException.class)
+        .isThrownBy(() -> stale.refreshForRead(patterns("root.unknown.**")))
+        .withMessageContaining("knows no database");
+    assertThatExceptionOfType(StatusException.class)
+        .isThrownBy(() -> stale.refreshForDeletion(patterns("root.**")))
+        .withMessageStartingWith("Nothing was deleted");
+  }
+
+  @Test
+  void writesLeaveADroppedDatabaseEvenIfNoHeartbeatArrives() throws Exception {
+    UUID dropped = stale.regionForWriting("root.old.d").id();
+    cluster.configNode.change(
+        catalog -> {
+          catalog.getDatabases().clear();
+          catalog.getRegions().clear();
+        });
+
+    Patience.await().until(() -> !stale.regionForWriting("root.old.d").id().equals(dropped));
+  }
+}
