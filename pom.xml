@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.sluice</groupId>
   <artifactId>sluice-parent</artifactId>
-  <version>0.1.0</version>
+  <version>0.3.0</version>
   <packaging>pom</packaging>
   <name>Sluice</name>
   <description>A time-series cluster that moves data from edge to cloud and never loses a point on the way.</description>
@@ -61,7 +61,14 @@
     <argLine/>
     <!-- Test classes at once, each in a JVM of its own. -->
     <ut.forks>2</ut.forks>
-    <skipITs>false</skipITs>
+    <!-- Classes tagged "slow" run in the integration-test phase, so that `mvn test` stays short. -->
+    <ut.excludedGroups>slow</ut.excludedGroups>
+    <slow.skip>${skipITs}</slow.skip>
+    <skipTests>false</skipTests>
+    <skipITs>${skipTests}</skipITs>
+    <!-- Lint categories that only newer compilers know and that are turned off: see the jdk-* profiles. -->
+    <lint.newer/>
+    <jvm.extra/>
     <!-- Kinds of statement that KilledAtEveryStepIT kills at each milestone of; there are four. -->
     <kills.each>2</kills.each>
   </properties>
@@ -145,9 +152,8 @@
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <!-- processing: no annotation processors here; classfile: third-party jars; serial: exceptions only;
-                   try: a resource held only for its scope is a habit here;
-                   this-escape exists from JDK 21 on and generated parsers trip it. -->
-              <arg>-Xlint:all,-processing,-classfile,-serial,-options,-try</arg>
+                   try: a resource held only for its scope is a habit here. -->
+              <arg>-Xlint:all,-processing,-classfile,-serial,-options,-try${lint.newer}</arg>
               <arg>-Werror</arg>
             </compilerArgs>
           </configuration>
@@ -167,6 +173,18 @@
               <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
             </systemPropertyVariables>
           </configuration>
+          <executions>
+            <execution>
+              <id>default-test</id>
+              <configuration><excludedGroups>${ut.excludedGroups}</excludedGroups></configuration>
+            </execution>
+            <execution>
+              <id>slow-tests</id>
+              <phase>integration-test</phase>
+              <goals><goal>test</goal></goals>
+              <configuration><groups>slow</groups><skip>${slow.skip}</skip></configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version>
@@ -233,6 +251,7 @@
       <id>fuzz</id>
       <properties>
         <test>*SimulationTest</test>
+        <ut.excludedGroups/>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <skipITs>true</skipITs>
       </properties>
@@ -242,6 +261,7 @@
       <id>crash</id>
       <properties>
         <test>LayersTest</test>
+        <slow.skip>true</slow.skip>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <it.test>CrashStatesIT</it.test>
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
@@ -252,6 +272,7 @@
       <id>kill</id>
       <properties>
         <test>LayersTest</test>
+        <slow.skip>true</slow.skip>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <it.test>KilledAtEveryStepIT</it.test>
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
@@ -263,27 +284,35 @@
       <id>long</id>
       <properties>
         <test>LayersTest</test>
+        <slow.skip>true</slow.skip>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
     </profile>
+    <!-- -Dtest=NAME runs that class in the test phase, also if it is tagged "slow". -->
     <profile>
-      <id>jdk-lint-newer</id>
-      <activation><jdk>[21,)</jdk></activation>
-      <properties><jvm.extra>--enable-native-access=ALL-UNNAMED</jvm.extra></properties>
-      <build>
-        <pluginManagement><plugins><plugin>
-          <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
-          <configuration><compilerArgs combine.self="override">
-            <!-- Newer compilers warn of more, also in generated code: warnings are errors on the 17 line. -->
-            <arg>-Xlint:none</arg>
-          </compilerArgs></configuration>
-        </plugin></plugins></pluginManagement>
-      </build>
+      <id>named-tests</id>
+      <activation><property><name>test</name></property></activation>
+      <properties>
+        <ut.excludedGroups/>
+        <slow.skip>true</slow.skip>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
+      </properties>
     </profile>
+    <!-- this-escape: the constructors of generated parsers and Thrift structs trigger it. -->
     <profile>
-      <id>jdk-17-line</id>
-      <activation><jdk>[17,21)</jdk></activation>
-      <properties><jvm.extra/></properties>
+      <id>jdk-21</id>
+      <activation><jdk>[21,)</jdk></activation>
+      <properties>
+        <lint.newer>,-this-escape</lint.newer>
+        <jvm.extra>--enable-native-access=ALL-UNNAMED</jvm.extra>
+      </properties>
+    </profile>
+    <!-- dangling-doc-comments: the header of every file that Thrift generates triggers it. -->
+    <profile>
+      <id>jdk-23</id>
+      <activation><jdk>[23,)</jdk></activation>
+      <properties><lint.newer>,-this-escape,-dangling-doc-comments</lint.newer></properties>
     </profile>
   </profiles>
 </project>

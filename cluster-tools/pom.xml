@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.sluice</groupId><artifactId>sluice-parent</artifactId><version>0.1.0</version></parent>
+  <parent><groupId>io.sluice</groupId><artifactId>sluice-parent</artifactId><version>0.3.0</version></parent>
   <artifactId>sluice-cluster-tools</artifactId>
   <name>Sluice cluster-tools</name>
   <description>Starts clusters as processes on loopback: the demo, the benchmark, the storm of kills, and the tests' clusters.</description>
@@ -30,6 +30,21 @@
 
   <build>
     <plugins>
+      <!-- Jars of an earlier build must not stay on the class path when a version changes. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>earlier-jars</id>
+            <phase>prepare-package</phase>
+            <goals><goal>clean</goal></goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets><fileset><directory>${project.build.directory}/lib</directory><includes><include>**/sluice-*.jar</include></includes><excludes><exclude>**/sluice-*-${project.version}.jar</exclude></excludes></fileset></filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- The bundled libraries with their licenses. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId>
