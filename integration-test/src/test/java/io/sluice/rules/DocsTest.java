@@ -2,19 +2,20 @@ package io.sluice.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.config.Parameter;
+import io.sluice.common.config.Settings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that documentation and examples match the code. */
 class DocsTest {
@@ -62,17 +63,15 @@ class DocsTest {
     assertThat(classes).containsAll(named);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"common", "confignode", "datanode"})
-  void theExampleDiffersFromTheShippedFilesInItsNameAndPortsOnly(String role) throws IOException {
-    String file = "iotdb-" + role + ".properties";
-    assertThat(withoutNameAndPorts(ROOT.resolve("docs/examples/cloud-conf").resolve(file)))
-        .isEqualTo(withoutNameAndPorts(ROOT.resolve("conf").resolve(file)));
-  }
+  @Test
+  void theCloudExampleOverridesOnlyTheClusterNameAndThePorts() throws Exception {
+    Settings shipped = Settings.read(ROOT.resolve("conf"), ROOT, Map.of());
+    Settings example = Settings.read(ROOT.resolve("docs/examples/cloud-conf"), ROOT, Map.of());
 
-  private static List<String> withoutNameAndPorts(Path file) throws IOException {
-    return Files.readAllLines(file).stream()
-        .map(line -> line.replaceFirst("^(cluster_name|\\w+_port|\\w+_node_list)=.*", "$1"))
-        .toList();
+    assertThat(example.warnings()).isEmpty();
+    assertThat(example.differencesTo(shipped))
+        .extracting(Parameter::key)
+        .contains("cluster_name", "dn_rpc_port")
+        .allMatch(key -> key.matches("cluster_name|\\w+_port|\\w+_node_list"));
   }
 }
