@@ -5,6 +5,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -27,14 +28,19 @@ class LayersTest {
           .withImportOption(new ImportOption.DoNotIncludeTests())
           .importPackages("io.sluice");
 
+  /** Fails also if one of our own packages is empty, so that a move cannot disable a rule. */
   private static void never(String from, String... to) {
+    for (String target : to) {
+      if (target.startsWith("io.sluice")) {
+        assertThat(SLUICE.that(resideInAnyPackage(target))).as("classes in " + target).isNotEmpty();
+      }
+    }
     noClasses()
         .that()
         .resideInAPackage(from)
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(to)
-        .allowEmptyShould(true)
         .check(SLUICE);
   }
 

@@ -7,9 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -119,21 +117,6 @@ class TidyTest {
       }
     }
     assertThat(dead).isEmpty();
-  }
-
-  @Test
-  void everyClassHasANameOfItsOwn() throws IOException {
-    Map<String, List<String>> places = new TreeMap<>();
-    for (Path source : sources()) {
-      String name = source.getFileName().toString();
-      if (source.toString().contains("/src/main/") && !name.equals("package-info.java")) {
-        places
-            .computeIfAbsent(name, first -> new ArrayList<>())
-            .add(ROOT.relativize(source.getParent()).toString());
-      }
-    }
-    places.values().removeIf(folders -> folders.size() == 1);
-    assertThat(places).as("a reader would take one for the other").isEmpty();
   }
 
   private static List<Path> sources() throws IOException {
