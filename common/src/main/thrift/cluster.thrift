@@ -118,6 +118,18 @@ struct TemplatePathInfo {
   3: required i64 generation
 }
 
+struct NodeFeatureLevel {
+  /** For messages: kind, id and internal address. */
+  1: required string name
+  /** The highest level that the node supports; 0 if it has not answered. */
+  2: required i32 level
+}
+/** The cluster feature level, and the nodes that hold it down. */
+struct FeatureLevelInfo {
+  1: required i32 level
+  2: required list<NodeFeatureLevel> olderNodes
+}
+
 /** What every DataNode caches: where everything is, and who may log in. Any change raises version. */
 struct Catalog {
   1: required i64 version
@@ -132,13 +144,15 @@ struct Catalog {
   9: optional list<UserInfo> users
   /** Not among the regions; absent: none. */
   10: optional list<PartingRegion> partings
-  /** Absent: a ConfigNode of before, which has none. */
+  /** Absent only if the ConfigNode runs 0.1.0. */
   13: optional list<TemplateInfo> templates
   14: optional list<TemplatePathInfo> templatePaths
   /** Absent: none. */
   11: optional list<RoleInfo> roles
   /** Classes of users' functions by name in upper case; absent: none. */
   15: optional map<string, string> functions
+  /** Only in the answer to a registration, since 0.3.0. Heartbeats keep it current. */
+  16: optional FeatureLevelInfo features
 }
 
 /** What is to be done to a catalog so that it is a later one. A whole list that is absent stays as it is. */
@@ -295,6 +309,8 @@ struct RegisterConfigNodeReq {
   3: optional string clusterId            // of a restarting node
   /** Drawn at each start of the process: tells a copied folder from the original. */
   4: optional i64 processId
+  /** The highest feature level that the node supports; absent before 0.3.0. */
+  5: optional i32 featureLevel
 }
 struct RegisterConfigNodeResp {
   1: required Status status
@@ -309,6 +325,8 @@ struct RegisterDataNodeReq {
   3: optional string clusterId          // of a restarting node
   /** Drawn at each start of the process: tells a copied folder from the original. */
   4: optional i64 processId
+  /** The highest feature level that the node supports; absent before 0.3.0. */
+  5: optional i32 featureLevel
 }
 struct RegisterDataNodeResp {
   1: required Status status
@@ -352,7 +370,7 @@ struct CreateDatabaseReq {
   1: required string name
   2: required bool ifNotExists
   3: optional i32 dataReplicationFactor
-  /** Above 0; absent: points never expire. A ConfigNode of an older release does not know it. */
+  /** Above 0; absent: points never expire. A ConfigNode of 0.1.0 ignores it. */
   4: optional i64 ttlMs
 }
 /** Options of a sink; what is absent stays as it is. */
@@ -402,6 +420,8 @@ struct IdentityResp {
   4: required i64 processId
   /** It knows the records of regions in shared logs. */
   5: optional bool sharedLogs
+  /** The highest feature level that the node supports; absent before 0.3.0. */
+  6: optional i32 featureLevel
 }
 
 struct PrivilegesReq {
@@ -444,9 +464,9 @@ service ConfigNodeService {
   RegisterConfigNodeResp registerConfigNode(1: RegisterConfigNodeReq req)
   RegisterDataNodeResp registerDataNode(1: RegisterDataNodeReq req)
   /** knownVersion -1 asks for the whole catalog. */
-  /** changes: the answer may be a change of the version that the caller has. One of before does not say it. */
+  /** changes: the answer may be a change of the version that the caller has. A DataNode of 0.1.0 does not set it. */
   CatalogResp getCatalog(1: i64 knownVersion, 2: bool changes)
-  /** nodesOnly: the answer may leave out databases, regions and all about them. A ConfigNode of before does not. */
+  /** nodesOnly: the answer may leave out databases, regions and all about them. A ConfigNode of 0.1.0 does not. */
   ClusterStateResp getClusterState(1: bool nodesOnly)
   VariablesResp getVariables()
 
@@ -525,6 +545,8 @@ struct HeartbeatReq {
   3: required i64 pipeTableVersion
   4: required list<ConfigNodeLocation> configNodes
   5: required i64 sentAtMs
+  /** Absent before 0.3.0. */
+  6: optional FeatureLevelInfo features
 }
 /** A DataNode that takes part in a region, at the address of its Raft server. */
 struct RegionPeer {
@@ -551,7 +573,7 @@ struct HeartbeatResp {
   1: required Status status
   2: required i32 nodeId
   3: required i64 pipeTableVersion
-  /** Ids of the regions with a log of their own that this node leads, for older ConfigNodes: replicas say the same. */
+  /** Ids of the regions with a log of their own that this node leads, for ConfigNodes of 0.1.0: replicas say the same. */
   4: required list<i32> ledRegions
   5: required list<PipeReport> pipes
   6: required bool readOnly
@@ -565,6 +587,10 @@ struct HeartbeatResp {
   10: optional i32 replicasMax
   /** It can hold regions in shared logs. */
   11: optional bool sharedLogs
+  /** The highest feature level that the node supports; absent before 0.3.0. */
+  12: optional i32 featureLevel
+  /** The cluster feature level by which the node works; absent before 0.3.0. */
+  13: optional i32 clusterFeatureLevel
 }
 
 struct FeedDetailsResp {
@@ -631,7 +657,7 @@ struct ProposeResp {
 struct SeriesQuery {
   1: required string region      // UUID
   2: required list<string> patterns
-  /** Only series with this tag; a node of before does not know it, nor has it any. */
+  /** Only series with this tag; a node of 0.1.0 ignores it, and has no tags. */
   3: optional string tagKey
   4: optional string tagValue
   5: optional bool tagContains   // a part of the value is enough

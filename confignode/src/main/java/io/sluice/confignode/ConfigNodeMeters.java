@@ -23,6 +23,9 @@ final class ConfigNodeMeters {
     Gauge.builder("sluice.metadata.revision", () -> group.image().revision())
         .description("log entries that took effect, as replayed here")
         .register(registry);
+    Gauge.builder("sluice.cluster.feature.level", () -> group.image().featureLevel())
+        .description("the cluster feature level")
+        .register(registry);
     Gauge.builder("sluice.pipe.busy", () -> leading.duties().map(LeaderTasks::pipesBusy).orElse(0))
         .description("pipes with a statement under way or waiting; 0 on those that do not lead")
         .register(registry);

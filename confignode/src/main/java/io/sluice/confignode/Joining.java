@@ -1,5 +1,6 @@
 package io.sluice.confignode;
 
+import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.net.InternalClients;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.rpc.ConfigNodeLocation;
@@ -55,7 +56,9 @@ final class Joining implements AutoCloseable {
       long timeoutMs)
       throws IOException, InterruptedException {
     RegisterConfigNodeReq request =
-        new RegisterConfigNodeReq(clusterName, self).setProcessId(processId);
+        new RegisterConfigNodeReq(clusterName, self)
+            .setProcessId(processId)
+            .setFeatureLevel(FeatureLevels.SUPPORTED);
     if (clusterId != null) {
       request.setClusterId(clusterId.toString());
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.CatalogResp;
@@ -235,8 +236,8 @@ class ConfigNodeTest {
     TemplateInfo truck =
         new TemplateInfo("truck", true, List.of(new TemplateMeasurement("speed", 4, 8, 1)));
     ClusterImage before;
-    try (FakeDataNode one = new FakeDataNode();
-        FakeDataNode two = new FakeDataNode()) {
+    try (FakeDataNode one = FakeDataNode.atLevel(FeatureLevels.SUPPORTED);
+        FakeDataNode two = FakeDataNode.atLevel(FeatureLevels.SUPPORTED)) {
       try (ConfigNode node = started(initialMember());
           TestClient client = new TestClient(node.internal())) {
         client.register(one, "edge");
@@ -275,8 +276,8 @@ class ConfigNodeTest {
   void continuousQueriesGoOnWhereTheyWere() throws Exception {
     ContinuousQueryInfo query =
         new ContinuousQueryInfo("q", "CREATE ...", "Z", "root", 100, 100, 0, false);
-    try (FakeDataNode one = new FakeDataNode();
-        FakeDataNode two = new FakeDataNode()) {
+    try (FakeDataNode one = FakeDataNode.atLevel(FeatureLevels.SUPPORTED);
+        FakeDataNode two = FakeDataNode.atLevel(FeatureLevels.SUPPORTED)) {
       try (ConfigNode node = started(initialMember());
           TestClient client = new TestClient(node.internal())) {
         client.register(one, "edge");

@@ -1,5 +1,6 @@
 package io.sluice.confignode;
 
+import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.net.InternalServer;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.rpc.ChangeRegionMembersReq;
@@ -77,8 +78,11 @@ final class FakeDataNode implements AutoCloseable {
   private final FakeReplicas groups;
   volatile long processId = 1;
 
-  /** As one of a release that knows them. */
-  volatile boolean sharedLogs;
+  /** The feature level of the version that this node imitates. */
+  volatile int featureLevel = FeatureLevels.OF_0_1_0;
+
+  /** The cluster feature level that this node reports, if it imitates 0.3.0 or later. */
+  volatile int clusterFeatureLevel = FeatureLevels.OF_0_1_0;
 
   FakeDataNode() throws IOException {
     this(new FakeReplicas());
@@ -89,6 +93,12 @@ final class FakeDataNode implements AutoCloseable {
     this.groups = groups;
     server = serve(0);
     port = server.port();
+  }
+
+  static FakeDataNode atLevel(int featureLevel) throws IOException {
+    FakeDataNode node = new FakeDataNode();
+    node.featureLevel = featureLevel;
+    return node;
   }
 
   private InternalServer serve(int wanted) throws IOException {
@@ -118,6 +128,10 @@ final class FakeDataNode implements AutoCloseable {
         new Endpoint("127.0.0.1", port));
   }
 
+  boolean reportsFeatureLevel() {
+    return featureLevel > FeatureLevels.OF_0_2_0;
+  }
+
   int port() {
     return port;
   }
@@ -130,16 +144,20 @@ final class FakeDataNode implements AutoCloseable {
     if (method.equals("heartbeat")) {
       heartbeats.incrementAndGet();
       HeartbeatReq question = (HeartbeatReq) arguments[0];
-      return new HeartbeatResp(
-              question.getClusterId().isEmpty() ? new Status(301, "no cluster") : OK,
-              id,
-              tableVersion,
-              List.of(),
-              reports,
-              readOnly)
-          .setReplicas(groups.states(id))
-          .setProcessId(processId)
-          .setSharedLogs(sharedLogs);
+      HeartbeatResp answer =
+          new HeartbeatResp(
+                  question.getClusterId().isEmpty() ? new Status(301, "no cluster") : OK,
+                  id,
+                  tableVersion,
+                  List.of(),
+                  reports,
+                  readOnly)
+              .setReplicas(groups.states(id))
+              .setProcessId(processId)
+              .setSharedLogs(featureLevel >= FeatureLevels.OF_0_2_0);
+      return reportsFeatureLevel()
+          ? answer.setFeatureLevel(featureLevel).setClusterFeatureLevel(clusterFeatureLevel)
+          : answer;
     }
     if (refusal != null) {
       if (method.equals("runningSettings")) {

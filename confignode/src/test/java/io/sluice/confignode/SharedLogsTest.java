@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.ClusterStateResp;
 import io.sluice.common.rpc.CreateDatabaseReq;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.rpc.ReplicaStatus;
 import io.sluice.common.rpc.ReplicaView;
-import io.sluice.confignode.core.metadata.Region;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +40,7 @@ class SharedLogsTest {
     client = new TestClient(node.internal());
     for (int i = 0; i < 3; i++) {
       FakeDataNode fake = new FakeDataNode(groups);
-      fake.sharedLogs = true;
+      fake.featureLevel = FeatureLevels.SUPPORTED;
       fakes.add(fake);
       assertThat(client.register(fake, "edge").getStatus().getCode()).isEqualTo(200);
     }
@@ -125,20 +125,5 @@ class SharedLogsTest {
         .filteredOn(one -> one.getLog().equals(region.getLog()))
         .hasSize(2)
         .allSatisfy(one -> assertThat(one.getReplicas()).containsExactly(to));
-  }
-
-  /** It could hold none of theirs. */
-  @Test
-  void withADataNodeOfAnOlderReleaseEachRegionHasALogOfItsOwn() throws Exception {
-    fakes.get(1).sharedLogs = false;
-    await()
-        .untilAsserted(
-            () -> {
-              String name = "root.d" + node.image().databases().databases().size();
-              create(name, 1);
-              int last = node.image().databases().databases().get(name).regionIds().get(0);
-              assertThat(node.image().databases().regions().get(last).log())
-                  .isEqualTo(Region.OWN_LOG);
-            });
   }
 }

@@ -53,12 +53,12 @@ final class TestClient implements AutoCloseable {
   }
 
   RegisterDataNodeResp register(FakeDataNode dataNode, String cluster) throws TException {
-    RegisterDataNodeResp answer =
-        call(
-            c ->
-                c.registerDataNode(
-                    new RegisterDataNodeReq(cluster, dataNode.location())
-                        .setProcessId(dataNode.processId)));
+    RegisterDataNodeReq request =
+        new RegisterDataNodeReq(cluster, dataNode.location()).setProcessId(dataNode.processId);
+    if (dataNode.reportsFeatureLevel()) {
+      request.setFeatureLevel(dataNode.featureLevel);
+    }
+    RegisterDataNodeResp answer = call(c -> c.registerDataNode(request));
     if (answer.getStatus().getCode() == 200) {
       dataNode.id = answer.getNodeId();
     }

@@ -43,6 +43,7 @@ final class Heartbeats implements AutoCloseable {
   private final Supplier<ClusterImage> image;
   private final DataNodeCalls calls;
   private final NodeHealth health;
+  private final FeatureLevelTracker featureLevels;
   private final MonotonicClock clock;
   private final WallClock wallClock;
   private final ScheduledExecutorService timer =
@@ -61,11 +62,13 @@ final class Heartbeats implements AutoCloseable {
       Supplier<ClusterImage> image,
       DataNodeCalls calls,
       NodeHealth health,
+      FeatureLevelTracker featureLevels,
       MonotonicClock clock,
       WallClock wallClock) {
     this.image = image;
     this.calls = calls;
     this.health = health;
+    this.featureLevels = featureLevels;
     this.clock = clock;
     this.wallClock = wallClock;
   }
@@ -111,6 +114,10 @@ final class Heartbeats implements AutoCloseable {
 
   /** Completed when it is not its turn. */
   private CompletableFuture<Void> ask(DataNodeMember node) {
+    if (featureLevels.isTooOld(node.id())) {
+      // Without heartbeats the node registers again, is refused, and stops.
+      return CompletableFuture.completedFuture(null);
+    }
     HeartbeatTurns its = turns.computeIfAbsent(node.id(), id -> new HeartbeatTurns());
     long turn = its.begin(clock.nowMs());
     if (turn == HeartbeatTurns.NONE) {
@@ -131,11 +138,22 @@ final class Heartbeats implements AutoCloseable {
     boolean behind = false;
     try {
       ClusterImage now = image.get();
-      HeartbeatReq question = ImageConverter.heartbeat(now, wallClock.nowMs());
+      HeartbeatReq question =
+          ImageConverter.heartbeat(now, wallClock.nowMs())
+              .setFeatures(featureLevels.current().toWire());
       HeartbeatResp answer = calls.heartbeat(node, client -> client.heartbeat(question));
       if (answer.getStatus().getCode() != StatusCode.SUCCESS || answer.getNodeId() != node.id()) {
         failed(node, "it answered as node " + answer.getNodeId() + ": " + answer.getStatus());
       } else if (its.isNews(turn)) {
+        featureLevels.answered(node.id(), answer);
+        if (featureLevels.isTooOld(node.id())) {
+          LOG.error(
+              "DataNode {} at {} is too old for cluster feature level {} and is refused. Upgrade it.",
+              node.id(),
+              node.internal(),
+              now.featureLevel());
+          return;
+        }
         health.answered(node.id(), answer);
         if (silent.remove(node.id())) {
           LOG.info("DataNode {} at {} answers again", node.id(), node.internal());

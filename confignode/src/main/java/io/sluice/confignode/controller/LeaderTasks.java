@@ -1,6 +1,9 @@
 package io.sluice.confignode.controller;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.common.feature.ClusterFeatures;
+import io.sluice.common.feature.Feature;
+import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
@@ -19,9 +22,9 @@ import io.sluice.confignode.raft.MetadataGroup;
 import io.sluice.confignode.raft.NotLeadingException;
 import io.sluice.confignode.raft.UnknownOutcomeException;
 import java.io.IOException;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -98,7 +101,7 @@ public final class LeaderTasks implements AutoCloseable {
   private final Heartbeats heartbeats;
   private final CatalogBroadcast broadcast;
   private final UnresponsiveNodes silence;
-  private final SharedLogSupport sharedLogs;
+  private final FeatureLevelTracker featureLevels;
   private final RegionKeeper regions;
   private final PendingDropRegions pendingDrops;
   private final RegionChanges changes;
@@ -145,12 +148,12 @@ public final class LeaderTasks implements AutoCloseable {
     this.configuration =
         new ConfigurationTask(
             group, self, health, calls, options.tls(), options.callTimeoutMs(), workers);
-    this.heartbeats = new Heartbeats(group::image, calls, health, clock, wallClock);
+    this.featureLevels =
+        new FeatureLevelTracker(
+            group::image, self, decider::submit, workers, options.tls(), PROBE_MS_MAX);
+    this.heartbeats = new Heartbeats(group::image, calls, health, featureLevels, clock, wallClock);
     this.broadcast = new CatalogBroadcast(group::image, calls, health, workers);
     this.silence = new UnresponsiveNodes(group::image, health, decider::submit);
-    this.sharedLogs =
-        new SharedLogSupport(
-            group::image, self, health, workers, options.tls(), options.callTimeoutMs());
     this.regions = new RegionKeeper(group::image, calls, health, decider::submit);
     this.pendingDrops =
         new PendingDropRegions(group::image, calls, health, decider::submit, workers);
@@ -158,7 +161,9 @@ public final class LeaderTasks implements AutoCloseable {
         new RegionChanges(
             group::image, calls, health, this::decide, workers, clock, options.leadPauseMs());
     this.removals = new Removals(group::image, health, this::decide, changes, workers);
-    this.members = new MemberKeeper(group, self, this::decide, workers, CHANGE_MEMBER_MS_MAX);
+    this.members =
+        new MemberKeeper(
+            group, self, featureLevels::isCompatible, this::decide, workers, CHANGE_MEMBER_MS_MAX);
     this.duplicateNodeCheck =
         new DuplicateNodeCheck(group::image, calls, health, wallClock, options.tls(), PROBE_MS_MAX);
     this.pipes =
@@ -183,7 +188,9 @@ public final class LeaderTasks implements AutoCloseable {
   public void start() {
     // A node that hangs is not to make each statement wait for its answer.
     firstRound.completeOnTimeout(null, FIRST_ROUND_MS_MAX, TimeUnit.MILLISECONDS);
-    CompletableFuture.allOf(heartbeats.start(options.heartbeatMs()), sharedLogs.tick())
+    CompletableFuture<Void> probes =
+        upgrading() ? featureLevels.probeConfigNodes() : CompletableFuture.completedFuture(null);
+    CompletableFuture.allOf(heartbeats.start(options.heartbeatMs()), probes)
         .whenComplete(
             (done, error) -> {
               firstRound.complete(null);
@@ -197,7 +204,8 @@ public final class LeaderTasks implements AutoCloseable {
   }
 
   private void tick() {
-    sharedLogs.tick();
+    featureLevels.probeConfigNodes();
+    featureLevels.raise();
     silence.tick();
     regions.tick(region -> !changes.busy(region));
     regions.tickStale();
@@ -237,6 +245,10 @@ public final class LeaderTasks implements AutoCloseable {
   /** Decides a command and waits for it to be a fact. */
   public Decider.Decided decide(Command command)
       throws StatusException, NotLeadingException, InterruptedException {
+    Optional<Feature> feature = command.requiredFeature();
+    if (feature.isPresent()) {
+      features().require(feature.get());
+    }
     try {
       return decider.submit(command).get();
     } catch (ExecutionException e) {
@@ -263,9 +275,21 @@ public final class LeaderTasks implements AutoCloseable {
     broadcast.revokeLeases();
   }
 
-  /** Whether regions of a database on these DataNodes may go into shared logs. */
-  public boolean sharedLogs(Collection<Integer> dataNodes) {
-    return sharedLogs.possible(dataNodes);
+  /** Returns what the cluster may use, after raising the feature level as far as possible. */
+  public ClusterFeatures features() throws InterruptedException {
+    if (upgrading()) {
+      awaitFirstRound();
+      featureLevels.raise().join();
+    }
+    return featureLevels.current();
+  }
+
+  private boolean upgrading() {
+    return group.image().featureLevel() < FeatureLevels.SUPPORTED;
+  }
+
+  public FeatureLevelTracker featureLevels() {
+    return featureLevels;
   }
 
   /** Pipes that have a statement under way or waiting. */
@@ -377,6 +401,6 @@ public final class LeaderTasks implements AutoCloseable {
     configuration.close();
     calls.close();
     duplicateNodeCheck.close();
-    sharedLogs.close();
+    featureLevels.close();
   }
 }

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,6 +27,7 @@ final class MemberKeeper {
 
   private final MetadataGroup group;
   private final int self;
+  private final IntPredicate compatible;
   private final Decisions decisions;
   private final Executor executor;
   private final long changeTimeoutMs;
@@ -33,9 +35,15 @@ final class MemberKeeper {
   private volatile String lastTrouble = "";
 
   MemberKeeper(
-      MetadataGroup group, int self, Decisions decisions, Executor executor, long changeTimeoutMs) {
+      MetadataGroup group,
+      int self,
+      IntPredicate compatible,
+      Decisions decisions,
+      Executor executor,
+      long changeTimeoutMs) {
     this.group = group;
     this.self = self;
+    this.compatible = compatible;
     this.decisions = decisions;
     this.executor = executor;
     this.changeTimeoutMs = changeTimeoutMs;
@@ -75,7 +83,8 @@ final class MemberKeeper {
       }
     }
     for (ConfigNodeMember node : recorded.values()) {
-      if (!members.containsKey(node.id())) {
+      // A node that cannot read the log would count for the quorum without ever voting.
+      if (!members.containsKey(node.id()) && compatible.test(node.id())) {
         wanted.put(node.id(), node.raft());
         group.members().change(wanted, changeTimeoutMs);
         LOG.info("ConfigNode {} at {} is a member", node.id(), node.raft());

@@ -36,6 +36,8 @@ final class RecordPayload {
   static int typeOf(MetadataRecord record) {
     if (record instanceof MetadataRecord.ClusterFounded) {
       return CLUSTER_FOUNDED;
+    } else if (record instanceof MetadataRecord.FeatureLevelSet set) {
+      return FeatureLevelPayload.type(set);
     } else if (record instanceof MetadataRecord.ConfigNodeSet) {
       return CONFIG_NODE_SET;
     } else if (record instanceof MetadataRecord.DataNodeSet) {
@@ -121,6 +123,8 @@ final class RecordPayload {
       FieldBytes.writeText(out, identity.clusterName());
       out.writeInt(identity.seriesSlotNum());
       out.writeLong(identity.foundedAtMs());
+    } else if (record instanceof MetadataRecord.FeatureLevelSet set) {
+      FeatureLevelPayload.write(out, set);
     } else if (record instanceof MetadataRecord.ConfigNodeSet set) {
       FieldBytes.write(out, set.node());
     } else if (record instanceof MetadataRecord.DataNodeSet set) {
@@ -224,6 +228,9 @@ final class RecordPayload {
           new MetadataRecord.ClusterFounded(
               new Identity(
                   FieldBytes.readUuid(in), FieldBytes.readText(in), in.readInt(), in.readLong()));
+      case FeatureLevelPayload.FEATURE_LEVEL_SET -> FeatureLevelPayload.read(in);
+      case UserPayload.USER_RIGHTS_SET ->
+          FeatureLevelPayload.levelOr(UserPayload.readOrNull(in, type));
       case CONFIG_NODE_SET -> new MetadataRecord.ConfigNodeSet(FieldBytes.readConfigNode(in));
       case DATA_NODE_SET -> new MetadataRecord.DataNodeSet(FieldBytes.readDataNode(in));
       case DATABASE_SET -> new MetadataRecord.DatabaseSet(FieldBytes.readDatabase(in));

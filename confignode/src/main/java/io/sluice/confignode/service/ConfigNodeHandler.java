@@ -1,5 +1,7 @@
 package io.sluice.confignode.service;
 
+import io.sluice.common.feature.Feature;
+import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.node.NodeConfiguration;
 import io.sluice.common.rpc.CatalogResp;
 import io.sluice.common.rpc.ClusterStateResp;
@@ -100,7 +102,8 @@ public final class ConfigNodeHandler extends RightsCalls {
   public IdentityResp identify() {
     return new IdentityResp(
             success(), ImageConverter.clusterId(group.image()), self.nodeId(), self.processId())
-        .setSharedLogs(true);
+        .setSharedLogs(true)
+        .setFeatureLevel(FeatureLevels.SUPPORTED);
   }
 
   @Override
@@ -135,7 +138,8 @@ public final class ConfigNodeHandler extends RightsCalls {
     return leading.answer(
         leader ->
             new VariablesResp(success())
-                .setVariables(variables.of(group.image(), leader.runningSettings())),
+                .setVariables(
+                    variables.of(group.image(), leader.features(), leader.runningSettings())),
         VariablesResp::new);
   }
 
@@ -149,7 +153,7 @@ public final class ConfigNodeHandler extends RightsCalls {
               req.isSetDataReplicationFactor()
                   ? req.getDataReplicationFactor()
                   : variables.dataReplicationFactor();
-          boolean shared = leader.sharedLogs(nodes);
+          boolean shared = leader.features().supports(Feature.SHARED_LOGS);
           leader.decide(
               new DatabaseCommand.CreateDatabase(
                   req.getName(),

@@ -1,5 +1,6 @@
 package io.sluice.confignode.service;
 
+import io.sluice.common.rpc.FeatureLevelInfo;
 import io.sluice.common.rpc.RegisterConfigNodeReq;
 import io.sluice.common.rpc.RegisterConfigNodeResp;
 import io.sluice.common.rpc.RegisterDataNodeReq;
@@ -9,6 +10,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.confignode.controller.LeaderTasks;
 import io.sluice.confignode.core.command.NodeCommand;
+import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.raft.Decider;
 import io.sluice.confignode.raft.MetadataGroup;
@@ -35,6 +37,9 @@ final class Registration {
   RegisterConfigNodeResp configNode(LeaderTasks leader, RegisterConfigNodeReq req)
       throws StatusException, NotLeadingException, InterruptedException, IOException {
     leader
+        .featureLevels()
+        .checkRegistration(req.getLocation().getId(), req.getProcessId(), req.getFeatureLevel());
+    leader
         .duplicateNodeCheck()
         .check(
             ImageConverter.member(req.getLocation()),
@@ -46,17 +51,22 @@ final class Registration {
                 clusterId(req.getClusterId()),
                 ImageConverter.member(req.getLocation()),
                 List.copyOf(group.members().voting().keySet())));
+    int id =
+        find(decided, MetadataRecord.ConfigNodeSet.class)
+            .map(set -> set.node().id())
+            .orElse(req.getLocation().getId());
+    leader.featureLevels().registered(id, req.getProcessId(), req.getFeatureLevel());
     return new RegisterConfigNodeResp(new Status(StatusCode.SUCCESS, ""))
         .setClusterId(ImageConverter.clusterId(decided.image()))
-        .setNodeId(
-            find(decided, MetadataRecord.ConfigNodeSet.class)
-                .map(set -> set.node().id())
-                .orElse(req.getLocation().getId()))
+        .setNodeId(id)
         .setConfigNodes(ImageConverter.configNodes(decided.image()));
   }
 
   RegisterDataNodeResp dataNode(LeaderTasks leader, RegisterDataNodeReq req)
       throws StatusException, NotLeadingException, InterruptedException {
+    leader
+        .featureLevels()
+        .checkRegistration(req.getLocation().getId(), req.getProcessId(), req.getFeatureLevel());
     leader
         .duplicateNodeCheck()
         .check(
@@ -72,12 +82,15 @@ final class Registration {
         find(decided, MetadataRecord.DataNodeSet.class)
             .map(set -> set.node().id())
             .orElse(req.getLocation().getId());
+    leader.featureLevels().registered(id, req.getProcessId(), req.getFeatureLevel());
+    FeatureLevelInfo features = leader.features().toWire();
     leader.nodeRegistered(id);
+    ClusterImage image = group.image();
     return new RegisterDataNodeResp(new Status(StatusCode.SUCCESS, ""))
         .setClusterId(ImageConverter.clusterId(decided.image()))
         .setNodeId(id)
-        .setCatalog(CatalogConverter.whole(decided.image()))
-        .setPipes(ImageConverter.pipeTable(decided.image()));
+        .setCatalog(CatalogConverter.whole(image).setFeatures(features))
+        .setPipes(ImageConverter.pipeTable(image));
   }
 
   private static OptionalLong processId(boolean said, long id) {

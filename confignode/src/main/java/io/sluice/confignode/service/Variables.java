@@ -2,6 +2,8 @@ package io.sluice.confignode.service;
 
 import io.sluice.common.config.Parameter;
 import io.sluice.common.config.Parameters;
+import io.sluice.common.feature.ClusterFeatures;
+import io.sluice.common.feature.FeatureLevels;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -24,7 +26,8 @@ public record Variables(int dataReplicationFactor, double diskSpaceWarningThresh
    *
    * @param running what each of all parameters is on the nodes
    */
-  Map<String, String> of(ClusterImage image, Map<String, String> running) {
+  Map<String, String> of(
+      ClusterImage image, ClusterFeatures features, Map<String, String> running) {
     String factor = Integer.toString(dataReplicationFactor);
     Map<String, String> variables = new LinkedHashMap<>();
     image.identity().ifPresent(identity -> variables.put("ClusterName", identity.clusterName()));
@@ -45,6 +48,11 @@ public record Variables(int dataReplicationFactor, double diskSpaceWarningThresh
             identity -> variables.put("SeriesSlotNum", Integer.toString(identity.seriesSlotNum())));
     variables.put("SeriesSlotExecutorClass", "BKDR");
     variables.put("DiskSpaceWarningThreshold", Double.toString(diskSpaceWarningThreshold));
+    variables.put("ClusterFeatureLevel", Integer.toString(features.level()));
+    String older = features.nodesBelow(FeatureLevels.SUPPORTED);
+    if (!older.isEmpty()) {
+      variables.put("NodesToUpgrade", older);
+    }
     for (Parameter<?> parameter : Parameters.ALL) {
       String row = running.get(parameter.key());
       if (row != null && parameter.file() == Parameter.ConfFile.COMMON) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.sluice.common.credential.PasswordKey;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.credential.Verifier;
+import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.rights.Grants;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.sync.Compression;
@@ -289,7 +290,8 @@ class RecordBytesTest {
                 PARTINGS,
                 TEMPLATES,
                 CONTINUOUS_QUERIES,
-                FUNCTIONS)
+                FUNCTIONS,
+                List.of(new MetadataRecord.FeatureLevelSet(3)))
             .flatMap(List::stream)
             .map(MetadataRecord::getClass)
             .collect(Collectors.toSet());
@@ -435,6 +437,38 @@ class RecordBytesTest {
     ClusterImage image = ClusterImage.EMPTY.replay(RECORDS).replay(SHARED_LOGS);
     assertThat(image.databases().regions().get(6).log()).isEqualTo(5);
     assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
+  }
+
+  @Test
+  void featureLevel2IsWrittenAsARecordThatVersion020Keeps() throws IOException {
+    Proposal level = new Proposal(ID, 5, 35, List.of(new MetadataRecord.FeatureLevelSet(2)));
+    Proposal rights =
+        new Proposal(ID, 5, 35, List.of(new MetadataRecord.UserRightsSet("", UserRights.NONE)));
+    assertThat(level.toBytes()).isEqualTo(rights.toBytes());
+    assertThat(Proposal.fromBytes(ByteBuffer.wrap(level.toBytes()), "entry")).isEqualTo(level);
+  }
+
+  @Test
+  void featureLevelsAreTheGoldenBytesAndSurviveSnapshots() throws IOException {
+    List<MetadataRecord> levels =
+        List.of(new MetadataRecord.FeatureLevelSet(2), new MetadataRecord.FeatureLevelSet(3));
+    assertThat(hex(new Proposal(ID, 5, 35, levels).toBytes()))
+        .isEqualTo(golden("feature-levels-v1.hex"));
+    ClusterImage image = ClusterImage.EMPTY.replay(RECORDS);
+    for (MetadataRecord level : levels) {
+      image = level.replayOn(image);
+      assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
+    }
+    assertThat(levels.get(0).replayOn(image).featureLevel()).isEqualTo(3);
+  }
+
+  @Test
+  void aFeatureLevelAboveTheSupportedOneStopsTheReader() {
+    var next = new MetadataRecord.FeatureLevelSet(FeatureLevels.SUPPORTED + 1);
+    byte[] bytes = new Proposal(ID, 5, 35, List.of(next)).toBytes();
+    assertThatThrownBy(() -> Proposal.fromBytes(ByteBuffer.wrap(bytes), "entry"))
+        .isInstanceOf(NewerFormatException.class)
+        .hasMessageContaining("upgrade this ConfigNode");
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.sluice.datanode;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
+import io.sluice.common.feature.Feature;
 import io.sluice.common.metrics.MetricsEndpoint;
 import io.sluice.common.net.InternalServer;
 import io.sluice.common.net.NodeTls;
@@ -182,6 +183,7 @@ public final class DataNode implements AutoCloseable {
             new TsFileMerger(SealOptions.DEFAULT),
             files::forget);
     RegionHost host = closing(RegionHost.open(options.regions(joined, tls), tools, peers));
+    host.limitFeaturesTo(catalog.features()::current);
     host.findSharedBy(region -> catalog.index().sharedLog(region));
     closing(new SealAtStop(host, SealAtStop.WAIT_MAX));
     expectRegions(joined, host);
@@ -225,6 +227,7 @@ public final class DataNode implements AutoCloseable {
                 clock));
     host.mergeAsAllowedBy(pipes.floors());
     pipes.backlog().limit(NodeOptions.backlog(settings));
+    pipes.backlog().dropOnlyIf(() -> cluster.features().supports(Feature.DROP_OLDEST));
     pipes.backlog().dropFor(disk::missingBytes);
     disk.limit(pipes.backlog());
     files.reportDamageTo(host::suspect);

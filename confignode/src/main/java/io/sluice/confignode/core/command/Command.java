@@ -1,9 +1,11 @@
 package io.sluice.confignode.core.command;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusException;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import java.util.List;
+import java.util.Optional;
 
 /** A wish to change the cluster. Carries everything its decision needs besides image and time. */
 public sealed interface Command
@@ -11,6 +13,7 @@ public sealed interface Command
         NodeCommand,
         DatabaseCommand,
         FunctionCommand,
+        RaiseFeatureLevel,
         PendingDropCommand,
         PipeCommand,
         PipeSinkCommand,
@@ -27,4 +30,9 @@ public sealed interface Command
    * @throws StatusException the refusal, as the client is to see it
    */
   List<MetadataRecord> decide(ClusterImage image, long nowMs) throws StatusException;
+
+  /** Returns the feature that every node must support before this command may be decided. */
+  default Optional<Feature> requiredFeature() {
+    return Optional.empty();
+  }
 }

@@ -1,11 +1,13 @@
 package io.sluice.confignode.core.command;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ContinuousQuery;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import java.util.List;
+import java.util.Optional;
 
 /** Wishes about continuous queries. Whether one can be meant is the DataNode's to check. */
 public sealed interface ContinuousQueryCommand extends Command {
@@ -20,6 +22,12 @@ public sealed interface ContinuousQueryCommand extends Command {
    */
   record CreateContinuousQuery(ContinuousQuery query, long boundaryMs)
       implements ContinuousQueryCommand {
+
+    @Override
+    public Optional<Feature> requiredFeature() {
+      return Optional.of(Feature.CONTINUOUS_QUERIES);
+    }
+
     @Override
     public List<MetadataRecord> decide(ClusterImage image, long nowMs) throws StatusException {
       if (image.continuousQueries().containsKey(query.name())) {

@@ -1,10 +1,12 @@
 package io.sluice.confignode.core.command;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import java.util.List;
+import java.util.Optional;
 
 /** Wishes about functions of users. Whether there is such a class, the DataNode has looked. */
 public sealed interface FunctionCommand extends Command {
@@ -15,6 +17,12 @@ public sealed interface FunctionCommand extends Command {
    * @param name in upper case
    */
   record CreateFunction(String name, String className) implements FunctionCommand {
+
+    @Override
+    public Optional<Feature> requiredFeature() {
+      return Optional.of(Feature.USER_FUNCTIONS);
+    }
+
     @Override
     public List<MetadataRecord> decide(ClusterImage image, long nowMs) throws StatusException {
       if (image.functions().containsKey(name)) {

@@ -1,5 +1,6 @@
 package io.sluice.confignode.core.command;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.confignode.core.metadata.ClusterImage;
@@ -9,6 +10,7 @@ import io.sluice.confignode.core.metadata.PipeSink;
 import io.sluice.confignode.core.metadata.SinkOptions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Wishes about sinks. */
 public sealed interface PipeSinkCommand extends Command {
@@ -18,6 +20,11 @@ public sealed interface PipeSinkCommand extends Command {
     /** Without options. */
     public CreatePipeSink(String name, String type, String host, int port) {
       this(name, type, host, port, SinkOptions.Change.NONE);
+    }
+
+    @Override
+    public Optional<Feature> requiredFeature() {
+      return featureOf(options);
     }
 
     @Override
@@ -61,6 +68,12 @@ public sealed interface PipeSinkCommand extends Command {
 
   /** Pipes that use the sink change with it, so that DataNodes come to hear of it. */
   record AlterPipeSink(String name, SinkOptions.Change change) implements PipeSinkCommand {
+
+    @Override
+    public Optional<Feature> requiredFeature() {
+      return featureOf(change);
+    }
+
     @Override
     public List<MetadataRecord> decide(ClusterImage image, long nowMs) throws StatusException {
       PipeSink sink = existing(image, name);
@@ -78,6 +91,10 @@ public sealed interface PipeSinkCommand extends Command {
       }
       return records;
     }
+  }
+
+  private static Optional<Feature> featureOf(SinkOptions.Change change) {
+    return change.trustStore().filter(Optional::isPresent).map(tls -> Feature.TLS_SINKS);
   }
 
   private static PipeSink existing(ClusterImage image, String name) throws StatusException {

@@ -200,9 +200,9 @@ public sealed interface RegionCommand extends Command {
       throw refused(
           "DataNode "
               + node
-              + " is of an older release, and region "
+              + " runs version 0.1.0, which cannot hold the shared log of region "
               + regionId
-              + " in a shared log");
+              + ". Upgrade the node first.");
     }
     if (image.databases().stale().contains(new StaleReplica(log.uuid(), node))) {
       throw refused(

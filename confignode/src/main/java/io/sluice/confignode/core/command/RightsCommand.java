@@ -1,5 +1,6 @@
 package io.sluice.confignode.core.command;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rights.Grants;
 import io.sluice.common.rights.Privilege;
@@ -10,6 +11,7 @@ import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.User;
 import io.sluice.confignode.core.metadata.UserRights;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -22,6 +24,11 @@ public sealed interface RightsCommand extends Command {
 
   /** Of one user or role. */
   int PATHS_MAX = 1_000;
+
+  @Override
+  default Optional<Feature> requiredFeature() {
+    return Optional.of(Feature.PRIVILEGES);
+  }
 
   record CreateRole(String name) implements RightsCommand {
     @Override

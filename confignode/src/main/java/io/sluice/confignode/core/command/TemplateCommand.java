@@ -1,5 +1,6 @@
 package io.sluice.confignode.core.command;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.confignode.core.metadata.ClusterImage;
@@ -23,6 +24,12 @@ public sealed interface TemplateCommand extends Command {
   int PATHS_MAX = 10_000;
 
   record CreateTemplate(Template template) implements TemplateCommand {
+
+    @Override
+    public Optional<Feature> requiredFeature() {
+      return Optional.of(Feature.TEMPLATES);
+    }
+
     @Override
     public List<MetadataRecord> decide(ClusterImage image, long nowMs) throws StatusException {
       if (image.templates().templates().containsKey(template.name())) {

@@ -1,5 +1,6 @@
 package io.sluice.confignode.core.command;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.confignode.core.metadata.ClusterImage;
@@ -9,6 +10,7 @@ import io.sluice.confignode.core.metadata.User;
 import io.sluice.confignode.core.metadata.UserRights;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Wishes about users. Who may have them is the DataNode's to check: it knows the session. */
 public sealed interface UserCommand extends Command {
@@ -21,6 +23,12 @@ public sealed interface UserCommand extends Command {
    * @param withoutPrivileges whether the user may do nothing at first; else all but manage users
    */
   record CreateUser(User user, boolean withoutPrivileges) implements UserCommand {
+
+    @Override
+    public Optional<Feature> requiredFeature() {
+      return withoutPrivileges ? Optional.of(Feature.PRIVILEGES) : Optional.empty();
+    }
+
     @Override
     public List<MetadataRecord> decide(ClusterImage image, long nowMs) throws StatusException {
       String name = user.name();

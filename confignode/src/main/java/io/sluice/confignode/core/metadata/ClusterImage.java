@@ -1,5 +1,6 @@
 package io.sluice.confignode.core.metadata;
 
+import io.sluice.common.feature.FeatureLevels;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.SortedMap;
  * @param identity empty until the cluster is founded
  * @param continuousQueries by name
  * @param functions classes of users' functions by name in upper case
+ * @param featureLevel the cluster feature level, which never falls
  * @param catalogVersion rises with every change of what DataNodes cache: nodes, databases, regions,
  *     users, templates
  * @param revision number of log entries that took effect; an entry names the revision it was
@@ -27,6 +29,7 @@ public record ClusterImage(
     TemplatesImage templates,
     SortedMap<String, ContinuousQuery> continuousQueries,
     SortedMap<String, String> functions,
+    int featureLevel,
     long catalogVersion,
     long revision) {
 
@@ -40,6 +43,7 @@ public record ClusterImage(
           TemplatesImage.EMPTY,
           Collections.emptySortedMap(),
           Collections.emptySortedMap(),
+          FeatureLevels.OF_0_1_0,
           0,
           0);
 
@@ -63,6 +67,9 @@ public record ClusterImage(
   public List<MetadataRecord> asRecords() {
     List<MetadataRecord> records = new ArrayList<>();
     identity.ifPresent(founded -> records.add(new MetadataRecord.ClusterFounded(founded)));
+    if (featureLevel > FeatureLevels.OF_0_1_0) {
+      records.add(new MetadataRecord.FeatureLevelSet(featureLevel));
+    }
     nodes.configNodes().values().forEach(n -> records.add(new MetadataRecord.ConfigNodeSet(n)));
     nodes.dataNodes().values().forEach(n -> records.add(new MetadataRecord.DataNodeSet(n)));
     databases.databases().values().forEach(d -> records.add(new MetadataRecord.DatabaseSet(d)));
@@ -165,6 +172,14 @@ public record ClusterImage(
     return next.image();
   }
 
+  ClusterImage withFeatureLevel(int level) {
+    Draft next = new Draft();
+    next.featureLevel = Math.max(featureLevel, level);
+    // A ConfigNode of 0.2.0 does the same when it replays level 2.
+    next.catalogVersion++;
+    return next.image();
+  }
+
   /** This image, with parts to be changed. */
   private final class Draft {
     private Optional<Identity> identity = ClusterImage.this.identity;
@@ -176,6 +191,7 @@ public record ClusterImage(
     private SortedMap<String, ContinuousQuery> continuousQueries =
         ClusterImage.this.continuousQueries;
     private SortedMap<String, String> functions = ClusterImage.this.functions;
+    private int featureLevel = ClusterImage.this.featureLevel;
     private long catalogVersion = ClusterImage.this.catalogVersion;
     private long revision = ClusterImage.this.revision;
 
@@ -189,6 +205,7 @@ public record ClusterImage(
           templates,
           continuousQueries,
           functions,
+          featureLevel,
           catalogVersion,
           revision);
     }

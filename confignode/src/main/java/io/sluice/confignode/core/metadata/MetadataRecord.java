@@ -18,6 +18,14 @@ public sealed interface MetadataRecord {
     }
   }
 
+  /** Every node supports this feature level, and older nodes are refused from now on. */
+  record FeatureLevelSet(int level) implements MetadataRecord {
+    @Override
+    public ClusterImage replayOn(ClusterImage image) {
+      return image.withFeatureLevel(level);
+    }
+  }
+
   /** A ConfigNode joined or has new addresses. */
   record ConfigNodeSet(ConfigNodeMember node) implements MetadataRecord {
     @Override
@@ -210,6 +218,7 @@ public sealed interface MetadataRecord {
           image.templates(),
           image.continuousQueries(),
           image.functions(),
+          image.featureLevel(),
           catalogVersion,
           revision);
     }

@@ -184,7 +184,9 @@ class SharedLogCommandTest {
         new RegionCommand.Nodes(
             Images.ids(1, 2, 3, 4), Images.ids(1, 2, 3, 4), Images.ids(1, 2, 3));
     assertThatThrownBy(() -> new RegionCommand.Migrate(3, from, 4, known).decide(image, 0))
-        .hasMessage("DataNode 4 is of an older release, and region 3 in a shared log");
+        .hasMessage(
+            "DataNode 4 runs version 0.1.0, which cannot hold the shared log of region 3."
+                + " Upgrade the node first.");
     ClusterImage leaving = after(image, new RemovalCommand.RemoveDataNode(from, known));
     assertThat(RegionSteps.drains(leaving, known, 9))
         .singleElement()

@@ -28,6 +28,7 @@ public final class CatalogCache {
   private final Consumer<List<ConfigNodeLocation>> onConfigNodes;
   private final AtomicBoolean refreshing = new AtomicBoolean();
   private final MonotonicClock clock;
+  private final FeatureLevelCache features;
   private volatile CatalogIndex current;
   private volatile long confirmedAtMs;
 
@@ -47,6 +48,7 @@ public final class CatalogCache {
     this.executor = executor;
     this.onConfigNodes = onConfigNodes;
     this.clock = clock;
+    this.features = new FeatureLevelCache(first);
     this.current = new CatalogIndex(first);
     this.confirmedAtMs = clock.nowMs();
     onConfigNodes.accept(first.getConfigNodes());
@@ -54,6 +56,10 @@ public final class CatalogCache {
 
   public Catalog catalog() {
     return current.catalog();
+  }
+
+  public FeatureLevelCache features() {
+    return features;
   }
 
   /** Empty when the catalog has no user of that name. */

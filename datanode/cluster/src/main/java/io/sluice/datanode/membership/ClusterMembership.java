@@ -1,6 +1,7 @@
 package io.sluice.datanode.membership;
 
 import io.sluice.common.config.Parameters;
+import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.file.FileTrouble;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.DataNodeLocation;
@@ -124,7 +125,7 @@ public final class ClusterMembership {
         new RegisterDataNodeReq(
             options.clusterName(),
             new DataNodeLocation(id, options.client(), options.internal(), options.regionRaft()));
-    request.setProcessId(options.processId());
+    request.setProcessId(options.processId()).setFeatureLevel(FeatureLevels.SUPPORTED);
     known.ifPresent(membership -> request.setClusterId(membership.clusterId().toString()));
     return request;
   }

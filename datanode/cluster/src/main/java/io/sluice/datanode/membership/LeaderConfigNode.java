@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.apache.thrift.TApplicationException;
 import org.apache.thrift.TException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -174,6 +175,10 @@ public final class LeaderConfigNode implements ConfigNodeClient {
             round.push(e.leader());
           }
         } catch (TException e) {
+          if (e instanceof TApplicationException call
+              && call.getType() == TApplicationException.UNKNOWN_METHOD) {
+            throw new StatusException(StatusCode.UNSUPPORTED, tooOld(node), e);
+          }
           failures.put(node, RemoteFailure.text(e));
           failed(node);
           if (kind == Kind.CHANGE && !RemoteFailure.neverSent(e)) {
@@ -223,6 +228,13 @@ public final class LeaderConfigNode implements ConfigNodeClient {
     StringBuilder text = new StringBuilder("No ConfigNode answers as leader:");
     failures.forEach((node, why) -> text.append(' ').append(text(node)).append(" (" + why + ")"));
     return text.toString();
+  }
+
+  private static String tooOld(Endpoint node) {
+    return "Cannot execute the statement: the ConfigNode at "
+        + text(node)
+        + " runs an older version that does not support it. Upgrade that node and all other older"
+        + " nodes, then try again.";
   }
 
   private static String unknownOutcome(Endpoint node, TException e) {

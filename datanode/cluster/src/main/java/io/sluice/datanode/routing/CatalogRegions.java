@@ -1,5 +1,6 @@
 package io.sluice.datanode.routing;
 
+import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.CreateDatabaseReq;
@@ -60,6 +61,11 @@ public final class CatalogRegions implements ClusterRegions {
   @Override
   public Catalog catalog() {
     return cache.catalog();
+  }
+
+  @Override
+  public ClusterFeatures features() {
+    return cache.features().current();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.sluice.datanode.routing;
 
+import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.status.StatusException;
@@ -9,6 +10,9 @@ import java.util.List;
 public interface ClusterRegions {
   /** This node's copy of the catalog, which may be slightly outdated. */
   Catalog catalog();
+
+  /** Returns the features that every node of the cluster supports. */
+  ClusterFeatures features();
 
   /** Names of the databases that hold or could hold something the patterns match. */
   List<String> databasesOf(List<PathPattern> patterns);

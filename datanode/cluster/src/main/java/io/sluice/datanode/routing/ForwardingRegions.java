@@ -1,5 +1,6 @@
 package io.sluice.datanode.routing;
 
+import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.status.StatusException;
@@ -16,6 +17,11 @@ public interface ForwardingRegions extends ClusterRegions {
   @Override
   default Catalog catalog() {
     return regions().catalog();
+  }
+
+  @Override
+  default ClusterFeatures features() {
+    return regions().features();
   }
 
   @Override

@@ -182,7 +182,7 @@ public final class StatementExecutor {
     this.cluster =
         new ClusterStatements(
             ports.configNode(), ports.configuration(), options.version(), functions);
-    this.pipeSinks = new PipeSinkStatements(ports.configNode());
+    this.pipeSinks = new PipeSinkStatements(ports.configNode(), ports.regions()::features);
     PipeRegions sent = new PipeRegions(ports.configNode(), ports.regions(), ports.received());
     this.pipes = new PipeStatements(ports.configNode(), ports.received(), sent);
     this.tasks =

@@ -1,5 +1,6 @@
 package io.sluice.datanode.statement;
 
+import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.path.SeriesSlot;
 import io.sluice.common.rights.Privilege;
@@ -43,6 +44,8 @@ import org.apache.thrift.TException;
 
 /** A cluster of one ConfigNode and two DataNodes in maps; each database has two regions. */
 public final class FakeCluster implements ClusterRegions {
+  public volatile ClusterFeatures features = ClusterFeatures.ALL;
+
   public static final long NOW_MS = 1_795_410_145_373L;
   private static final int SLOTS = 10_000;
   private static final int REGIONS_PER_DATABASE = 2;
@@ -213,6 +216,11 @@ public final class FakeCluster implements ClusterRegions {
         new Endpoint("127.0.0.1", clientPort),
         new Endpoint("127.0.0.1", 10_728 + 2 * id),
         new Endpoint("127.0.0.1", 10_758 + 2 * id));
+  }
+
+  @Override
+  public ClusterFeatures features() {
+    return features;
   }
 
   @Override

@@ -3,6 +3,9 @@ package io.sluice.datanode.statement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.credential.PasswordKey;
+import io.sluice.common.feature.ClusterFeatures;
+import io.sluice.common.feature.Feature;
+import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.rpc.DataNodeLocation;
 import io.sluice.common.rpc.Endpoint;
 import io.sluice.common.rpc.FeedDetails;
@@ -30,6 +33,15 @@ class PipeAnswersTest extends ExecutedStatements {
   private static final String SINK =
       " These are: host, ip, port, user, password, ssl, trust_store_path, compression,"
           + " rate_limit_bytes_per_second.";
+
+  @Test
+  void tlsIsRejectedBeforeAConfigNodeOf010CanDropIt() throws StatusException {
+    cluster.features = new ClusterFeatures(FeatureLevels.OF_0_1_0, List.of());
+    String rejection = "300: " + cluster.features.rejection(Feature.TLS_SINKS);
+    run("CREATE PIPESINK plain AS IoTDB (ssl='false')");
+    refused("CREATE PIPESINK b AS IoTDB (ssl='true')", rejection);
+    refused("ALTER PIPESINK plain (ssl='true')", rejection);
+  }
 
   @ParameterizedTest
   @CsvSource(

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -44,6 +45,7 @@ public final class PipeBacklog implements DiskSpace.Backlog {
   private long lookedAtMs = Long.MIN_VALUE;
   private boolean warned;
   private volatile LongSupplier missingBytes = () -> 0;
+  private volatile BooleanSupplier dropSupported = () -> true;
   private volatile Limit limit = new Limit(0, false);
   private volatile List<Unsent> unsent = List.of();
 
@@ -98,6 +100,15 @@ public final class PipeBacklog implements DiskSpace.Backlog {
     limit = allowed;
   }
 
+  /** While the condition is false, writes are refused at the limit whatever the policy is. */
+  public void dropOnlyIf(BooleanSupplier supported) {
+    dropSupported = supported;
+  }
+
+  private boolean drops(Limit allowed) {
+    return allowed.dropOldest() && dropSupported.getAsBoolean();
+  }
+
   /**
    * @param bytes how many bytes the disk lacks
    */
@@ -123,7 +134,7 @@ public final class PipeBacklog implements DiskSpace.Backlog {
         long counted = region.backlogAfter(at.countedFrom()).bytes();
         boolean all = at.received() == at.countedFrom();
         long bytes = all ? counted : region.backlogAfter(at.received()).bytes();
-        boolean sentSome = limit.dropOldest() && at.received() > 0;
+        boolean sentSome = drops(limit) && at.received() > 0;
         long stored = sentSome ? region.backlogAfter(0).bytes() : bytes;
         now.add(new Unsent(pipe, region.id(), at, bytes, counted, stored));
       }
@@ -140,7 +151,7 @@ public final class PipeBacklog implements DiskSpace.Backlog {
     if (much && !warned) {
       LOG.warn(
           "a pipe has nearly as much to send as it may, then {}{}",
-          allowed.dropOldest() ? "the oldest of it is dropped" : "writes are refused",
+          drops(allowed) ? "the oldest of it is dropped" : "writes are refused",
           text());
     }
     warned = much;
@@ -153,7 +164,7 @@ public final class PipeBacklog implements DiskSpace.Backlog {
   private void findExcesses() {
     excesses.clear();
     Limit allowed = limit;
-    if (!allowed.dropOldest()) {
+    if (!drops(allowed)) {
       return;
     }
     boolean limited = overLimit(allowed);
@@ -211,7 +222,7 @@ public final class PipeBacklog implements DiskSpace.Backlog {
   @Override
   public boolean full() {
     Limit allowed = limit;
-    return !allowed.dropOldest() && overLimit(allowed);
+    return !drops(allowed) && overLimit(allowed);
   }
 
   @Override

@@ -76,6 +76,17 @@ class PipeBacklogTest {
   }
 
   @Test
+  void writesAreRefusedWhileTheClusterCannotDropFiles() {
+    backlog.limit(new PipeBacklog.Limit(100 * BYTES, true));
+    backlog.dropOnlyIf(() -> false);
+    look();
+    writeUpTo(1_200);
+    look();
+    assertThat(backlog.full()).isTrue();
+    assertThat(backlog.hasExcess(log.id())).isFalse();
+  }
+
+  @Test
   void theOldestGoInsteadWhenTheOperatorWantsThat() {
     backlog.limit(new PipeBacklog.Limit(100 * BYTES, true));
     position = 1_000;

@@ -1,5 +1,6 @@
 package io.sluice.datanode.replication;
 
+import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.thread.DaemonThreads;
 import io.sluice.common.thread.ThreadPool;
 import io.sluice.common.time.MonotonicClock;
@@ -81,7 +82,8 @@ final class HostThreads implements AutoCloseable {
       CorruptFileRegister corrupt,
       FileTools files,
       PipeFloors floors,
-      FileExpiry expiry) {
+      FileExpiry expiry,
+      Supplier<ClusterFeatures> features) {
     return new ReplicaContext(
         chores,
         flusher,
@@ -91,6 +93,7 @@ final class HostThreads implements AutoCloseable {
         peers,
         corrupt,
         new Compaction.Tools(files, floors, expiry, corrupt, mergers, clock),
+        features,
         clock);
   }
 

@@ -1,5 +1,6 @@
 package io.sluice.datanode.replication;
 
+import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
@@ -40,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The regions of one DataNode: one Raft server for all of them, and a few threads. Thread-safe. */
 public final class RegionHost implements LocalRegions, AutoCloseable {
@@ -59,6 +61,7 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
   private FolderLock lock;
   private volatile PipeFloors floors = PipeFloors.UNKNOWN;
   private volatile FileExpiry expiry = FileExpiry.NEVER;
+  private volatile Supplier<ClusterFeatures> features = () -> ClusterFeatures.ALL;
   private volatile boolean closed;
 
   private RegionHost(RegionHostOptions options, FileTools files, PeerReplicas peers) {
@@ -79,7 +82,8 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
             corrupt,
             files,
             new CurrentFloors(),
-            database -> expiry.firstTimeMs(database));
+            database -> expiry.firstTimeMs(database),
+            () -> features.get());
     ReplicaOpener opener =
         new ReplicaOpener(
             new RegionStores(options.clusterId(), files.writer(), limits.memtables()),
@@ -172,6 +176,11 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
   /** From now on files go, where they are led here, when all of their points have expired. */
   public void expireBy(FileExpiry times) {
     expiry = times;
+  }
+
+  /** Rejects entries that need a feature which the cluster lacks. Call before the first write. */
+  public void limitFeaturesTo(Supplier<ClusterFeatures> cluster) {
+    features = cluster;
   }
 
   /** From now on sealed files are looked at so often, and so fast. */

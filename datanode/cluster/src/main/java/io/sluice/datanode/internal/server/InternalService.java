@@ -131,6 +131,7 @@ public final class InternalService extends RegionCalls {
                     + req.getClusterId());
           }
           ports.onHeartbeat().run();
+          ports.catalog().features().update(req);
           ports.catalog().heard(req.getCatalogVersion());
           ports.pipes().heard(req.getPipeTableVersion());
           return new NodeState(identity, ports).answer();

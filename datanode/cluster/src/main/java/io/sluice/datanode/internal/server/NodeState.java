@@ -1,5 +1,6 @@
 package io.sluice.datanode.internal.server;
 
+import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.rpc.HeartbeatResp;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.rpc.ReplicaState;
@@ -30,6 +31,8 @@ record NodeState(InternalService.Identity identity, InternalService.Ports ports)
         .setReplicasMax(ports.local().regions().replicasMax())
         .setProcessId(identity.processId())
         .setSharedLogs(true)
+        .setFeatureLevel(FeatureLevels.SUPPORTED)
+        .setClusterFeatureLevel(ports.catalog().features().current().level())
         .setDiskFreeBytes(ports.local().disk().freeBytes());
   }
 

@@ -1,5 +1,7 @@
 package io.sluice.datanode.statement.pipe;
 
+import io.sluice.common.feature.ClusterFeatures;
+import io.sluice.common.feature.Feature;
 import io.sluice.common.rpc.CreatePipeSinkReq;
 import io.sluice.common.rpc.PipeSinkChange;
 import io.sluice.common.rpc.PipeSinkInfo;
@@ -12,6 +14,7 @@ import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.sql.statement.PipeSinkStatement;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** CREATE, ALTER, DROP and SHOW PIPESINK. Thread-safe. */
 public final class PipeSinkStatements {
@@ -20,19 +23,23 @@ public final class PipeSinkStatements {
 
   private static final String ONLY_TYPE = "IoTDB";
   private final ConfigNodeClient configNode;
+  private final Supplier<ClusterFeatures> features;
 
-  public PipeSinkStatements(ConfigNodeClient configNode) {
+  public PipeSinkStatements(ConfigNodeClient configNode, Supplier<ClusterFeatures> features) {
     this.configNode = configNode;
+    this.features = features;
   }
 
   public StatementResult execute(PipeSinkStatement statement) throws StatusException {
     if (statement instanceof PipeSinkStatement.Create create) {
       CreatePipeSinkReq request = request(create);
+      checkTls(request.getOptions());
       RemoteFailure.check(configNode.call(node -> node.createPipeSink(request)));
       return new StatementResult.Done();
     }
     if (statement instanceof PipeSinkStatement.Alter alter) {
       PipeSinkChange change = change(alter);
+      checkTls(change);
       RemoteFailure.check(configNode.call(node -> node.alterPipeSink(alter.name(), change)));
       return new StatementResult.Done();
     }
@@ -44,6 +51,13 @@ public final class PipeSinkStatements {
       return show(show.name());
     }
     return new ResultTable().text("Type").row(ONLY_TYPE).result();
+  }
+
+  /** Repeats the ConfigNode's check, because a leader of 0.1.0 would silently drop the option. */
+  private void checkTls(PipeSinkChange options) throws StatusException {
+    if (options != null && options.isTls()) {
+      features.get().require(Feature.TLS_SINKS);
+    }
   }
 
   private static CreatePipeSinkReq request(PipeSinkStatement.Create create) throws StatusException {

@@ -1,5 +1,7 @@
 package io.sluice.datanode.replication.replica;
 
+import io.sluice.common.feature.ClusterFeatures;
+import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.replication.log.LogWriter;
@@ -42,6 +44,7 @@ public final class Proposals {
   private final Limits limits;
   private final StagedFileReplication spread;
   private final Supplier<RegionStore> store;
+  private final Supplier<ClusterFeatures> features;
   private final WritesUnderWay writes;
 
   /** Of this region's entries alone. */
@@ -67,7 +70,8 @@ public final class Proposals {
       LogWriter writer,
       Limits limits,
       StagedFileReplication spread,
-      Supplier<RegionStore> store) {
+      Supplier<RegionStore> store,
+      Supplier<ClusterFeatures> features) {
     this.id = id;
     this.options = options;
     this.log = log;
@@ -75,6 +79,7 @@ public final class Proposals {
     this.limits = limits;
     this.spread = spread;
     this.store = store;
+    this.features = features;
     this.writes = new WritesUnderWay(() -> store.get().image());
   }
 
@@ -169,7 +174,7 @@ public final class Proposals {
     inFlightBytes.addAndGet(heapBytes);
     CompletableFuture<ApplyResult> all;
     try {
-      all = submitAll(EntryEncoder.prepare(entry), write);
+      all = submitIfSupported(entry, write);
     } catch (StatusException | RuntimeException e) {
       giveBack(heapBytes);
       throw e;
@@ -180,6 +185,21 @@ public final class Proposals {
   private void giveBack(long heapBytes) {
     inFlightBytes.addAndGet(-heapBytes);
     limits.inFlight().giveBack(heapBytes);
+  }
+
+  /** An unsupported entry is Unavailable, so that a pipe retries it until the upgrade is over. */
+  private CompletableFuture<ApplyResult> submitIfSupported(LogEntry entry, WriteId write)
+      throws StatusException {
+    List<EntryEncoder.Prepared> parts = EntryEncoder.prepare(entry);
+    ClusterFeatures cluster = features.get();
+    for (Feature feature : EntryFeatures.of(entry, parts)) {
+      if (!cluster.supports(feature)) {
+        return CompletableFuture.completedFuture(
+            new Unavailable(StatusCode.UNSUPPORTED, cluster.rejection(feature)));
+      }
+    }
+    // Write ids reach the manifest, which a lagging replica of 0.1.0 would copy and fail to read.
+    return submitAll(parts, cluster.supports(Feature.WRITE_DEDUPLICATION) ? write : null);
   }
 
   private CompletableFuture<ApplyResult> submitAll(

@@ -79,7 +79,8 @@ public final class RegionReplica implements LocalRegion {
             writer,
             shared.limits(),
             new StagedFileReplication(id, shared.peers(), shared.copies()),
-            this::store);
+            this::store,
+            shared.features());
     this.sealing =
         new Sealing(
             id,

@@ -1,10 +1,12 @@
 package io.sluice.datanode.replication.replica;
 
+import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.storage.region.PeerReplicas;
 import io.sluice.storage.region.scrub.CorruptFileRegister;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +27,7 @@ public record ReplicaContext(
     PeerReplicas peers,
     CorruptFileRegister corrupt,
     Compaction.Tools merging,
+    Supplier<ClusterFeatures> features,
     MonotonicClock clock) {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaContext.class);
 

@@ -1,0 +1,34 @@
+package io.sluice.common.feature;
+
+/** Behavior that would stop an older node, or that an older node would silently ignore. */
+public enum Feature {
+  SHARED_LOGS(2, "shared Raft logs"),
+  PRIVILEGES(2, "roles and privileges"),
+  TEMPLATES(2, "schema templates"),
+  USER_FUNCTIONS(2, "user-defined functions"),
+  CONTINUOUS_QUERIES(2, "continuous queries"),
+  TLS_SINKS(2, "pipe sinks with TLS"),
+  SENDER_CERTIFICATES(2, "pipe senders with client certificates"),
+  SERIES_PROPERTIES(2, "aliases, tags, attributes and LOSS settings of time series"),
+  LARGE_ENTRIES(2, "writes that exceed one log entry (very large rows, tablets or series lists)"),
+  WRITE_DEDUPLICATION(2, "deduplication of retried writes"),
+  DROP_OLDEST(2, "sync_backlog_policy=drop_oldest");
+
+  private final int level;
+  private final String description;
+
+  Feature(int level, String description) {
+    this.level = level;
+    this.description = description;
+  }
+
+  /** Returns the lowest feature level at which the feature may be used. */
+  public int level() {
+    return level;
+  }
+
+  /** Returns the name of the feature in error messages. */
+  public String description() {
+    return description;
+  }
+}
