@@ -1,0 +1,72 @@
+package io.sluice.datanode;
+
+import io.sluice.common.config.Parameters;
+import io.sluice.common.node.NodeFault;
+import io.sluice.common.node.SeenConfigNodes;
+import io.sluice.common.rpc.ConfigNodeLocation;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.thread.DaemonThreads;
+import io.sluice.common.thread.ThreadPool;
+import io.sluice.datanode.catalog.CatalogCache;
+import io.sluice.datanode.catalog.CatalogFreshness;
+import io.sluice.datanode.membership.ClusterMembership;
+import io.sluice.datanode.membership.IdentityWatch;
+import io.sluice.datanode.membership.LeaderConfigNode;
+import java.io.IOException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** The second stage of a DataNode's start: joins the cluster and follows its catalog. */
+final class ClusterServices {
+  /** Distinguishes this process from earlier ones of the same node. */
+  final long processId = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+
+  final LeaderConfigNode configNode;
+  final ClusterMembership.Joined joined;
+  final IdentityWatch identity;
+  final CatalogCache catalog;
+  final CatalogFreshness freshness;
+
+  /** Blocks until a ConfigNode has accepted this node. */
+  ClusterServices(NodeEnvironment node, NodeFault fault, Resources resources)
+      throws IOException, StatusException, InterruptedException {
+    ExecutorService background =
+        resources.addExecutor(ThreadPool.started(DaemonThreads.named("catalog"), 1));
+    configNode =
+        resources.add(
+            new LeaderConfigNode(
+                node.options.configNodes(),
+                new SeenConfigNodes(node.settings.folder(Parameters.DN_SYSTEM_DIR)),
+                LeaderConfigNode.Options.DEFAULT,
+                node.tls,
+                node.clock));
+    ClusterMembership membership =
+        new ClusterMembership(node.options.membership(processId), configNode);
+    joined = membership.join();
+    identity =
+        resources.add(
+            new IdentityWatch(
+                membership::confirm, IdentityWatch.Options.DEFAULT, node.clock, fault::end));
+    catalog =
+        new CatalogCache(
+            joined.catalog(),
+            configNode,
+            background,
+            nodes ->
+                configNode.configNodes(
+                    nodes.stream().map(ConfigNodeLocation::getInternal).toList()),
+            node.clock);
+    ExecutorService refresher =
+        resources.addExecutor(ThreadPool.started(DaemonThreads.named("catalog-refresh"), 1));
+    freshness = new CatalogFreshness(catalog::probe, refresher, node.clock);
+  }
+
+  int nodeId() {
+    return joined.nodeId();
+  }
+
+  void heartbeatReceived() {
+    identity.heard();
+    freshness.heartbeatReceived();
+  }
+}

@@ -1,0 +1,79 @@
+package io.sluice.datanode;
+
+import io.sluice.common.config.Parameters;
+import io.sluice.common.config.Settings;
+import io.sluice.common.config.SettingsException;
+import io.sluice.common.metrics.MetricsEndpoint;
+import io.sluice.common.net.NodeTls;
+import io.sluice.common.node.ClusterCertificates;
+import io.sluice.common.node.Reconfiguration;
+import io.sluice.common.thread.DaemonThreads;
+import io.sluice.common.time.MonotonicClock;
+import java.io.IOException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The first stage of a DataNode's start: configuration, certificates, metrics and a timer. Invalid
+ * settings are rejected here, before the node registers with the cluster.
+ */
+final class NodeEnvironment {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeEnvironment.class);
+
+  final MonotonicClock clock = MonotonicClock.SYSTEM;
+  final Settings settings;
+  final Reconfiguration reconfiguration;
+  final NodeOptions options;
+
+  /** Secures connections to the other nodes of the cluster. */
+  final NodeTls tls;
+
+  /** Secures connections of clients and pipes. */
+  final NodeCertificates certificates;
+
+  final MetricsEndpoint metrics;
+  final ScheduledExecutorService timer;
+
+  NodeEnvironment(
+      Settings settings,
+      ClusterCertificates clusterCertificates,
+      Reconfiguration reconfiguration,
+      Resources resources)
+      throws IOException {
+    this.settings = settings;
+    this.reconfiguration = reconfiguration;
+    tls = resources.add(clusterCertificates).tls();
+    options = new NodeOptions(settings);
+    options.requireFreePorts();
+    warnIfReduced(options.connections());
+    try {
+      certificates = NodeCertificates.open(settings);
+    } catch (SettingsException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+    reconfiguration.onReload(certificates);
+    NodeOptions.senderRules(settings, certificates.identity());
+    metrics =
+        resources.add(
+            new MetricsEndpoint(
+                settings.get(Parameters.DN_INTERNAL_ADDRESS),
+                settings.get(Parameters.DN_METRICS_PORT)));
+    clusterCertificates.countDownIn(metrics.registry());
+    timer =
+        resources.addExecutor(
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("timer")));
+  }
+
+  private static void warnIfReduced(ConnectionLimits connections) {
+    if (connections.reducedFor() > 0) {
+      LOG.warn(
+          "this process may have {} files open: at most {} clients and {} senders are taken, fewer"
+              + " than configured; see Open files in docs/operations.md",
+          connections.reducedFor(),
+          connections.clients(),
+          connections.senders());
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package io.sluice.datanode;
+
+import io.sluice.common.rpc.RegionInfo;
+import io.sluice.datanode.catalog.CatalogCache;
+import io.sluice.datanode.catalog.Expiry;
+import io.sluice.datanode.internal.client.ThriftPeers;
+import io.sluice.datanode.membership.ClockWatch;
+import io.sluice.datanode.membership.ClusterMembership;
+import io.sluice.datanode.replication.RegionHost;
+import io.sluice.datanode.replication.replica.FileTools;
+import io.sluice.datanode.routing.CatalogRegions;
+import io.sluice.datanode.routing.DiskSpace;
+import io.sluice.datanode.routing.LoggedBytes;
+import io.sluice.datanode.routing.ParallelCalls;
+import io.sluice.datanode.routing.RegionRoutes;
+import io.sluice.storage.read.MergingRegionReader;
+import io.sluice.storage.read.ReadOptions;
+import io.sluice.storage.read.RegionReader;
+import io.sluice.storage.repair.CorruptFileReplacement;
+import io.sluice.storage.repair.Repairs;
+import io.sluice.storage.tsfile.cut.ChunkCutter;
+import io.sluice.storage.tsfile.merge.TsFileMerger;
+import io.sluice.storage.tsfile.read.SealedFileReader;
+import io.sluice.storage.tsfile.write.SealOptions;
+import io.sluice.storage.tsfile.write.TsFileSealer;
+import java.io.IOException;
+import java.util.UUID;
+
+/**
+ * The third stage of a DataNode's start: opens the replicas on this node, and routes requests to
+ * the leader of any region in the cluster.
+ */
+final class RegionServices {
+  final ThriftPeers peers;
+  final SealedFileReader files;
+  final RegionHost host;
+  final DiskSpace disk;
+  final RegionRoutes.Local local;
+  final RegionRoutes routes;
+  final ClockWatch clockWatch;
+  final Expiry expiry;
+
+  /** All regions of the cluster. */
+  final CatalogRegions all;
+
+  /** Blocks until the regions that have a single replica have replayed their logs. */
+  RegionServices(NodeEnvironment node, ClusterServices cluster, Resources resources)
+      throws IOException {
+    CatalogCache catalog = cluster.catalog;
+    peers =
+        resources.add(
+            new ThriftPeers(
+                cluster.nodeId(), catalog, ThriftPeers.Options.DEFAULT, node.tls, node.clock));
+    files = resources.add(new SealedFileReader(node.options.caches()));
+    FileTools tools =
+        new FileTools(
+            new TsFileSealer(SealOptions.DEFAULT),
+            new TsFileMerger(SealOptions.DEFAULT),
+            files::forget);
+    host =
+        resources.add(
+            RegionHost.open(node.options.regions(cluster.joined, node.tls), tools, peers));
+    host.limitFeaturesTo(catalog.features()::current);
+    host.findSharedBy(region -> catalog.index().sharedLog(region));
+    resources.add(new SealAtStop(host, SealAtStop.WAIT_MAX));
+    expectRegions(cluster.joined, host);
+
+    RegionReader reader = new MergingRegionReader(files, ReadOptions.DEFAULT);
+    CorruptFileReplacement replacement =
+        new CorruptFileReplacement(reader, new ChunkCutter(SealOptions.DEFAULT), tools.merger());
+    disk = node.options.diskSpace(node.clock);
+    disk.keepRoomFor(new UnsealedRows(host));
+    local =
+        new RegionRoutes.Local(
+            cluster.nodeId(),
+            host,
+            reader,
+            new LoggedBytes(),
+            disk,
+            resources.add(new Repairs(replacement, node.clock)));
+    routes =
+        resources.add(
+            new RegionRoutes(local, catalog, RegionRoutes.Options.DEFAULT, node.tls, node.clock));
+
+    clockWatch = resources.add(node.options.clockWatch(node.clock)).lookingBy(node.timer);
+    expiry = new Expiry(catalog::index, clockWatch.time());
+    all =
+        new CatalogRegions(
+            catalog,
+            cluster.freshness,
+            cluster.configNode,
+            routes::to,
+            expiry,
+            resources.add(new ParallelCalls()));
+  }
+
+  /**
+   * Tells the host which regions the cluster expects here, so that one whose folder has disappeared
+   * counts as failed. Regions in shared logs are created at their first use.
+   */
+  private static void expectRegions(ClusterMembership.Joined joined, RegionHost host) {
+    for (RegionInfo region : joined.catalog().getRegions()) {
+      boolean madeHere =
+          !region.isSetLog()
+              && region.getReplicas().contains(joined.nodeId())
+              && region.isSetUnmade()
+              && !region.getUnmade().contains(joined.nodeId());
+      if (madeHere) {
+        host.expect(UUID.fromString(region.getUuid()));
+      }
+    }
+  }
+}

@@ -1,0 +1,38 @@
+package io.sluice.datanode;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.ExecutorService;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Everything that a DataNode has opened. Closes it in the reverse order. Not thread-safe. */
+final class Resources implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Resources.class);
+
+  private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+
+  /** Registers a resource and returns it. */
+  <T extends AutoCloseable> T add(T resource) {
+    opened.push(resource);
+    return resource;
+  }
+
+  /** Registers an executor, whose running tasks are interrupted at close, and returns it. */
+  <T extends ExecutorService> T addExecutor(T executor) {
+    opened.push(executor::shutdownNow);
+    return executor;
+  }
+
+  @Override
+  public void close() {
+    while (!opened.isEmpty()) {
+      AutoCloseable resource = opened.pop();
+      try {
+        resource.close();
+      } catch (Exception e) {
+        LOG.error("could not close {} cleanly; acknowledged writes are in the log", resource, e);
+      }
+    }
+  }
+}
