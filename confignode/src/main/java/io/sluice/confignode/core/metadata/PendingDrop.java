@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
  * it was dropped. Nobody but them sees it.
  *
  * @param pipes their numbers, at least one
- * @param ttlMs what its database had: expired points are not sent
+ * @param ttlMs what its database had: points that had expired when a pipe was created are not sent
  */
 public record PendingDrop(int regionId, SortedSet<Long> pipes, long ttlMs) {
   public PendingDrop {

@@ -7,30 +7,25 @@ import java.util.function.Supplier;
 
 /**
  * Decides which points have expired: those older than their database's TTL, by this node's trusted
- * time. They are hidden and not sent. If the TTL is raised or removed before their file is deleted,
+ * time. They are hidden from queries. If the TTL is raised or removed before their file is deleted,
  * they are visible again. Thread-safe.
  *
  * @param catalog this node's copy
  */
 public record Expiry(Supplier<CatalogIndex> catalog, TrustedTime time) {
   /**
-   * @param ttlMs the TTL that was applied, 0 for none
-   * @param firstTimeMs the first time stamp that has not expired; Long.MIN_VALUE without TTL
+   * The first time stamp of a database that has not expired, by the trusted time; Long.MIN_VALUE if
+   * none has.
    */
-  public record Cutoff(long ttlMs, long firstTimeMs) {
-    public static final Cutoff NONE = new Cutoff(0, Long.MIN_VALUE);
+  public long firstTimeMs(String database) {
+    return firstTimeMs(catalog.get().ttlMs(database));
   }
 
-  /** The cutoff of a database as of now, for sending and removing. */
-  public Cutoff of(String database) {
-    return of(catalog.get().ttlMs(database));
-  }
-
-  /** The cutoff of a region as of now; for a dropped database, by its last TTL. */
-  public Cutoff of(LocalRegion region) {
+  /** The same for a region; for a dropped database, by its last TTL. */
+  public long firstTimeMs(LocalRegion region) {
     return region.image().droppedIndex() == 0
-        ? of(region.database())
-        : of(catalog.get().ttlOfDroppedMs(region.id()));
+        ? firstTimeMs(region.database())
+        : firstTimeMs(catalog.get().ttlOfDroppedMs(region.id()));
   }
 
   /**
@@ -41,11 +36,11 @@ public record Expiry(Supplier<CatalogIndex> catalog, TrustedTime time) {
     return time.shownMs() - database.getTtlMs();
   }
 
-  private Cutoff of(long ttlMs) {
+  private long firstTimeMs(long ttlMs) {
     if (ttlMs == 0) {
-      return Cutoff.NONE;
+      return Long.MIN_VALUE;
     }
     long trustedMs = time.trustedMs();
-    return trustedMs == TrustedTime.UNKNOWN ? Cutoff.NONE : new Cutoff(ttlMs, trustedMs - ttlMs);
+    return trustedMs == TrustedTime.UNKNOWN ? Long.MIN_VALUE : trustedMs - ttlMs;
   }
 }

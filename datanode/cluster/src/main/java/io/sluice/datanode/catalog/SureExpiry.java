@@ -17,6 +17,6 @@ public record SureExpiry(Expiry expiry, LongSupplier confirmedMsAgo) implements 
   @Override
   public long firstTimeMs(String database) {
     boolean sure = confirmedMsAgo.getAsLong() <= UNCONFIRMED_MS_MAX;
-    return sure ? expiry.of(database).firstTimeMs() : Expiry.Cutoff.NONE.firstTimeMs();
+    return sure ? expiry.firstTimeMs(database) : Long.MIN_VALUE;
   }
 }

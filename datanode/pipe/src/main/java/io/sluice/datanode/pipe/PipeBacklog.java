@@ -182,7 +182,8 @@ public final class PipeBacklog implements DiskSpace.Backlog {
         Position at = one.position();
         long after = limited ? at.countedFrom() : RegionImage.NOTHING;
         long bytes = 1 + (long) ((double) tooMany * own / all);
-        Excess excess = new Excess(List.of(one.pipe().pipeNumber()), after, at.received(), bytes);
+        Excess excess =
+            new Excess(List.of(one.pipe().pipeNumber()), after, at.received(), bytes, false);
         excesses.merge(one.region(), excess, Excess::and);
       }
     }

@@ -11,6 +11,7 @@ import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.pipe.incoming.CatalogTargets;
 import io.sluice.datanode.pipe.incoming.TsFileSplitter;
 import io.sluice.datanode.pipe.outgoing.OutgoingRows;
+import io.sluice.datanode.pipe.outgoing.PipeBaselines;
 import io.sluice.datanode.pipe.outgoing.RegionSources;
 import io.sluice.datanode.pipe.outgoing.ReleasedChangeset;
 import io.sluice.datanode.pipe.outgoing.ShippingOrder;
@@ -18,8 +19,6 @@ import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.verify.Receiver;
 import io.sluice.datanode.verify.RowsFiles;
 import io.sluice.storage.region.LocalRegions;
-import io.sluice.storage.region.compact.Excess;
-import io.sluice.storage.region.compact.PipeFloor;
 import io.sluice.storage.region.compact.PipeFloors;
 import io.sluice.sync.receiver.SenderRules;
 import io.sluice.sync.receiver.SyncReceiver;
@@ -30,8 +29,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -59,6 +56,7 @@ public final class PipeService implements AutoCloseable {
   private final OutgoingRows outgoingRows;
   private final PipeTableHolder table;
   private final PipeBacklog backlog;
+  private final PipeFloors floors;
   private final ScheduledExecutorService watch;
 
   /**
@@ -90,19 +88,24 @@ public final class PipeService implements AutoCloseable {
             clock);
     ReleasedChangeset changesets = new ReleasedChangeset(files.reader(), files.writer());
     outgoingRows = new OutgoingRows(changesets, outgoing);
+    PipeBaselines baselines =
+        new PipeBaselines(
+            options.folder().resolve("baselines"), localRegions::all, expiry::firstTimeMs);
     sources =
         new RegionSources(
             options.clusterId(),
             localRegions,
             files.cutter(),
+            files.reader(),
             changesets,
-            expiry,
+            baselines,
             new ShippingOrder(clusterRegions::catalog),
             outgoing);
     sources.poll();
     sender = new SyncSender(options.sender(), sources, options.contexts(), clock);
     backlog = new PipeBacklog(sources::led, sender::shipped, clock);
-    table = openTable(options, clock);
+    table = openTable(options, baselines, clock);
+    floors = new PipeRetention(localRegions, sender::shipped, table::inForce, backlog);
     watch = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("sync-watch"));
     watch.scheduleWithFixedDelay(
         new RepeatedTask("the watch over regions and pipes", this::watch),
@@ -111,10 +114,11 @@ public final class PipeService implements AutoCloseable {
         TimeUnit.MILLISECONDS);
   }
 
-  private PipeTableHolder openTable(PipeServiceOptions options, MonotonicClock clock)
+  private PipeTableHolder openTable(
+      PipeServiceOptions options, PipeBaselines baselines, MonotonicClock clock)
       throws IOException {
     try {
-      return PipeTableHolder.open(sender, options.folder().resolve("pipes"), clock);
+      return PipeTableHolder.open(sender, options.folder().resolve("pipes"), baselines, clock);
     } catch (IOException e) {
       sender.close();
       receiver.close();
@@ -162,28 +166,7 @@ public final class PipeService implements AutoCloseable {
 
   /** The positions up to which files of regions led here may be merged or dropped. */
   public PipeFloors floors() {
-    return new PipeFloors() {
-      @Override
-      public Optional<List<PipeFloor>> of(UUID region) {
-        if (!table.inForce()) {
-          return Optional.empty();
-        }
-        return Optional.of(
-            sender.shipped(region).stream()
-                .map(one -> new PipeFloor(one.position(), one.begunTo(), one.deletions()))
-                .toList());
-      }
-
-      @Override
-      public boolean hasExcess(UUID region) {
-        return backlog.hasExcess(region);
-      }
-
-      @Override
-      public Optional<Excess> takeExcess(UUID region) {
-        return table.inForce() ? backlog.takeExcess(region) : Optional.empty();
-      }
-    };
+    return floors;
   }
 
   /** Per pipe and region led here, for metrics. */

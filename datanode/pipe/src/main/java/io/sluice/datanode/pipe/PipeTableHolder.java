@@ -13,6 +13,7 @@ import io.sluice.common.time.WallClock;
 import io.sluice.datanode.internal.server.PipeControl;
 import io.sluice.datanode.pipe.core.KnownPipe;
 import io.sluice.datanode.pipe.core.KnownPipes;
+import io.sluice.datanode.pipe.outgoing.PipeBaselines;
 import io.sluice.sync.sender.PipeSpec;
 import io.sluice.sync.sender.SyncSender;
 import io.sluice.sync.sender.core.Health;
@@ -39,6 +40,7 @@ public final class PipeTableHolder implements PipeControl {
   private final SyncSender sender;
   private final PipeTableFile file;
   private final DroppedPipes dropped;
+  private final PipeBaselines baselines;
   private final MonotonicClock clock;
 
   private KnownPipes<PipeInfo> known = KnownPipes.none();
@@ -49,10 +51,15 @@ public final class PipeTableHolder implements PipeControl {
   private boolean alone;
 
   private PipeTableHolder(
-      SyncSender sender, PipeTableFile file, DroppedPipes dropped, MonotonicClock clock) {
+      SyncSender sender,
+      PipeTableFile file,
+      DroppedPipes dropped,
+      PipeBaselines baselines,
+      MonotonicClock clock) {
     this.sender = sender;
     this.file = file;
     this.dropped = dropped;
+    this.baselines = baselines;
     this.clock = clock;
     this.confirmedAtMs = clock.nowMs();
     this.heardAtMs = confirmedAtMs;
@@ -66,11 +73,12 @@ public final class PipeTableHolder implements PipeControl {
    *     receivers} the addresses of receivers
    * @throws IOException when the file is corrupt, naming it
    */
-  public static PipeTableHolder open(SyncSender sender, Path file, MonotonicClock clock)
+  public static PipeTableHolder open(
+      SyncSender sender, Path file, PipeBaselines baselines, MonotonicClock clock)
       throws IOException {
     PipeTableFile stored = new PipeTableFile(file);
     DroppedPipes dropped = new DroppedPipes(file.resolveSibling("dropped"));
-    PipeTableHolder holder = new PipeTableHolder(sender, stored, dropped, clock);
+    PipeTableHolder holder = new PipeTableHolder(sender, stored, dropped, baselines, clock);
     sender.whenTold(dropped::told);
     sender.keepReceiversIn(file.resolveSibling("receivers"));
     dropped.untold().forEach(pipe -> sender.drop(PipeConverter.spec(pipe)));
@@ -83,7 +91,30 @@ public final class PipeTableHolder implements PipeControl {
   }
 
   @Override
-  public synchronized void operate(PipeOperation operation, PipeInfo pipe) throws StatusException {
+  public void operate(PipeOperation operation, PipeInfo pipe) throws StatusException {
+    if (operation == PipeOperation.CREATE && isCurrent(operation, pipe)) {
+      // This waits for regions, so it must not hold the lock that heartbeats need.
+      createBaselines(pipe);
+    }
+    apply(operation, pipe);
+  }
+
+  private synchronized boolean isCurrent(PipeOperation operation, PipeInfo pipe) {
+    return known.operate(PipeConverter.wanted(operation, pipe)).isPresent();
+  }
+
+  private void createBaselines(PipeInfo pipe) throws StatusException {
+    try {
+      baselines.create(pipe.getNumber());
+    } catch (IOException e) {
+      throw new StatusException(
+          StatusCode.INTERNAL_ERROR,
+          "the pipe's baseline file cannot be written: " + FileTrouble.textOf(e),
+          e);
+    }
+  }
+
+  private synchronized void apply(PipeOperation operation, PipeInfo pipe) throws StatusException {
     Optional<KnownPipes.Taken<PipeInfo>> taken =
         known.operate(PipeConverter.wanted(operation, pipe));
     if (taken.isPresent()) {
@@ -111,6 +142,7 @@ public final class PipeTableHolder implements PipeControl {
       for (KnownPipes.Order<PipeInfo> order : taken.orders()) {
         if (order.state() == KnownPipe.State.DROPPED) {
           dropped.add(order.pipe().what());
+          baselines.drop(order.pipe().number());
         }
       }
       file.write(PipeConverter.table(taken.table()));

@@ -80,7 +80,7 @@ public final class PipeVerifier {
 
   /** The earliest time whose rows are sent and have not expired. */
   long firstTimeMs(long startTimeMs, String database) {
-    return Math.max(startTimeMs, expiry.of(database).firstTimeMs());
+    return Math.max(startTimeMs, expiry.firstTimeMs(database));
   }
 
   /** Like {@link #verify}, limited to a time range. */

@@ -10,6 +10,8 @@ import io.sluice.common.rpc.PipeOperation;
 import io.sluice.common.time.WallClock;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.LocalRegion;
+import io.sluice.storage.region.compact.ExpiryPlan;
+import io.sluice.storage.region.compact.PipeFloor;
 import io.sluice.storage.region.entry.LogEntry;
 import java.util.List;
 import org.apache.tsfile.enums.TSDataType;
@@ -53,13 +55,12 @@ class ExpiryThroughPipeTest extends ConnectedClusters {
 
   /** Fails if files are sent from the pipe's start time on, and if reads include expired points. */
   @Test
-  void expiredPointsAreNeitherSeenNorSentAndTheReceiverKeepsWhatItGets() throws Exception {
+  void pointsThatExpiredBeforeThePipeAreNotSentButAllLaterWritesAre() throws Exception {
     write(5 * HOUR_MS);
     write(4 * HOUR_MS);
     edge.flush();
     write(3 * HOUR_MS);
     write(1_000);
-    edge.flush();
     edge.setTtl(DATABASE, 2 * HOUR_MS);
     assertThat(edge.points()).containsOnlyKeys(ago(1_000));
     run(1);
@@ -68,11 +69,11 @@ class ExpiryThroughPipeTest extends ConnectedClusters {
     write(4 * HOUR_MS + 1);
     write(HOUR_MS);
     write(0);
-    awaitAtCloud(ago(1_000), ago(HOUR_MS), ago(0));
+    awaitAtCloud(ago(1_000), ago(4 * HOUR_MS + 1), ago(HOUR_MS), ago(0));
     awaitNothingLeft();
     edge.setTtl(DATABASE, 1);
     assertThat(edge.points()).isEmpty();
-    assertThat(cloud.points()).hasSize(3);
+    assertThat(cloud.points()).hasSize(4);
   }
 
   /** The pipe does not go back to points that it has skipped, but a new pipe sends them. */
@@ -95,9 +96,8 @@ class ExpiryThroughPipeTest extends ConnectedClusters {
     awaitAtCloud(ago(1_000), ago(3 * HOUR_MS), ago(5 * HOUR_MS));
   }
 
-  /** Fails if a rejoining series is sent from the pipe's start time on. */
   @Test
-  void aSeriesRejoinsWithoutWhatHasExpired() throws Exception {
+  void quarantinedPointsOutliveTheTtlAndAreSentByRetry() throws Exception {
     String other = "root.vehicle.other";
     List<SeriesSpec> anotherType = List.of(spec("s", TSDataType.INT32));
     cloud.write(
@@ -105,21 +105,58 @@ class ExpiryThroughPipeTest extends ConnectedClusters {
             List.of(new LogEntry.Row(DEVICE, false, 1, anotherType, List.of(7)))),
         DEVICE);
     write(3 * HOUR_MS);
+    edge.flush();
     write(1_000);
     edge.flush();
     run(1);
     await().atMost(PATIENCE).until(() -> edge.held(1).size() == 1);
+    awaitNothingLeft();
     edge.setTtl(DATABASE, 2 * HOUR_MS);
+    assertThat(removableFiles()).isZero();
     for (LocalRegion region : cloud.regions()) {
       region.propose(new LogEntry.DeleteSeries(List.of(PathPattern.parse(DEVICE + ".s")))).get();
     }
     edge.retry(1);
-    awaitAtCloud(ago(1_000));
+    awaitAtCloud(ago(3 * HOUR_MS), ago(1_000));
     edge.write(row(other, "s", nowMs, 1), other);
     await()
         .atMost(PATIENCE)
         .untilAsserted(
-            () -> assertThat(cloud.points()).containsOnlyKeys(ago(1_000), other + ".s " + nowMs));
+            () ->
+                assertThat(cloud.points())
+                    .containsOnlyKeys(ago(3 * HOUR_MS), ago(1_000), other + ".s " + nowMs));
     awaitNothingLeft();
+  }
+
+  @Test
+  void pointsThatExpireDuringAnOutageAreSentAndThenRemoved() throws Exception {
+    write(5 * HOUR_MS);
+    edge.setTtl(DATABASE, 4 * HOUR_MS);
+    cloud.stop();
+    run(1);
+    write(3 * HOUR_MS);
+    edge.flush();
+    edge.setTtl(DATABASE, HOUR_MS);
+    assertThat(removableFiles()).isZero();
+    edge.stop();
+    edge.start();
+
+    cloud.start();
+
+    awaitAtCloud(ago(3 * HOUR_MS));
+    awaitNothingLeft();
+    edge.confirmPipes();
+    await().atMost(PATIENCE).until(() -> edge.regions().get(0).figures().files() == 0);
+  }
+
+  /** The number of files that the edge's leader would remove now because they have expired. */
+  private int removableFiles() {
+    edge.confirmPipes();
+    LocalRegion region = edge.regions().get(0);
+    List<PipeFloor> floors = edge.pipes().floors().of(region.id()).orElseThrow();
+    long cutoffMs = edge.expiry().firstTimeMs(DATABASE);
+    return ExpiryPlan.next(region.image(), floors, Long.MAX_VALUE, cutoffMs)
+        .map(order -> ExpiryPlan.expired(region.image(), order).size())
+        .orElse(0);
   }
 }

@@ -16,11 +16,13 @@ import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.catalog.Expiry;
+import io.sluice.datanode.catalog.SureExpiry;
 import io.sluice.datanode.internal.server.InternalService;
 import io.sluice.datanode.loopback.LoopbackCluster;
 import io.sluice.datanode.loopback.LoopbackNode;
 import io.sluice.datanode.pipe.incoming.CatalogTargets;
 import io.sluice.datanode.pipe.incoming.TsFileSplitter;
+import io.sluice.datanode.pipe.outgoing.PipeBaselines;
 import io.sluice.datanode.pipe.outgoing.RegionSource;
 import io.sluice.datanode.pipe.outgoing.ReleasedChangeset;
 import io.sluice.datanode.pipe.outgoing.ShippingOrder;
@@ -163,6 +165,7 @@ public final class OneNodeCluster extends LoopbackCluster<OneNodeCluster.Node> {
                   expiry,
                   MonotonicClock.SYSTEM));
       host.mergeAsAllowedBy(pipes.floors());
+      host.expireBy(new SureExpiry(expiry, () -> 0));
       serve(pipes.control());
     }
 
@@ -254,10 +257,16 @@ public final class OneNodeCluster extends LoopbackCluster<OneNodeCluster.Node> {
     return new RegionSource(
         region,
         new ChunkCutter(SealOptions.DEFAULT),
+        node.reader(),
         rejoins,
-        node.expiry,
+        new PipeBaselines(folder.resolve("sync/baselines"), List::of, any -> Long.MIN_VALUE),
         new ShippingOrder(node.clusterRegions::catalog),
         folder);
+  }
+
+  /** Confirms the pipe table as a heartbeat would, so that files may be merged and removed. */
+  void confirmPipes() {
+    node.pipes.control().heard(node.pipes.control().tableVersion());
   }
 
   /** RETRY PIPE ... QUARANTINE. */

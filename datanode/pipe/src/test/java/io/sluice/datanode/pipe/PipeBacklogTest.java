@@ -96,7 +96,7 @@ class PipeBacklogTest {
     look();
     assertThat(backlog.full()).isFalse();
     assertThat(backlog.takeExcess(log.id()))
-        .contains(new Excess(List.of(1L), 1_000, 1_000, (200 - 90) * BYTES + 1));
+        .contains(new Excess(List.of(1L), 1_000, 1_000, (200 - 90) * BYTES + 1, false));
     assertThat(backlog.takeExcess(log.id())).as("until it is looked at again").isEmpty();
   }
 
@@ -110,7 +110,7 @@ class PipeBacklogTest {
     assertThat(backlog.takeExcess(log.id())).isEmpty();
     missing.set(50);
     look();
-    assertThat(backlog.takeExcess(log.id())).contains(new Excess(List.of(1L), -1, 900, 51));
+    assertThat(backlog.takeExcess(log.id())).contains(new Excess(List.of(1L), -1, 900, 51, false));
     backlog.limit(new PipeBacklog.Limit(0, false));
     look();
     assertThat(backlog.takeExcess(log.id())).isEmpty();

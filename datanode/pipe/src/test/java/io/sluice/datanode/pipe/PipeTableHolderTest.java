@@ -10,6 +10,7 @@ import io.sluice.common.rpc.PipeReport;
 import io.sluice.common.rpc.PipeSinkInfo;
 import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.rpc.PipeTable;
+import io.sluice.datanode.pipe.outgoing.PipeBaselines;
 import io.sluice.sync.sender.SyncSender;
 import io.sluice.sync.sender.port.FakeSourceRegion;
 import io.sluice.sync.sender.port.FakeSourceRegions;
@@ -44,7 +45,7 @@ class PipeTableHolderTest {
     FakeSourceRegion region = regions.add("root.a", folder);
     region.write("root.a.d", 1, "v");
     sender = new SyncSender(OneNodeCluster.FAST, regions, nowMs::get);
-    holder = PipeTableHolder.open(sender, folder.resolve("sync/pipes"), nowMs::get);
+    holder = PipeTableHolder.open(sender, folder.resolve("sync/pipes"), baselines(), nowMs::get);
   }
 
   @AfterEach
@@ -56,7 +57,7 @@ class PipeTableHolderTest {
     sender.close();
     regions.forgetListeners();
     sender = new SyncSender(OneNodeCluster.FAST, regions, nowMs::get);
-    holder = PipeTableHolder.open(sender, folder.resolve("sync/pipes"), nowMs::get);
+    holder = PipeTableHolder.open(sender, folder.resolve("sync/pipes"), baselines(), nowMs::get);
   }
 
   private static PipeInfo pipe(long number, PipeStatus status, long changedAt) {
@@ -168,7 +169,7 @@ class PipeTableHolderTest {
       byte[] bad = good.clone();
       bad[at] ^= 1;
       Files.write(file, bad);
-      assertThatThrownBy(() -> PipeTableHolder.open(sender, file, nowMs::get))
+      assertThatThrownBy(() -> PipeTableHolder.open(sender, file, baselines(), nowMs::get))
           .as("byte " + at)
           .isInstanceOf(IOException.class)
           .hasMessageContaining(file.toString());
@@ -186,5 +187,9 @@ class PipeTableHolderTest {
           .isEqualTo(new String(golden.readAllBytes(), StandardCharsets.UTF_8));
     }
     assertThat(new PipeTableFile(file).read()).contains(table);
+  }
+
+  private PipeBaselines baselines() {
+    return new PipeBaselines(folder.resolve("sync/baselines"), List::of, region -> Long.MIN_VALUE);
   }
 }

@@ -6,13 +6,18 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.PipeOperation;
+import io.sluice.common.time.WallClock;
+import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.region.entry.LogEntry;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deletions that a pipe sends to a receiver which an earlier pipe has fed. */
 @Tag("slow")
@@ -61,5 +66,60 @@ class ReplacedPipeTest extends ConnectedClusters {
     write("s", aligned, 20, newType ? (Object) 2.5 : (Object) 2L);
 
     awaitAtCloud("s 20");
+  }
+
+  @Test
+  void deletionBetweenTwoPipesRemovesTheSeries() throws Exception {
+    write("s", false, 5, 1L);
+    run(1);
+    awaitAtCloud("s 5");
+    operate(PipeOperation.DROP, 1);
+    deleteSeries("s");
+    write("s", false, 20, 2.5);
+    write("other", false, 3, 1L);
+    edge.flush();
+
+    run(2, 10);
+
+    awaitAtCloud("s 20");
+  }
+
+  @Test
+  void repeatedDeletionSparesLaterPointsBeforeTheStartTime() throws Exception {
+    run(1);
+    write("s", false, 1, 1L);
+    deleteSeries("s");
+    write("s", false, 5, 2L);
+    awaitAtCloud("s 5");
+    operate(PipeOperation.DROP, 1);
+
+    run(2, 10);
+    write("s", false, 20, 3L);
+
+    awaitAtCloud("s 5", "s 20");
+  }
+
+  /** The cloud keeps its history longer than the edge does. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void repeatedDeletionSparesLaterPointsThatHaveExpired(boolean wholeSeries) throws Exception {
+    long nowMs = WallClock.SYSTEM.nowMs();
+    run(1);
+    write("s", false, 1, 1L);
+    List<PathPattern> series = List.of(PathPattern.parse(DEVICE + ".s"));
+    edge.write(
+        wholeSeries
+            ? new LogEntry.DeleteSeries(series)
+            : new LogEntry.DeleteData(series, TimeRange.ALL),
+        DEVICE);
+    write("s", false, 5, 2L);
+    awaitAtCloud("s 5");
+    edge.setTtl("root.plant", Duration.ofDays(7).toMillis());
+    operate(PipeOperation.DROP, 1);
+
+    run(2);
+    write("s", false, nowMs, 3L);
+
+    awaitAtCloud("s 5", "s " + nowMs);
   }
 }

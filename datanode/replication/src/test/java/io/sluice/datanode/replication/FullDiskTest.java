@@ -74,7 +74,7 @@ class FullDiskTest {
         assertThat(region.flush().get(60, TimeUnit.SECONDS)).isInstanceOf(Applied.class);
       }
       assertThat(refused.await(60, TimeUnit.SECONDS)).isTrue();
-      excess = Optional.of(new Excess(List.of(1L), -1, Long.MAX_VALUE, Long.MAX_VALUE));
+      excess = Optional.of(new Excess(List.of(1L), -1, Long.MAX_VALUE, Long.MAX_VALUE, false));
       await().atMost(AT_ONCE).until(() -> region.figures().files() == 0);
     }
   }

@@ -9,23 +9,26 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Chooses files to remove because all their points have expired, once no replica can ask for them.
- * Pipes need not have sent them, since they skip expired points. A file stays if its points may
- * replace older ones in a file that stays: if the TTL were raised, the old values would reappear.
- * Pure.
+ * Chooses files to remove because all their points have expired, once no replica can ask for them
+ * and every pipe has delivered them. A file stays if its points may replace older ones in a file
+ * that stays: if the TTL were raised, the old values would reappear. Pure.
  */
 public final class ExpiryPlan {
   private ExpiryPlan() {}
 
   /**
    * @param durable the region as of its last durable range, no order for its files under way
+   * @param floors of every pipe
    * @param settledIndex a loaded file above it may still be asked for by another replica
    * @param beforeMs points before it have expired; Long.MIN_VALUE when none have
    * @return empty when no file can be removed
    */
   public static Optional<LogEntry.Expire> next(
-      RegionImage durable, long settledIndex, long beforeMs) {
-    long last = Math.min(settledIndex, durable.index());
+      RegionImage durable, List<PipeFloor> floors, long settledIndex, long beforeMs) {
+    long last =
+        floors.stream()
+            .mapToLong(PipeFloor::deliveredTo)
+            .reduce(Math.min(settledIndex, durable.index()), Math::min);
     LogEntry.Expire order = new LogEntry.Expire(beforeMs, last);
     return expired(durable, order).isEmpty() ? Optional.empty() : Optional.of(order);
   }

@@ -8,5 +8,12 @@ package io.sluice.storage.region.compact;
  * @param begunTo end of the last range whose transfer has begun; at or above the position
  * @param deletions whether the pipe sends deletions; if not, deleted points must stay in files that
  *     it has not sent
+ * @param deliveredTo files that end above this index must not expire; it is below the position
+ *     while the pipe has skipped points that it is to send later
  */
-public record PipeFloor(long position, long begunTo, boolean deletions) {}
+public record PipeFloor(long position, long begunTo, boolean deletions, long deliveredTo) {
+  /** Creates the floor of a pipe that has skipped nothing. */
+  public PipeFloor(long position, long begunTo, boolean deletions) {
+    this(position, begunTo, deletions, position);
+  }
+}

@@ -3,9 +3,11 @@ package io.sluice.storage.region.compact;
 import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.UnsentDrop;
+import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.RegionImage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Chooses files to remove to make room, sent or not: as many of the oldest, adjacent ones as
@@ -19,15 +21,27 @@ public record UnsentDropPlan(Excess excess, List<SealedFile> files) {
   /**
    * @param durable the region as of its last durable range, no order for its files under way
    * @param settledIndex a file above it may still be asked for by another replica
+   * @param expiredBeforeMs points before it have expired; Long.MIN_VALUE when none have
    * @return null when no file may be removed
    */
-  public static UnsentDropPlan of(RegionImage durable, long settledIndex, Excess excess) {
+  public static UnsentDropPlan of(
+      RegionImage durable, long settledIndex, Excess excess, long expiredBeforeMs) {
+    Set<SealedFile> removable =
+        Set.copyOf(
+            excess.expiredOnly()
+                ? ExpiryPlan.expired(durable, new LogEntry.Expire(expiredBeforeMs, settledIndex))
+                : durable.files());
     List<SealedFile> files = new ArrayList<>();
     long bytes = 0;
     for (SealedFile file : durable.files()) {
-      if (file.end() > excess.after() && file.end() <= settledIndex && bytes < excess.bytes()) {
+      if (removable.contains(file)
+          && file.end() > excess.after()
+          && file.end() <= settledIndex
+          && bytes < excess.bytes()) {
         files.add(file);
         bytes += file.lengthBytes();
+      } else if (!files.isEmpty()) {
+        break; // A drop removes one contiguous range of the log.
       }
     }
     return files.isEmpty() ? null : new UnsentDropPlan(excess, files);

@@ -17,7 +17,7 @@
  * <p>Invariants: what one pipe has received and what it has not never come into one file, nor do
  * points of different origins; what a transfer has begun with stays as it is; without a pipe that
  * sends deletions, what it has not received stays as it was written; what goes for good has expired
- * beyond doubt.
+ * beyond doubt and was delivered by every pipe, or else its loss is recorded.
  *
  * <p>Never imports file access, Raft or the network.
  */

@@ -54,6 +54,20 @@ public final class Quarantine {
     return resends.getOrDefault(pipeNumber, List.of());
   }
 
+  /**
+   * Returns the log index up to which a pipe needs no file any more. It is below the pipe's
+   * position while the pipe has yet to send quarantined series or a resend.
+   */
+  public long deliveredTo(long pipeNumber, long position) {
+    if (resends(pipeNumber).stream().anyMatch(resend -> resend.index() > position)) {
+      return 0;
+    }
+    return of(pipeNumber).stream()
+        .filter(series -> series.held() || series.rejoinIndex() > position)
+        .mapToLong(series -> series.sinceIndex() - 1)
+        .reduce(position, Math::min);
+  }
+
   /** Pipes with quarantined series or resends. */
   public Collection<Long> pipes() {
     Set<Long> pipes = new HashSet<>(byPipe.keySet());

@@ -35,7 +35,7 @@ class ExpiryPlanTest {
   }
 
   private Optional<Expire> plan(long beforeMs) {
-    return ExpiryPlan.next(image, Long.MAX_VALUE, beforeMs);
+    return ExpiryPlan.next(image, List.of(), Long.MAX_VALUE, beforeMs);
   }
 
   private List<Long> expired(Expire order) {
@@ -58,8 +58,8 @@ class ExpiryPlanTest {
   void whatAReplicaMayAskForStays() {
     file(0, 99);
     file(100, 199);
-    assertThat(ExpiryPlan.next(image, 9, 500)).isEmpty();
-    assertThat(ExpiryPlan.next(image, 10, 500)).contains(new Expire(500, 10));
+    assertThat(ExpiryPlan.next(image, List.of(), 9, 500)).isEmpty();
+    assertThat(ExpiryPlan.next(image, List.of(), 10, 500)).contains(new Expire(500, 10));
   }
 
   @Test
@@ -70,5 +70,34 @@ class ExpiryPlanTest {
     file(20, 30);
     assertThat(expired(new Expire(500, 40))).containsExactly(30L, 40L);
     assertThat(expired(new Expire(601, 40))).containsExactly(10L, 20L, 30L, 40L);
+  }
+
+  @Test
+  void fileStaysUntilEveryPipeHasDeliveredIt() {
+    file(0, 99);
+    file(100, 199);
+    file(200, 299);
+    PipeFloor done = new PipeFloor(30, 30, false);
+
+    assertThat(ExpiryPlan.next(image, List.of(done, new PipeFloor(0, 20, false)), 30, 500))
+        .isEmpty();
+    assertThat(ExpiryPlan.next(image, List.of(done, new PipeFloor(30, 30, false, 19)), 30, 500))
+        .contains(new Expire(500, 19));
+  }
+
+  @Test
+  void dropOfExpiredFilesSparesUnexpiredOnes() {
+    file(900, 999);
+    file(0, 99);
+    file(100, 199);
+    file(1_000, 1_099);
+    file(200, 299);
+    Excess excess = new Excess(List.of(1L), RegionImage.NOTHING, 20, Long.MAX_VALUE, true);
+
+    UnsentDropPlan plan = UnsentDropPlan.of(image, 50, excess, 500);
+
+    assertThat(plan.files()).extracting(SealedFile::end).containsExactly(20L, 30L);
+    assertThat(plan.drop(1, 0).times()).isEqualTo(new TimeRange(100, 199));
+    assertThat(UnsentDropPlan.of(image, 50, excess, Long.MIN_VALUE)).isNull();
   }
 }

@@ -392,8 +392,10 @@ class FileMergesTest {
       seal();
     }
     List<SealedFile> files = store.durable().files();
-    Excess excess = new Excess(List.of(7L), -1, files.get(0).end(), files.get(0).lengthBytes() + 1);
-    UnsentDropPlan plan = UnsentDropPlan.of(store.durable(), files.get(2).end(), excess);
+    Excess excess =
+        new Excess(List.of(7L), -1, files.get(0).end(), files.get(0).lengthBytes() + 1, false);
+    UnsentDropPlan plan =
+        UnsentDropPlan.of(store.durable(), files.get(2).end(), excess, Long.MIN_VALUE);
     assertThat(plan.files()).isEqualTo(files.subList(0, 2));
     UnsentDrop drop = plan.drop(1, 1_000);
     assertThat(drop.bytes()).as("the first had been sent").isEqualTo(files.get(1).lengthBytes());

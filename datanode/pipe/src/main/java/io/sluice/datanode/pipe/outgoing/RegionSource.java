@@ -4,9 +4,8 @@ import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.time.WallClock;
-import io.sluice.datanode.catalog.Expiry;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.point.TimeRange;
+import io.sluice.storage.read.RegionReader;
 import io.sluice.storage.read.ViewPart;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.Deletion;
@@ -46,26 +45,29 @@ public final class RegionSource implements SourceRegion {
   private final LocalRegion region;
   private final SealedFileChangeset sealedFiles;
   private final ReleasedChangeset rejoins;
-  private final FirstTimes firstTimes;
+  private final DeletionScope deletions;
+  private final PipeBaselines baselines;
   private final ShippingOrder order;
   private final Path outgoing;
 
   /**
-   * @param expiry decides which points are too old to be sent
+   * @param baselines tell the history of the region from what was written after a pipe was created
    * @param order decides which pipes ship the region now
    * @param outgoing folder for links and files made to be sent
    */
   public RegionSource(
       LocalRegion region,
       TsFileCutter cutter,
+      RegionReader reader,
       ReleasedChangeset rejoins,
-      Expiry expiry,
+      PipeBaselines baselines,
       ShippingOrder order,
       Path outgoing) {
     this.region = region;
     this.sealedFiles = new SealedFileChangeset(region, cutter);
     this.rejoins = rejoins;
-    this.firstTimes = new FirstTimes(() -> expiry.of(region));
+    this.deletions = new DeletionScope(region, reader);
+    this.baselines = baselines;
     this.order = order;
     this.outgoing = outgoing;
   }
@@ -163,20 +165,19 @@ public final class RegionSource implements SourceRegion {
     Optional<Resend> resend = nextResend(wanted.pipeNumber(), index);
     long resendAt = resend.map(Resend::index).orElse(Long.MAX_VALUE);
     if (rejoinAt <= file.end() && rejoinAt < Math.min(deletionAt, resendAt)) {
-      Wanted unexpired = wanted.notBefore(firstTimes.of(rejoinAt, TimeRange.ALL));
-      return rejoining(view, held, index, rejoinAt, cutBy, unexpired);
+      return rejoining(view, held, index, rejoinAt, cutBy, wanted);
     }
     if (resendAt <= file.end() && resendAt < deletionAt) {
-      Wanted unexpired = wanted.notBefore(firstTimes.of(resendAt, TimeRange.ALL));
       cutBy = Math.max(cutBy, view.lastDeletion());
-      return resending(view, held, index, resend.get(), cutBy, unexpired);
+      return resending(view, held, index, resend.get(), cutBy, wanted);
     }
     if (deletionAt <= file.end()) {
-      return deleting(index, deletion.get(), cutBy, wanted);
+      return deleting(view, index, deletion.get(), cutBy, wanted);
     }
     // Files are ordered by their end; ranges without points have none.
     long start = Math.min(index, file.start());
-    Wanted unexpired = wanted.notBefore(firstTimes.of(file.end(), file.times()));
+    Wanted unexpired =
+        wanted.notBefore(baselines.skippedBeforeMs(wanted.pipeNumber(), region, file));
     Set<SeriesKey> replaced = wanted.deletions() ? Set.of() : sealedFiles.replaced(view, file);
     cutBy = replaced.isEmpty() ? cutBy : Math.max(cutBy, view.lastDeletion());
     Optional<ChangesetFile> changeset =
@@ -194,19 +195,15 @@ public final class RegionSource implements SourceRegion {
     return held.isEmpty() ? deletion : logEnd();
   }
 
-  /**
-   * The changeset of a deletion. A deletion of points is limited to the times that are sent. A
-   * deletion of series is not, because an earlier pipe may have sent other times.
-   */
-  private ReadyRange deleting(long start, LocalRegion.DeletionAt at, long cutBy, Wanted wanted)
+  private ReadyRange deleting(
+      RegionView view, long start, LocalRegion.DeletionAt at, long cutBy, Wanted wanted)
       throws IOException {
-    Deletion all = at.deletion();
-    TimeRange sent = new TimeRange(wanted.startTimeMs(), Long.MAX_VALUE);
-    TimeRange range = all.series() ? all.range() : all.range().intersect(sent);
-    if (range.empty()) {
+    Baseline baseline = baselines.of(wanted.pipeNumber(), region);
+    Deletion deletion = deletions.of(view, at, baseline, wanted.startTimeMs());
+    if (deletion.range().empty()) {
       return new ReadyRange(start, at.index(), cutBy, at.route(), Optional.empty());
     }
-    byte[] bytes = DeletionChangeset.bytes(new Deletion(range, all.series(), all.devices()));
+    byte[] bytes = DeletionChangeset.bytes(deletion);
     ChangesetFile changeset = OutgoingDeletion.write(fresh(at.index()), bytes);
     return new ReadyRange(start, at.index(), cutBy, at.route(), Optional.of(changeset));
   }

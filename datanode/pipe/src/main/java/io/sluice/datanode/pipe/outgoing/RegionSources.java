@@ -1,6 +1,6 @@
 package io.sluice.datanode.pipe.outgoing;
 
-import io.sluice.datanode.catalog.Expiry;
+import io.sluice.storage.read.RegionReader;
 import io.sluice.storage.region.LocalRegion;
 import io.sluice.storage.region.LocalRegions;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
@@ -24,8 +24,9 @@ public final class RegionSources implements SourceRegions {
   private final UUID clusterId;
   private final LocalRegions regions;
   private final TsFileCutter cutter;
+  private final RegionReader reader;
   private final ReleasedChangeset rejoins;
-  private final Expiry expiry;
+  private final PipeBaselines baselines;
   private final ShippingOrder order;
   private final Path outgoing;
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
@@ -48,15 +49,17 @@ public final class RegionSources implements SourceRegions {
       UUID clusterId,
       LocalRegions regions,
       TsFileCutter cutter,
+      RegionReader reader,
       ReleasedChangeset rejoins,
-      Expiry expiry,
+      PipeBaselines baselines,
       ShippingOrder order,
       Path outgoing) {
     this.clusterId = clusterId;
     this.regions = regions;
     this.cutter = cutter;
+    this.reader = reader;
     this.rejoins = rejoins;
-    this.expiry = expiry;
+    this.baselines = baselines;
     this.order = order;
     this.outgoing = outgoing;
   }
@@ -83,7 +86,7 @@ public final class RegionSources implements SourceRegions {
             region.id(),
             known != null && known.region() == region
                 ? known
-                : new RegionSource(region, cutter, rejoins, expiry, order, outgoing));
+                : new RegionSource(region, cutter, reader, rejoins, baselines, order, outgoing));
       }
     }
     heard.retainAll(Set.copyOf(all));

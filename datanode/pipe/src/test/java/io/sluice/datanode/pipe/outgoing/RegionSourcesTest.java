@@ -61,7 +61,14 @@ class RegionSourcesTest {
     // These tests open no files, so nothing is cut and nothing rejoins.
     RegionSources sources =
         new RegionSources(
-            new UUID(9, 9), regions, null, null, null, new ShippingOrder(() -> catalog), folder);
+            new UUID(9, 9),
+            regions,
+            null,
+            null,
+            null,
+            null,
+            new ShippingOrder(() -> catalog),
+            folder);
     sources.listen(
         new SourceRegions.Listener() {
           @Override

@@ -192,7 +192,7 @@ public final class Compaction {
 
   private Optional<? extends LogEntry.FileOrder> plan(
       RegionImage durable, List<PipeFloor> floors, long settledIndex, long firstTimeMs) {
-    Optional<LogEntry.Expire> expire = ExpiryPlan.next(durable, settledIndex, firstTimeMs);
+    Optional<LogEntry.Expire> expire = ExpiryPlan.next(durable, floors, settledIndex, firstTimeMs);
     return expire.isPresent() || tools.clock().nowMs() < mergesNotBeforeMs
         ? expire
         : CompactionPlan.next(
@@ -207,12 +207,12 @@ public final class Compaction {
     return expiry.firstTimeMs(database);
   }
 
-  /** The operator prefers new rows to old ones that pipes cannot get rid of. */
-  private Optional<LogEntry.DropUnsent> dropUnsent(RegionImage durable, long settledIndex)
-      throws IOException {
+  /** Frees space by removing expired files or, if the operator has chosen that, the oldest ones. */
+  private Optional<LogEntry.DropUnsent> dropUnsent(
+      RegionImage durable, long settledIndex, long firstTimeMs) throws IOException {
     Optional<Excess> excess = tools.floors().takeExcess(id);
     UnsentDropPlan plan =
-        excess.map(one -> UnsentDropPlan.of(durable, settledIndex, one)).orElse(null);
+        excess.map(one -> UnsentDropPlan.of(durable, settledIndex, one, firstTimeMs)).orElse(null);
     if (plan == null) {
       return Optional.empty();
     }
@@ -238,7 +238,7 @@ public final class Compaction {
     try {
       long settledIndex = Math.min(leader.slowestCommit(), durable.index());
       long firstTimeMs = firstTimeMs(durable, now.identity().database());
-      Optional<? extends LogEntry.FileOrder> next = dropUnsent(durable, settledIndex);
+      Optional<? extends LogEntry.FileOrder> next = dropUnsent(durable, settledIndex, firstTimeMs);
       if (next.isEmpty()) {
         next =
             tools

@@ -1,0 +1,86 @@
+package io.sluice.datanode.pipe;
+
+import io.sluice.storage.region.LocalRegion;
+import io.sluice.storage.region.LocalRegions;
+import io.sluice.storage.region.compact.Excess;
+import io.sluice.storage.region.compact.PipeFloor;
+import io.sluice.storage.region.compact.PipeFloors;
+import io.sluice.storage.region.image.Quarantine;
+import io.sluice.storage.region.image.RegionImage;
+import io.sluice.sync.sender.Shipped;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+/** Tells compaction which files of the regions led here the pipes still need. Thread-safe. */
+final class PipeRetention implements PipeFloors {
+  private final LocalRegions regions;
+  private final Function<UUID, List<Shipped>> shipped;
+  private final BooleanSupplier pipesKnown;
+  private final PipeBacklog backlog;
+
+  /**
+   * Creates the view of a node's pipes.
+   *
+   * @param shipped the progress of every pipe in a region
+   * @param pipesKnown whether the pipe table is confirmed, so that no pipe is missing
+   */
+  PipeRetention(
+      LocalRegions regions,
+      Function<UUID, List<Shipped>> shipped,
+      BooleanSupplier pipesKnown,
+      PipeBacklog backlog) {
+    this.regions = regions;
+    this.shipped = shipped;
+    this.pipesKnown = pipesKnown;
+    this.backlog = backlog;
+  }
+
+  @Override
+  public Optional<List<PipeFloor>> of(UUID region) {
+    if (!pipesKnown.getAsBoolean()) {
+      return Optional.empty();
+    }
+    // Read the positions first: a series is quarantined before the position passes its points.
+    List<Shipped> pipes = shipped.apply(region);
+    return regions
+        .find(region)
+        .map(LocalRegion::image)
+        .map(image -> pipes.stream().map(pipe -> floor(pipe, image)).toList());
+  }
+
+  private static PipeFloor floor(Shipped pipe, RegionImage image) {
+    return new PipeFloor(
+        pipe.position(),
+        pipe.begunTo(),
+        pipe.deletions(),
+        image.quarantine().deliveredTo(pipe.pipeNumber(), pipe.position()));
+  }
+
+  @Override
+  public boolean hasExcess(UUID region) {
+    return backlog.hasExcess(region);
+  }
+
+  @Override
+  public Optional<Excess> takeExcess(UUID region) {
+    if (!pipesKnown.getAsBoolean()) {
+      return Optional.empty();
+    }
+    return regions
+        .find(region)
+        .flatMap(local -> backlog.takeExcess(region).map(excess -> withUndelivered(excess, local)));
+  }
+
+  /** Counts files with quarantined series as unsent, so that their removal is recorded. */
+  private static Excess withUndelivered(Excess excess, LocalRegion region) {
+    Quarantine quarantine = region.image().quarantine();
+    long sentTo =
+        excess.pipes().stream()
+            .mapToLong(pipe -> quarantine.deliveredTo(pipe, excess.sentTo()))
+            .reduce(excess.sentTo(), Math::min);
+    return new Excess(excess.pipes(), excess.after(), sentTo, excess.bytes(), excess.expiredOnly());
+  }
+}

@@ -1,0 +1,135 @@
+package io.sluice.datanode.pipe.outgoing;
+
+import io.sluice.storage.region.LocalRegion;
+import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.image.RegionImage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Records the {@link Baseline} of each local replica when a pipe is created (ADR 17). A pipe
+ * without a baseline for a region sends everything that the region stores. Thread-safe.
+ */
+public final class PipeBaselines {
+  private static final Logger LOG = LoggerFactory.getLogger("sync.sender");
+
+  /** Maximum time by which sealing the memtables delays CREATE PIPE. */
+  private static final long SEAL_WAIT_MS = 2_000;
+
+  private final Path directory;
+  private final Supplier<List<LocalRegion>> regions;
+  private final ToLongFunction<LocalRegion> firstUnexpiredMs;
+  private final Map<Long, Map<UUID, Baseline>> byPipe = new ConcurrentHashMap<>();
+
+  /**
+   * Creates an instance that keeps one file per pipe in a directory.
+   *
+   * @param regions the replicas on this node
+   * @param firstUnexpiredMs the current TTL cutoff of a region; Long.MIN_VALUE for none
+   */
+  public PipeBaselines(
+      Path directory,
+      Supplier<List<LocalRegion>> regions,
+      ToLongFunction<LocalRegion> firstUnexpiredMs) {
+    this.directory = directory;
+    this.regions = regions;
+    this.firstUnexpiredMs = firstUnexpiredMs;
+  }
+
+  /**
+   * Records the baselines of a new pipe. The caller must do this before CREATE PIPE is answered, so
+   * that no later write counts as history.
+   */
+  public void create(long pipeNumber) throws IOException {
+    if (!baselines(pipeNumber).isEmpty()) {
+      return;
+    }
+    List<LocalRegion> replicas = regions.get();
+    sealExpiringRegions(replicas);
+    Map<UUID, Baseline> baselines = new HashMap<>();
+    for (LocalRegion region : replicas) {
+      RegionImage image = region.image();
+      if (image.lastDataIndex() > 0) {
+        baselines.put(region.id(), Baseline.of(image, firstUnexpiredMs.applyAsLong(region)));
+      }
+    }
+    if (!baselines.isEmpty()) {
+      BaselineFile.write(file(pipeNumber), baselines);
+      byPipe.put(pipeNumber, baselines);
+    }
+  }
+
+  /**
+   * Closes the memtables of regions with a TTL, so that history and new writes do not share a file.
+   * If a region does not answer in time, the pipe also sends the expired points of its memtable.
+   */
+  private void sealExpiringRegions(List<LocalRegion> replicas) {
+    CompletableFuture<?>[] seals =
+        replicas.stream()
+            .filter(LocalRegion::leads)
+            .filter(region -> firstUnexpiredMs.applyAsLong(region) != Long.MIN_VALUE)
+            .map(LocalRegion::flush)
+            .toArray(CompletableFuture<?>[]::new);
+    CompletableFuture.allOf(seals)
+        .completeOnTimeout(null, SEAL_WAIT_MS, TimeUnit.MILLISECONDS)
+        .join();
+  }
+
+  /** Removes the baselines of a dropped pipe. */
+  public void drop(long pipeNumber) throws IOException {
+    Files.deleteIfExists(file(pipeNumber));
+    byPipe.remove(pipeNumber);
+  }
+
+  /** Returns the pipe's baseline for a region, or {@link Baseline#NONE}. */
+  Baseline of(long pipeNumber, LocalRegion region) {
+    Baseline baseline = baselines(pipeNumber).get(region.id());
+    return baseline != null && baseline.isPartOf(region.image()) ? baseline : Baseline.NONE;
+  }
+
+  /**
+   * Returns the timestamp before which a pipe skips the points of a file because they had expired
+   * when the pipe was created, or Long.MIN_VALUE if it skips none.
+   */
+  long skippedBeforeMs(long pipeNumber, LocalRegion region, SealedFile file) {
+    Baseline baseline = of(pipeNumber, region);
+    boolean history = file.end() <= baseline.index();
+    // A TTL that was raised or removed has made some of these points visible again.
+    boolean stillExpired = firstUnexpiredMs.applyAsLong(region) >= baseline.firstUnexpiredMs();
+    return history && stillExpired ? baseline.firstUnexpiredMs() : Long.MIN_VALUE;
+  }
+
+  private Map<UUID, Baseline> baselines(long pipeNumber) {
+    return byPipe.computeIfAbsent(pipeNumber, this::read);
+  }
+
+  private Map<UUID, Baseline> read(long pipeNumber) {
+    Path file = file(pipeNumber);
+    try {
+      return Files.exists(file) ? BaselineFile.read(file) : Map.of();
+    } catch (IOException e) {
+      LOG.warn(
+          "Cannot read {}: {}. The pipe treats all stored data as new and also sends expired"
+              + " points.",
+          file,
+          e.getMessage());
+      return Map.of();
+    }
+  }
+
+  private Path file(long pipeNumber) {
+    return directory.resolve("pipe-" + pipeNumber);
+  }
+}
