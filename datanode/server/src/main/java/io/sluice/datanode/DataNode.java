@@ -23,6 +23,7 @@ import io.sluice.datanode.internal.client.ClusterTasks;
 import io.sluice.datanode.internal.client.ReceivingCluster;
 import io.sluice.datanode.internal.client.ScrubbedCluster;
 import io.sluice.datanode.internal.server.InternalService;
+import io.sluice.datanode.pipe.ExpiredFiles;
 import io.sluice.datanode.pipe.PipeService;
 import io.sluice.datanode.pipe.TsFileTools;
 import io.sluice.datanode.replication.RegionHost;
@@ -133,7 +134,9 @@ public final class DataNode implements AutoCloseable {
   private void startMaintenance(PipeService pipes) {
     RegionHost host = regions.host;
     host.mergeAsAllowedBy(pipes.floors());
-    host.expireBy(new SureExpiry(regions.expiry, cluster.catalog::confirmedMsAgo));
+    SureExpiry expiry = new SureExpiry(regions.expiry, cluster.catalog::confirmedMsAgo);
+    host.expireBy(expiry);
+    pipes.backlog().dropExpiredFirst(new ExpiredFiles(host, expiry));
     regions.files.reportDamageTo(host::suspect);
     host.scrub(NodeOptions.scrub(node.settings));
     node.reconfiguration.onReload(

@@ -8,6 +8,7 @@ import io.sluice.storage.region.image.RegionImage;
 import io.sluice.sync.sender.Shipped;
 import io.sluice.sync.sender.port.SourceRegion;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,8 +48,12 @@ public final class PipeBacklog implements DiskSpace.Backlog {
   private boolean warned;
   private volatile LongSupplier missingBytes = () -> 0;
   private volatile BooleanSupplier dropSupported = () -> true;
+  private volatile ExpiredBytes expiredBytes = (region, afterIndex) -> 0;
   private volatile Limit limit = new Limit(0, false);
   private volatile List<Unsent> unsent = List.of();
+
+  /** Whether dropping expired files will end the excess, so that writes need not be refused. */
+  private volatile boolean belowLimitWithoutExpired;
 
   /**
    * The operator's settings.
@@ -56,6 +62,13 @@ public final class PipeBacklog implements DiskSpace.Backlog {
    * @param dropOldest whether unsent files are dropped at the limit; otherwise writes are refused
    */
   public record Limit(long bytesMax, boolean dropOldest) {}
+
+  /** Measures the expired files that are kept because a pipe has not sent them. */
+  @FunctionalInterface
+  public interface ExpiredBytes {
+    /** Returns the size of a region's expired files that end above a log index. */
+    long of(UUID region, long afterIndex);
+  }
 
   private record PipeRegion(long pipe, UUID region) {}
 
@@ -116,6 +129,11 @@ public final class PipeBacklog implements DiskSpace.Backlog {
     missingBytes = bytes;
   }
 
+  /** When space runs out, expired files are dropped first, whatever the policy is. */
+  public void dropExpiredFirst(ExpiredBytes bytes) {
+    expiredBytes = bytes;
+  }
+
   /** Updates the backlog; to be called regularly. */
   void look() {
     long nowMs = clock.nowMs();
@@ -140,9 +158,23 @@ public final class PipeBacklog implements DiskSpace.Backlog {
       }
     }
     positions = known;
+    belowLimitWithoutExpired = belowLimitWithoutExpired(now);
     unsent = List.copyOf(now);
     findExcesses();
     warn();
+  }
+
+  private boolean belowLimitWithoutExpired(List<Unsent> feeds) {
+    long bytesMax = limit.bytesMax();
+    if (bytesMax == 0
+        || !dropSupported.getAsBoolean()
+        || largestOfAPipe(feeds, Unsent::countedBytes) < bytesMax) {
+      return false;
+    }
+    return largestOfAPipe(
+            feeds,
+            one -> one.countedBytes() - expiredBytes.of(one.region(), one.position().countedFrom()))
+        < bytesMax;
   }
 
   private void warn() {
@@ -164,7 +196,7 @@ public final class PipeBacklog implements DiskSpace.Backlog {
   private void findExcesses() {
     excesses.clear();
     Limit allowed = limit;
-    if (!drops(allowed)) {
+    if (!dropSupported.getAsBoolean()) {
       return;
     }
     boolean limited = overLimit(allowed);
@@ -172,21 +204,43 @@ public final class PipeBacklog implements DiskSpace.Backlog {
         limited
             ? countedBytes() - (long) (KEPT_SHARE * allowed.bytesMax())
             : missingBytes.getAsLong();
-    long all = unsent.stream().mapToLong(one -> goes(one, limited)).sum();
-    if (tooMany <= 0 || all == 0) {
+    if (tooMany <= 0) {
       return;
     }
-    for (Unsent one : unsent) {
-      long own = goes(one, limited);
-      if (own > 0) {
-        Position at = one.position();
-        long after = limited ? at.countedFrom() : RegionImage.NOTHING;
-        long bytes = 1 + (long) ((double) tooMany * own / all);
+    distribute(tooMany, limited, true);
+    if (excesses.isEmpty() && allowed.dropOldest()) {
+      distribute(tooMany, limited, false);
+    }
+  }
+
+  private void distribute(long tooMany, boolean limited, boolean expiredOnly) {
+    List<Unsent> feeds = unsent;
+    long[] shares =
+        feeds.stream()
+            .mapToLong(
+                one ->
+                    expiredOnly
+                        ? expiredBytes.of(one.region(), droppedAfter(one, limited))
+                        : goes(one, limited))
+            .toArray();
+    long all = Arrays.stream(shares).sum();
+    for (int i = 0; i < shares.length; i++) {
+      if (shares[i] > 0) {
+        Unsent one = feeds.get(i);
         Excess excess =
-            new Excess(List.of(one.pipe().pipeNumber()), after, at.received(), bytes, false);
+            new Excess(
+                List.of(one.pipe().pipeNumber()),
+                droppedAfter(one, limited),
+                one.position().received(),
+                1 + (long) ((double) tooMany * shares[i] / all),
+                expiredOnly);
         excesses.merge(one.region(), excess, Excess::and);
       }
     }
+  }
+
+  private static long droppedAfter(Unsent one, boolean limited) {
+    return limited ? one.position().countedFrom() : RegionImage.NOTHING;
   }
 
   private static long goes(Unsent one, boolean limited) {
@@ -208,9 +262,13 @@ public final class PipeBacklog implements DiskSpace.Backlog {
 
   /** The largest backlog of a pipe that counts against the limit. */
   private long countedBytes() {
-    Map<String, Long> counted = new HashMap<>();
-    unsent.forEach(one -> counted.merge(one.pipe().pipe(), one.countedBytes(), Long::sum));
-    return counted.values().stream().mapToLong(Long::longValue).max().orElse(0);
+    return largestOfAPipe(unsent, Unsent::countedBytes);
+  }
+
+  private static long largestOfAPipe(List<Unsent> feeds, ToLongFunction<Unsent> bytes) {
+    Map<String, Long> byPipe = new HashMap<>();
+    feeds.forEach(one -> byPipe.merge(one.pipe().pipe(), bytes.applyAsLong(one), Long::sum));
+    return byPipe.values().stream().mapToLong(Long::longValue).max().orElse(0);
   }
 
   /** The backlog of each pipe, in bytes of files. */
@@ -223,7 +281,7 @@ public final class PipeBacklog implements DiskSpace.Backlog {
   @Override
   public boolean full() {
     Limit allowed = limit;
-    return !drops(allowed) && overLimit(allowed);
+    return !drops(allowed) && overLimit(allowed) && !belowLimitWithoutExpired;
   }
 
   @Override

@@ -8,7 +8,9 @@ import static org.awaitility.Awaitility.await;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.PipeOperation;
 import io.sluice.common.time.WallClock;
+import io.sluice.datanode.request.QuarantinedRange;
 import io.sluice.storage.point.SeriesSpec;
+import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.region.LocalRegion;
 import io.sluice.storage.region.compact.ExpiryPlan;
 import io.sluice.storage.region.compact.PipeFloor;
@@ -147,6 +149,28 @@ class ExpiryThroughPipeTest extends ConnectedClusters {
     awaitNothingLeft();
     edge.confirmPipes();
     await().atMost(PATIENCE).until(() -> edge.regions().get(0).figures().files() == 0);
+  }
+
+  @Test
+  void fullDiskDropsOnlyExpiredFilesAndRecordsTheLoss() throws Exception {
+    operate(PipeOperation.CREATE, 1);
+    write(1_000);
+    edge.flush();
+    write(3 * HOUR_MS);
+    edge.flush();
+    edge.setTtl(DATABASE, HOUR_MS);
+    edge.confirmPipes();
+
+    edge.pipes().backlog().dropFor(() -> 1 << 30);
+
+    await().atMost(PATIENCE).until(() -> edge.regions().get(0).figures().files() == 1);
+    assertThat(edge.held(1))
+        .singleElement()
+        .matches(QuarantinedRange::dropped)
+        .extracting(QuarantinedRange::times)
+        .isEqualTo(new TimeRange(nowMs - 3 * HOUR_MS, nowMs - 3 * HOUR_MS));
+    operate(PipeOperation.START, 1);
+    awaitAtCloud(ago(1_000));
   }
 
   /** The number of files that the edge's leader would remove now because they have expired. */

@@ -165,7 +165,9 @@ public final class OneNodeCluster extends LoopbackCluster<OneNodeCluster.Node> {
                   expiry,
                   MonotonicClock.SYSTEM));
       host.mergeAsAllowedBy(pipes.floors());
-      host.expireBy(new SureExpiry(expiry, () -> 0));
+      SureExpiry sureExpiry = new SureExpiry(expiry, () -> 0);
+      host.expireBy(sureExpiry);
+      pipes.backlog().dropExpiredFirst(new ExpiredFiles(host, sureExpiry));
       serve(pipes.control());
     }
 

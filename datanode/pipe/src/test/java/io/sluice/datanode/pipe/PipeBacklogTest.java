@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PipeBacklogTest {
   /** Size of a fake region's point with a device of one letter and no value. */
@@ -114,5 +116,26 @@ class PipeBacklogTest {
     backlog.limit(new PipeBacklog.Limit(0, false));
     look();
     assertThat(backlog.takeExcess(log.id())).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void expiredFilesGoFirstUnderEitherPolicy(boolean dropOldest) {
+    AtomicLong expired = new AtomicLong(150 * BYTES);
+    backlog.dropExpiredFirst((region, afterIndex) -> expired.get());
+    backlog.limit(new PipeBacklog.Limit(100 * BYTES, dropOldest));
+    position = 1_000;
+    look();
+    assertThat(backlog.hasExcess(log.id())).as("space has not run out").isFalse();
+
+    writeUpTo(1_200);
+    look();
+    assertThat(backlog.full()).isFalse();
+    assertThat(backlog.takeExcess(log.id()))
+        .contains(new Excess(List.of(1L), 1_000, 1_000, (200 - 90) * BYTES + 1, true));
+
+    expired.set(50 * BYTES);
+    look();
+    assertThat(backlog.full()).isEqualTo(!dropOldest);
   }
 }
