@@ -17,7 +17,7 @@ public final class LaterSyntax {
           // Only the first "on" is tried: no later one fits better, and there may be thousands.
           begin("(grant|revoke) (?>[a-z_, ]+? on) .* (to|from) (user|role)"),
           "Rights are given here by GRANT USER u PRIVILEGES READ_TIMESERIES ON root.a.**, and taken"
-              + " by REVOKE, for a ROLE too; docs/operations.md lists the privileges",
+              + " by REVOKE, for a ROLE too; docs/security.md lists the privileges",
           begin("(create( or replace)?|alter|drop|delete|show|count) views?"),
           "There are no views here",
           begin("explain analyze"),
