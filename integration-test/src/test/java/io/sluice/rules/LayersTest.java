@@ -148,6 +148,18 @@ class LayersTest {
   }
 
   @Test
+  void protocolsReachDataThroughTheSessionApiOnly() {
+    never(
+        "io.sluice.datanode.rpc..",
+        "io.sluice.datanode.rights..",
+        "io.sluice.datanode.routing..",
+        "io.sluice.datanode.statement",
+        "io.sluice.datanode.engine..");
+    never(
+        "io.sluice.datanode.session..", "org.apache.thrift..", "org.apache.iotdb..", "io.netty..");
+  }
+
+  @Test
   void packagesHaveNoCycles() {
     slices().matching("io.sluice.datanode.(*)..").should().beFreeOfCycles().check(SLUICE);
     slices()

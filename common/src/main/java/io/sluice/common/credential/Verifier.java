@@ -38,8 +38,17 @@ public record Verifier(
 
   /** Slow on purpose. */
   public static Verifier of(PasswordKey key, SecureRandom random) {
+    return of(key, new byte[0], random);
+  }
+
+  /**
+   * Creates a verifier whose salt begins with the given bytes and is random after them. Slow on
+   * purpose.
+   */
+  public static Verifier of(PasswordKey key, byte[] saltPrefix, SecureRandom random) {
     byte[] salt = new byte[SALT_BYTES];
     random.nextBytes(salt);
+    System.arraycopy(saltPrefix, 0, salt, 0, saltPrefix.length);
     return SaltedKey.of(key, SecretBytes.of(salt), ITERATIONS).verifier();
   }
 

@@ -19,6 +19,7 @@ import io.sluice.datanode.access.Users;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.catalog.SureExpiry;
 import io.sluice.datanode.continuous.StartedRuns;
+import io.sluice.datanode.engine.Engine;
 import io.sluice.datanode.internal.client.ClusterTasks;
 import io.sluice.datanode.internal.client.ReceivingCluster;
 import io.sluice.datanode.internal.client.ScrubbedCluster;
@@ -29,7 +30,7 @@ import io.sluice.datanode.pipe.TsFileTools;
 import io.sluice.datanode.replication.RegionHost;
 import io.sluice.datanode.rpc.ClientServer;
 import io.sluice.datanode.rpc.ProtocolSwitch;
-import io.sluice.datanode.rpc.call.ClientCalls;
+import io.sluice.datanode.session.Sessions;
 import io.sluice.datanode.statement.StatementExecutor;
 import io.sluice.datanode.statement.running.RunningQueries;
 import io.sluice.datanode.task.BackgroundTasks;
@@ -93,10 +94,13 @@ public final class DataNode implements AutoCloseable {
     PipeService pipes = startPipes(users);
     startMaintenance(pipes);
     BackgroundTasks tasks = resources.add(new BackgroundTasks(cluster.nodeId(), WallClock.SYSTEM));
-    StatementExecutor statements = statements(pipes, tasks);
+    Engine engine = engine(pipes, tasks);
     QueryMemory memory = new QueryMemory(node.options.queries());
-    serveNodes(pipes, tasks, resources.add(new StartedRuns(statements, memory, node.clock)));
-    ClientServer clients = serveClients(new ClientCalls(statements, users, memory), pipes);
+    serveNodes(pipes, tasks, resources.add(engine.continuousRuns(memory, node.clock)));
+    Sessions sessions =
+        engine.sessions(
+            users, node.options.clients().sessions(), memory, node.metrics.registry(), node.clock);
+    ClientServer clients = serveClients(sessions, pipes);
     publishMetrics(pipes, clients);
     LOG.info(
         "DataNode {} serves clients on port {}",
@@ -147,10 +151,10 @@ public final class DataNode implements AutoCloseable {
         });
   }
 
-  private StatementExecutor statements(PipeService pipes, BackgroundTasks tasks) {
+  private Engine engine(PipeService pipes, BackgroundTasks tasks) {
     int nodeId = cluster.nodeId();
     CatalogCache catalog = cluster.catalog;
-    return new StatementExecutor(
+    return new Engine(
         new StatementExecutor.Ports(
             regions.all,
             cluster.configNode,
@@ -203,7 +207,7 @@ public final class DataNode implements AutoCloseable {
   }
 
   /** Opens the client port, on which the senders of other clusters connect too. */
-  private ClientServer serveClients(ClientCalls calls, PipeService pipes)
+  private ClientServer serveClients(Sessions sessions, PipeService pipes)
       throws IOException, InterruptedException {
     ProtocolSwitch senders =
         new ProtocolSwitch.Sync(
@@ -211,7 +215,7 @@ public final class DataNode implements AutoCloseable {
     ClientServer clients =
         resources.add(
             new ClientServer(
-                node.options.clients(), calls, senders, node.certificates::port, node.clock));
+                node.options.clients(), sessions, senders, node.certificates::port, node.clock));
     node.certificates.lookingBy(node.timer);
     return clients;
   }

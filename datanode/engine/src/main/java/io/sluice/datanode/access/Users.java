@@ -7,6 +7,7 @@ import io.sluice.common.rpc.UserInfo;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.datanode.rights.Account;
 import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -78,21 +79,22 @@ public final class Users implements Credentials {
   }
 
   @Override
-  public void login(String user, String password, String address) throws StatusException {
+  public Account login(String user, String password, String address) throws StatusException {
     if (user == null || password == null || user.length() > NAME_CHARS_MAX) {
       throw new StatusException(StatusCode.WRONG_PASSWORD, WRONG);
     }
     requireUnbraked(user, address);
-    boolean right = check(user, password);
-    if (!right && lookAgain()) {
-      right = check(user, password);
+    Optional<Account> account = check(user, password);
+    if (account.isEmpty() && lookAgain()) {
+      account = check(user, password);
     }
-    if (!right) {
+    if (account.isEmpty()) {
       limiter.failed(user, address);
       throw new StatusException(StatusCode.WRONG_PASSWORD, WRONG);
     }
     limiter.succeeded(user, address);
     requireConfirmed();
+    return account.get();
   }
 
   private void requireUnbraked(String user, String address) throws StatusException {
@@ -132,8 +134,9 @@ public final class Users implements Credentials {
   }
 
   @Override
-  public boolean knows(String user) {
-    return user.equals(ROOT) || source.user(user).isPresent();
+  public boolean knows(Account account) {
+    return account.name().equals(ROOT)
+        || source.user(account.name()).filter(account::is).isPresent();
   }
 
   /** The verifier for proofs of that user; empty when the user does not exist. */
@@ -154,21 +157,24 @@ public final class Users implements Credentials {
     return user.equals(ROOT) ? Optional.of(rootAtFirst()) : Optional.empty();
   }
 
-  private boolean check(String user, String password) throws StatusException {
+  /** Returns the account whose verifier accepted the password, or empty. */
+  private Optional<Account> check(String user, String password) throws StatusException {
     Optional<UserInfo> info = source.user(user);
     if (info.isEmpty() && user.equals(ROOT)) {
-      return password.equals(ROOT_PASSWORD_AT_FIRST);
+      return password.equals(ROOT_PASSWORD_AT_FIRST)
+          ? Optional.of(Account.named(ROOT))
+          : Optional.empty();
     }
     Optional<Verifier> verifier = info.map(Users::verifier);
     if (verifier.isPresent() && known.holds(user, password, verifier.get())) {
-      return true;
+      return info.map(Account::of);
     }
     boolean right = slowly(user, password, verifier.orElseGet(this::rootAtFirst));
     if (right && verifier.isPresent()) {
       known.add(user, password, verifier.get());
-      return true;
+      return info.map(Account::of);
     }
-    return false;
+    return Optional.empty();
   }
 
   private boolean slowly(String user, String password, Verifier verifier) throws StatusException {

@@ -6,8 +6,11 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.DaemonThreads;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.internal.server.ContinuousRuns;
+import io.sluice.datanode.rights.Account;
 import io.sluice.datanode.rights.StatementNeeds;
-import io.sluice.datanode.statement.StatementExecutor;
+import io.sluice.datanode.statement.UserViews;
+import io.sluice.datanode.statement.running.QueryLimit;
+import io.sluice.datanode.statement.running.RunningQueries;
 import io.sluice.datanode.statement.running.RunningQuery;
 import io.sluice.sql.SqlParser;
 import io.sluice.sql.refusal.SqlException;
@@ -38,7 +41,9 @@ public final class StartedRuns implements ContinuousRuns, AutoCloseable {
   private static final long WAIT_MS = 1_000;
   private static final long UNASKED_MS_MAX = 20_000;
 
-  private final StatementExecutor statements;
+  private final UserViews views;
+  private final RunningQueries running;
+  private final QueryLimit limit;
   private final QueryMemory memory;
   private final MonotonicClock clock;
   private final ExecutorService threads =
@@ -59,8 +64,15 @@ public final class StartedRuns implements ContinuousRuns, AutoCloseable {
     }
   }
 
-  public StartedRuns(StatementExecutor statements, QueryMemory memory, MonotonicClock clock) {
-    this.statements = statements;
+  public StartedRuns(
+      UserViews views,
+      RunningQueries running,
+      QueryLimit limit,
+      QueryMemory memory,
+      MonotonicClock clock) {
+    this.views = views;
+    this.running = running;
+    this.limit = limit;
     this.memory = memory;
     this.clock = clock;
   }
@@ -91,9 +103,7 @@ public final class StartedRuns implements ContinuousRuns, AutoCloseable {
       if (known != null) {
         known.query.kill();
       }
-      known =
-          new Started(
-              wanted, statements.running().begin(wanted::getStatement, clock, clock.nowMs()));
+      known = new Started(wanted, running.begin(wanted::getStatement, clock, clock.nowMs()));
       runs.put(wanted.getName(), known);
       Started fresh = known;
       threads.execute(() -> run(fresh));
@@ -108,16 +118,14 @@ public final class StartedRuns implements ContinuousRuns, AutoCloseable {
 
   private void run(Started started) {
     try {
-      statements
-          .limit()
-          .within(
-              started.query,
-              Long.MAX_VALUE,
-              clock,
-              () -> {
-                copy(started.run);
-                return null;
-              });
+      limit.within(
+          started.query,
+          Long.MAX_VALUE,
+          clock,
+          () -> {
+            copy(started.run);
+            return null;
+          });
       started.done.complete(null);
     } catch (StatusException e) {
       started.done.completeExceptionally(e);
@@ -134,8 +142,8 @@ public final class StartedRuns implements ContinuousRuns, AutoCloseable {
     SelectInto copied = query(run, zone);
     try (QueryMemory.Share share = memory.share();
         RowBlocks answer =
-            statements
-                .allowed(run.getUser(), StatementNeeds.of(copied, run.getUser()))
+            views
+                .allowed(Account.named(run.getUser()), StatementNeeds.of(copied, run.getUser()))
                 .copies()
                 .rows(copied, zone, share)
                 .blocks()) {

@@ -40,7 +40,7 @@ public final class AliasResolver {
     Map<String, PathPattern> targets = new TreeMap<>();
     List<PathPattern> wildcards = patterns.stream().filter(PathPattern::hasWildcard).toList();
     if (!wildcards.isEmpty()) {
-      regions.refresh();
+      regions.refresh(); // Unlike a read, the check must fail rather than miss a new database.
       for (SelectedSeries.Found found : SelectedSeries.matching(regions, wildcards)) {
         SeriesInfo series = found.series();
         wildcards.forEach(pattern -> putIfAlias(targets, series.pathFor(pattern), series));

@@ -6,6 +6,7 @@ import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.PathGrant;
 import io.sluice.common.rpc.RoleInfo;
 import io.sluice.common.rpc.UserInfo;
+import io.sluice.common.status.StatusException;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -24,7 +25,7 @@ public final class CatalogRights {
   /** The rights of all users, computed once for each version of the catalog. */
   private volatile Known known = new Known(null, Map.of());
 
-  private record Known(Catalog catalog, Map<String, Rights> rights) {}
+  private record Known(Catalog catalog, Map<Account, Rights> rights) {}
 
   public CatalogRights(Supplier<Catalog> current) {
     this.current = current;
@@ -32,8 +33,23 @@ public final class CatalogRights {
 
   /** The rights of a user; none if it does not exist. */
   public Rights of(String user) {
-    if (user.equals(ROOT)) {
-      return Rights.OF_ROOT;
+    return find(Account.named(user)).orElse(Rights.NONE);
+  }
+
+  /**
+   * Returns the rights of an account, never those of another user of the same name.
+   *
+   * @throws StatusException 802 if the account has an id and was dropped
+   */
+  public Rights of(Account account) throws StatusException {
+    return account.id().isEmpty()
+        ? of(account.name())
+        : find(account).orElseThrow(account::dropped);
+  }
+
+  private Optional<Rights> find(Account account) {
+    if (account.name().equals(ROOT)) {
+      return Optional.of(Rights.OF_ROOT);
     }
     Catalog catalog = current.get();
     Known now = known;
@@ -41,13 +57,13 @@ public final class CatalogRights {
       now = new Known(catalog, new ConcurrentHashMap<>());
       known = now;
     }
-    Rights rights = now.rights().get(user);
+    Rights rights = now.rights().get(account);
     if (rights != null) {
-      return rights;
+      return Optional.of(rights);
     }
-    Optional<UserInfo> info = user(catalog, user);
+    Optional<UserInfo> info = user(catalog, account.name()).filter(account::is);
     if (info.isEmpty()) {
-      return Rights.NONE;
+      return Optional.empty();
     }
     List<Grants> grants = new ArrayList<>();
     grants.add(own(info.get()));
@@ -57,8 +73,8 @@ public final class CatalogRights {
       }
     }
     Rights made = Rights.of(grants);
-    now.rights().put(user, made);
-    return made;
+    now.rights().put(account, made);
+    return Optional.of(made);
   }
 
   public static Optional<UserInfo> user(Catalog catalog, String name) {

@@ -9,10 +9,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.query.user.CatalogFunctions;
-import io.sluice.datanode.query.user.JarFolder;
-import io.sluice.datanode.query.user.WindowRows;
 import io.sluice.datanode.result.StatementResult;
-import io.sluice.datanode.rights.Need;
 import io.sluice.datanode.rights.RightsStatements;
 import io.sluice.datanode.rights.StatementNeeds;
 import io.sluice.datanode.routing.ClusterRegions;
@@ -24,20 +21,14 @@ import io.sluice.datanode.statement.pipe.PipeSinkStatements;
 import io.sluice.datanode.statement.pipe.PipeStatements;
 import io.sluice.datanode.statement.pipe.PipeVerification;
 import io.sluice.datanode.statement.pipe.ReceivedPipes;
-import io.sluice.datanode.statement.running.QueryLimit;
 import io.sluice.datanode.statement.running.QueryStatements;
 import io.sluice.datanode.statement.running.RunningQueries;
-import io.sluice.datanode.statement.schema.SeriesDefinitions;
 import io.sluice.datanode.task.BackgroundTasks;
 import io.sluice.datanode.task.TaskTable;
-import io.sluice.datanode.template.TemplateDevices;
-import io.sluice.datanode.template.TemplateStatements;
-import io.sluice.datanode.template.Templates;
 import io.sluice.datanode.verify.PipeVerifier;
 import io.sluice.datanode.write.DefaultStorage;
 import io.sluice.datanode.write.InferredTypes;
 import io.sluice.datanode.write.PointWriter;
-import io.sluice.datanode.write.SeriesTypes;
 import io.sluice.datanode.write.WriteOutcome;
 import io.sluice.sql.SqlParser;
 import io.sluice.sql.refusal.SqlException;
@@ -66,20 +57,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Executes SQL, and gives client calls access to data: {@link #allowed}. Thread-safe; a call
- * returns when its result is final.
- */
+/** Executes SQL. Thread-safe; a call returns when its result is final. */
 public final class StatementExecutor {
   private final WallClock clock;
-  private final ServerVersion version;
-  private final QueryLimit limit = new QueryLimit();
-  private final DefaultStorage storage;
-  private final SeriesDefinitions definitions;
+  private final ClusterRegions regions;
   private final UserViews views;
   private final ClusterStatements cluster;
   private final TaskStatements tasks;
-  private final RunningQueries running;
   private final QueryStatements openQueries;
   private final PipeSinkStatements pipeSinks;
   private final PipeStatements pipes;
@@ -156,29 +140,11 @@ public final class StatementExecutor {
     }
   }
 
-  public StatementExecutor(Ports ports, Options options, WallClock clock) {
+  public StatementExecutor(
+      Ports ports, Options options, UserViews views, CatalogFunctions functions, WallClock clock) {
     this.clock = clock;
-    this.version = options.version();
-    this.storage = options.storage();
-    this.definitions = new SeriesDefinitions(storage);
-    Templates known = new Templates(ports.regions());
-    TemplateDevices devices = new TemplateDevices(ports.regions(), ports.configNode(), known);
-    SeriesTypes types = new SeriesTypes(ports.regions(), known);
-    PointWriter writer =
-        new PointWriter(
-            ports.regions(), storage, options.inferred(), types, devices, options.timesChecked());
-    TemplateStatements templates =
-        new TemplateStatements(
-            ports.regions(), ports.configNode(), known, devices, definitions::spec);
-    CatalogFunctions functions =
-        new CatalogFunctions(
-            ports.regions()::catalog, new JarFolder(options.functionJars()), WindowRows.ofHeap());
-    this.views =
-        new UserViews(
-            ports.regions(),
-            ports.configNode(),
-            limit,
-            new UserViews.Shared(writer, types, known, definitions, templates, functions));
+    this.regions = ports.regions();
+    this.views = views;
     this.cluster =
         new ClusterStatements(
             ports.configNode(), ports.configuration(), options.version(), functions);
@@ -191,46 +157,12 @@ public final class StatementExecutor {
             ports.clusterTasks(),
             new PipeVerification(sent, ports.verifier()),
             ports.scrub());
-    this.running = ports.running();
-    this.openQueries = new QueryStatements(running);
+    this.openQueries = new QueryStatements(ports.running());
     this.users = new UserStatements(ports.configNode(), ports.regions());
     this.roles = new RightsStatements(ports.configNode(), ports.regions());
     this.continuousQueries =
         new ContinuousQueryStatements(ports.configNode(), options.continuousEveryMsMin());
     this.loads = new FileLoads(ports.regions(), ports.configNode(), options.ownFolders());
-  }
-
-  /**
-   * The access to data for a client call that is no SQL.
-   *
-   * @throws StatusException 803 when the user lacks what is needed
-   */
-  public UserView allowed(String user, Need need) throws StatusException {
-    return views.allowed(user, need);
-  }
-
-  /** Converts the definitions of series in client calls. */
-  public SeriesDefinitions definitions() {
-    return definitions;
-  }
-
-  /** Default encodings and compression of series. */
-  public DefaultStorage storage() {
-    return storage;
-  }
-
-  /** Enforces the time-outs of queries. */
-  public QueryLimit limit() {
-    return limit;
-  }
-
-  /** The running queries, which can be listed and killed. */
-  public RunningQueries running() {
-    return running;
-  }
-
-  public ServerVersion version() {
-    return version;
   }
 
   /**
@@ -242,7 +174,12 @@ public final class StatementExecutor {
 
   private StatementResult execute(Statement statement, StatementContext context)
       throws StatusException {
-    UserView view = views.allowed(context.user(), StatementNeeds.of(statement, context.user()));
+    if (statement instanceof UserStatement.SetPassword
+        || statement instanceof ContinuousQueryStatement.Create) {
+      // The ConfigNode knows their user by name only, and another node may just have recreated it.
+      regions.refresh();
+    }
+    UserView view = views.allowed(context.account(), StatementNeeds.of(statement, context.user()));
     if (statement instanceof Insert insert) {
       InsertStatements.write(insert, view.writer());
       return new StatementResult.Done();
@@ -324,7 +261,7 @@ public final class StatementExecutor {
         Statement statement = parse(sql, context);
         if (statement instanceof Insert insert) {
           writer =
-              views.allowed(context.user(), StatementNeeds.of(insert, context.user())).writer();
+              views.allowed(context.account(), StatementNeeds.of(insert, context.user())).writer();
           InsertStatements.check(insert);
           inserts.add(insert);
           continue;

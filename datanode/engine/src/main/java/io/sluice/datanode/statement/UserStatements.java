@@ -11,6 +11,8 @@ import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
+import io.sluice.datanode.rights.Account;
+import io.sluice.datanode.rights.CatalogRights;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.sql.statement.Secret;
 import io.sluice.sql.statement.UserStatement;
@@ -43,10 +45,14 @@ final class UserStatements {
       return list();
     }
     if (statement instanceof UserStatement.Create create) {
-      UserInfo user = user(create.name(), create.password());
+      UserInfo user = user(create.name(), create.password(), new byte[0]);
       RemoteFailure.check(configNode.call(node -> node.createUser(user)));
     } else if (statement instanceof UserStatement.SetPassword set) {
-      UserInfo user = user(set.name(), set.password());
+      byte[] accountId =
+          CatalogRights.user(catalog.catalog(), set.name())
+              .map(Account::idBytes)
+              .orElse(new byte[0]);
+      UserInfo user = user(set.name(), set.password(), accountId);
       RemoteFailure.check(configNode.call(node -> node.setPassword(user)));
     } else if (statement instanceof UserStatement.Drop drop) {
       RemoteFailure.check(configNode.call(node -> node.dropUser(drop.name())));
@@ -55,14 +61,15 @@ final class UserStatements {
     return new StatementResult.Done();
   }
 
-  private UserInfo user(String name, Secret password) throws StatusException {
+  /** Creates a user with the given account id, or with a new one if that is empty. */
+  private UserInfo user(String name, Secret password, byte[] accountId) throws StatusException {
     int length = password.text().length();
     if (length == 0 || length > PASSWORD_CHARS_MAX) {
       throw new StatusException(
           StatusCode.ILLEGAL_PARAMETER,
           "a password has 1 to " + PASSWORD_CHARS_MAX + " characters");
     }
-    Verifier verifier = Verifier.of(PasswordKey.of(name, password.text()), random);
+    Verifier verifier = Verifier.of(PasswordKey.of(name, password.text()), accountId, random);
     return new UserInfo(
         name,
         buffer(verifier.salt()),

@@ -6,6 +6,7 @@ import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.query.Queries;
 import io.sluice.datanode.query.into.IntoQueries;
 import io.sluice.datanode.query.user.UserFunctions;
+import io.sluice.datanode.rights.Account;
 import io.sluice.datanode.rights.AliasResolver;
 import io.sluice.datanode.rights.AllowedRegions;
 import io.sluice.datanode.rights.CatalogRights;
@@ -28,7 +29,7 @@ import io.sluice.datanode.write.SeriesTypes;
  * Authorizes users; all access of statements and client calls to the cluster's data begins here.
  * Thread-safe.
  */
-final class UserViews {
+public final class UserViews {
   private final ClusterRegions regions;
   private final ConfigNodeClient configNode;
   private final QueryLimit limit;
@@ -38,7 +39,7 @@ final class UserViews {
   private final UserView everything;
 
   /** The services that do not depend on the user. */
-  record Shared(
+  public record Shared(
       PointWriter writer,
       SeriesTypes types,
       Templates known,
@@ -46,7 +47,8 @@ final class UserViews {
       TemplateStatements templates,
       UserFunctions functions) {}
 
-  UserViews(ClusterRegions regions, ConfigNodeClient configNode, QueryLimit limit, Shared shared) {
+  public UserViews(
+      ClusterRegions regions, ConfigNodeClient configNode, QueryLimit limit, Shared shared) {
     this.regions = regions;
     this.configNode = configNode;
     this.limit = limit;
@@ -57,10 +59,10 @@ final class UserViews {
   }
 
   /**
-   * @throws StatusException 803 when the user lacks what is needed
+   * @throws StatusException 803 when the user lacks what is needed, 802 when it was dropped
    */
-  UserView allowed(String user, Need need) throws StatusException {
-    Rights own = rights.of(user);
+  public UserView allowed(Account account, Need need) throws StatusException {
+    Rights own = rights.of(account);
     need.check(own, aliases);
     boolean seesAll = own.everywhere(need.privilege());
     if (seesAll && own.everywhere(Privilege.INSERT_TIMESERIES)) {

@@ -3,7 +3,8 @@
  * directly, to writes, scans and calls of the ConfigNode.
  *
  * <p>Noun: {@link io.sluice.datanode.statement.StatementExecutor} (one SQL text in, one {@link
- * io.sluice.datanode.result.StatementResult} out). Points are {@code write}'s, queries are {@link
+ * io.sluice.datanode.result.StatementResult} out). All access to data begins at {@link
+ * io.sluice.datanode.statement.UserViews}. Points are {@code write}'s, queries are {@link
  * io.sluice.datanode.query.Queries}', pipes {@code statement.pipe}'s.
  *
  * <p>Invariants: a refusal is a {@link io.sluice.common.status.StatusException} with the code and

@@ -8,6 +8,7 @@ import io.sluice.common.credential.PasswordKey;
 import io.sluice.common.credential.Verifier;
 import io.sluice.common.rpc.UserInfo;
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.rights.Account;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
 import java.util.HashMap;
@@ -99,11 +100,11 @@ class UsersTest {
   void aDroppedUserIsUnknownAtOnce() {
     source.known.put("ann", user("ann", "x"));
     assertThat(refusal("ann", "x")).isNull();
-    assertThat(users.knows("ann")).isTrue();
+    assertThat(users.knows(Account.named("ann"))).isTrue();
     source.known.clear();
-    assertThat(users.knows("ann")).isFalse();
+    assertThat(users.knows(Account.named("ann"))).isFalse();
     assertThat(refusal("ann", "x").code()).isEqualTo(801);
-    assertThat(users.knows("root")).isTrue();
+    assertThat(users.knows(Account.named("root"))).isTrue();
   }
 
   /** The user was just created through another DataNode. */

@@ -13,7 +13,6 @@ import io.sluice.datanode.statement.FakeCluster;
 import io.sluice.datanode.statement.PrintedTable;
 import io.sluice.datanode.statement.StatementContext;
 import io.sluice.datanode.statement.StatementExecutor;
-import io.sluice.storage.read.QueryMemory;
 import java.time.ZoneId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,8 +26,7 @@ class StartedRunsTest {
   private final FakeCluster cluster = new FakeCluster();
   private final StatementExecutor executor = cluster.executor();
   private final StartedRuns runs =
-      new StartedRuns(
-          executor, new QueryMemory(QueryMemory.Options.ofHeap()), MonotonicClock.SYSTEM);
+      cluster.engine().continuousRuns(cluster.queryMemory, MonotonicClock.SYSTEM);
 
   private StatementResult execute(String sql) throws StatusException {
     return executor.execute(sql, new StatementContext("root", ZoneId.of("Z")));

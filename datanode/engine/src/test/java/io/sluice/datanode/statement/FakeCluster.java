@@ -1,5 +1,7 @@
 package io.sluice.datanode.statement;
 
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.path.SeriesSlot;
@@ -19,17 +21,21 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TrustedTime;
 import io.sluice.common.time.WallClock;
+import io.sluice.datanode.access.Credentials;
 import io.sluice.datanode.catalog.CatalogIndex;
 import io.sluice.datanode.catalog.Expiry;
+import io.sluice.datanode.engine.Engine;
 import io.sluice.datanode.internal.client.ScrubbedCluster;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.ParallelCalls;
 import io.sluice.datanode.routing.RegionAccess;
+import io.sluice.datanode.session.Sessions;
 import io.sluice.datanode.statement.running.RunningQueries;
 import io.sluice.datanode.task.BackgroundTasks;
 import io.sluice.datanode.template.FakeTemplates;
 import io.sluice.datanode.verify.PipeVerifier;
+import io.sluice.storage.read.QueryMemory;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -64,14 +70,31 @@ public final class FakeCluster implements ClusterRegions {
   public final Map<String, String> functions = new TreeMap<>();
 
   public Path functionJars = Path.of("none");
+  public final MeterRegistry meters = new SimpleMeterRegistry();
+  public final QueryMemory queryMemory = new QueryMemory(QueryMemory.Options.ofHeap());
   public int refreshes;
   public int reloads;
   public List<String> takeRestart = List.of();
   private final BackgroundTasks tasks = new BackgroundTasks(1, clock());
+  private final RunningQueries running = new RunningQueries(1, clock());
   private int regionIds;
 
   public StatementExecutor executor() {
-    return new StatementExecutor(
+    return engine().statements();
+  }
+
+  /** Returns sessions with generous limits. */
+  public Sessions sessions(Credentials credentials) {
+    return sessions(credentials, new Sessions.Options(1_000, 600_000), MonotonicClock.SYSTEM);
+  }
+
+  public Sessions sessions(
+      Credentials credentials, Sessions.Options options, MonotonicClock clock) {
+    return engine().sessions(credentials, options, queryMemory, meters, clock);
+  }
+
+  public Engine engine() {
+    return new Engine(
         new StatementExecutor.Ports(
             this,
             new Client(),
@@ -85,7 +108,7 @@ public final class FakeCluster implements ClusterRegions {
             },
             tasks,
             tasks,
-            new RunningQueries(1, clock())),
+            running),
         StatementExecutor.Options.defaults(functionJars),
         clock());
   }
@@ -292,7 +315,7 @@ public final class FakeCluster implements ClusterRegions {
     refresh();
   }
 
-  private final class Client implements ConfigNodeClient {
+  public final class Client implements ConfigNodeClient {
     @Override
     public <T> T call(Call<T> call) throws StatusException {
       try {

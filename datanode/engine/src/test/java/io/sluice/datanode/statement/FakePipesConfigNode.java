@@ -25,6 +25,7 @@ import io.sluice.common.rpc.ReplicaStatus;
 import io.sluice.common.rpc.ReplicaView;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.rpc.TemplateInfo;
+import io.sluice.common.rpc.UserInfo;
 import io.sluice.common.rpc.VariablesResp;
 import io.sluice.common.status.StatusCode;
 import io.sluice.datanode.membership.FakeConfigNode;
@@ -402,5 +403,23 @@ public final class FakePipesConfigNode extends FakeConfigNode {
     return cluster.functions.remove(name) == null
         ? new Status(701, "Failed to drop UDF [" + name + "], this UDF has not been created")
         : OK;
+  }
+
+  @Override
+  public Status createUser(UserInfo user) {
+    cluster.users.add(user);
+    return new Status(StatusCode.SUCCESS, "");
+  }
+
+  @Override
+  public Status setPassword(UserInfo user) {
+    dropUser(user.getName());
+    return createUser(user);
+  }
+
+  @Override
+  public Status dropUser(String name) {
+    cluster.users.removeIf(user -> user.getName().equals(name));
+    return new Status(StatusCode.SUCCESS, "");
   }
 }

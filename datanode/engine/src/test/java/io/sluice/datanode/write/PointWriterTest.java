@@ -3,10 +3,10 @@ package io.sluice.datanode.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.status.StatusCode;
-import io.sluice.common.status.StatusException;
-import io.sluice.datanode.rights.Need;
 import io.sluice.datanode.statement.FakeCluster;
 import io.sluice.datanode.statement.FakeRegionAccess;
+import io.sluice.datanode.template.TemplateDevices;
+import io.sluice.datanode.template.Templates;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.point.WiderType;
 import io.sluice.storage.region.ApplyResult;
@@ -28,8 +28,16 @@ class PointWriterTest {
   private final FakeCluster cluster = new FakeCluster();
   private final PointWriter writer;
 
-  PointWriterTest() throws StatusException {
-    writer = cluster.executor().allowed("root", Need.NOTHING).writer();
+  PointWriterTest() {
+    Templates templates = new Templates(cluster);
+    writer =
+        new PointWriter(
+            cluster,
+            DefaultStorage.ofIotdb12(),
+            InferredTypes.defaults(),
+            new SeriesTypes(cluster, templates),
+            new TemplateDevices(cluster, cluster.new Client(), templates),
+            true);
   }
 
   private LogEntry.Row row(String device, long time, TSDataType type, Object value) {

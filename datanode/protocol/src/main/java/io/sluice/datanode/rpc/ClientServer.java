@@ -14,10 +14,11 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.internal.PlatformDependent;
 import io.sluice.common.net.NetworkBuffers;
 import io.sluice.common.net.RefusalLog;
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.ThreadPool;
 import io.sluice.common.time.MonotonicClock;
-import io.sluice.datanode.rpc.call.ClientCalls;
-import io.sluice.datanode.rpc.call.ClientPlaces;
+import io.sluice.datanode.session.Sessions;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketOption;
@@ -70,20 +71,20 @@ public final class ClientServer implements AutoCloseable {
 
   /** Of a port without TLS. */
   public ClientServer(
-      ClientServerOptions options, ClientCalls calls, ProtocolSwitch other, MonotonicClock clock)
+      ClientServerOptions options, Sessions sessions, ProtocolSwitch other, MonotonicClock clock)
       throws IOException {
-    this(options, calls, other, () -> PortSecurity.NONE, clock);
+    this(options, sessions, other, () -> PortSecurity.NONE, clock);
   }
 
   /**
-   * @param calls what client calls do
+   * @param sessions logs the clients in
    * @param other what else may arrive on the port
    * @param security asked for each new connection
    * @throws IOException naming host and port when the address cannot be bound
    */
   public ClientServer(
       ClientServerOptions options,
-      ClientCalls calls,
+      Sessions sessions,
       ProtocolSwitch other,
       Supplier<PortSecurity> security,
       MonotonicClock clock)
@@ -105,9 +106,7 @@ public final class ClientServer implements AutoCloseable {
     Connections admitted =
         new Connections(
             options,
-            calls,
-            ClientPlaces.atMost(options.clientsMax(), clock),
-            ClientPlaces.none(TLS_ONLY, clock),
+            sessions,
             inFlight,
             unread,
             workers,
@@ -203,21 +202,23 @@ public final class ClientServer implements AutoCloseable {
     }
   }
 
-  /**
-   * What every connection of this port shares.
-   *
-   * @param plainPlaces of clients without TLS while it is asked of them
-   */
+  /** What every connection of this port shares. */
   record Connections(
       ClientServerOptions options,
-      ClientCalls calls,
-      ClientPlaces places,
-      ClientPlaces plainPlaces,
+      Sessions sessions,
       InFlightBytes inFlight,
       UnreadReplies unread,
       ThreadPoolExecutor workers,
       Supplier<PortSecurity> security,
       RefusalLog refusals,
       MonotonicClock clock,
-      LongSupplier sessionIds) {}
+      LongSupplier sessionIds) {
+    /** Logs and returns the error for a login without TLS while TLS is required. */
+    StatusException tlsRequired() {
+      if (refusals.isNews(TLS_ONLY)) {
+        LOG.warn("Refused a login: {}", TLS_ONLY);
+      }
+      return new StatusException(StatusCode.EXECUTE_ERROR, TLS_ONLY);
+    }
+  }
 }

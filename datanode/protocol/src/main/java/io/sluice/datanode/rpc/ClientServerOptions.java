@@ -1,5 +1,7 @@
 package io.sluice.datanode.rpc;
 
+import io.sluice.datanode.session.Sessions;
+
 /**
  * Limits of the client port. All are positive except {@code port} and {@code sessionIdleMs}, which
  * may be 0.
@@ -42,6 +44,11 @@ public record ClientServerOptions(
 
   /** Connections that are neither a client's with a session nor known to be a sender's. */
   private static final int NEWCOMERS_MAX = 2_000;
+
+  /** Returns the limits that the session API enforces. */
+  public Sessions.Options sessions() {
+    return new Sessions.Options(clientsMax, queryIdleMs);
+  }
 
   /** Of every kind; further ones are closed without a word. */
   int connectionsMax() {

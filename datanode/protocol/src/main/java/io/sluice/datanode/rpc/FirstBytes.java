@@ -78,8 +78,10 @@ final class FirstBytes extends ByteToMessageDecoder {
               new FrameHandler(
                   connections,
                   encrypted || security.plainClients()
-                      ? connections.places()
-                      : connections.plainPlaces(),
+                      ? connections.sessions()::logIn
+                      : (user, password, address, zone) -> {
+                        throw connections.tlsRequired();
+                      },
                   firstOfFrame == ClientConnection.COMPACT));
       ctx.pipeline().remove(this);
       return;

@@ -7,7 +7,6 @@ import io.netty.handler.codec.DecoderException;
 import io.netty.util.concurrent.Future;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.rpc.call.ClientConnection;
-import io.sluice.datanode.rpc.call.ClientPlaces;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -42,19 +41,16 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
 
   private ReplyWriter replies;
 
-  /**
-   * @param places one of which the client takes when it logs in
-   */
-  FrameHandler(ClientServer.Connections connections, ClientPlaces places, boolean compact) {
+  FrameHandler(
+      ClientServer.Connections connections, ClientConnection.Login login, boolean compact) {
     this.options = connections.options();
     this.connections = connections;
     this.clock = connections.clock();
     this.connection =
         new ClientConnection(
-            connections.calls(),
-            places,
+            login,
+            connections.sessions().definitions(),
             connections.workers(),
-            options.queryIdleMs(),
             connections.sessionIds(),
             clock,
             compact);
@@ -213,8 +209,8 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
       refuse(ctx, "nothing of its reply was taken for " + options.queryIdleMs() + " ms");
       return;
     }
-    if (replies.writing() && connection.hasIdleQueries(nowMs)) {
-      tendBesideReply(nowMs);
+    if (replies.writing() && connection.hasIdleQueries()) {
+      tendBesideReply();
       return;
     }
     if (busy || frames.hasNext()) {
@@ -224,20 +220,20 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
       refuse(ctx, "no session within " + options.loginWaitMs() + " ms");
     } else if (options.sessionIdleMs() > 0 && nowMs - lastCallMs > options.sessionIdleMs()) {
       refuse(ctx, "the session was idle for " + options.sessionIdleMs() + " ms");
-    } else if (connection.hasIdleQueries(nowMs)) {
-      onWorkers(ctx, () -> connection.tendQueries(nowMs));
+    } else if (connection.hasIdleQueries()) {
+      onWorkers(ctx, connection::tendQueries);
     }
   }
 
   /** A client that stops in the middle of a reply may go on for minutes. */
-  private void tendBesideReply(long nowMs) {
+  private void tendBesideReply() {
     if (tending.compareAndSet(false, true)) {
       try {
         connections
             .workers()
             .execute(
                 () -> {
-                  connection.tendQueries(nowMs);
+                  connection.tendQueries();
                   tending.set(false);
                 });
       } catch (RejectedExecutionException e) {

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.access.Credentials;
-import io.sluice.datanode.rpc.call.ClientCalls;
 import io.sluice.datanode.statement.FakeCluster;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -58,7 +57,7 @@ class ClassicSyncSenderTest {
     server =
         new ClientServer(
             ClientServerOptions.defaults("127.0.0.1", 0),
-            new ClientCalls(cluster.executor(), Credentials.of("root", "root")),
+            cluster.sessions(Credentials.of("root", "root")),
             new ProtocolSwitch.None(),
             MonotonicClock.SYSTEM);
   }

@@ -9,7 +9,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.access.Credentials;
-import io.sluice.datanode.rpc.call.ClientCalls;
 import io.sluice.datanode.statement.FakeCluster;
 import java.io.IOException;
 import java.io.InputStream;
@@ -54,7 +53,8 @@ class ClientServerTest {
     server =
         new ClientServer(
             options,
-            new ClientCalls(cluster.executor(), Credentials.of("root", "root")),
+            cluster.sessions(
+                Credentials.of("root", "root"), options.sessions(), MonotonicClock.SYSTEM),
             new ProtocolSwitch.Sync(
                 SYNC_MAGIC,
                 channel ->

@@ -12,7 +12,6 @@ import io.sluice.common.tls.StoreFile;
 import io.sluice.common.tls.TestAuthority;
 import io.sluice.common.tls.TlsIdentity;
 import io.sluice.datanode.access.Credentials;
-import io.sluice.datanode.rpc.call.ClientCalls;
 import io.sluice.datanode.statement.FakeCluster;
 import java.io.InputStream;
 import java.net.Socket;
@@ -182,7 +181,7 @@ class ClientTlsTest {
                     usual.frameStallMs(),
                     usual.queryIdleMs(),
                     usual.sessionIdleMs()),
-                new ClientCalls(new FakeCluster().executor(), Credentials.of("root", "root")),
+                new FakeCluster().sessions(Credentials.of("root", "root")),
                 new ProtocolSwitch.None(),
                 () -> security,
                 MonotonicClock.SYSTEM);

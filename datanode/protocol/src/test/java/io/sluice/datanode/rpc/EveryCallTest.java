@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.access.Credentials;
-import io.sluice.datanode.rpc.call.ClientCalls;
 import io.sluice.datanode.statement.FakeCluster;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -56,7 +55,7 @@ class EveryCallTest {
     try (ClientServer server =
         new ClientServer(
             ClientServerOptions.defaults("127.0.0.1", 0),
-            new ClientCalls(cluster.executor(), Credentials.of(user, user)),
+            cluster.sessions(Credentials.of(user, user)),
             new ProtocolSwitch.None(),
             MonotonicClock.SYSTEM)) {
       int called = 0;

@@ -4,7 +4,6 @@ import static io.sluice.common.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.datanode.access.Credentials;
-import io.sluice.datanode.rpc.call.ClientCalls;
 import io.sluice.datanode.statement.FakeCluster;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -38,7 +37,7 @@ class IdleSessionsTest {
     try (ClientServer server =
             new ClientServer(
                 options,
-                new ClientCalls(cluster.executor(), Credentials.of("root", "root")),
+                cluster.sessions(Credentials.of("root", "root"), options.sessions(), nowMs::get),
                 new ProtocolSwitch.None(),
                 nowMs::get);
         RawClient client = new RawClient(server.port()).loggedIn()) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.access.Credentials;
 import io.sluice.datanode.result.StatementResult;
-import io.sluice.datanode.rpc.call.ClientCalls;
 import io.sluice.datanode.statement.FakeCluster;
 import io.sluice.datanode.statement.PrintedTable;
 import io.sluice.datanode.statement.StatementContext;
@@ -33,7 +32,7 @@ class KilledQueryTest {
     server =
         new ClientServer(
             ClientServerOptions.defaults("127.0.0.1", 0),
-            new ClientCalls(executor, Credentials.of("root", "root")),
+            cluster.sessions(Credentials.of("root", "root")),
             new ProtocolSwitch.None(),
             MonotonicClock.SYSTEM);
     client = new RawClient(server.port()).loggedIn();

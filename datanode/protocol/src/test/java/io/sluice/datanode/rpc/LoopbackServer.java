@@ -2,7 +2,7 @@ package io.sluice.datanode.rpc;
 
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.access.Credentials;
-import io.sluice.datanode.rpc.call.ClientCalls;
+import io.sluice.datanode.rights.Account;
 import io.sluice.datanode.statement.FakeCluster;
 import java.util.function.Supplier;
 import org.apache.iotdb.session.Session;
@@ -13,12 +13,12 @@ public record LoopbackServer(FakeCluster cluster, ClientServer server) implement
   public static final Credentials ANYBODY =
       new Credentials() {
         @Override
-        public void login(String user, String password, String address) {
-          // nothing is refused
+        public Account login(String user, String password, String address) {
+          return Account.named(user);
         }
 
         @Override
-        public boolean knows(String user) {
+        public boolean knows(Account account) {
           return true;
         }
       };
@@ -34,7 +34,7 @@ public record LoopbackServer(FakeCluster cluster, ClientServer server) implement
         cluster,
         new ClientServer(
             ClientServerOptions.defaults("127.0.0.1", 0),
-            new ClientCalls(cluster.executor(), credentials),
+            cluster.sessions(credentials),
             new ProtocolSwitch.None(),
             security,
             MonotonicClock.SYSTEM));

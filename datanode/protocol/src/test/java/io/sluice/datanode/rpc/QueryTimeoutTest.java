@@ -3,7 +3,7 @@ package io.sluice.datanode.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.datanode.access.Credentials;
-import io.sluice.datanode.rpc.call.ClientCalls;
+import io.sluice.datanode.session.Sessions;
 import io.sluice.datanode.statement.FakeCluster;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -32,7 +32,10 @@ class QueryTimeoutTest {
     server =
         new ClientServer(
             ClientServerOptions.defaults("127.0.0.1", 0),
-            new ClientCalls(cluster.executor(), Credentials.of("root", "root")),
+            cluster.sessions(
+                Credentials.of("root", "root"),
+                new Sessions.Options(10, 600_000),
+                nowMs::incrementAndGet),
             new ProtocolSwitch.None(),
             nowMs::incrementAndGet);
     client = new RawClient(server.port()).loggedIn();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.access.Credentials;
-import io.sluice.datanode.rpc.call.ClientCalls;
 import io.sluice.datanode.statement.FakeCluster;
 import io.sluice.datanode.statement.FakeRegionAccess;
 import java.nio.ByteBuffer;
@@ -47,7 +46,7 @@ class RowsUnderWayTest {
                 20_000,
                 60_000,
                 0),
-            new ClientCalls(cluster.executor(), Credentials.of("root", "root")),
+            cluster.sessions(Credentials.of("root", "root")),
             new ProtocolSwitch.None(),
             MonotonicClock.SYSTEM);
     region = (FakeRegionAccess) cluster.regionForWriting("root.db.d");

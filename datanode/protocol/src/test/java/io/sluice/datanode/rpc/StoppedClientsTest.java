@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.datanode.access.Credentials;
-import io.sluice.datanode.rpc.call.ClientCalls;
+import io.sluice.datanode.rights.Account;
 import io.sluice.datanode.statement.FakeCluster;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
@@ -48,17 +48,17 @@ class StoppedClientsTest {
     Credentials credentials =
         new Credentials() {
           @Override
-          public void login(String user, String password, String address)
+          public Account login(String user, String password, String address)
               throws io.sluice.common.status.StatusException {
-            root.login(user, password, address);
+            return root.login(user, password, address);
           }
 
           @Override
-          public boolean knows(String user) {
+          public boolean knows(Account account) {
             if (credentialsFail != null) {
               throw credentialsFail;
             }
-            return root.knows(user);
+            return root.knows(account);
           }
         };
     ClientServerOptions options =
@@ -67,7 +67,7 @@ class StoppedClientsTest {
     server =
         new ClientServer(
             options,
-            new ClientCalls(cluster.executor(), credentials),
+            cluster.sessions(credentials, options.sessions(), nowMs::get),
             new ProtocolSwitch.None(),
             nowMs::get);
   }

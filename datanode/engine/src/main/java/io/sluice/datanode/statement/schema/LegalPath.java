@@ -61,6 +61,15 @@ public final class LegalPath {
     return PathPattern.of(nodes);
   }
 
+  /** Returns a {@link #pattern} for each text, in order. */
+  public static List<PathPattern> patterns(List<String> texts) throws StatusException {
+    List<PathPattern> patterns = new ArrayList<>();
+    for (String text : texts) {
+      patterns.add(pattern(text));
+    }
+    return patterns;
+  }
+
   private static List<String> nodes(String text) throws StatusException {
     List<String> nodes = new ArrayList<>();
     for (String node : splitOrRefuse(text)) {

@@ -2,7 +2,6 @@ package io.sluice.datanode.rpc.call;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import io.sluice.datanode.access.Credentials;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.iotdb.common.rpc.thrift.TSStatus;
@@ -17,12 +16,10 @@ final class CallGuard {
   private static final Logger LOG = LoggerFactory.getLogger(CallGuard.class);
 
   private final ClientSession session;
-  private final Credentials credentials;
   private final ClientConnection connection;
 
-  CallGuard(ClientSession session, Credentials credentials, ClientConnection connection) {
+  CallGuard(ClientSession session, ClientConnection connection) {
     this.session = session;
-    this.credentials = credentials;
     this.connection = connection;
   }
 
@@ -37,23 +34,48 @@ final class CallGuard {
     return answer(call, sessionId, work, status -> status);
   }
 
-  /** The same for a status that comes later. */
-  CompletableFuture<TSStatus> later(
+  /** The work of a call that has no result. */
+  @FunctionalInterface
+  interface Action {
+    void run() throws StatusException;
+  }
+
+  /** Answers with success unless the action fails. */
+  TSStatus action(String call, long sessionId, Action action) {
+    return status(
+        call,
+        sessionId,
+        () -> {
+          action.run();
+          return Answers.success();
+        });
+  }
+
+  /** Answers a write. If the session has ended, its writer rejects the write and counts it. */
+  TSStatus write(String call, long sessionId, Work<TSStatus> work) {
+    return session.is(sessionId) ? open(call, work, status -> status) : notLoggedIn();
+  }
+
+  /** Answers a write whose status comes later. */
+  CompletableFuture<TSStatus> writeLater(
       String call, long sessionId, Work<CompletableFuture<TSStatus>> work) {
-    return answer(call, sessionId, work, CompletableFuture::completedFuture)
-        .exceptionally(e -> failed(call, e));
+    return session.is(sessionId)
+        ? open(call, work, CompletableFuture::completedFuture).exceptionally(e -> failed(call, e))
+        : CompletableFuture.completedFuture(notLoggedIn());
   }
 
   /**
    * @param refusal makes the call's answer of a status that is no success
    */
   <T> T answer(String call, long sessionId, Work<T> work, Function<TSStatus, T> refusal) {
-    if (!session.is(sessionId) || !credentials.knows(session.user())) {
-      return refusal.apply(
-          Answers.of(
-              StatusCode.NOT_LOGGED_IN, "not logged in, or the session has ended: log in again"));
-    }
-    return open(call, work, refusal);
+    return session.is(sessionId) && session.current().checkOpen()
+        ? open(call, work, refusal)
+        : refusal.apply(notLoggedIn());
+  }
+
+  private static TSStatus notLoggedIn() {
+    return Answers.of(
+        StatusCode.NOT_LOGGED_IN, "not logged in, or the session has ended: log in again");
   }
 
   /** The same for calls that need no login. */

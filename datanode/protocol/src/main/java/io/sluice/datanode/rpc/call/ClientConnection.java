@@ -2,9 +2,14 @@ package io.sluice.datanode.rpc.call;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.datanode.session.Session;
+import io.sluice.datanode.session.Sessions;
+import io.sluice.datanode.statement.schema.SeriesDefinitions;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
+import java.time.ZoneId;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -39,12 +44,8 @@ public final class ClientConnection {
   private static final int REPLY_BYTES_FIRST = 512;
   private static final long NOT_TAKEN = Long.MIN_VALUE;
 
-  /** A client that has not come back after this does not keep files and pages here. */
-  private static final long QUERY_PAUSE_MS = 10_000;
-
   private final boolean compact;
   private final MonotonicClock clock;
-  private final long queryIdleMs;
   private final ClientSession session;
   private final ClientRpcHandler handler;
   private final CallProcessor processor;
@@ -55,25 +56,28 @@ public final class ClientConnection {
 
   private String dropped;
 
+  /** Logs the client in, normally by {@link Sessions#logIn}. */
+  @FunctionalInterface
+  public interface Login {
+    Session logIn(String user, String password, String address, ZoneId zone) throws StatusException;
+  }
+
   /**
    * @param waiting for what may take long of a call whose thread has gone on
-   * @param queryIdleMs an open query nobody fetches from is closed after this
    * @param sessionIds gives each session of the node a number of its own
    * @param compact whether the client speaks compact Thrift, not strict binary
    */
   public ClientConnection(
-      ClientCalls calls,
-      ClientPlaces places,
+      Login login,
+      SeriesDefinitions definitions,
       Executor waiting,
-      long queryIdleMs,
       LongSupplier sessionIds,
       MonotonicClock clock,
       boolean compact) {
     this.compact = compact;
     this.clock = clock;
-    this.queryIdleMs = queryIdleMs;
-    this.session = new ClientSession(places, sessionIds, clock, calls.memory().share());
-    this.handler = new ClientRpcHandler(calls, session, this, waiting, clock);
+    this.session = new ClientSession(sessionIds);
+    this.handler = new ClientRpcHandler(login, definitions, session, this, waiting);
     this.processor = new CallProcessor(handler);
   }
 
@@ -90,12 +94,13 @@ public final class ClientConnection {
   }
 
   public boolean loggedIn() {
-    return session.loggedIn();
+    return session.current() != null;
   }
 
   /** Whether the session has queries open, which time has to be kept for. */
   public boolean hasQueries() {
-    return session.oldestQueryUseMs() != Long.MAX_VALUE;
+    Session current = session.current();
+    return current != null && current.hasCursors();
   }
 
   /** From within a call: the connection is closed instead of answered. */
@@ -115,7 +120,7 @@ public final class ClientConnection {
     noteReplyTaken();
     RowCall row = RowCall.of(frame, rowReply -> protocol(rowReply, frame.length));
     if (row != null) {
-      session.closeQueriesUnusedSince(clock.nowMs() - queryIdleMs);
+      expireIdleCursors();
       return new Reply.Later(
           handler.insertRecordLater(row.request()).thenApply(status -> reply(row, status)));
     }
@@ -148,8 +153,7 @@ public final class ClientConnection {
       if (!sent) {
         bytes.release();
       }
-      session.memory().close();
-      session.closeQueriesUnusedSince(clock.nowMs() - queryIdleMs);
+      expireIdleCursors();
     }
     return new Reply.Close(why);
   }
@@ -182,16 +186,21 @@ public final class ClientConnection {
         : new TBinaryProtocol(transport, frameBytes, frameBytes, true, true);
   }
 
-  public boolean hasIdleQueries(long nowMs) {
-    return session.oldestQueryUseMs() < nowMs - queryIdleMs
-        || session.oldestHeldUseMs() < nowMs - QUERY_PAUSE_MS;
+  public boolean hasIdleQueries() {
+    Session current = session.current();
+    return current != null && current.hasIdleCursors();
   }
 
   /** Closes queries that were left alone for too long, pauses others; also beside a reply. */
-  public synchronized void tendQueries(long nowMs) {
+  public synchronized void tendQueries() {
     noteReplyTaken();
-    session.closeQueriesUnusedSince(nowMs - queryIdleMs);
-    session.pauseQueriesUnusedSince(nowMs - QUERY_PAUSE_MS);
+    expireIdleCursors();
+  }
+
+  private void expireIdleCursors() {
+    if (loggedIn()) {
+      session.current().expireIdleCursors();
+    }
   }
 
   /** Closes the session with all it has open. */

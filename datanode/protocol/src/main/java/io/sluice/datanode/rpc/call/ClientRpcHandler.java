@@ -1,19 +1,48 @@
 package io.sluice.datanode.rpc.call;
 
-import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.status.StatusCode;
 import io.sluice.datanode.rpc.call.QueryCalls.Form;
-import java.util.Collections;
+import io.sluice.datanode.session.SessionSchema;
+import io.sluice.datanode.statement.schema.SeriesDefinitions;
+import io.sluice.storage.point.TimeRange;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.apache.iotdb.common.rpc.thrift.TSStatus;
+import org.apache.iotdb.common.rpc.thrift.TShowConfigurationResp;
+import org.apache.iotdb.common.rpc.thrift.TShowConfigurationTemplateResp;
+import org.apache.iotdb.service.rpc.thrift.IClientRPCService;
 import org.apache.iotdb.service.rpc.thrift.ServerProperties;
+import org.apache.iotdb.service.rpc.thrift.TCreateTimeseriesUsingSchemaTemplateReq;
+import org.apache.iotdb.service.rpc.thrift.TPipeSubscribeReq;
+import org.apache.iotdb.service.rpc.thrift.TPipeSubscribeResp;
+import org.apache.iotdb.service.rpc.thrift.TPipeTransferReq;
+import org.apache.iotdb.service.rpc.thrift.TPipeTransferResp;
+import org.apache.iotdb.service.rpc.thrift.TSAggregationQueryReq;
+import org.apache.iotdb.service.rpc.thrift.TSAppendSchemaTemplateReq;
+import org.apache.iotdb.service.rpc.thrift.TSBackupConfigurationResp;
+import org.apache.iotdb.service.rpc.thrift.TSCancelOperationReq;
+import org.apache.iotdb.service.rpc.thrift.TSCloseOperationReq;
 import org.apache.iotdb.service.rpc.thrift.TSCloseSessionReq;
+import org.apache.iotdb.service.rpc.thrift.TSConnectionInfoResp;
 import org.apache.iotdb.service.rpc.thrift.TSCreateAlignedTimeseriesReq;
 import org.apache.iotdb.service.rpc.thrift.TSCreateMultiTimeseriesReq;
+import org.apache.iotdb.service.rpc.thrift.TSCreateSchemaTemplateReq;
 import org.apache.iotdb.service.rpc.thrift.TSCreateTimeseriesReq;
 import org.apache.iotdb.service.rpc.thrift.TSDeleteDataReq;
+import org.apache.iotdb.service.rpc.thrift.TSDropSchemaTemplateReq;
+import org.apache.iotdb.service.rpc.thrift.TSExecuteBatchStatementReq;
+import org.apache.iotdb.service.rpc.thrift.TSExecuteStatementReq;
+import org.apache.iotdb.service.rpc.thrift.TSExecuteStatementResp;
+import org.apache.iotdb.service.rpc.thrift.TSFastLastDataQueryForOneDeviceReq;
+import org.apache.iotdb.service.rpc.thrift.TSFastLastDataQueryForOnePrefixPathReq;
+import org.apache.iotdb.service.rpc.thrift.TSFetchMetadataReq;
+import org.apache.iotdb.service.rpc.thrift.TSFetchMetadataResp;
+import org.apache.iotdb.service.rpc.thrift.TSFetchResultsReq;
+import org.apache.iotdb.service.rpc.thrift.TSFetchResultsResp;
 import org.apache.iotdb.service.rpc.thrift.TSGetTimeZoneResp;
+import org.apache.iotdb.service.rpc.thrift.TSGroupByQueryIntervalReq;
 import org.apache.iotdb.service.rpc.thrift.TSInsertRecordReq;
 import org.apache.iotdb.service.rpc.thrift.TSInsertRecordsOfOneDeviceReq;
 import org.apache.iotdb.service.rpc.thrift.TSInsertRecordsReq;
@@ -22,31 +51,51 @@ import org.apache.iotdb.service.rpc.thrift.TSInsertStringRecordsOfOneDeviceReq;
 import org.apache.iotdb.service.rpc.thrift.TSInsertStringRecordsReq;
 import org.apache.iotdb.service.rpc.thrift.TSInsertTabletReq;
 import org.apache.iotdb.service.rpc.thrift.TSInsertTabletsReq;
+import org.apache.iotdb.service.rpc.thrift.TSLastDataQueryReq;
 import org.apache.iotdb.service.rpc.thrift.TSOpenSessionReq;
 import org.apache.iotdb.service.rpc.thrift.TSOpenSessionResp;
+import org.apache.iotdb.service.rpc.thrift.TSPruneSchemaTemplateReq;
+import org.apache.iotdb.service.rpc.thrift.TSQueryTemplateReq;
+import org.apache.iotdb.service.rpc.thrift.TSQueryTemplateResp;
+import org.apache.iotdb.service.rpc.thrift.TSRawDataQueryReq;
+import org.apache.iotdb.service.rpc.thrift.TSSetSchemaTemplateReq;
 import org.apache.iotdb.service.rpc.thrift.TSSetTimeZoneReq;
+import org.apache.iotdb.service.rpc.thrift.TSUnsetSchemaTemplateReq;
+import org.apache.iotdb.service.rpc.thrift.TSyncIdentityInfo;
+import org.apache.iotdb.service.rpc.thrift.TSyncTransportMetaInfo;
 
 /**
- * The client protocol's calls on one connection: each checks the login, does its work in {@link
- * SessionCalls}, {@link QueryCalls} or {@link WriteCalls}, and answers a status whatever happens.
- * Older names of a call do what the newer does, with the rows in another {@link Form}.
+ * The table of the client protocol's calls on one connection. Each call passes the {@link
+ * CallGuard} and goes to the adapter for its subject. Older names of a call do what the newer does,
+ * with the rows in another {@link Form}.
  */
-final class ClientRpcHandler extends StatementCalls {
+final class ClientRpcHandler implements IClientRPCService.Iface {
+  private final ClientSession session;
+  private final CallGuard guard;
   private final SessionCalls sessions;
+  private final QueryCalls queries;
   private final WriteCalls writes;
+  private final SchemaCalls series;
+  private final TemplateCalls templates;
+  private final RefusedCalls foreignPipes;
 
   /**
    * @param waiting for what may take long of a call whose thread has gone on
    */
   ClientRpcHandler(
-      ClientCalls calls,
+      ClientConnection.Login login,
+      SeriesDefinitions definitions,
       ClientSession session,
       ClientConnection connection,
-      Executor waiting,
-      MonotonicClock clock) {
-    super(calls, session, connection, clock);
-    this.sessions = new SessionCalls(calls, session, connection);
-    this.writes = new WriteCalls(calls.statements(), session, waiting);
+      Executor waiting) {
+    this.session = session;
+    this.guard = new CallGuard(session, connection);
+    this.sessions = new SessionCalls(login, session, connection);
+    this.queries = new QueryCalls(session);
+    this.writes = new WriteCalls(session, definitions, waiting);
+    this.series = new SchemaCalls(session, definitions);
+    this.templates = new TemplateCalls(session, definitions);
+    this.foreignPipes = new RefusedCalls(connection);
   }
 
   // ------------------------------------------------------------ session
@@ -82,56 +131,137 @@ final class ClientRpcHandler extends StatementCalls {
     return Answers.success();
   }
 
-  // ------------------------------------------------------------ schema
+  // ------------------------------------------------------------ statements and queries
 
   @Override
-  public TSStatus createTimeseries(TSCreateTimeseriesReq req) {
-    return guard.status("createTimeseries", req.sessionId, () -> writes.create(req));
+  public long requestStatementId(long sessionId) {
+    return session.is(sessionId) ? session.newStatementId() : -1;
   }
 
   @Override
-  public TSStatus createAlignedTimeseries(TSCreateAlignedTimeseriesReq req) {
-    return guard.status("createAlignedTimeseries", req.sessionId, () -> writes.create(req));
+  public TSExecuteStatementResp executeStatementV2(TSExecuteStatementReq req) {
+    return query("executeStatementV2", req.sessionId, () -> queries.execute(req, Form.BLOCKS));
   }
 
   @Override
-  public TSStatus createMultiTimeseries(TSCreateMultiTimeseriesReq req) {
-    return guard.status("createMultiTimeseries", req.sessionId, () -> writes.create(req));
+  public TSExecuteStatementResp executeStatement(TSExecuteStatementReq req) {
+    return query("executeStatement", req.sessionId, () -> queries.execute(req, Form.LISTS));
   }
 
   @Override
-  public TSStatus deleteTimeseries(long sessionId, List<String> paths) {
-    return guard.status("deleteTimeseries", sessionId, () -> writes.deleteSeries(paths));
+  public TSExecuteStatementResp executeQueryStatementV2(TSExecuteStatementReq req) {
+    return query("executeQueryStatementV2", req.sessionId, () -> queries.execute(req, Form.BLOCKS));
   }
 
   @Override
-  public TSStatus setStorageGroup(long sessionId, String name) {
-    return guard.status("setStorageGroup", sessionId, () -> writes.createDatabase(name));
+  public TSExecuteStatementResp executeQueryStatement(TSExecuteStatementReq req) {
+    return query("executeQueryStatement", req.sessionId, () -> queries.execute(req, Form.LISTS));
   }
 
   @Override
-  public TSStatus deleteStorageGroups(long sessionId, List<String> names) {
-    return guard.status("deleteStorageGroups", sessionId, () -> writes.deleteDatabases(names));
+  public TSExecuteStatementResp executeUpdateStatementV2(TSExecuteStatementReq req) {
+    return query(
+        "executeUpdateStatementV2", req.sessionId, () -> queries.execute(req, Form.BLOCKS));
   }
 
   @Override
-  public TSStatus deleteData(TSDeleteDataReq req) {
-    return guard.status(
-        "deleteData",
+  public TSExecuteStatementResp executeUpdateStatement(TSExecuteStatementReq req) {
+    return query("executeUpdateStatement", req.sessionId, () -> queries.execute(req, Form.LISTS));
+  }
+
+  @Override
+  public TSExecuteStatementResp executeRawDataQueryV2(TSRawDataQueryReq req) {
+    return query("executeRawDataQueryV2", req.sessionId, () -> queries.raw(req, Form.BLOCKS));
+  }
+
+  @Override
+  public TSExecuteStatementResp executeRawDataQuery(TSRawDataQueryReq req) {
+    return query("executeRawDataQuery", req.sessionId, () -> queries.raw(req, Form.LISTS));
+  }
+
+  @Override
+  public TSExecuteStatementResp executeLastDataQueryV2(TSLastDataQueryReq req) {
+    return query("executeLastDataQueryV2", req.sessionId, () -> queries.last(req, Form.BLOCKS));
+  }
+
+  @Override
+  public TSExecuteStatementResp executeLastDataQuery(TSLastDataQueryReq req) {
+    return query("executeLastDataQuery", req.sessionId, () -> queries.last(req, Form.LISTS));
+  }
+
+  @Override
+  public TSExecuteStatementResp executeAggregationQueryV2(TSAggregationQueryReq req) {
+    return query(
+        "executeAggregationQueryV2", req.sessionId, () -> queries.aggregate(req, Form.BLOCKS));
+  }
+
+  @Override
+  public TSExecuteStatementResp executeAggregationQuery(TSAggregationQueryReq req) {
+    return query("executeAggregationQuery", req.sessionId, () -> queries.aggregate(req, Form.BOTH));
+  }
+
+  @Override
+  public TSExecuteStatementResp executeFastLastDataQueryForOnePrefixPath(
+      TSFastLastDataQueryForOnePrefixPathReq req) {
+    return query(
+        "executeFastLastDataQueryForOnePrefixPath", req.sessionId, () -> queries.last(req));
+  }
+
+  @Override
+  public TSExecuteStatementResp executeFastLastDataQueryForOneDeviceV2(
+      TSFastLastDataQueryForOneDeviceReq req) {
+    return query("executeFastLastDataQueryForOneDeviceV2", req.sessionId, () -> queries.last(req));
+  }
+
+  private TSExecuteStatementResp query(
+      String call, long sessionId, CallGuard.Work<TSExecuteStatementResp> work) {
+    return guard.answer(call, sessionId, work, TSExecuteStatementResp::new);
+  }
+
+  @Override
+  public TSStatus executeBatchStatement(TSExecuteBatchStatementReq req) {
+    return guard.write(
+        "executeBatchStatement", req.sessionId, () -> queries.executeBatch(req.statements));
+  }
+
+  @Override
+  public TSFetchResultsResp fetchResultsV2(TSFetchResultsReq req) {
+    return fetch("fetchResultsV2", req, Form.BLOCKS);
+  }
+
+  @Override
+  public TSFetchResultsResp fetchResults(TSFetchResultsReq req) {
+    return fetch("fetchResults", req, Form.LISTS);
+  }
+
+  private TSFetchResultsResp fetch(String call, TSFetchResultsReq req, Form form) {
+    return guard.answer(
+        call,
         req.sessionId,
-        () -> writes.deleteData(req.paths, req.startTime, req.endTime));
+        () -> queries.fetch(req, form),
+        status -> new TSFetchResultsResp(status, false, true));
+  }
+
+  @Override
+  public TSStatus cancelOperation(TSCancelOperationReq req) {
+    return guard.action("cancelOperation", req.sessionId, () -> session.closeQuery(req.queryId));
+  }
+
+  @Override
+  public TSStatus closeOperation(TSCloseOperationReq req) {
+    return guard.action("closeOperation", req.sessionId, () -> queries.close(req));
   }
 
   // ------------------------------------------------------------ points
 
   @Override
   public TSStatus insertTablet(TSInsertTabletReq req) {
-    return guard.status("insertTablet", req.sessionId, () -> writes.tablet(req));
+    return guard.write("insertTablet", req.sessionId, () -> writes.tablet(req));
   }
 
   @Override
   public TSStatus insertTablets(TSInsertTabletsReq req) {
-    return guard.status("insertTablets", req.sessionId, () -> writes.tablets(req));
+    return guard.write("insertTablets", req.sessionId, () -> writes.tablets(req));
   }
 
   @Override
@@ -141,81 +271,136 @@ final class ClientRpcHandler extends StatementCalls {
 
   /** The same, answered on another thread. */
   CompletableFuture<TSStatus> insertRecordLater(TSInsertRecordReq req) {
-    return guard.later("insertRecord", req.sessionId, () -> writes.record(req));
+    return guard.writeLater("insertRecord", req.sessionId, () -> writes.record(req));
   }
 
   @Override
   public TSStatus insertStringRecord(TSInsertStringRecordReq req) {
-    return guard.status(
-        "insertStringRecord",
-        req.sessionId,
-        () ->
-            writes.texts(
-                req.prefixPath, req.isAligned, req.timestamp, req.measurements, req.values));
+    return guard.write("insertStringRecord", req.sessionId, () -> writes.record(req));
   }
 
   @Override
   public TSStatus insertRecords(TSInsertRecordsReq req) {
-    return guard.status(
-        "insertRecords",
-        req.sessionId,
-        () ->
-            writes.records(
-                req.prefixPaths,
-                req.isAligned,
-                req.timestamps,
-                req.measurementsList,
-                req.valuesList));
+    return guard.write("insertRecords", req.sessionId, () -> writes.records(req));
   }
 
   @Override
   public TSStatus insertStringRecords(TSInsertStringRecordsReq req) {
-    return guard.status(
-        "insertStringRecords",
-        req.sessionId,
-        () ->
-            writes.textRecords(
-                req.prefixPaths,
-                req.isAligned,
-                req.timestamps,
-                req.measurementsList,
-                req.valuesList));
+    return guard.write("insertStringRecords", req.sessionId, () -> writes.textRecords(req));
   }
 
   @Override
   public TSStatus insertRecordsOfOneDevice(TSInsertRecordsOfOneDeviceReq req) {
-    return guard.status(
-        "insertRecordsOfOneDevice",
-        req.sessionId,
-        () ->
-            writes.records(
-                repeated(req.prefixPath, req.timestamps),
-                req.isAligned,
-                req.timestamps,
-                req.measurementsList,
-                req.valuesList));
+    return guard.write("insertRecordsOfOneDevice", req.sessionId, () -> writes.records(req));
   }
 
   @Override
   public TSStatus insertStringRecordsOfOneDevice(TSInsertStringRecordsOfOneDeviceReq req) {
-    return guard.status(
-        "insertStringRecordsOfOneDevice",
+    return guard.write(
+        "insertStringRecordsOfOneDevice", req.sessionId, () -> writes.textRecords(req));
+  }
+
+  @Override
+  public TSStatus deleteData(TSDeleteDataReq req) {
+    return guard.action(
+        "deleteData",
         req.sessionId,
-        () ->
-            writes.textRecords(
-                repeated(req.prefixPath, req.timestamps),
-                req.isAligned,
-                req.timestamps,
-                req.measurementsList,
-                req.valuesList));
+        () -> schema().deleteData(req.paths, new TimeRange(req.startTime, req.endTime)));
   }
 
-  private static List<String> repeated(String device, List<Long> times) {
-    return Collections.nCopies(times.size(), device);
+  // ------------------------------------------------------------ schema
+
+  @Override
+  public TSStatus createTimeseries(TSCreateTimeseriesReq req) {
+    return guard.status("createTimeseries", req.sessionId, () -> series.create(req));
   }
 
-  // ------------------------------------------------------------ how fast a network is: nothing is
-  // written
+  @Override
+  public TSStatus createAlignedTimeseries(TSCreateAlignedTimeseriesReq req) {
+    return guard.status("createAlignedTimeseries", req.sessionId, () -> series.create(req));
+  }
+
+  @Override
+  public TSStatus createMultiTimeseries(TSCreateMultiTimeseriesReq req) {
+    return guard.status("createMultiTimeseries", req.sessionId, () -> series.create(req));
+  }
+
+  @Override
+  public TSStatus deleteTimeseries(long sessionId, List<String> paths) {
+    return guard.status("deleteTimeseries", sessionId, () -> series.deleteSeries(paths));
+  }
+
+  @Override
+  public TSFetchMetadataResp fetchMetadata(TSFetchMetadataReq req) {
+    return guard.answer(
+        "fetchMetadata", req.sessionId, () -> series.metadata(req), TSFetchMetadataResp::new);
+  }
+
+  @Override
+  public TSStatus setStorageGroup(long sessionId, String name) {
+    return guard.action("setStorageGroup", sessionId, () -> schema().createDatabase(name));
+  }
+
+  @Override
+  public TSStatus deleteStorageGroups(long sessionId, List<String> names) {
+    return guard.action("deleteStorageGroups", sessionId, () -> schema().deleteDatabases(names));
+  }
+
+  private SessionSchema schema() {
+    return session.current().schema();
+  }
+
+  // ------------------------------------------------------------ templates
+
+  @Override
+  public TSStatus createSchemaTemplate(TSCreateSchemaTemplateReq req) {
+    return guard.action("createSchemaTemplate", req.sessionId, () -> templates.create(req));
+  }
+
+  @Override
+  public TSStatus appendSchemaTemplate(TSAppendSchemaTemplateReq req) {
+    return guard.action("appendSchemaTemplate", req.sessionId, () -> templates.append(req));
+  }
+
+  @Override
+  public TSStatus dropSchemaTemplate(TSDropSchemaTemplateReq req) {
+    return guard.action("dropSchemaTemplate", req.sessionId, () -> templates.drop(req));
+  }
+
+  @Override
+  public TSStatus setSchemaTemplate(TSSetSchemaTemplateReq req) {
+    return guard.action("setSchemaTemplate", req.sessionId, () -> templates.set(req));
+  }
+
+  @Override
+  public TSStatus unsetSchemaTemplate(TSUnsetSchemaTemplateReq req) {
+    return guard.action("unsetSchemaTemplate", req.sessionId, () -> templates.unset(req));
+  }
+
+  @Override
+  public TSStatus createTimeseriesUsingSchemaTemplate(TCreateTimeseriesUsingSchemaTemplateReq req) {
+    return guard.action(
+        "createTimeseriesUsingSchemaTemplate",
+        req.sessionId,
+        () -> schema().activateTemplates(req.devicePathList));
+  }
+
+  @Override
+  public TSQueryTemplateResp querySchemaTemplate(TSQueryTemplateReq req) {
+    return guard.answer(
+        "querySchemaTemplate",
+        req.sessionId,
+        () -> templates.query(req),
+        status -> new TSQueryTemplateResp(status, req.queryType));
+  }
+
+  /** As in IoTDB, a template only grows. */
+  @Override
+  public TSStatus pruneSchemaTemplate(TSPruneSchemaTemplateReq req) {
+    return Answers.of(StatusCode.UNSUPPORTED, "measurements of a template cannot be removed");
+  }
+
+  // ------------------------------------------------------------ network tests; nothing is written
 
   @Override
   public TSStatus testInsertTablet(TSInsertTabletReq req) {
@@ -250,5 +435,63 @@ final class ClientRpcHandler extends StatementCalls {
   @Override
   public TSStatus testInsertStringRecords(TSInsertStringRecordsReq req) {
     return guard.status("testInsertStringRecords", req.sessionId, Answers::success);
+  }
+
+  // ------------------------------------------------------------ unsupported calls
+
+  @Override
+  public TShowConfigurationTemplateResp showConfigurationTemplate() {
+    return new TShowConfigurationTemplateResp(unsupported("configuration listings"), "");
+  }
+
+  @Override
+  public TShowConfigurationResp showConfiguration(int nodeId) {
+    return new TShowConfigurationResp(unsupported("configuration listings"), "");
+  }
+
+  @Override
+  public TSExecuteStatementResp executeGroupByQueryIntervalQuery(TSGroupByQueryIntervalReq req) {
+    return new TSExecuteStatementResp(unsupported("queries grouped by interval"));
+  }
+
+  @Override
+  public TSBackupConfigurationResp getBackupConfiguration() {
+    TSBackupConfigurationResp answer = new TSBackupConfigurationResp(Answers.success());
+    answer.setEnableOperationSync(false);
+    return answer;
+  }
+
+  @Override
+  public TSConnectionInfoResp fetchAllConnectionsInfo() {
+    return new TSConnectionInfoResp(List.of());
+  }
+
+  @Override
+  public TPipeSubscribeResp pipeSubscribe(TPipeSubscribeReq req) {
+    return new TPipeSubscribeResp(unsupported("subscriptions"), req.version, req.type);
+  }
+
+  private static TSStatus unsupported(String what) {
+    return Answers.of(StatusCode.UNSUPPORTED, what + " are not supported");
+  }
+
+  @Override
+  public TSStatus handshake(TSyncIdentityInfo info) {
+    return foreignPipes.handshake();
+  }
+
+  @Override
+  public TSStatus sendFile(TSyncTransportMetaInfo metaInfo, ByteBuffer bytes) {
+    return foreignPipes.send();
+  }
+
+  @Override
+  public TSStatus sendPipeData(ByteBuffer bytes) {
+    return foreignPipes.send();
+  }
+
+  @Override
+  public TPipeTransferResp pipeTransfer(TPipeTransferReq req) {
+    return foreignPipes.pipeTransfer(req);
   }
 }

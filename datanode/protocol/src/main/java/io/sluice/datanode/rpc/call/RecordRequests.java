@@ -2,18 +2,13 @@ package io.sluice.datanode.rpc.call;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import io.sluice.datanode.statement.schema.LegalPath;
+import io.sluice.datanode.session.TypedRow;
 import io.sluice.datanode.statement.schema.SeriesDefinitions;
-import io.sluice.datanode.write.DefaultStorage;
-import io.sluice.datanode.write.UntypedRow;
-import io.sluice.storage.point.SeriesSpec;
-import io.sluice.storage.region.entry.LogEntry;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
+import org.apache.iotdb.service.rpc.thrift.TSInsertRecordReq;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.utils.Binary;
 
@@ -21,32 +16,39 @@ import org.apache.tsfile.utils.Binary;
 final class RecordRequests {
   private static final byte NULL_VALUE = -2;
 
-  private final DefaultStorage storage;
   private final SeriesDefinitions definitions;
 
-  RecordRequests(DefaultStorage storage, SeriesDefinitions definitions) {
-    this.storage = storage;
+  RecordRequests(SeriesDefinitions definitions) {
     this.definitions = definitions;
   }
 
-  LogEntry.Row row(
+  TypedRow row(TSInsertRecordReq request) throws StatusException {
+    if (request.isSetIsWriteToTable() && request.isIsWriteToTable()) {
+      throw new StatusException(StatusCode.UNSUPPORTED, "tables are not supported, only trees");
+    }
+    return row(
+        request.prefixPath,
+        request.isAligned,
+        request.timestamp,
+        request.measurements,
+        request.values);
+  }
+
+  TypedRow row(
       String device, boolean aligned, long timeMs, List<String> measurements, ByteBuffer values)
       throws StatusException {
     if (values == null) {
       throw illegal("a record without values");
     }
     ByteBuffer in = values.slice();
-    List<SeriesSpec> columns = new ArrayList<>(measurements.size());
+    List<TSDataType> types = new ArrayList<>(measurements.size());
     List<Object> row = new ArrayList<>(measurements.size());
     try {
-      for (String measurement : legal(measurements)) {
+      for (int i = 0; i < measurements.size(); i++) {
         byte number = in.get();
-        if (number == NULL_VALUE) {
-          continue;
-        }
-        TSDataType type = definitions.type(number);
-        columns.add(storage.spec(measurement, type));
-        row.add(value(type, in));
+        TSDataType type = number == NULL_VALUE ? null : definitions.type(number);
+        types.add(type);
+        row.add(type == null ? null : value(type, in));
       }
     } catch (BufferUnderflowException e) {
       throw new StatusException(
@@ -55,28 +57,17 @@ final class RecordRequests {
     if (in.hasRemaining()) {
       throw illegal(in.remaining() + " bytes follow the values of a record");
     }
-    return new LogEntry.Row(LegalPath.of(device), aligned, timeMs, columns, row);
+    return new TypedRow(device, aligned, timeMs, measurements, types, row);
   }
 
-  UntypedRow texts(
-      String device, boolean aligned, long timeMs, List<String> measurements, List<String> texts)
-      throws StatusException {
-    if (measurements.size() != texts.size()) {
-      throw illegal(measurements.size() + " measurements with " + texts.size() + " values");
-    }
-    return UntypedRow.ofTexts(LegalPath.of(device), aligned, timeMs, legal(measurements), texts);
-  }
-
-  /** In the schema's form, in which two may be one. */
-  private static List<String> legal(List<String> measurements) throws StatusException {
-    Set<String> legal = new LinkedHashSet<>();
-    for (String measurement : measurements) {
-      if (!legal.add(LegalPath.measurement(measurement))) {
-        throw new StatusException(
-            StatusCode.SEMANTIC_ERROR, "Insertion contains duplicated measurement: " + measurement);
+  /** Returns the common length of the lists. */
+  static int checkParallel(List<?> first, List<?>... others) throws StatusException {
+    for (List<?> other : others) {
+      if (other.size() != first.size()) {
+        throw illegal("the lists of the records have different lengths");
       }
     }
-    return List.copyOf(legal);
+    return first.size();
   }
 
   private static Object value(TSDataType type, ByteBuffer in) throws StatusException {

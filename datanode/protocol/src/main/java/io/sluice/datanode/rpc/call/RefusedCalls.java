@@ -1,31 +1,17 @@
 package io.sluice.datanode.rpc.call;
 
 import io.sluice.common.status.StatusCode;
-import java.nio.ByteBuffer;
-import java.util.List;
 import org.apache.iotdb.common.rpc.thrift.TSStatus;
-import org.apache.iotdb.common.rpc.thrift.TShowConfigurationResp;
-import org.apache.iotdb.common.rpc.thrift.TShowConfigurationTemplateResp;
-import org.apache.iotdb.service.rpc.thrift.IClientRPCService;
-import org.apache.iotdb.service.rpc.thrift.TPipeSubscribeReq;
-import org.apache.iotdb.service.rpc.thrift.TPipeSubscribeResp;
 import org.apache.iotdb.service.rpc.thrift.TPipeTransferReq;
 import org.apache.iotdb.service.rpc.thrift.TPipeTransferResp;
-import org.apache.iotdb.service.rpc.thrift.TSBackupConfigurationResp;
-import org.apache.iotdb.service.rpc.thrift.TSConnectionInfoResp;
-import org.apache.iotdb.service.rpc.thrift.TSExecuteStatementResp;
-import org.apache.iotdb.service.rpc.thrift.TSGroupByQueryIntervalReq;
-import org.apache.iotdb.service.rpc.thrift.TSyncIdentityInfo;
-import org.apache.iotdb.service.rpc.thrift.TSyncTransportMetaInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Calls of the protocol that nothing stands behind, each refused in the way its caller understands:
- * 300 with a text; and IoTDB's own pipes, whose senders drop data on some answers, by the answers
- * on which they keep it.
+ * Refuses the calls of IoTDB's own pipes. Their senders drop data on some answers, so each call
+ * gets an answer on which the sender keeps it.
  */
-abstract class RefusedCalls implements IClientRPCService.Iface {
+final class RefusedCalls {
   private static final int PIPE_VERSION_ERROR = 1800;
   private static final int PIPE_TYPE_ERROR = 1801;
   private static final int PIPE_HANDSHAKE_ERROR = 1802;
@@ -43,45 +29,8 @@ abstract class RefusedCalls implements IClientRPCService.Iface {
     this.connection = connection;
   }
 
-  private static TSStatus unsupported(String what) {
-    return Answers.of(StatusCode.UNSUPPORTED, what + " are not supported");
-  }
-
-  @Override
-  public TShowConfigurationTemplateResp showConfigurationTemplate() {
-    return new TShowConfigurationTemplateResp(unsupported("configuration listings"), "");
-  }
-
-  @Override
-  public TShowConfigurationResp showConfiguration(int nodeId) {
-    return new TShowConfigurationResp(unsupported("configuration listings"), "");
-  }
-
-  @Override
-  public TSExecuteStatementResp executeGroupByQueryIntervalQuery(TSGroupByQueryIntervalReq req) {
-    return new TSExecuteStatementResp(unsupported("queries grouped by interval"));
-  }
-
-  @Override
-  public TSBackupConfigurationResp getBackupConfiguration() {
-    TSBackupConfigurationResp answer = new TSBackupConfigurationResp(Answers.success());
-    answer.setEnableOperationSync(false);
-    return answer;
-  }
-
-  @Override
-  public TSConnectionInfoResp fetchAllConnectionsInfo() {
-    return new TSConnectionInfoResp(List.of());
-  }
-
-  @Override
-  public TPipeSubscribeResp pipeSubscribe(TPipeSubscribeReq req) {
-    return new TPipeSubscribeResp(unsupported("subscriptions"), req.version, req.type);
-  }
-
   /** A sender of 1.0 or 1.1 gives up on 1108 before it has sent anything. */
-  @Override
-  public TSStatus handshake(TSyncIdentityInfo info) {
+  TSStatus handshake() {
     if (!foreignTold) {
       foreignTold = true;
       LOG.warn("refused {}: {}", connection.address(), FOREIGN_PIPE);
@@ -90,15 +39,7 @@ abstract class RefusedCalls implements IClientRPCService.Iface {
   }
 
   /** Any status would count as success or as data to skip; a broken connection as neither. */
-  @Override
-  public TSStatus sendFile(TSyncTransportMetaInfo metaInfo, ByteBuffer bytes) {
-    connection.drop(FOREIGN_PIPE);
-    return Answers.of(StatusCode.PIPESERVER_ERROR, FOREIGN_PIPE);
-  }
-
-  /** See {@link #sendFile}. */
-  @Override
-  public TSStatus sendPipeData(ByteBuffer bytes) {
+  TSStatus send() {
     connection.drop(FOREIGN_PIPE);
     return Answers.of(StatusCode.PIPESERVER_ERROR, FOREIGN_PIPE);
   }
@@ -107,8 +48,7 @@ abstract class RefusedCalls implements IClientRPCService.Iface {
    * Both generations of handshakes get 1802: after 1801 a sender would try the older one. What
    * comes without a handshake is of no type we take.
    */
-  @Override
-  public TPipeTransferResp pipeTransfer(TPipeTransferReq req) {
+  TPipeTransferResp pipeTransfer(TPipeTransferReq req) {
     int code;
     if (req.version != PIPE_VERSION) {
       code = PIPE_VERSION_ERROR;

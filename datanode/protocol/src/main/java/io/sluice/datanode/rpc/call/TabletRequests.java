@@ -2,16 +2,11 @@ package io.sluice.datanode.rpc.call;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import io.sluice.datanode.statement.schema.LegalPath;
+import io.sluice.datanode.session.Tablet;
 import io.sluice.datanode.statement.schema.SeriesDefinitions;
-import io.sluice.datanode.write.DefaultStorage;
-import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.entry.LogEntry;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.apache.iotdb.service.rpc.thrift.TSInsertTabletReq;
 import org.apache.iotdb.service.rpc.thrift.TSInsertTabletsReq;
 import org.apache.tsfile.enums.TSDataType;
@@ -19,37 +14,36 @@ import org.apache.tsfile.file.metadata.enums.CompressionType;
 import org.apache.tsfile.file.metadata.enums.TSEncoding;
 
 /**
- * Tablets of client calls as log entries: the bytes stay as they came, only what surrounds them is
- * checked. Whether they fit it is the region's to say, which reads them anyway.
+ * Tablets of client calls: the bytes stay as they came, only what surrounds them is checked.
+ * Whether they fit it is the region's to say, which reads them anyway.
  */
 final class TabletRequests {
-  private final DefaultStorage storage;
   private final SeriesDefinitions definitions;
 
-  TabletRequests(DefaultStorage storage, SeriesDefinitions definitions) {
-    this.storage = storage;
+  TabletRequests(SeriesDefinitions definitions) {
     this.definitions = definitions;
   }
 
-  LogEntry.InsertTablet tablet(TSInsertTabletReq request) throws StatusException {
+  Tablet tablet(TSInsertTabletReq request) throws StatusException {
     if (request.isSetWriteToTable() && request.isWriteToTable()) {
       throw new StatusException(StatusCode.UNSUPPORTED, "tables are not supported, only trees");
     }
-    List<SeriesSpec> columns = columns(request.measurements, request.types);
+    List<TSDataType> types = types(request.types);
     boolean encoded = request.isSetIsCompressed() && request.isIsCompressed();
     LogEntry.TabletLayout layout =
-        encoded ? layout(request, columns.size()) : LogEntry.TabletLayout.PLAIN;
-    return tablet(
+        encoded ? layout(request, types.size()) : LogEntry.TabletLayout.PLAIN;
+    return new Tablet(
         request.prefixPath,
         request.isIsAligned(),
-        columns,
+        request.measurements,
+        types,
         request.size,
         layout,
         request.timestamps,
         request.values);
   }
 
-  List<LogEntry.InsertTablet> tablets(TSInsertTabletsReq request) throws StatusException {
+  List<Tablet> tablets(TSInsertTabletsReq request) throws StatusException {
     int count = request.prefixPaths.size();
     if (request.measurementsList.size() != count
         || request.valuesList.size() != count
@@ -58,13 +52,14 @@ final class TabletRequests {
         || request.sizeList.size() != count) {
       throw illegal("the lists of the tablets have different lengths");
     }
-    List<LogEntry.InsertTablet> tablets = new ArrayList<>();
+    List<Tablet> tablets = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       tablets.add(
-          tablet(
+          new Tablet(
               request.prefixPaths.get(i),
               request.isIsAligned(),
-              columns(request.measurementsList.get(i), request.typesList.get(i)),
+              request.measurementsList.get(i),
+              types(request.typesList.get(i)),
               request.sizeList.get(i),
               LogEntry.TabletLayout.PLAIN,
               request.timestampsList.get(i),
@@ -73,36 +68,12 @@ final class TabletRequests {
     return tablets;
   }
 
-  private static LogEntry.InsertTablet tablet(
-      String device,
-      boolean aligned,
-      List<SeriesSpec> columns,
-      int rows,
-      LogEntry.TabletLayout layout,
-      ByteBuffer times,
-      ByteBuffer values)
-      throws StatusException {
-    return new LogEntry.InsertTablet(
-        LegalPath.of(device), aligned, columns, rows, layout, times.slice(), values.slice());
-  }
-
-  private List<SeriesSpec> columns(List<String> measurements, List<Integer> types)
-      throws StatusException {
-    if (measurements.size() != types.size() || measurements.isEmpty()) {
-      throw illegal(measurements.size() + " measurements with " + types.size() + " types");
+  private List<TSDataType> types(List<Integer> numbers) throws StatusException {
+    List<TSDataType> types = new ArrayList<>(numbers.size());
+    for (int number : numbers) {
+      types.add(definitions.type(number));
     }
-    List<SeriesSpec> columns = new ArrayList<>(measurements.size());
-    Set<String> seen = new HashSet<>();
-    for (int i = 0; i < measurements.size(); i++) {
-      String measurement = LegalPath.measurement(measurements.get(i));
-      if (!seen.add(measurement)) {
-        throw new StatusException(
-            StatusCode.SEMANTIC_ERROR, "Insertion contains duplicated measurement: " + measurement);
-      }
-      TSDataType type = definitions.type(types.get(i));
-      columns.add(storage.spec(measurement, type));
-    }
-    return columns;
+    return types;
   }
 
   private static LogEntry.TabletLayout layout(TSInsertTabletReq request, int columns)

@@ -35,7 +35,7 @@ final class ValueLists {
   }
 
   /**
-   * @param blocks as {@link OpenQuery#fetch} returns them, which keeps a reply within its limits
+   * @param blocks as {@link ReplyBlocks} collects them, which keeps a reply within its limits
    */
   static TSQueryDataSet of(List<ResultColumn> columns, List<ByteBuffer> blocks) {
     List<TsBlock> rows = new ArrayList<>();

@@ -33,7 +33,7 @@ abstract class CalledServer {
     server =
         new ClientServer(
             ClientServerOptions.defaults("127.0.0.1", 0),
-            new ClientCalls(cluster.executor(), Credentials.of("root", "root")),
+            cluster.sessions(Credentials.of("root", "root")),
             new ProtocolSwitch.None(),
             MonotonicClock.SYSTEM);
     client = new RawClient(server.port()).loggedIn();

@@ -3,6 +3,7 @@ package io.sluice.datanode.rpc.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.datanode.rpc.RawClient;
+import io.sluice.datanode.session.Session;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,11 +95,11 @@ class FetchedRowsTest extends CalledServer {
     close.unsetQueryId();
     ok(client.calls.closeOperation(close));
     assertThat(cluster.openScans()).isZero();
-    for (int i = 0; i < ClientSession.OPEN_QUERIES_MAX; i++) {
+    for (int i = 0; i < Session.CURSORS_MAX; i++) {
       ok(client.execute("select s from root.db.d", 10));
     }
     assertThat(client.execute("select s from root.db.d", 10).getStatus().getCode()).isEqualTo(717);
-    assertThat(cluster.openScans()).isEqualTo(ClientSession.OPEN_QUERIES_MAX);
+    assertThat(cluster.openScans()).isEqualTo(Session.CURSORS_MAX);
     ok(client.calls.closeSession(new TSCloseSessionReq(client.sessionId)));
     assertThat(cluster.openScans()).isZero();
   }

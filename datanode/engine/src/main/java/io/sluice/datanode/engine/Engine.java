@@ -1,0 +1,83 @@
+package io.sluice.datanode.engine;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.WallClock;
+import io.sluice.datanode.access.Credentials;
+import io.sluice.datanode.continuous.StartedRuns;
+import io.sluice.datanode.query.user.CatalogFunctions;
+import io.sluice.datanode.query.user.JarFolder;
+import io.sluice.datanode.query.user.WindowRows;
+import io.sluice.datanode.routing.ClusterRegions;
+import io.sluice.datanode.session.Sessions;
+import io.sluice.datanode.statement.StatementExecutor;
+import io.sluice.datanode.statement.UserViews;
+import io.sluice.datanode.statement.running.QueryLimit;
+import io.sluice.datanode.statement.running.RunningQueries;
+import io.sluice.datanode.statement.schema.SeriesDefinitions;
+import io.sluice.datanode.template.TemplateDevices;
+import io.sluice.datanode.template.TemplateStatements;
+import io.sluice.datanode.template.Templates;
+import io.sluice.datanode.write.DefaultStorage;
+import io.sluice.datanode.write.PointWriter;
+import io.sluice.datanode.write.SeriesTypes;
+import io.sluice.storage.read.QueryMemory;
+
+/** Creates the long-lived objects that execute statements and writes on one DataNode. */
+public final class Engine {
+  private final QueryLimit limit = new QueryLimit();
+  private final RunningQueries running;
+  private final DefaultStorage storage;
+  private final UserViews views;
+  private final StatementExecutor statements;
+
+  /** Creates an engine on top of the node's services. It starts no threads. */
+  public Engine(StatementExecutor.Ports ports, StatementExecutor.Options options, WallClock clock) {
+    ClusterRegions regions = ports.regions();
+    this.running = ports.running();
+    this.storage = options.storage();
+    SeriesDefinitions definitions = new SeriesDefinitions(storage);
+    Templates known = new Templates(regions);
+    TemplateDevices devices = new TemplateDevices(regions, ports.configNode(), known);
+    SeriesTypes types = new SeriesTypes(regions, known);
+    PointWriter writer =
+        new PointWriter(
+            regions, storage, options.inferred(), types, devices, options.timesChecked());
+    TemplateStatements templates =
+        new TemplateStatements(regions, ports.configNode(), known, devices, definitions::spec);
+    CatalogFunctions functions =
+        new CatalogFunctions(
+            regions::catalog, new JarFolder(options.functionJars()), WindowRows.ofHeap());
+    this.views =
+        new UserViews(
+            regions,
+            ports.configNode(),
+            limit,
+            new UserViews.Shared(writer, types, known, definitions, templates, functions));
+    this.statements = new StatementExecutor(ports, options, views, functions, clock);
+  }
+
+  /** Returns the SQL executor, which applies no session limits. Protocols use {@link #sessions}. */
+  public StatementExecutor statements() {
+    return statements;
+  }
+
+  /** Creates the session API. All client protocols of a node share one instance. */
+  public Sessions sessions(
+      Credentials credentials,
+      Sessions.Options options,
+      QueryMemory memory,
+      MeterRegistry registry,
+      MonotonicClock clock) {
+    return new Sessions(
+        new Sessions.Services(credentials, statements, views, storage, running, limit, memory),
+        options,
+        registry,
+        clock);
+  }
+
+  /** Creates the runner of continuous queries, which the caller must close. */
+  public StartedRuns continuousRuns(QueryMemory memory, MonotonicClock clock) {
+    return new StartedRuns(views, running, limit, memory, clock);
+  }
+}

@@ -1,0 +1,262 @@
+package io.sluice.datanode.session;
+
+import io.sluice.common.path.PathPattern;
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.time.MonotonicClock;
+import io.sluice.datanode.result.StatementResult;
+import io.sluice.datanode.rights.Account;
+import io.sluice.datanode.rights.Need;
+import io.sluice.datanode.statement.StatementContext;
+import io.sluice.datanode.statement.UserView;
+import io.sluice.datanode.statement.schema.LegalPath;
+import io.sluice.datanode.write.WriteOutcome;
+import io.sluice.storage.point.TimeRange;
+import io.sluice.storage.read.QueryMemory;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * One logged-in client. Every method that reaches data checks the user's current privileges and
+ * throws a {@link StatusException} with the code and text for the client: 802 if the session has
+ * ended, 803 if a privilege is missing.
+ *
+ * <p>One thread at a time may use a session and its cursors. Only {@link #hasCursors} and {@link
+ * #hasIdleCursors} may be called concurrently. Methods block, so do not call them on an event loop.
+ */
+public final class Session implements AutoCloseable {
+  /** The timeout of a query that may take any time. */
+  public static final long NO_TIMEOUT = 0;
+
+  /** The number of cursors that a session may have open. */
+  public static final int CURSORS_MAX = 64;
+
+  private static final int TOO_MANY_QUERIES = 717;
+
+  /** Matches an INSERT up to its column list, even if the statement cannot be parsed. */
+  private static final Pattern INSERT =
+      Pattern.compile("[\\s\\h]*+(insert\\b[^(]{0,200})", Pattern.CASE_INSENSITIVE);
+
+  private final Account account;
+  private final Sessions.Services services;
+  private final OpenCursors cursors;
+  private final RejectedWrites.Recorder rejections;
+  private final Runnable onClose;
+  private final MonotonicClock clock;
+  private final SessionWriter writer;
+  private final SessionSchema schema;
+  private ZoneId zone;
+  private boolean closed;
+
+  /** Grants the parts of a session access to data. */
+  @FunctionalInterface
+  interface Authorizer {
+    UserView authorize(Need need) throws StatusException;
+  }
+
+  Session(
+      Account account,
+      ZoneId zone,
+      Sessions.Services services,
+      OpenCursors cursors,
+      RejectedWrites.Recorder rejections,
+      Runnable onClose,
+      MonotonicClock clock) {
+    this.account = account;
+    this.zone = zone;
+    this.services = services;
+    this.cursors = cursors;
+    this.rejections = rejections;
+    this.onClose = onClose;
+    this.clock = clock;
+    this.writer =
+        new SessionWriter(this::authorize, new WriteValidator(services.storage()), rejections);
+    this.schema = new SessionSchema(this::authorize, account.name());
+  }
+
+  /** Returns the operations that write points without SQL. */
+  public SessionWriter writer() {
+    return writer;
+  }
+
+  /** Returns the operations on series, databases and templates that need no SQL. */
+  public SessionSchema schema() {
+    return schema;
+  }
+
+  /** Returns the time zone in which the session reads and shows dates. */
+  public ZoneId zone() {
+    return zone;
+  }
+
+  /** Changes the time zone for the following statements. */
+  public void setZone(ZoneId zone) {
+    this.zone = zone;
+  }
+
+  /**
+   * Executes one SQL statement. SELECT INTO writes its points when its cursor is first read.
+   *
+   * @param timeoutMs limit for this call and all reads of the cursor together; zero or less for
+   *     none
+   */
+  public Result execute(String sql, long timeoutMs) throws StatusException {
+    try {
+      return run(
+          () -> sql,
+          timeoutMs,
+          memory ->
+              services.statements().execute(sql, new StatementContext(account, zone, memory)));
+    } catch (StatusException e) {
+      recordIfInsert(sql, WriteOutcome.refused(e));
+      throw e;
+    }
+  }
+
+  /**
+   * Executes statements that return no rows. A failed statement does not stop the others.
+   *
+   * @return one outcome for each statement, in order
+   */
+  public List<WriteOutcome> executeBatch(List<String> sqls) throws StatusException {
+    List<WriteOutcome> outcomes;
+    try (QueryMemory.Share memory = services.memory().share()) {
+      requireOpen();
+      outcomes =
+          services.statements().executeBatch(sqls, new StatementContext(account, zone, memory));
+    } catch (StatusException e) {
+      sqls.forEach(sql -> recordIfInsert(sql, WriteOutcome.refused(e)));
+      throw e;
+    }
+    for (int i = 0; i < sqls.size(); i++) {
+      recordIfInsert(sqls.get(i), outcomes.get(i));
+    }
+    return outcomes;
+  }
+
+  private void recordIfInsert(String sql, WriteOutcome outcome) {
+    if (!outcome.done() && sql != null) {
+      Matcher insert = INSERT.matcher(sql);
+      if (insert.lookingAt()) {
+        rejections.record(insert.group(1), 1, outcome);
+      }
+    }
+  }
+
+  /**
+   * Selects the points of series in a time range.
+   *
+   * @param paths of series; wildcards are allowed
+   * @param timeoutMs as for {@link #execute}
+   */
+  public Result selectRows(List<String> paths, TimeRange times, long timeoutMs)
+      throws StatusException {
+    return run(
+        () -> "rows of " + paths,
+        timeoutMs,
+        memory -> {
+          List<PathPattern> patterns = LegalPath.patterns(paths);
+          return authorize(Need.reading(() -> patterns)).queries().rows(patterns, times, memory);
+        });
+  }
+
+  /**
+   * Selects the last point of each series, unless it is older than {@code fromMs}.
+   *
+   * @param paths of series; wildcards are allowed
+   * @param timeoutMs as for {@link #execute}
+   */
+  public Result selectLast(List<String> paths, long fromMs, long timeoutMs) throws StatusException {
+    return run(
+        () -> "last points of " + paths,
+        timeoutMs,
+        memory -> {
+          List<PathPattern> patterns = LegalPath.patterns(paths);
+          return authorize(Need.reading(() -> patterns)).queries().last(patterns, fromMs, memory);
+        });
+  }
+
+  /** Runs a statement that SHOW QUERIES lists as {@code text} once it reads rows. */
+  private Result run(Supplier<String> text, long timeoutMs, QueryResources.Planner planner)
+      throws StatusException {
+    requireOpen();
+    QueryResources query = new QueryResources(services, text, timeoutMs, clock);
+    Cursor cursor = null;
+    try {
+      StatementResult result = query.plan(planner);
+      if (result instanceof StatementResult.Rows rows) {
+        cursor = openCursor(rows, query);
+        return cursor;
+      }
+      if (result instanceof StatementResult.ZoneSet set) {
+        zone = set.zone();
+      }
+      return new Result.Done(result instanceof StatementResult.Done done ? done.note() : "");
+    } finally {
+      if (cursor == null) {
+        query.close();
+      }
+    }
+  }
+
+  private Cursor openCursor(StatementResult.Rows rows, QueryResources query)
+      throws StatusException {
+    if (cursors.size() >= CURSORS_MAX) {
+      rows.blocks().close();
+      throw new StatusException(
+          TOO_MANY_QUERIES, "the session has %d queries open already".formatted(CURSORS_MAX));
+    }
+    Cursor cursor = new Cursor(this, cursors, rows, query, clock);
+    cursors.add(cursor);
+    return cursor;
+  }
+
+  private UserView authorize(Need need) throws StatusException {
+    requireOpen();
+    return services.views().allowed(account, need);
+  }
+
+  /** Returns whether the session can be used. If its user was dropped, this closes the session. */
+  public boolean checkOpen() {
+    if (!closed && !services.credentials().knows(account)) {
+      close();
+    }
+    return !closed;
+  }
+
+  void requireOpen() throws StatusException {
+    if (!checkOpen()) {
+      throw services.credentials().knows(account)
+          ? new StatusException(StatusCode.NOT_LOGGED_IN, "The session is closed. Log in again.")
+          : account.dropped();
+    }
+  }
+
+  /** Returns whether a cursor is open. While one is, check {@link #hasIdleCursors} regularly. */
+  public boolean hasCursors() {
+    return cursors.any();
+  }
+
+  /** Returns whether {@link #expireIdleCursors} has work to do. Does not block. */
+  public boolean hasIdleCursors() {
+    return cursors.anyIdle(clock.nowMs());
+  }
+
+  /** Releases the files and pages of cursors that are not being read, and closes abandoned ones. */
+  public void expireIdleCursors() {
+    cursors.expireIdle(clock.nowMs());
+  }
+
+  /** Closes all cursors and logs out. Idempotent. */
+  @Override
+  public void close() {
+    if (!closed) {
+      closed = true;
+      onClose.run();
+      cursors.closeAll();
+    }
+  }
+}

@@ -1,0 +1,201 @@
+package io.sluice.datanode.session;
+
+import io.sluice.common.path.PathPattern;
+import io.sluice.common.rights.Privilege;
+import io.sluice.common.status.StatusException;
+import io.sluice.datanode.rights.Need;
+import io.sluice.datanode.write.PointWriter;
+import io.sluice.datanode.write.UntypedRow;
+import io.sluice.datanode.write.WriteOutcome;
+import io.sluice.storage.point.SeriesSpec;
+import io.sluice.storage.region.entry.LogEntry;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Writes points for one {@link Session}. A write is successful only when its points are durable. An
+ * exception means that nothing of the request was written; otherwise each row or tablet has its own
+ * outcome. Every rejection is counted and logged, so a protocol need not do that.
+ */
+public final class SessionWriter {
+  private final Session.Authorizer authorizer;
+  private final WriteValidator validator;
+  private final RejectedWrites.Recorder rejections;
+
+  /** Parses the rows of a request one at a time, so that a malformed row rejects only itself. */
+  @FunctionalInterface
+  public interface RowParser<R> {
+    /** Returns the row at {@code index}. Called once for each index, in ascending order. */
+    R parse(int index) throws StatusException;
+  }
+
+  @FunctionalInterface
+  private interface Validation<R, V> {
+    V apply(R row) throws StatusException;
+  }
+
+  /** The series of one device that a write names. */
+  private record Target(String device, Stream<String> measurements) {
+    static Target of(LogEntry.Row row) {
+      return new Target(row.device(), row.columns().stream().map(SeriesSpec::measurement));
+    }
+
+    static Target of(UntypedRow row) {
+      return new Target(row.device(), row.measurements().stream());
+    }
+
+    static Target of(LogEntry.InsertTablet tablet) {
+      return new Target(tablet.device(), tablet.columns().stream().map(SeriesSpec::measurement));
+    }
+
+    Stream<String> paths() {
+      return measurements.map(measurement -> device + "." + measurement);
+    }
+  }
+
+  SessionWriter(
+      Session.Authorizer authorizer, WriteValidator validator, RejectedWrites.Recorder rejections) {
+    this.authorizer = authorizer;
+    this.validator = validator;
+    this.rejections = rejections;
+  }
+
+  /**
+   * Writes one row without waiting for the disk. The future completes on another thread, which must
+   * not be blocked.
+   *
+   * @param blocking runs the schema lookups for a row that does not match its series
+   */
+  public CompletableFuture<WriteOutcome> writeRow(TypedRow row, Executor blocking)
+      throws StatusException {
+    String device = row.device();
+    try {
+      LogEntry.Row valid = validator.validate(row);
+      return authorize(List.of(valid), Target::of)
+          .writeRow(valid, blocking)
+          .thenApply(outcome -> recorded(device, outcome));
+    } catch (StatusException e) {
+      throw recorded(device, 1, e);
+    }
+  }
+
+  /** Writes {@code count} rows and returns their outcomes in order. */
+  public List<WriteOutcome> writeRows(int count, RowParser<TypedRow> parser)
+      throws StatusException {
+    return this.<TypedRow, LogEntry.Row>writeEach(
+        count, parser, TypedRow::device, validator::validate, Target::of, PointWriter::writeRows);
+  }
+
+  /** Writes {@code count} rows of texts and returns their outcomes in order. */
+  public List<WriteOutcome> writeTextRows(int count, RowParser<TextRow> parser)
+      throws StatusException {
+    return this.<TextRow, UntypedRow>writeEach(
+        count, parser, TextRow::device, validator::validate, Target::of, PointWriter::writeUntyped);
+  }
+
+  private <R, V> List<WriteOutcome> writeEach(
+      int count,
+      RowParser<R> parser,
+      Function<R, String> device,
+      Validation<R, V> validation,
+      Function<V, Target> target,
+      BiFunction<PointWriter, List<V>, List<WriteOutcome>> write)
+      throws StatusException {
+    String[] devices = new String[count];
+    WriteOutcome[] outcomes = new WriteOutcome[count];
+    List<V> valid = new ArrayList<>(count);
+    for (int i = 0; i < count; i++) {
+      try {
+        R row = parser.parse(i);
+        devices[i] = device.apply(row);
+        valid.add(validation.apply(row));
+      } catch (StatusException e) {
+        outcomes[i] = WriteOutcome.refused(e);
+      }
+    }
+    Iterator<WriteOutcome> written;
+    try {
+      written = write.apply(authorize(valid, target), valid).iterator();
+    } catch (StatusException e) {
+      throw recorded(count == 0 ? null : devices[0], count, e);
+    }
+    for (int i = 0; i < count; i++) {
+      outcomes[i] = recorded(devices[i], outcomes[i] == null ? written.next() : outcomes[i]);
+    }
+    return List.of(outcomes);
+  }
+
+  /** Writes one tablet. A tablet without rows has no effect. */
+  public WriteOutcome writeTablet(Tablet tablet) throws StatusException {
+    try {
+      LogEntry.InsertTablet valid = validator.validate(tablet);
+      PointWriter writer = authorize(List.of(valid), Target::of);
+      return valid.rows() == 0
+          ? WriteOutcome.DONE
+          : recorded(tablet.device(), writer.writeTablet(valid));
+    } catch (StatusException e) {
+      throw recorded(tablet.device(), 1, e);
+    }
+  }
+
+  /** Writes tablets and returns their outcomes in order. One invalid name rejects all of them. */
+  public List<WriteOutcome> writeTablets(List<Tablet> tablets) throws StatusException {
+    List<LogEntry.InsertTablet> valid = new ArrayList<>(tablets.size());
+    String device = null;
+    try {
+      for (Tablet tablet : tablets) {
+        device = tablet.device();
+        valid.add(validator.validate(tablet));
+      }
+      List<WriteOutcome> outcomes = authorize(valid, Target::of).writeTablets(valid);
+      for (int i = 0; i < outcomes.size(); i++) {
+        record(tablets.get(i).device(), outcomes.get(i));
+      }
+      return outcomes;
+    } catch (StatusException e) {
+      throw recorded(device, tablets.size(), e);
+    }
+  }
+
+  /** Counts and logs a write request that the protocol could not parse at all. */
+  public void reportMalformed(StatusException cause) {
+    record(null, WriteOutcome.refused(cause));
+  }
+
+  /** Checks INSERT_TIMESERIES. Paths are built only if the user may not write everywhere. */
+  private <V> PointWriter authorize(List<V> writes, Function<V, Target> target)
+      throws StatusException {
+    Need need =
+        Need.on(
+            Privilege.INSERT_TIMESERIES,
+            () -> patterns(writes.stream().map(target).map(one -> one.device() + ".*")),
+            () -> patterns(writes.stream().map(target).flatMap(Target::paths)));
+    return authorizer.authorize(need).writer();
+  }
+
+  private static List<PathPattern> patterns(Stream<String> paths) {
+    return paths.distinct().map(PathPattern::parse).toList();
+  }
+
+  private void record(String device, WriteOutcome outcome) {
+    if (!outcome.done()) {
+      rejections.record(device, 1, outcome);
+    }
+  }
+
+  private WriteOutcome recorded(String device, WriteOutcome outcome) {
+    record(device, outcome);
+    return outcome;
+  }
+
+  private StatusException recorded(String device, int writes, StatusException cause) {
+    rejections.record(device, writes, WriteOutcome.refused(cause));
+    return cause;
+  }
+}

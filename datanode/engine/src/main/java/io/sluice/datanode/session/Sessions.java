@@ -1,0 +1,94 @@
+package io.sluice.datanode.session;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.time.MonotonicClock;
+import io.sluice.datanode.access.Credentials;
+import io.sluice.datanode.rights.Account;
+import io.sluice.datanode.statement.StatementExecutor;
+import io.sluice.datanode.statement.UserViews;
+import io.sluice.datanode.statement.running.QueryLimit;
+import io.sluice.datanode.statement.running.RunningQueries;
+import io.sluice.datanode.statement.schema.SeriesDefinitions;
+import io.sluice.datanode.write.DefaultStorage;
+import io.sluice.storage.read.QueryMemory;
+import java.time.ZoneId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs clients in, whichever protocol they use. Thread-safe. */
+public final class Sessions {
+  private static final Logger LOG = LoggerFactory.getLogger(Sessions.class);
+  private static final int LOGGED_NAME_CHARS_MAX = 64;
+
+  private final Services services;
+  private final Options options;
+  private final SeriesDefinitions definitions;
+  private final SessionLimiter limiter;
+  private final RejectedWrites rejectedWrites;
+  private final MonotonicClock clock;
+
+  /** The parts of the engine that sessions use. */
+  public record Services(
+      Credentials credentials,
+      StatementExecutor statements,
+      UserViews views,
+      DefaultStorage storage,
+      RunningQueries running,
+      QueryLimit limit,
+      QueryMemory memory) {}
+
+  /**
+   * The limits of sessions.
+   *
+   * @param sessionsMax number of clients that may be logged in at once
+   * @param cursorIdleMs time without a read after which a cursor is closed
+   */
+  public record Options(int sessionsMax, long cursorIdleMs) {}
+
+  /** Creates the API and registers its metrics. */
+  public Sessions(
+      Services services, Options options, MeterRegistry registry, MonotonicClock clock) {
+    this.services = services;
+    this.options = options;
+    this.definitions = new SeriesDefinitions(services.storage());
+    this.limiter = new SessionLimiter(options.sessionsMax(), clock);
+    this.rejectedWrites = new RejectedWrites(registry, clock);
+    this.clock = clock;
+  }
+
+  /**
+   * Opens a session, which the caller must close. Checking the password can take tens of
+   * milliseconds.
+   *
+   * @param user as the client sent it; may be null, like {@code password}
+   * @param address of the client, without a port
+   * @param zone in which the session reads and shows dates
+   * @throws StatusException 801 for a wrong name or password, 301 if too many sessions are open
+   */
+  public Session logIn(String user, String password, String address, ZoneId zone)
+      throws StatusException {
+    Account account;
+    try {
+      account = services.credentials().login(user, password, address);
+    } catch (StatusException e) {
+      String name = LogText.sanitize(user, LOGGED_NAME_CHARS_MAX);
+      LOG.warn("Login of '{}' from {} refused: {}", name, address, e.getMessage());
+      throw e;
+    }
+    limiter.acquire();
+    return new Session(
+        account,
+        zone,
+        services,
+        new OpenCursors(options.cursorIdleMs()),
+        rejectedWrites.of(account.name(), address),
+        limiter::release,
+        clock);
+  }
+
+  /** Returns the validator that creates the series definitions for {@link SessionSchema}. */
+  public SeriesDefinitions definitions() {
+    return definitions;
+  }
+}
