@@ -5,7 +5,6 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.file.MetaMarker;
 import org.apache.tsfile.file.header.ChunkHeader;
 import org.apache.tsfile.file.metadata.statistics.Statistics;
@@ -25,10 +24,11 @@ public record ChunkLayout(ChunkHeader header, long bodyOffset, List<Page> pages)
 
   private static final int KIND_BITS = 0x3F;
 
-  /** First and last; first, last, smallest and largest. */
-  private static final int TEXT_VALUES = 2;
+  /** Far above real chunks; a run of zero bytes would otherwise be read as countless pages. */
+  static final int PAGES_MAX = 1 << 18;
 
-  private static final int STRING_VALUES = 4;
+  /** Limit for the header of a chunk or of a chunk group, which is mostly a name. */
+  private static final int NAME_BYTES_MAX = 16 << 20;
 
   /**
    * One page.
@@ -70,6 +70,13 @@ public record ChunkLayout(ChunkHeader header, long bodyOffset, List<Page> pages)
     return new ChunkLayout(header, parser.at, List.of());
   }
 
+  /** Returns the offset after the header of the chunk group at {@code offset}. */
+  static long endOfGroupHeader(OpenTsFile file, long offset, byte fileVersion) throws IOException {
+    Parser parser = new Parser(file, offset + 1);
+    parser.parse(bytes -> IndexFields.device(bytes, fileVersion), offset + NAME_BYTES_MAX);
+    return parser.at;
+  }
+
   private static final class Parser {
     private final OpenTsFile file;
     private long at;
@@ -81,7 +88,7 @@ public record ChunkLayout(ChunkHeader header, long bodyOffset, List<Page> pages)
 
     ChunkHeader chunkHeader() throws IOException {
       long offset = at;
-      ChunkHeader header = parse(this::header, Long.MAX_VALUE);
+      ChunkHeader header = parse(this::header, offset + NAME_BYTES_MAX);
       if (header.getDataSize() < 0 || at + header.getDataSize() > file.lengthBytes()) {
         throw new CorruptFileException(
             file.path(), "a chunk of " + header.getDataSize() + " bytes at " + offset);
@@ -100,6 +107,10 @@ public record ChunkLayout(ChunkHeader header, long bodyOffset, List<Page> pages)
         if (page.storedBytes() < 0 || page.plainBytes() < 0 || page.storedBytes() > end - at) {
           throw new CorruptFileException(
               file.path(), "a page of " + page.storedBytes() + " bytes at " + at);
+        }
+        if (pages.size() == PAGES_MAX) {
+          throw new CorruptFileException(
+              file.path(), "the chunk at " + chunk.offset() + " has too many pages");
         }
         // Its body begins where its header ended.
         pages.add(page.at(at));
@@ -147,44 +158,13 @@ public record ChunkLayout(ChunkHeader header, long bodyOffset, List<Page> pages)
       int points = ReadWriteForEncodingUtils.readUnsignedVarInt(bytes);
       long firstTime = bytes.getLong();
       long lastTime = bytes.getLong();
-      Statistics<?> statistics = valueStatistics(bytes, header.getDataType());
+      Statistics<?> statistics = IndexFields.valueStatistics(bytes, header.getDataType());
       return new Page(0, stored, plain, firstTime, lastTime, points, statistics);
-    }
-
-    private static Statistics<?> valueStatistics(ByteBuffer bytes, TSDataType type) {
-      switch (type) {
-        case TEXT -> skipValues(bytes, TEXT_VALUES);
-        case STRING -> skipValues(bytes, STRING_VALUES);
-        case BLOB -> skipValues(bytes, 0);
-        case VECTOR -> skip(bytes, Statistics.getStatsByType(type).getStatsSize());
-        default -> {
-          Statistics<?> statistics = Statistics.getStatsByType(type);
-          statistics.deserialize(bytes);
-          return statistics;
-        }
-      }
-      return null;
-    }
-
-    private static void skipValues(ByteBuffer bytes, int values) {
-      for (int i = 0; i < values; i++) {
-        skip(bytes, bytes.getInt());
-      }
-    }
-
-    private static void skip(ByteBuffer bytes, int length) {
-      if (length < 0) {
-        throw new IllegalStateException("a length of " + length);
-      }
-      if (length > bytes.remaining()) {
-        throw new BufferUnderflowException();
-      }
-      bytes.position(bytes.position() + length);
     }
 
     private ChunkHeader header(ByteBuffer bytes) {
       byte kind = bytes.get();
-      String measurement = ReadWriteIOUtils.readVarIntString(bytes);
+      String measurement = IndexFields.name(bytes);
       int dataBytes = ReadWriteForEncodingUtils.readUnsignedVarInt(bytes);
       return new ChunkHeader(
           kind,

@@ -51,14 +51,16 @@ public record DeviceIndex(List<IChunkMetadata> times, List<Series> series) {
     return new DeviceIndex(times, series);
   }
 
-  /** The round a value chunk belongs to: the last time chunk before it. */
+  /**
+   * Returns the position in {@link #times} of the time chunk that spans a value chunk's points. The
+   * order in the file says nothing, because a writer may put all time chunks first.
+   */
   public int roundOf(OpenTsFile file, IChunkMetadata chunk) throws CorruptFileException {
-    int round = -1;
-    while (round + 1 < times.size()
-        && times.get(round + 1).getOffsetOfChunkHeader() < chunk.getOffsetOfChunkHeader()) {
+    int round = 0;
+    while (round < times.size() && times.get(round).getEndTime() < chunk.getEndTime()) {
       round++;
     }
-    if (round < 0) {
+    if (round == times.size() || times.get(round).getStartTime() > chunk.getStartTime()) {
       throw new CorruptFileException(
           file.path(), "no times for the values at " + chunk.getOffsetOfChunkHeader());
     }

@@ -5,12 +5,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.zip.CRC32C;
+import org.apache.tsfile.common.conf.TSFileConfig;
 import org.apache.tsfile.file.metadata.IDeviceID;
 import org.apache.tsfile.file.metadata.TimeseriesMetadata;
 import org.apache.tsfile.read.TsFileDeviceIterator;
@@ -30,7 +32,8 @@ public final class OpenTsFile implements AutoCloseable {
   /** The version follows the magic. */
   private static final int VERSION_OFFSET = 6;
 
-  private static final byte VERSION_OF_IOTDB_1 = 3;
+  private static final ByteBuffer MAGIC =
+      ByteBuffer.wrap(TSFileConfig.MAGIC_STRING.getBytes(StandardCharsets.US_ASCII));
 
   private final Path path;
   private final FileChannel channel;
@@ -141,14 +144,47 @@ public final class OpenTsFile implements AutoCloseable {
     }
   }
 
+  byte version() throws IOException {
+    return read(VERSION_OFFSET, 1).get();
+  }
+
   /**
-   * A reader for the file's version. The library reads files of IoTDB 1.x only if it opens them
-   * itself.
+   * Returns where the root of the index starts.
+   *
+   * @throws CorruptFileException if this is no complete TsFile of version 3 or 4
+   */
+  long indexRootOffset() throws IOException {
+    if (lengthBytes < SMALLEST_BYTES) {
+      throw new CorruptFileException(path, "it has only " + lengthBytes + " bytes");
+    }
+    int magicBytes = MAGIC.remaining();
+    long tailOffset = lengthBytes - magicBytes;
+    if (!read(0, magicBytes).equals(MAGIC) || !read(tailOffset, magicBytes).equals(MAGIC)) {
+      throw new CorruptFileException(path, "it does not begin and end as a TsFile does");
+    }
+    byte version = version();
+    if (version != TSFileConfig.VERSION_NUMBER_V3 && version != TSFileConfig.VERSION_NUMBER) {
+      throw new CorruptFileException(path, "it has format version " + version + ", not 3 or 4");
+    }
+    int rootBytes = read(tailOffset - Integer.BYTES, Integer.BYTES).getInt();
+    long rootOffset = tailOffset - Integer.BYTES - rootBytes;
+    if (rootBytes < 0 || rootBytes > INDEX_ROOT_BYTES_MAX || rootOffset < 0) {
+      throw new CorruptFileException(path, "an index root of " + rootBytes + " bytes");
+    }
+    return rootOffset;
+  }
+
+  /**
+   * Opens the library's reader. It cannot find every device of a version 3 file by name, so only
+   * {@link IndexWalk} reads those.
    */
   private TsFileSequenceReader reader() throws IOException {
-    return read(VERSION_OFFSET, 1).get() == VERSION_OF_IOTDB_1
-        ? new TsFileSequenceReader(path.toString(), false)
-        : new TsFileSequenceReader(new ChannelInput(path, channel), false);
+    long rootOffset = indexRootOffset();
+    if (version() != TSFileConfig.VERSION_NUMBER) {
+      throw new CorruptFileException(path, "it has format version 3, which only LOAD can read");
+    }
+    int rootBytes = (int) (lengthBytes - MAGIC.remaining() - Integer.BYTES - rootOffset);
+    return new TsFileSequenceReader(new ChannelInput(path, channel), rootOffset, rootBytes);
   }
 
   private interface IndexRead<T> {
@@ -158,21 +194,7 @@ public final class OpenTsFile implements AutoCloseable {
   private synchronized <T> T indexed(IndexRead<T> read) throws IOException {
     try {
       if (index == null) {
-        if (lengthBytes < SMALLEST_BYTES) {
-          throw new CorruptFileException(path, "it has only " + lengthBytes + " bytes");
-        }
-        TsFileSequenceReader opened = reader();
-        if (!opened.isComplete()) {
-          throw new CorruptFileException(path, "it does not begin and end as a TsFile does");
-        }
-        opened.loadMetadataSize();
-        if (opened.getTsFileMetadataSize() < 0
-            || opened.getTsFileMetadataSize() > INDEX_ROOT_BYTES_MAX
-            || opened.getFileMetadataPos() < 0) {
-          throw new CorruptFileException(
-              path, "an index root of " + opened.getTsFileMetadataSize() + " bytes");
-        }
-        index = opened;
+        index = reader();
       }
       return read.from(index);
     } catch (ClosedChannelException | CorruptFileException e) {

@@ -18,7 +18,7 @@ import org.apache.tsfile.utils.ReadWriteForEncodingUtils;
  */
 public final class PageDecoder {
   /** Above the largest frame a client may send, which bounds a single value. */
-  private static final int PLAIN_BYTES_MAX = 128 << 20;
+  public static final int PLAIN_BYTES_MAX = 128 << 20;
 
   private static final int FIRST_BIT = 0x80;
 

@@ -8,42 +8,42 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
-import io.sluice.datanode.request.SeriesRequest;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.write.PointWriter;
-import io.sluice.datanode.write.WriteOutcome;
 import io.sluice.sql.statement.LoadFiles;
-import io.sluice.storage.point.PointBatch;
-import io.sluice.storage.point.SeriesInfo;
-import io.sluice.storage.region.entry.LogEntry;
-import io.sluice.storage.region.memtable.TabletSplit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Executes LOAD. Thread-safe. */
 public final class FileLoads {
-  /** Limit of points in one log entry. */
-  private static final int POINTS_MAX = 1 << 16;
-
   /** Suffix of the file that IoTDB keeps beside each TsFile. */
   private static final String RESOURCE = ".resource";
 
   private final ClusterRegions regions;
   private final ConfigNodeClient configNode;
   private final List<Path> ownFolders;
+  private final LoadMemory memory;
 
   /**
    * @param ownFolders of this node, whose files must not be loaded and deleted
    */
   public FileLoads(ClusterRegions regions, ConfigNodeClient configNode, List<Path> ownFolders) {
+    this(regions, configNode, ownFolders, LoadMemory.ofHeap());
+  }
+
+  FileLoads(
+      ClusterRegions regions,
+      ConfigNodeClient configNode,
+      List<Path> ownFolders,
+      LoadMemory memory) {
+    this.memory = memory;
     this.regions = regions;
     this.configNode = configNode;
     this.ownFolders = List.copyOf(ownFolders);
@@ -55,54 +55,44 @@ public final class FileLoads {
    */
   public void load(LoadFiles statement, PointWriter writer) throws StatusException {
     List<Path> files = files(statement.path());
-    Map<String, String> databases = new LinkedHashMap<>();
+    DeletionFiles deletions = new DeletionFiles(memory.bytesMax());
+    for (String device : check(files, deletions, statement.verified())) {
+      requireDatabase(device, database(device, statement.databaseLevel()));
+    }
+    LoadWriter points = new LoadWriter(writer, memory, !statement.verified());
     for (Path path : files) {
-      try (ForeignFile file = ForeignFile.open(path)) {
-        Map<String, List<SeriesInfo>> devices = new LinkedHashMap<>();
-        for (SeriesInfo series : file.series()) {
-          devices.computeIfAbsent(series.device(), absent -> new ArrayList<>()).add(series);
-        }
-        for (var device : devices.entrySet()) {
-          if (statement.verified()) {
-            requireTypes(path, device.getKey(), device.getValue());
-          }
-          databases.put(device.getKey(), database(device.getKey(), statement.databaseLevel()));
-        }
+      load(path, deletions, points);
+      if (statement.deleted() && points.storedAllOf(path)) {
+        delete(path, deletions);
+      }
+    }
+    points.requireComplete();
+  }
+
+  /** Checks everything that the files' headers tell, and returns the devices that have points. */
+  private Set<String> check(List<Path> files, DeletionFiles deletions, boolean verified)
+      throws StatusException {
+    Set<String> devices = new LinkedHashSet<>();
+    LoadedTypes types = new LoadedTypes(memory.bytesMax());
+    for (Path path : files) {
+      try {
+        ForeignFile.read(
+            path,
+            deletions.read(path),
+            memory.bytesMax(),
+            run -> {
+              memory.requireFits(run);
+              devices.add(run.series().device());
+              if (verified) {
+                types.add(run.series(), path);
+              }
+            });
       } catch (IOException e) {
         throw unreadable(path, "nothing is loaded", e);
       }
     }
-    for (var device : databases.entrySet()) {
-      requireDatabase(device.getKey(), device.getValue());
-    }
-    Written written = new Written();
-    List<Path> expired = new ArrayList<>();
-    for (Path path : files) {
-      written.expired = false;
-      load(path, writer, written);
-      if (written.expired) {
-        expired.add(path);
-      } else if (statement.deleted()) {
-        delete(path);
-      }
-    }
-    if (!expired.isEmpty()) {
-      throw new StatusException(
-          StatusCode.OUT_OF_TTL,
-          "%d points are written, those older than the TTL are not shown; %s stays%s"
-              .formatted(
-                  written.points,
-                  expired.get(0),
-                  expired.size() == 1 ? "" : ", and " + (expired.size() - 1) + " more"));
-    }
-  }
-
-  /** The progress of a statement. */
-  private static final class Written {
-    private long points;
-
-    /** Whether the present file has points that have expired. */
-    private boolean expired;
+    types.requireFit(regions);
+    return devices;
   }
 
   /**
@@ -162,24 +152,6 @@ public final class FileLoads {
         cause);
   }
 
-  private void requireTypes(Path file, String device, List<SeriesInfo> series)
-      throws StatusException {
-    List<PathPattern> paths =
-        series.stream().map(one -> PathPattern.parse(one.key().path())).toList();
-    if (regions.databasesOf(paths).isEmpty()) {
-      return;
-    }
-    for (SeriesInfo known : regions.regionOf(device).ask(new SeriesRequest(paths))) {
-      for (SeriesInfo one : series) {
-        if (one.key().equals(known.key()) && one.spec().type() != known.spec().type()) {
-          throw refused(
-              "%s is %s here and %s in %s; nothing is loaded. VERIFY=false loads what fits"
-                  .formatted(one.key().path(), known.spec().type(), one.spec().type(), file));
-        }
-      }
-    }
-  }
-
   private static String database(String device, int level) {
     List<String> nodes = PathPattern.split(device);
     return String.join(".", nodes.subList(0, Math.min(level + 1, nodes.size())));
@@ -194,42 +166,28 @@ public final class FileLoads {
     regions.refresh();
   }
 
-  private void load(Path path, PointWriter writer, Written written) throws StatusException {
-    try (ForeignFile file = ForeignFile.open(path)) {
-      file.read((series, batch) -> write(writer, series, batch, written));
+  private void load(Path path, DeletionFiles deletions, LoadWriter points) throws StatusException {
+    try {
+      ForeignFile.read(path, deletions.read(path), memory.bytesMax(), points::write);
     } catch (IOException e) {
       throw unreadable(
-          path, "%d points before that are written and stay".formatted(written.points), e);
+          path, "%d points before that are written and stay".formatted(points.writtenPoints()), e);
     } catch (StatusException e) {
       throw new StatusException(
           e.code(),
           "LOAD stopped at %s: %s; %d points are written and stay"
-              .formatted(path, e.getMessage(), written.points),
+              .formatted(path, e.getMessage(), points.writtenPoints()),
           e);
     }
   }
 
-  private static void write(
-      PointWriter writer, SeriesInfo series, PointBatch points, Written written)
-      throws StatusException {
-    for (int from = 0; from < points.count(); from += POINTS_MAX) {
-      int to = Math.min(points.count(), from + POINTS_MAX);
-      LogEntry.InsertTablet tablet = TabletSplit.column(series, points, from, to);
-      WriteOutcome outcome = writer.writeTablet(tablet);
-      if (outcome.code() == StatusCode.OUT_OF_TTL) {
-        written.expired = true;
-      } else {
-        outcome.orThrow();
-      }
-      written.points += to - from;
-    }
-  }
-
-  private static void delete(Path file) throws StatusException {
+  private static void delete(Path file, DeletionFiles deletions) throws StatusException {
     try {
       Files.delete(file);
       Files.deleteIfExists(Path.of(file + RESOURCE));
-      Files.deleteIfExists(Modifications.of(file));
+      for (Path applied : deletions.of(file)) {
+        Files.deleteIfExists(applied);
+      }
     } catch (IOException e) {
       throw new StatusException(
           StatusCode.EXECUTE_ERROR, file + " is loaded and could not be deleted: " + e, e);

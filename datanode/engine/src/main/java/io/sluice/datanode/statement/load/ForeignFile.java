@@ -3,132 +3,102 @@ package io.sluice.datanode.statement.load;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.statement.schema.LegalPath;
-import io.sluice.storage.point.PointBatch;
+import io.sluice.storage.point.DeletedRanges;
 import io.sluice.storage.point.SeriesInfo;
+import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
-import io.sluice.storage.tsfile.DeviceIds;
 import io.sluice.storage.tsfile.read.ChunkFacts;
 import io.sluice.storage.tsfile.read.ChunkLayout;
-import io.sluice.storage.tsfile.read.ChunkPoints;
-import io.sluice.storage.tsfile.read.DeviceIndex;
+import io.sluice.storage.tsfile.read.CorruptFileException;
+import io.sluice.storage.tsfile.read.IndexWalk;
 import io.sluice.storage.tsfile.read.OpenTsFile;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.TreeMap;
-import org.apache.tsfile.file.metadata.IChunkMetadata;
-import org.apache.tsfile.file.metadata.IDeviceID;
+import java.util.function.LongFunction;
+import org.apache.tsfile.file.header.ChunkHeader;
+import org.apache.tsfile.file.metadata.enums.TSEncoding;
 
-/** A TsFile that another program wrote. Not thread-safe. */
-final class ForeignFile implements AutoCloseable {
+/** A TsFile that another program wrote, read as runs of pages. Not thread-safe. */
+final class ForeignFile {
   private final OpenTsFile file;
   private final Modifications modifications;
+  private final Visitor visitor;
 
-  /** Takes points of one series, by ascending time within one chunk. */
+  /** Receives the runs of a file, series by series, in the order in which they were written. */
   @FunctionalInterface
-  interface Points {
-    void take(SeriesInfo series, PointBatch points) throws StatusException;
+  interface Visitor {
+    void visit(PageRun run) throws StatusException, IOException;
   }
 
-  private record Chunk(SeriesInfo series, IChunkMetadata facts) {}
-
-  private ForeignFile(OpenTsFile file, Modifications modifications) {
+  private ForeignFile(OpenTsFile file, Modifications modifications, Visitor visitor) {
     this.file = file;
     this.modifications = modifications;
-  }
-
-  static ForeignFile open(Path path) throws StatusException, IOException {
-    return new ForeignFile(OpenTsFile.open(path), Modifications.read(path));
+    this.visitor = visitor;
   }
 
   /**
-   * Every series with points, without reading the points.
+   * Visits all pages that are not entirely deleted. Returns normally only if every chunk of the
+   * file was visited, is empty or is deleted.
    *
-   * @throws StatusException when a device or a series is not supported here
+   * @param indexBytesMax the largest part of the index to hold in memory
+   * @throws StatusException if a device or a series is not supported
    */
-  List<SeriesInfo> series() throws StatusException, IOException {
-    List<SeriesInfo> all = new ArrayList<>();
-    for (IDeviceID id : file.devices()) {
-      String device = device(id);
-      DeviceIndex index = DeviceIndex.read(file, id);
-      for (DeviceIndex.Series series : index.series()) {
-        if (!series.chunks().isEmpty()) {
-          all.add(info(device, index, series));
-        }
-      }
-    }
-    return all;
-  }
-
-  /** Reads all points that are not deleted. */
-  void read(Points to) throws StatusException, IOException {
-    for (IDeviceID id : file.devices()) {
-      String device = device(id);
-      DeviceIndex index = DeviceIndex.read(file, id);
-      // Grouped by time chunk, so that each is decoded once.
-      TreeMap<Integer, List<Chunk>> rounds = new TreeMap<>();
-      for (DeviceIndex.Series series : index.series()) {
-        if (series.chunks().isEmpty()) {
-          continue;
-        }
-        SeriesInfo info = info(device, index, series);
-        for (IChunkMetadata chunk : series.chunks()) {
-          int round = index.aligned() ? index.roundOf(file, chunk) : 0;
-          rounds.computeIfAbsent(round, absent -> new ArrayList<>()).add(new Chunk(info, chunk));
-        }
-      }
-      for (var round : rounds.entrySet()) {
-        List<long[]> rows =
-            index.aligned()
-                ? ChunkPoints.rows(file, layout(index.times().get(round.getKey())))
-                : null;
-        for (Chunk chunk : round.getValue()) {
-          read(chunk, rows, to);
-        }
+  static void read(Path path, Modifications modifications, long indexBytesMax, Visitor visitor)
+      throws StatusException, IOException {
+    try (OpenTsFile file = OpenTsFile.open(path)) {
+      ForeignFile foreign = new ForeignFile(file, modifications, visitor);
+      IndexWalk walk = IndexWalk.start(file, indexBytesMax);
+      for (IndexWalk.Device device = walk.next(); device != null; device = walk.next()) {
+        foreign.readDevice(device);
       }
     }
   }
 
-  private void read(Chunk chunk, List<long[]> rows, Points to) throws StatusException, IOException {
-    long offset = chunk.facts().getOffsetOfChunkHeader();
-    PointBatch points =
-        ChunkPoints.read(
-            file,
-            layout(chunk.facts()),
-            rows,
-            modifications.hidden(chunk.series().key().path(), offset));
-    if (points.count() > 0) {
-      to.take(chunk.series(), points);
-    }
-  }
-
-  private ChunkLayout layout(IChunkMetadata chunk) throws IOException {
-    return ChunkLayout.read(file, ChunkFacts.of(chunk));
-  }
-
-  private String device(IDeviceID id) throws StatusException {
-    String path = DeviceIds.pathOf(id);
-    if (!path.startsWith("root.")) {
+  private void readDevice(IndexWalk.Device device) throws StatusException, IOException {
+    if (!device.path().startsWith("root.")) {
       throw new StatusException(
           StatusCode.UNSUPPORTED,
-          file.path() + " has the table " + path + "; tables are not supported");
+          file.path() + " has the table " + device.path() + "; tables are not supported");
     }
-    return LegalPath.of(path);
+    String path = LegalPath.of(device.path());
+    for (IndexWalk.Series series : device.series()) {
+      SeriesKey key = new SeriesKey(path, LegalPath.measurement(series.measurement()));
+      LongFunction<DeletedRanges> deletions =
+          modifications.of(device.path() + "." + series.measurement(), key.path());
+      for (ChunkFacts chunk : series.chunks()) {
+        DeletedRanges deleted = deletions.apply(chunk.offset());
+        ChunkLayout values = ChunkLayout.read(file, chunk);
+        if (!series.measurement().equals(values.header().getMeasurementID())) {
+          throw new CorruptFileException(
+              file.path(), "the chunk at offset " + chunk.offset() + " is not of " + key.path());
+        }
+        ChunkLayout times = device.times().isEmpty() ? null : timesOf(device, chunk, values);
+        SeriesInfo info = new SeriesInfo(path, times != null, spec(key, values.header()));
+        for (PageRun run : new PageRun(file, info, values, times, deleted).split()) {
+          visitor.visit(run);
+        }
+      }
+    }
   }
 
-  private SeriesInfo info(String device, DeviceIndex index, DeviceIndex.Series series)
-      throws StatusException, IOException {
-    SeriesSpec spec = series.spec(file);
-    String measurement = LegalPath.measurement(spec.measurement());
-    return new SeriesInfo(
-        device,
-        index.aligned(),
-        new SeriesSpec(measurement, spec.type(), spec.encoding(), spec.compression()));
+  private ChunkLayout timesOf(IndexWalk.Device device, ChunkFacts chunk, ChunkLayout values)
+      throws IOException {
+    ChunkFacts found = device.timesOf(chunk).orElse(null);
+    ChunkLayout times = found == null ? null : ChunkLayout.read(file, found);
+    if (times == null || times.pages().size() != values.pages().size()) {
+      throw new CorruptFileException(
+          file.path(), "no time chunk matches the values at offset " + chunk.offset());
+    }
+    return times;
   }
 
-  @Override
-  public void close() throws IOException {
-    file.close();
+  /** Replaces encodings that can still be read but no longer be written, such as GORILLA_V1. */
+  private static SeriesSpec spec(SeriesKey key, ChunkHeader header) {
+    boolean writable = TSEncoding.isSupported(header.getDataType(), header.getEncodingType());
+    return new SeriesSpec(
+        key.measurement(),
+        header.getDataType(),
+        writable ? header.getEncodingType() : TSEncoding.PLAIN,
+        header.getCompressionType());
   }
 }

@@ -1,0 +1,124 @@
+package io.sluice.datanode.statement.load;
+
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.status.StatusException;
+import io.sluice.datanode.write.PointWriter;
+import io.sluice.datanode.write.WriteOutcome;
+import io.sluice.storage.point.PointBatch;
+import io.sluice.storage.region.memtable.TabletSplit;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.apache.tsfile.utils.Binary;
+
+/**
+ * Writes the points of one LOAD statement, and remembers the files of which some points were not
+ * stored. Not thread-safe.
+ */
+final class LoadWriter {
+  /** Limit for the texts of one tablet. A single text may be larger. */
+  private static final int TABLET_TEXT_BYTES_MAX = 2 << 20;
+
+  private static final int TABLET_POINTS_MAX = 1 << 16;
+  private static final int REASONS_SHOWN_MAX = 10;
+
+  private final PointWriter writer;
+  private final LoadMemory memory;
+  private final boolean skipsMismatches;
+  private final Set<Path> incompleteFiles = new LinkedHashSet<>();
+  private final Set<String> skipReasons = new LinkedHashSet<>();
+  private long writtenPoints;
+  private long skippedPoints;
+  private boolean expired;
+
+  /**
+   * Creates a writer for one statement.
+   *
+   * @param skipsMismatches whether to continue after a series that does not fit the schema
+   */
+  LoadWriter(PointWriter writer, LoadMemory memory, boolean skipsMismatches) {
+    this.writer = writer;
+    this.memory = memory;
+    this.skipsMismatches = skipsMismatches;
+  }
+
+  long writtenPoints() {
+    return writtenPoints;
+  }
+
+  /** Returns whether all points of the file so far were stored and are visible. */
+  boolean storedAllOf(Path file) {
+    return !incompleteFiles.contains(file);
+  }
+
+  void write(PageRun run) throws StatusException, IOException {
+    memory.acquire(run);
+    try {
+      PointBatch points = run.decode();
+      int from = 0;
+      while (from < points.count()) {
+        int to = endOfTablet(points, from);
+        WriteOutcome outcome =
+            writer.writeTablet(TabletSplit.column(run.series(), points, from, to));
+        count(outcome, to - from, run.file().path());
+        from = to;
+      }
+    } finally {
+      memory.release(run);
+    }
+  }
+
+  /** Limits texts by their size, since a dictionary can repeat a large one in a small page. */
+  private static int endOfTablet(PointBatch points, int from) {
+    int end = Math.min(points.count(), from + TABLET_POINTS_MAX);
+    if (!(points.values() instanceof Binary[] texts)) {
+      return end;
+    }
+    long bytes = texts[from].getLength();
+    for (int next = from + 1; next < end; next++) {
+      bytes += texts[next].getLength();
+      if (bytes > TABLET_TEXT_BYTES_MAX) {
+        return next;
+      }
+    }
+    return end;
+  }
+
+  private void count(WriteOutcome outcome, int points, Path file) throws StatusException {
+    if (skipsMismatches && outcome.code() == StatusCode.METADATA_ERROR) {
+      incompleteFiles.add(file);
+      skippedPoints += points;
+      if (skipReasons.size() < REASONS_SHOWN_MAX) {
+        skipReasons.add(outcome.text());
+      }
+      return;
+    }
+    if (outcome.code() == StatusCode.OUT_OF_TTL) {
+      incompleteFiles.add(file);
+      expired = true;
+    } else {
+      outcome.orThrow();
+    }
+    writtenPoints += points;
+  }
+
+  /** Tells the client about skipped and expired points, if there were any. */
+  void requireComplete() throws StatusException {
+    if (incompleteFiles.isEmpty()) {
+      return;
+    }
+    int more = incompleteFiles.size() - 1;
+    String kept =
+        incompleteFiles.iterator().next() + " stays" + (more == 0 ? "" : ", and " + more + " more");
+    String ttl = expired ? ", those older than the TTL are not shown" : "";
+    if (skippedPoints == 0) {
+      throw new StatusException(
+          StatusCode.OUT_OF_TTL, "%s points are written%s; %s".formatted(writtenPoints, ttl, kept));
+    }
+    throw new StatusException(
+        StatusCode.METADATA_ERROR,
+        "%s points are written%s; %s points do not fit the schema and are skipped; %s. %s"
+            .formatted(writtenPoints, ttl, skippedPoints, kept, String.join("; ", skipReasons)));
+  }
+}
