@@ -34,7 +34,13 @@ import io.sluice.datanode.session.Sessions;
 import io.sluice.datanode.statement.running.RunningQueries;
 import io.sluice.datanode.task.BackgroundTasks;
 import io.sluice.datanode.template.FakeTemplates;
+import io.sluice.datanode.template.TemplateDevices;
+import io.sluice.datanode.template.Templates;
 import io.sluice.datanode.verify.PipeVerifier;
+import io.sluice.datanode.write.DefaultStorage;
+import io.sluice.datanode.write.InferredTypes;
+import io.sluice.datanode.write.PointWriter;
+import io.sluice.datanode.write.SeriesTypes;
 import io.sluice.storage.read.QueryMemory;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -91,6 +97,18 @@ public final class FakeCluster implements ClusterRegions {
   public Sessions sessions(
       Credentials credentials, Sessions.Options options, MonotonicClock clock) {
     return engine().sessions(credentials, options, queryMemory, meters, clock);
+  }
+
+  /** Returns a writer that checks no privileges. */
+  public PointWriter writer() {
+    Templates templates = new Templates(this);
+    return new PointWriter(
+        this,
+        DefaultStorage.ofIotdb12(),
+        InferredTypes.defaults(),
+        new SeriesTypes(this, templates),
+        new TemplateDevices(this, new Client(), templates),
+        true);
   }
 
   public Engine engine() {
@@ -315,7 +333,7 @@ public final class FakeCluster implements ClusterRegions {
     refresh();
   }
 
-  public final class Client implements ConfigNodeClient {
+  private final class Client implements ConfigNodeClient {
     @Override
     public <T> T call(Call<T> call) throws StatusException {
       try {

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.common.status.StatusCode;
 import io.sluice.datanode.statement.FakeCluster;
 import io.sluice.datanode.statement.FakeRegionAccess;
-import io.sluice.datanode.template.TemplateDevices;
-import io.sluice.datanode.template.Templates;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.point.WiderType;
 import io.sluice.storage.region.ApplyResult;
@@ -26,19 +24,7 @@ import org.junit.jupiter.api.Test;
 
 class PointWriterTest {
   private final FakeCluster cluster = new FakeCluster();
-  private final PointWriter writer;
-
-  PointWriterTest() {
-    Templates templates = new Templates(cluster);
-    writer =
-        new PointWriter(
-            cluster,
-            DefaultStorage.ofIotdb12(),
-            InferredTypes.defaults(),
-            new SeriesTypes(cluster, templates),
-            new TemplateDevices(cluster, cluster.new Client(), templates),
-            true);
-  }
+  private final PointWriter writer = cluster.writer();
 
   private LogEntry.Row row(String device, long time, TSDataType type, Object value) {
     SeriesSpec spec = writer.storage().spec("s", type);

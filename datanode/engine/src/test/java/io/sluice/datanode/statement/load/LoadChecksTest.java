@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import io.sluice.datanode.rights.Need;
 import io.sluice.sql.statement.LoadFiles;
 import io.sluice.storage.region.entry.LogEntry;
 import java.io.IOException;
@@ -195,8 +194,6 @@ class LoadChecksTest {
   private void load(Path path, int memoryBytes) throws StatusException {
     node.execute("CREATE DATABASE root.db");
     new FileLoads(node.cluster, null, List.of(), new LoadMemory(memoryBytes))
-        .load(
-            new LoadFiles(path.toString(), 1, true, true),
-            node.executor.allowed("root", Need.NOTHING).writer());
+        .load(new LoadFiles(path.toString(), 1, true, true), node.cluster.writer());
   }
 }
