@@ -661,6 +661,8 @@ struct SeriesQuery {
   3: optional string tagKey
   4: optional string tagValue
   5: optional bool tagContains   // a part of the value is enough
+  /** Asks for the deleted series instead. Version 0.2.0 ignores it. */
+  6: optional bool deleted
 }
 struct SeriesRow {
   1: required string device
@@ -677,6 +679,7 @@ struct SeriesRow {
 struct SeriesResp {
   1: required Status status
   2: optional list<SeriesRow> series
+  3: optional map<string, list<string>> deleted   // measurements by device
 }
 
 struct ScanReq {

@@ -36,6 +36,12 @@ public record Expiry(Supplier<CatalogIndex> catalog, TrustedTime time) {
     return time.shownMs() - database.getTtlMs();
   }
 
+  /** The first time stamp that queries show of a database; Long.MIN_VALUE if it has no TTL. */
+  public long firstShownMs(String database) {
+    long ttlMs = catalog.get().ttlMs(database);
+    return ttlMs == 0 ? Long.MIN_VALUE : time.shownMs() - ttlMs;
+  }
+
   private long firstTimeMs(long ttlMs) {
     if (ttlMs == 0) {
       return Long.MIN_VALUE;

@@ -15,12 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 
 /**
  * Confirms differences, since writes go on during a comparison: reads the rows here, waits until
  * the pipe has shipped them, reads them at the receiver, then here again. Only a row that did not
- * change between the two local reads can be a confirmed difference. Rows that arrived here from the
- * receiver's own pipes do not count, as this pipe does not send them back. Not thread-safe.
+ * change between the two local reads can be a confirmed difference. Rows that did change are {@link
+ * #unsettled} and need another confirmation. Not thread-safe.
  */
 final class Confirmation {
   /** Longest difference that is confirmed row by row; of longer ones, hashes are compared. */
@@ -32,6 +33,7 @@ final class Confirmation {
   private final Here here;
   private final Receiver there;
   private final List<Look> looks = new ArrayList<>();
+  private final DifferenceRuns unsettled = new DifferenceRuns(Integer.MAX_VALUE);
 
   /** Either {@code rows} or {@code cuts} is null. */
   private record Look(RowDifference difference, Map<Long, Long> rows, List<SpanDigest> cuts) {
@@ -86,38 +88,50 @@ final class Confirmation {
     return cuts;
   }
 
-  /** Does the remaining reads. Call it once the pipe has shipped what the first read found. */
-  List<RowDifference> confirmed() throws StatusException {
+  /**
+   * Does the remaining reads. Call it once the pipe has shipped what the first read found.
+   *
+   * @param firstShownMs the current TTL cutoff here; rows that expire meanwhile do not count
+   */
+  List<RowDifference> confirmed(LongSupplier firstShownMs) throws StatusException {
     DifferenceRuns runs = new DifferenceRuns(Integer.MAX_VALUE);
     for (Look look : looks) {
       if (look.rows() == null) {
         cuts(look, runs);
       } else {
-        rows(look, runs);
+        rows(look, runs, firstShownMs);
       }
     }
     return runs.all();
   }
 
-  private void rows(Look look, DifferenceRuns runs) throws StatusException {
+  /** The rows that still differ but changed here between the reads. Call it after confirming. */
+  List<RowDifference> unsettled() {
+    return unsettled.all();
+  }
+
+  private void rows(Look look, DifferenceRuns runs, LongSupplier firstShownMs)
+      throws StatusException {
     DigestPart part = look.part();
     Map<Long, Long> theirs = rows(look.span(), times -> there.rows(part, times));
     Map<Long, Long> ours = rows(look.span(), times -> here.rows(part, times));
-    Map<Long, Long> toSend =
-        look.difference().repairable()
-            ? rows(look.span(), times -> here.rowsWithout(there.clusterId(), part, times))
-            : ours;
     TreeSet<Long> times = new TreeSet<>(ours.keySet());
     times.addAll(theirs.keySet());
     runs.begin(part, look.span());
-    for (long time : times) {
-      Long our = ours.get(time);
-      boolean still = Objects.equals(our, look.rows().get(time));
-      boolean sent = our == null || our.equals(toSend.get(time));
-      if (still && sent) {
-        runs.row(row(time, our), row(time, theirs.get(time)));
+    unsettled.begin(part, look.span());
+    for (long time : times.tailSet(firstShownMs.getAsLong())) {
+      Long before = look.rows().get(time);
+      RowDigest our = row(time, ours.get(time));
+      RowDigest their = row(time, theirs.get(time));
+      if (Objects.equals(ours.get(time), before)) {
+        runs.row(our, their);
+        unsettled.endRun();
       } else {
         runs.endRun();
+        // A row that is new here and absent there was written after the comparison began.
+        if (before != null || their != null) {
+          unsettled.row(our, their);
+        }
       }
     }
   }
@@ -130,14 +144,19 @@ final class Confirmation {
     for (SpanDigest cut : look.cuts()) {
       List<TimeSpan> span = List.of(cut.span());
       RangeHash theirs = there.ranges(List.of(new DigestSpans(look.part(), span))).get(0);
-      DigestQuery again = DigestQuery.asAsked(look.part(), span);
-      RangeHash ours = here.digest(again).digests().get(0).hash();
-      RangeHash toSend = here.digest(again.without(there.clusterId())).digests().get(0).hash();
-      boolean still = ours.equals(cut.hash());
-      if (still && theirs.rows() == 0 && toSend.rows() > 0) {
+      RangeHash ours = here.digest(DigestQuery.asAsked(look.part(), span)).digests().get(0).hash();
+      if (theirs.counted() && theirs.equals(ours)) {
+        continue;
+      }
+      if (!ours.equals(cut.hash())) {
+        // Small enough cuts are compared row by row next time, where new rows do not interfere.
+        boolean counted = ours.counted() && theirs.counted();
+        long rows = Math.max(ours.rows(), theirs.rows());
+        unsettled.add(new RowDifference(look.part(), cut.span(), 0, Math.max(1, rows), 0, counted));
+      } else if (theirs.rows() == 0) {
         runs.begin(look.part(), cut.span());
-        runs.missing(cut.span(), toSend.rows());
-      } else if (still && theirs.rows() != 0 && !theirs.equals(ours)) {
+        runs.missing(cut.span(), ours.rows());
+      } else {
         runs.add(RowDifference.coarse(look.part(), cut.span(), ours.rows(), theirs));
       }
     }

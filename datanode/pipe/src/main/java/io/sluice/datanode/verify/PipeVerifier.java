@@ -7,6 +7,7 @@ import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.TimeSpan;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.catalog.Expiry;
+import io.sluice.datanode.request.DeletedSeriesRequest;
 import io.sluice.datanode.request.DigestRequest;
 import io.sluice.datanode.request.QuarantineRequest;
 import io.sluice.datanode.request.QuarantinedRange;
@@ -38,6 +39,9 @@ public final class PipeVerifier {
 
   /** Differences are confirmed at this interval, while they can still be told from new writes. */
   private static final long CONFIRM_EVERY_MS = 600_000;
+
+  /** How often a difference is read again while its rows keep changing here. */
+  private static final int CONFIRMATIONS_MAX = 3;
 
   private static final List<PathPattern> ALL = List.of(PathPattern.parse("root.**"));
 
@@ -80,7 +84,7 @@ public final class PipeVerifier {
 
   /** The earliest time whose rows are sent and have not expired. */
   long firstTimeMs(long startTimeMs, String database) {
-    return Math.max(startTimeMs, expiry.firstTimeMs(database));
+    return Math.max(startTimeMs, expiry.firstShownMs(database));
   }
 
   /** Like {@link #verify}, limited to a time range. */
@@ -90,12 +94,16 @@ public final class PipeVerifier {
     progress.awaitShipped(region);
     List<SeriesKey> leftOut = leftOut(pipe.number(), region, progress);
     Set<SeriesKey> without = new HashSet<>(leftOut);
-    List<SeriesInfo> series =
+    List<SeriesKey> series =
         region.ask(new SeriesRequest(ALL)).stream()
-            .filter(info -> !without.contains(info.key()))
+            .map(SeriesInfo::key)
+            .filter(key -> !without.contains(key))
             .toList();
-    List<DigestPart> parts = RegionParts.of(series);
+    List<DigestPart> parts = new ArrayList<>(RegionParts.of(series));
+    // Deleted series get separate parts, so that their points at the receiver count as extra rows.
+    parts.addAll(RegionParts.of(region.ask(new DeletedSeriesRequest())));
     List<RowDifference> differences = new ArrayList<>();
+    int unsettled = 0;
     long rows = 0;
     int compared = 0;
     try (Receiver receiver =
@@ -123,30 +131,43 @@ public final class PipeVerifier {
         }
         comparison.finish();
         rows += comparison.rows();
-        differences.addAll(confirmed(comparison.found(), region, receiver, progress));
+        Outcome outcome = confirm(comparison.found(), region, database, receiver, progress);
+        differences.addAll(outcome.confirmed());
+        unsettled += outcome.unsettled().size();
       }
       return new RegionReport(
           differences,
-          parts.stream().map(DigestPart::device).distinct().count(),
+          series.stream().map(SeriesKey::device).distinct().count(),
           rows,
           receiver.exchangedBytes(),
           receiver.named(),
           leftOut,
           differences.stream().allMatch(RowDifference::exact),
-          receiver.corrupt().size());
+          receiver.corrupt().size(),
+          unsettled,
+          expiry.firstShownMs(database));
     }
   }
 
-  private static List<RowDifference> confirmed(
-      List<RowDifference> found, RegionAccess region, Receiver receiver, Progress progress)
+  private record Outcome(List<RowDifference> confirmed, List<RowDifference> unsettled) {}
+
+  private Outcome confirm(
+      List<RowDifference> found,
+      RegionAccess region,
+      String database,
+      Receiver receiver,
+      Progress progress)
       throws StatusException {
-    if (found.isEmpty()) {
-      return found;
+    List<RowDifference> confirmed = new ArrayList<>();
+    List<RowDifference> open = found;
+    for (int round = 0; round < CONFIRMATIONS_MAX && !open.isEmpty(); round++) {
+      Confirmation confirmation =
+          Confirmation.of(open, query -> region.ask(new DigestRequest(query)), receiver);
+      progress.awaitShipped(region);
+      confirmed.addAll(confirmation.confirmed(() -> expiry.firstShownMs(database)));
+      open = confirmation.unsettled();
     }
-    Confirmation confirmation =
-        Confirmation.of(found, query -> region.ask(new DigestRequest(query)), receiver);
-    progress.awaitShipped(region);
-    return confirmation.confirmed();
+    return new Outcome(confirmed, open);
   }
 
   /**

@@ -2,7 +2,7 @@ package io.sluice.datanode.verify;
 
 import io.sluice.common.sync.digest.DigestLimits;
 import io.sluice.common.sync.digest.DigestPart;
-import io.sluice.storage.point.SeriesInfo;
+import io.sluice.storage.point.SeriesKey;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,13 +16,13 @@ final class RegionParts {
   /**
    * @param series ordered by key
    */
-  static List<DigestPart> of(List<SeriesInfo> series) {
+  static List<DigestPart> of(List<SeriesKey> series) {
     List<DigestPart> parts = new ArrayList<>();
     String device = null;
     List<String> measurements = new ArrayList<>();
     int chars = 0;
-    for (SeriesInfo one : series) {
-      String measurement = one.spec().measurement();
+    for (SeriesKey one : series) {
+      String measurement = one.measurement();
       boolean full =
           measurements.size() == SERIES_MAX
               || chars + measurement.length() > DigestLimits.CHARS_MAX;

@@ -15,6 +15,9 @@ import java.util.List;
  * @param exact false when so much differs that not all of it was compared row by row
  * @param corruptFiles the receiver's corrupt files with rows of this pipe; these rows count as
  *     missing
+ * @param unsettled runs of rows that differed, but kept changing here during the comparison
+ * @param firstShownMs earlier rows have expired here and were not compared; Long.MIN_VALUE if the
+ *     database has no TTL
  */
 public record RegionReport(
     List<RowDifference> differences,
@@ -24,9 +27,16 @@ public record RegionReport(
     String receiver,
     List<SeriesKey> leftOut,
     boolean exact,
-    int corruptFiles) {
+    int corruptFiles,
+    int unsettled,
+    long firstShownMs) {
   public RegionReport {
     differences = List.copyOf(differences);
     leftOut = List.copyOf(leftOut);
+  }
+
+  /** Whether everything was compared and nothing differs. */
+  public boolean equal() {
+    return differences.isEmpty() && leftOut.isEmpty() && corruptFiles == 0 && unsettled == 0;
   }
 }

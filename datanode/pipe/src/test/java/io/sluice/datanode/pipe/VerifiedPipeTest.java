@@ -16,6 +16,7 @@ import io.sluice.common.sync.digest.TimeSpan;
 import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.WallClock;
 import io.sluice.datanode.verify.PipeVerifier;
 import io.sluice.datanode.verify.Receiver;
 import io.sluice.datanode.verify.RegionReport;
@@ -242,6 +243,45 @@ class VerifiedPipeTest extends ConnectedClusters {
                 .flatMap(report -> report.differences().stream()))
         .extracting(VerifiedPipeTest::text)
         .containsExactly("root.v.d 20..30 missing 11, changed 0, extra 0");
+  }
+
+  @Test
+  void pointsOfADeletedSeriesAreExtraAtTheReceiver() throws Exception {
+    edge.write(tablet("root.v.d", 0, 5, 2), "root.v.d");
+    run(1);
+    awaitEqual();
+
+    edge.write(new LogEntry.DeleteSeries(List.of(PathPattern.parse("root.v.d.s1"))), "root.v.d");
+
+    assertThat(differences(Long.MIN_VALUE))
+        .containsExactly("root.v.d 0..4 missing 0, changed 0, extra 5");
+  }
+
+  @Test
+  void rowsThatHaveExpiredOnlyAtTheReceiverAreMissing() throws Exception {
+    edge.write(tablet("root.v.d", 0, 5, 2), "root.v.d");
+    edge.write(tablet("root.v.d", WallClock.SYSTEM.nowMs(), 5, 2), "root.v.d");
+    run(1);
+    awaitEqual();
+
+    cloud.setTtl("root.v", 3_600_000);
+    assertThat(differences(Long.MIN_VALUE))
+        .containsExactly("root.v.d 0..4 missing 5, changed 0, extra 0");
+
+    edge.setTtl("root.v", 3_600_000);
+    assertThat(verify(Long.MIN_VALUE)).allMatch(RegionReport::equal);
+  }
+
+  @Test
+  void regionWithQuarantinedSeriesIsNotEqual() throws Exception {
+    cloud.write(row("root.v.d", "s0", 1, 1), "root.v.d");
+    edge.write(tablet("root.v.d", 0, 5, 2), "root.v.d");
+    run(1);
+
+    assertThat(verify(Long.MIN_VALUE))
+        .filteredOn(report -> !report.equal())
+        .singleElement()
+        .satisfies(report -> assertThat(report.differences()).isEmpty());
   }
 
   /** Restarts before it is queried. */

@@ -158,18 +158,46 @@ class RegionComparisonTest {
     Confirmation confirmation = Confirmation.of(found(), here, there);
     there.device("a").put(100L, 10L);
     here.device("a").put(200L, -2L);
-    assertThat(confirmation.confirmed())
+    assertThat(confirmation.confirmed(() -> Long.MIN_VALUE))
         .containsExactly(one("a", 305, 0, 0, 1), one("a", 400, 0, 1, 0));
+    assertThat(confirmation.unsettled()).containsExactly(one("a", 200, 0, 1, 0));
   }
 
   @Test
-  void whatTheReceiverItselfBroughtIsNotMissing() throws Exception {
+  void rowsThatCameFromTheReceiverAreCompared() throws Exception {
     both("a", 100);
     there.device("a").remove(100L);
-    there.device("a").remove(200L);
-    here.brought.put("a", new TreeMap<>(Map.of(100L, 10L)));
-    assertThat(Confirmation.of(found(), here, there).confirmed())
-        .containsExactly(one("a", 200, 1, 0, 0));
+    there.device("a").put(200L, -1L);
+    here.brought.put("a", new TreeMap<>(Map.of(100L, 10L, 200L, 20L)));
+
+    assertThat(Confirmation.of(found(), here, there).confirmed(() -> Long.MIN_VALUE))
+        .containsExactly(one("a", 100, 1, 0, 0), one("a", 200, 0, 1, 0));
+  }
+
+  @Test
+  void rowsThatExpireDuringTheComparisonAreNotMissing() throws Exception {
+    both("a", 100);
+    there.device("a").headMap(30L).clear();
+
+    assertThat(Confirmation.of(found(), here, there).confirmed(() -> 20))
+        .containsExactly(one("a", 20, 1, 0, 0));
+  }
+
+  @Test
+  void appendedRowsDoNotConcealADifferenceInTheLastCut() throws Exception {
+    both("a", 1_000);
+    there.device("a").put(500L, -1L);
+    List<RowDifference> coarse = List.of(new RowDifference(part("a"), SENT, 0, 1, 0, false));
+
+    Confirmation first = Confirmation.of(coarse, here, there);
+    here.device("a").put(20_000L, 1L);
+    assertThat(first.confirmed(() -> Long.MIN_VALUE)).isEmpty();
+    Confirmation second = Confirmation.of(first.unsettled(), here, there);
+    there.device("a").put(20_000L, 1L);
+    here.device("a").put(20_010L, 1L);
+
+    assertThat(second.confirmed(() -> Long.MIN_VALUE)).containsExactly(one("a", 500, 0, 1, 0));
+    assertThat(second.unsettled()).isEmpty();
   }
 
   @Test
@@ -180,7 +208,8 @@ class RegionComparisonTest {
     List<RowDifference> found = new ArrayList<>(found());
     found.add(new RowDifference(part("b"), new TimeSpan(0, Long.MAX_VALUE), 0, 1, 0, false));
     there.device("b").put(5L, 5L);
-    List<RowDifference> confirmed = Confirmation.of(found, here, there).confirmed();
+    List<RowDifference> confirmed =
+        Confirmation.of(found, here, there).confirmed(() -> Long.MIN_VALUE);
     assertThat(confirmed).hasSize(2);
     assertThat(confirmed.get(0).missing()).isEqualTo(30_000);
     assertThat(confirmed.get(1).part()).isEqualTo(part("b"));

@@ -32,6 +32,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.request.CorruptFilesRequest;
+import io.sluice.datanode.request.DeletedSeriesRequest;
 import io.sluice.datanode.request.DigestRequest;
 import io.sluice.datanode.request.OlderCounts;
 import io.sluice.datanode.request.QuarantineRequest;
@@ -115,7 +116,10 @@ abstract class RegionCalls implements DataNodeService.Iface, AutoCloseable {
   public SeriesResp findSeries(SeriesQuery query) {
     return answer(
         "Find series",
-        () -> SeriesRequest.toWire(ask(query.getRegion(), SeriesRequest.of(query))),
+        () ->
+            query.isDeleted()
+                ? DeletedSeriesRequest.toWire(ask(query.getRegion(), new DeletedSeriesRequest()))
+                : SeriesRequest.toWire(ask(query.getRegion(), SeriesRequest.of(query))),
         SeriesResp::new);
   }
 

@@ -114,7 +114,7 @@ public final class PipeVerification {
       for (RowDifference difference : report.differences()) {
         table.row(row(detail, difference, outcome.apply(difference), zone));
       }
-      table.row(detail.getRegion(), null, null, null, null, null, null, summary(report));
+      table.row(detail.getRegion(), null, null, null, null, null, null, summary(report, zone));
     }
     task.report("%d of %d regions done".formatted(done, regions.size()));
     return table.result();
@@ -210,10 +210,11 @@ public final class PipeVerification {
     };
   }
 
-  private static String summary(RegionReport report) {
+  private static String summary(RegionReport report, ZoneId zone) {
     StringBuilder text = new StringBuilder();
     int differences = report.differences().size();
-    text.append(differences == 0 ? "equal" : differences + " difference(s)")
+    String verdict = differences == 0 ? "incomplete" : differences + " difference(s)";
+    text.append(report.equal() ? "equal" : verdict)
         .append(
             ": %,d rows of %,d devices compared with %s, %,d bytes exchanged"
                 .formatted(
@@ -225,6 +226,16 @@ public final class PipeVerification {
       text.append("; the receiver has ")
           .append(report.corruptFiles())
           .append(" rotten file(s), whose rows count as missing: REPAIR PIPE brings them back");
+    }
+    if (report.unsettled() > 0) {
+      text.append("; ")
+          .append(report.unsettled())
+          .append(" run(s) of rows kept changing and were not compared: run VERIFY PIPE again");
+    }
+    if (report.firstShownMs() != Long.MIN_VALUE) {
+      text.append("; rows before ")
+          .append(ShownTime.of(report.firstShownMs(), zone))
+          .append(" have expired here and were not compared");
     }
     if (!report.exact()) {
       text.append("; so much differs that not all of it was compared row by row");

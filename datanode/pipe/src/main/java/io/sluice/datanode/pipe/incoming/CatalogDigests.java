@@ -17,13 +17,14 @@ import io.sluice.storage.digest.SpanDigest;
 import io.sluice.sync.receiver.port.TargetDigests;
 import io.sluice.sync.receiver.port.TargetUnavailableException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Computes digests of this cluster's data through the leader of each device's region. Corrupt files
- * with the sender's rows are left out. Thread-safe.
+ * Computes digests of this cluster's data through the leader of each device's region. Expired rows,
+ * which queries do not return, and corrupt files with the sender's rows are left out. Thread-safe.
  */
 final class CatalogDigests implements TargetDigests {
   private final ClusterRegions regions;
@@ -39,12 +40,14 @@ final class CatalogDigests implements TargetDigests {
     List<RangeHash> hashes = new ArrayList<>();
     long pointsAtMost = 0;
     for (DigestSpans part : parts) {
-      if (part.spans().isEmpty()) {
+      List<TimeSpan> spans = unexpired(part.part(), part.spans());
+      hashes.addAll(Collections.nCopies(part.spans().size() - spans.size(), RangeHash.NONE));
+      if (spans.isEmpty()) {
         continue;
       }
-      Optional<DigestAnswer> answer = ask(DigestQuery.asAsked(part.part(), part.spans()));
+      Optional<DigestAnswer> answer = ask(DigestQuery.asAsked(part.part(), spans));
       if (answer.isEmpty()) {
-        part.spans().forEach(span -> hashes.add(RangeHash.NONE));
+        spans.forEach(span -> hashes.add(RangeHash.NONE));
         continue;
       }
       for (SpanDigest digest : answer.get().digests()) {
@@ -61,9 +64,19 @@ final class CatalogDigests implements TargetDigests {
 
   @Override
   public RowPage rows(DigestPart part, TimeSpan span) throws TargetUnavailableException {
-    return ask(DigestQuery.rows(part, span))
-        .map(CatalogDigests::page)
-        .orElse(new RowPage(List.of(), true));
+    List<TimeSpan> spans = unexpired(part, List.of(span));
+    Optional<DigestAnswer> answer =
+        spans.isEmpty() ? Optional.empty() : ask(DigestQuery.rows(part, spans.get(0)));
+    return answer.map(CatalogDigests::page).orElse(new RowPage(List.of(), true));
+  }
+
+  /** Removes the expired times from ascending spans, so that only leading spans can vanish. */
+  private List<TimeSpan> unexpired(DigestPart part, List<TimeSpan> spans) {
+    long firstMs = regions.firstShownMs(part.device());
+    return spans.stream()
+        .filter(span -> span.last() >= firstMs)
+        .map(span -> new TimeSpan(Math.max(span.first(), firstMs), span.last()))
+        .toList();
   }
 
   private static RowPage page(DigestAnswer answer) {

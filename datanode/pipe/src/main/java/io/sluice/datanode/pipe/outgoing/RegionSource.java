@@ -6,7 +6,6 @@ import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.time.WallClock;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.RegionReader;
-import io.sluice.storage.read.ViewPart;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.Deletion;
 import io.sluice.storage.region.LocalRegion;
@@ -239,7 +238,10 @@ public final class RegionSource implements SourceRegion {
         .findFirst();
   }
 
-  /** The changeset of a resend, without quarantined series and without data from the receiver. */
+  /**
+   * The changeset of a resend, without quarantined series. It includes rows that came from the
+   * receiver, which may have lost or overwritten them since.
+   */
   private ReadyRange resending(
       RegionView view,
       List<QuarantinedSeries> held,
@@ -256,12 +258,7 @@ public final class RegionSource implements SourceRegion {
     Path target = fresh(resend.index());
     Optional<ChangesetFile> file =
         rejoins
-            .write(
-                ViewPart.without(view, wanted.receiver()),
-                resend,
-                without,
-                wanted.startTimeMs(),
-                target)
+            .write(view, resend, without, wanted.startTimeMs(), target)
             .map(facts -> new OutgoingFile(target, facts.lengthBytes(), facts.crc32c()));
     return new ReadyRange(start, resend.index(), cutBy, Route.HERE, file);
   }
