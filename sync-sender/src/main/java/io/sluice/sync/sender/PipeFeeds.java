@@ -125,12 +125,20 @@ final class PipeFeeds {
     return worst;
   }
 
+  void report(UUID region, Health finding) {
+    RegionFeed feed = feeds.get(region);
+    if (feed != null) {
+      feed.finding(finding);
+    }
+  }
+
   Shipped shipped(UUID region) {
     // Another leader may have sent more meanwhile, so the position of an ended feed is worth
     // nothing.
     RegionFeed feed = feeds.get(region);
     return feed != null
         ? feed.shipped()
-        : new Shipped(spec.number(), spec.name(), 0, 0, spec.syncDeletions());
+        : new Shipped(
+            spec.number(), spec.name(), 0, 0, spec.syncDeletions(), spec.startTimeMs(), null);
   }
 }

@@ -1,5 +1,7 @@
 package io.sluice.sync.sender;
 
+import java.util.UUID;
+
 /**
  * How far a pipe has shipped a region, as far as this process knows: it may be further, never less
  * far.
@@ -9,6 +11,14 @@ package io.sluice.sync.sender;
  * @param position log index up to which the receiver has everything; 0 when it has not said
  * @param begunTo end of the last range that was offered to it, at or above the position
  * @param deletions whether the pipe sends deletions
+ * @param startTimeMs points before it are not sent
+ * @param receiver the receiving cluster; null until it has answered
  */
 public record Shipped(
-    long pipeNumber, String pipe, long position, long begunTo, boolean deletions) {}
+    long pipeNumber,
+    String pipe,
+    long position,
+    long begunTo,
+    boolean deletions,
+    long startTimeMs,
+    UUID receiver) {}

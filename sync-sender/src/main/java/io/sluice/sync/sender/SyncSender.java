@@ -203,6 +203,19 @@ public final class SyncSender implements AutoCloseable {
     return resting ? RESTING.worse(pipe.health()) : pipe.health();
   }
 
+  /**
+   * Makes a problem with delivered data part of a feed's health, until the next call or until the
+   * feed ends.
+   *
+   * @param finding {@link Health#NORMAL} clears it
+   */
+  public synchronized void report(long pipeNumber, UUID region, Health finding) {
+    PipeFeeds pipe = pipes.get(pipeNumber);
+    if (pipe != null) {
+      pipe.report(region, finding);
+    }
+  }
+
   /** Whether senders are paused, see {@link #rest}. */
   public synchronized boolean resting() {
     return resting;

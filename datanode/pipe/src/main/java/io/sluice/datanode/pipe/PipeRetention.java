@@ -6,7 +6,6 @@ import io.sluice.storage.region.compact.Excess;
 import io.sluice.storage.region.compact.PipeFloor;
 import io.sluice.storage.region.compact.PipeFloors;
 import io.sluice.storage.region.image.Quarantine;
-import io.sluice.storage.region.image.RegionImage;
 import io.sluice.sync.sender.Shipped;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +19,7 @@ final class PipeRetention implements PipeFloors {
   private final Function<UUID, List<Shipped>> shipped;
   private final BooleanSupplier pipesKnown;
   private final PipeBacklog backlog;
+  private final SwapMonitor swaps;
 
   /**
    * Creates the view of a node's pipes.
@@ -31,11 +31,13 @@ final class PipeRetention implements PipeFloors {
       LocalRegions regions,
       Function<UUID, List<Shipped>> shipped,
       BooleanSupplier pipesKnown,
-      PipeBacklog backlog) {
+      PipeBacklog backlog,
+      SwapMonitor swaps) {
     this.regions = regions;
     this.shipped = shipped;
     this.pipesKnown = pipesKnown;
     this.backlog = backlog;
+    this.swaps = swaps;
   }
 
   @Override
@@ -47,16 +49,16 @@ final class PipeRetention implements PipeFloors {
     List<Shipped> pipes = shipped.apply(region);
     return regions
         .find(region)
-        .map(LocalRegion::image)
-        .map(image -> pipes.stream().map(pipe -> floor(pipe, image)).toList());
+        .map(local -> pipes.stream().map(pipe -> floor(pipe, local)).toList());
   }
 
-  private static PipeFloor floor(Shipped pipe, RegionImage image) {
+  private PipeFloor floor(Shipped pipe, LocalRegion region) {
     return new PipeFloor(
         pipe.position(),
         pipe.begunTo(),
         pipe.deletions(),
-        image.quarantine().deliveredTo(pipe.pipeNumber(), pipe.position()));
+        region.image().quarantine().deliveredTo(pipe.pipeNumber(), pipe.position()),
+        swaps.unmerged(pipe, region));
   }
 
   @Override

@@ -56,6 +56,7 @@ public final class PipeService implements AutoCloseable {
   private final OutgoingRows outgoingRows;
   private final PipeTableHolder table;
   private final PipeBacklog backlog;
+  private final SwapMonitor swaps;
   private final PipeFloors floors;
   private final ScheduledExecutorService watch;
 
@@ -105,7 +106,10 @@ public final class PipeService implements AutoCloseable {
     sender = new SyncSender(options.sender(), sources, options.contexts(), clock);
     backlog = new PipeBacklog(sources::led, sender::shipped, clock);
     table = openTable(options, baselines, clock);
-    floors = new PipeRetention(localRegions, sender::shipped, table::inForce, backlog);
+    swaps =
+        new SwapMonitor(
+            localRegions, sender, files, new PipeReceivers(options.clusterId(), sender), clock);
+    floors = new PipeRetention(localRegions, sender::shipped, table::inForce, backlog, swaps);
     watch = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("sync-watch"));
     watch.scheduleWithFixedDelay(
         new RepeatedTask("the watch over regions and pipes", this::watch),
@@ -181,6 +185,7 @@ public final class PipeService implements AutoCloseable {
   @Override
   public void close() {
     watch.shutdown();
+    swaps.close();
     sender.close();
     receiver.close();
     loaders.shutdown();

@@ -23,7 +23,7 @@ class PipeBacklogTest {
   private final PipeBacklog backlog =
       new PipeBacklog(
           () -> List.of(log),
-          region -> List.of(new Shipped(1, "p", position, position, false)),
+          region -> List.of(new Shipped(1, "p", position, position, false, 0, null)),
           nowMs::get);
 
   /** A file of {@link #BYTES} ends at each index. */

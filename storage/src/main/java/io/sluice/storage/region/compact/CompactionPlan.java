@@ -172,7 +172,8 @@ public final class CompactionPlan {
   }
 
   private boolean mayMerge(SealedFile file) {
-    if (leftAlone.test(file)) {
+    if (leftAlone.test(file)
+        || floors.stream().anyMatch(floor -> floor.unmerged().contains(file.end()))) {
       return false;
     }
     if (many) {

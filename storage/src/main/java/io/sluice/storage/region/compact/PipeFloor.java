@@ -1,5 +1,7 @@
 package io.sluice.storage.region.compact;
 
+import java.util.Set;
+
 /**
  * How far a pipe has shipped a region, as far as this node knows: it may be further, never less
  * far.
@@ -10,10 +12,13 @@ package io.sluice.storage.region.compact;
  *     it has not sent
  * @param deliveredTo files that end above this index must not expire; it is below the position
  *     while the pipe has skipped points that it is to send later
+ * @param unmerged ends of files that must not be merged, because the pipe needs to compare them
+ *     with the points that they overwrite
  */
-public record PipeFloor(long position, long begunTo, boolean deletions, long deliveredTo) {
+public record PipeFloor(
+    long position, long begunTo, boolean deletions, long deliveredTo, Set<Long> unmerged) {
   /** Creates the floor of a pipe that has skipped nothing. */
   public PipeFloor(long position, long begunTo, boolean deletions) {
-    this(position, begunTo, deletions, position);
+    this(position, begunTo, deletions, position, Set.of());
   }
 }

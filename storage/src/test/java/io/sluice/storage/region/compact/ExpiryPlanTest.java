@@ -11,6 +11,7 @@ import io.sluice.storage.region.image.RegionImage;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -81,7 +82,9 @@ class ExpiryPlanTest {
 
     assertThat(ExpiryPlan.next(image, List.of(done, new PipeFloor(0, 20, false)), 30, 500))
         .isEmpty();
-    assertThat(ExpiryPlan.next(image, List.of(done, new PipeFloor(30, 30, false, 19)), 30, 500))
+    assertThat(
+            ExpiryPlan.next(
+                image, List.of(done, new PipeFloor(30, 30, false, 19, Set.of())), 30, 500))
         .contains(new Expire(500, 19));
   }
 

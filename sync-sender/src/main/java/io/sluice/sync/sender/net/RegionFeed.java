@@ -61,7 +61,10 @@ public final class RegionFeed {
   private Probe probe;
 
   /** The cluster at the other end; null before it has said so. */
-  private UUID receiver;
+  private volatile UUID receiver;
+
+  /** A problem with the delivered data, which the host has found. */
+  private volatile Health finding = Health.NORMAL;
 
   private boolean closed;
 
@@ -177,14 +180,25 @@ public final class RegionFeed {
 
   /** What is wrong with it; a moment old. Any thread. */
   public Health health() {
-    return state.health();
+    return state.health().worse(finding);
+  }
+
+  /** Sets the problem that the host has found with the delivered data. Any thread. */
+  public void finding(Health found) {
+    finding = found;
   }
 
   /** How far it has come; a moment old. Any thread. */
   public Shipped shipped() {
     FeedState now = state;
     return new Shipped(
-        pipe.number(), pipe.name(), now.position(), now.begunTo(), pipe.syncDeletions());
+        pipe.number(),
+        pipe.name(),
+        now.position(),
+        now.begunTo(),
+        pipe.syncDeletions(),
+        pipe.startTimeMs(),
+        receiver);
   }
 
   /** How it is doing. Any thread; may block for the region. */
@@ -195,7 +209,7 @@ public final class RegionFeed {
         pipe.number(),
         region.id(),
         region.database(),
-        now.health(),
+        now.health().worse(finding),
         now.receiver(),
         now.connected(),
         now.position(),
