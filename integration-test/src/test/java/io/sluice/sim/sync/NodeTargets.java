@@ -135,7 +135,7 @@ final class NodeTargets implements TargetCluster, ChangesetSplitter {
         new Deletion.Device(
             Point.device(deleted.series()),
             List.of(Point.info(deleted.series()).spec().measurement()));
-    Deletion deletion = new Deletion(deleted.range(), false, List.of(device));
+    Deletion deletion = new Deletion(deleted.range(), deleted.whole(), List.of(device));
     return List.of(new DeletionPart(access(target), deletion, inBackground));
   }
 

@@ -156,11 +156,13 @@ final class SendingCluster {
     if (!up) {
       return;
     }
-    world.count(SyncFault.DELETION);
+    boolean whole = world.random.nextInt(4) == 0;
+ world.count(whole ? SyncFault.SERIES_DELETED : SyncFault.DELETION);
     long first = world.random.nextInt(Point.TIMES);
     long last = first + world.random.nextInt(Point.TIMES);
     unsynced++;
-    Deleted what = new Deleted(world.random.nextInt(Point.SERIES), new TimeRange(first, last));
+    TimeRange range = whole ? TimeRange.ALL : new TimeRange(first, last);
+ Deleted what = new Deleted(world.random.nextInt(Point.SERIES), range, whole);
     onceSynced(() -> region.delete(what));
   }
 

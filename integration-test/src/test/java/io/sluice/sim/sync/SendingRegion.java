@@ -51,16 +51,21 @@ final class SendingRegion {
     }
   }
 
-  /** The deletion of a series' points in a time range, at a log index. */
-  record Deleted(int series, TimeRange range) {
+  /** The deletion of a series' points in a time range, or of the series itself. */
+  record Deleted(int series, TimeRange range, boolean whole) {
+    /** The times of a pipe with a start time; version 0.2.0 limits a deletion of series to them. */
+    private static final TimeRange SELECTED = new TimeRange(Point.TIMES / 2, Long.MAX_VALUE);
+
     byte[] bytes() {
-      ByteBuffer bytes = ByteBuffer.allocate(20);
-      return bytes.putInt(series).putLong(range.first()).putLong(range.last()).array();
+      TimeRange sent = whole ? SELECTED : range;
+      ByteBuffer bytes = ByteBuffer.allocate(21).putInt(series);
+      return bytes.putLong(sent.first()).putLong(sent.last()).put((byte) (whole ? 1 : 0)).array();
     }
 
     static Deleted read(byte[] content) {
       ByteBuffer bytes = ByteBuffer.wrap(content);
-      return new Deleted(bytes.getInt(), new TimeRange(bytes.getLong(), bytes.getLong()));
+      return new Deleted(
+          bytes.getInt(), new TimeRange(bytes.getLong(), bytes.getLong()), bytes.get() == 1);
     }
 
     boolean hits(Place place) {
@@ -120,7 +125,12 @@ final class SendingRegion {
   void delete(Deleted what) {
     seal();
     PathPattern series = PathPattern.parse(Point.device(what.series()) + ".s");
-    apply(new LogEntry.DeleteData(List.of(series), what.range()), Entry.of(what));
+    if (what.whole()) {
+      apply(new LogEntry.DeleteSeries(List.of(series)), Entry.of(what));
+      apply(new LogEntry.CreateSeries(List.of(Point.info(what.series())), true), Entry.OTHER);
+    } else {
+      apply(new LogEntry.DeleteData(List.of(series), what.range()), Entry.of(what));
+    }
     lastDataIndex = log.size();
   }
 

@@ -12,6 +12,10 @@
  * the cable, the call to a region's leader ({@link io.sluice.sim.sync.TargetAccess}), the sender's
  * shell ({@link io.sluice.sim.sync.SimFeed}).
  *
+ * <p>Because the sending region is a model, the simulation does not test which points and deletions
+ * {@code RegionSource} selects (start time, TTL, baseline), nor pipes in both directions. The tests
+ * that extend {@code ConnectedClusters} cover these with real regions.
+ *
  * <p>{@link io.sluice.sim.sync.SyncTruth} says what has to hold at every step and at the end.
  */
 package io.sluice.sim.sync;
