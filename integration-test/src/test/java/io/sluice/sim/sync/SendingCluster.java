@@ -157,12 +157,12 @@ final class SendingCluster {
       return;
     }
     boolean whole = world.random.nextInt(4) == 0;
- world.count(whole ? SyncFault.SERIES_DELETED : SyncFault.DELETION);
+    world.count(whole ? SyncFault.SERIES_DELETED : SyncFault.DELETION);
     long first = world.random.nextInt(Point.TIMES);
     long last = first + world.random.nextInt(Point.TIMES);
     unsynced++;
     TimeRange range = whole ? TimeRange.ALL : new TimeRange(first, last);
- Deleted what = new Deleted(world.random.nextInt(Point.SERIES), range, whole);
+    Deleted what = new Deleted(world.random.nextInt(Point.SERIES), range, whole);
     onceSynced(() -> region.delete(what));
   }
 

@@ -218,9 +218,11 @@ class PipeServiceTest extends ConnectedClusters {
     writeSome(1_000);
     edge.flush();
     Map<String, String> written = edge.points();
+    operate(PipeOperation.CREATE, 1);
     deleteData(edge, "root.vehicle.*.s1", 0, 1_350);
     delete(edge, "root.ship.x1.**");
-    run(1);
+
+    operate(PipeOperation.START, 1);
     await().atMost(PATIENCE).untilAsserted(() -> assertThat(cloud.points()).isEqualTo(written));
     deleteData(edge, "root.vehicle.**", 0, 9_000);
     edge.write(row("root.vehicle.d0", "later", 9, 9), "root.vehicle.d0");

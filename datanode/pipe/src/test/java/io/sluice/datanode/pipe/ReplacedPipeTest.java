@@ -99,6 +99,22 @@ class ReplacedPipeTest extends ConnectedClusters {
     awaitAtCloud("s 5", "s 20");
   }
 
+  @Test
+  void newPipeWithoutSyncDelOpDoesNotBringDeletedPointsBack() throws Exception {
+    write("s", false, 5, 1L);
+    run(1);
+    awaitAtCloud("s 5");
+    deleteSeries("s");
+    awaitAtCloud();
+    operate(PipeOperation.DROP, 1);
+
+    syncDeletions = false;
+    run(2);
+    write("s", false, 20, 2L);
+
+    awaitAtCloud("s 20");
+  }
+
   /** The cloud keeps its history longer than the edge does. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})

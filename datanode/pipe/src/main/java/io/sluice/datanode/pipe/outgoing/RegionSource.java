@@ -179,8 +179,15 @@ public final class RegionSource implements SourceRegion {
         wanted.notBefore(baselines.skippedBeforeMs(wanted.pipeNumber(), region, file));
     Set<SeriesKey> replaced = wanted.deletions() ? Set.of() : sealedFiles.replaced(view, file);
     cutBy = replaced.isEmpty() ? cutBy : Math.max(cutBy, view.lastDeletion());
+    // A pipe without SyncDelOp sends points as they were written, unless they were deleted before
+    // the pipe existed.
+    long deletedUpTo =
+        wanted.deletions()
+            ? view.lastDeletion()
+            : Math.min(view.lastDeletion(), baselines.of(wanted.pipeNumber(), region).index());
+    cutBy = deletedUpTo > file.end() ? Math.max(cutBy, deletedUpTo) : cutBy;
     Optional<ChangesetFile> changeset =
-        sealedFiles.make(view, file, held, replaced, unexpired, fresh(file.end()));
+        sealedFiles.make(view, file, held, replaced, unexpired, deletedUpTo, fresh(file.end()));
     return new ReadyRange(start, file.end(), cutBy, file.route(), changeset);
   }
 

@@ -41,6 +41,7 @@ final class SealedFileChangeset {
    * @param view pins the file
    * @param held series that the pipe has quarantined
    * @param replaced the file's {@link #replaced} series, which are left out too
+   * @param deletedUpTo points that deletions up to this log index hide are left out; 0 for none
    * @param target does not exist
    * @return empty, and no file, when no point of it is sent
    */
@@ -50,6 +51,7 @@ final class SealedFileChangeset {
       List<QuarantinedSeries> held,
       Set<SeriesKey> replaced,
       Wanted wanted,
+      long deletedUpTo,
       Path target)
       throws IOException {
     if (file.path() == null
@@ -58,9 +60,8 @@ final class SealedFileChangeset {
         || file.route().passes(wanted.receiver())) {
       return Optional.empty();
     }
-    // A pipe without deletions sends deleted points too.
     Map<SeriesKey, List<TimeRange>> leftOut =
-        wanted.deletions() ? hidden(view, file) : new HashMap<>();
+        deletedUpTo > file.end() ? hidden(view, file, deletedUpTo) : new HashMap<>();
     for (QuarantinedSeries one : held) {
       if (one.leftOutOf(file.end())) {
         leftOut.put(one.key(), List.of(TimeRange.ALL));
@@ -96,13 +97,15 @@ final class SealedFileChangeset {
     return replaced;
   }
 
-  private Map<SeriesKey, List<TimeRange>> hidden(RegionView view, SealedFile file)
+  private Map<SeriesKey, List<TimeRange>> hidden(RegionView view, SealedFile file, long upTo)
       throws IOException {
     Map<SeriesKey, List<TimeRange>> hidden = new HashMap<>();
     for (SeriesInfo series : cutter.series(file.path())) {
       List<TimeRange> ranges = new ArrayList<>();
       for (RegionView.Hidden deletion : view.hidden(series.key())) {
-        if (deletion.hides(file.end(), file.route()) && deletion.range().overlaps(file.times())) {
+        if (deletion.atIndex() <= upTo
+            && deletion.hides(file.end(), file.route())
+            && deletion.range().overlaps(file.times())) {
           ranges.add(deletion.range());
         }
       }
