@@ -60,7 +60,7 @@ class KeywordTest {
   @MethodSource("names")
   void asANameAlone(String name) throws SqlException {
     assertThat(parse("create pipe " + name + " to " + name))
-        .isEqualTo(new PipeStatement.Create(name, name, 0, List.of()));
+        .isEqualTo(new PipeStatement.Create(name, name, Long.MIN_VALUE, List.of()));
     Insert insert = (Insert) parse("insert into root.d(time," + name + ",s) values(1,2,3)");
     assertThat(insert.measurements()).containsExactly(name, "s");
     if (!CONSTANTS.contains(name)) {

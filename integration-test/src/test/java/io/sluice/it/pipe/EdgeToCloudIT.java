@@ -113,7 +113,10 @@ class EdgeToCloudIT {
           "CREATE PIPESINK fresh AS IoTDB (ip='127.0.0.1',port=" + cloud.clientPort(1) + ")",
           "CREATE PIPE fresh TO fresh",
           "START PIPE fresh",
-          "insert into root.fresh.d0(timestamp,s0) values(0,0)");
+          // A pipe without a start time also sends points from before 1970.
+          "insert into root.fresh.d0(timestamp,s0) values(-5,0)");
+      assertThat(sender.table("SHOW PIPE fresh").only("Attributes"))
+          .isEqualTo("SyncDelOp=false,DataStartTimestamp=0");
       await()
           .atMost(ARRIVAL_MAX)
           .ignoreExceptions()

@@ -13,7 +13,7 @@ import io.sluice.sql.time.TimeContext;
  * start]}; every other query, right as it may be elsewhere, is refused with one text.
  */
 final class PipeBuilder {
-  private static final long ALL_OF_TIME_MS = 0;
+  private static final long ALL_OF_TIME_MS = Long.MIN_VALUE;
 
   private final TimeContext moment;
 

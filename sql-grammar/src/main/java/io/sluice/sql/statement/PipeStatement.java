@@ -8,7 +8,7 @@ public sealed interface PipeStatement extends Statement {
   /**
    * CREATE PIPE name TO sink [FROM (select ** from root [where time>=start])] [WITH ...].
    *
-   * @param startTimeMs the first time stamp to send, 0 when none is given
+   * @param startTimeMs the first timestamp to send; {@code Long.MIN_VALUE} if none is given
    */
   record Create(String name, String sink, long startTimeMs, List<Attribute> attributes)
       implements PipeStatement {}

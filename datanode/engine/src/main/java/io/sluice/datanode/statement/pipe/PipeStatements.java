@@ -151,14 +151,15 @@ public final class PipeStatements {
 
   private static Line sent(PipeView view) {
     PipeInfo pipe = view.getPipe();
+    // Clients expect 0 for a pipe without a start time, although it sends negative timestamps too.
+    long shownStartMs = pipe.getStartTimeMs() == Long.MIN_VALUE ? 0 : pipe.getStartTimeMs();
     return new Line(
         pipe.getCreatedAtMs(),
         pipe.getName(),
         "sender",
         pipe.getSink().getName(),
         pipe.getStatus(),
-        "SyncDelOp=%b,DataStartTimestamp=%d"
-            .formatted(pipe.isSyncDeletions(), pipe.getStartTimeMs()),
+        "SyncDelOp=%b,DataStartTimestamp=%d".formatted(pipe.isSyncDeletions(), shownStartMs),
         view.getHealth());
   }
 
