@@ -989,6 +989,8 @@ service DataNodeService {
   /** Answered by the region's leader. */
   RegionMendResp mendRegion(1: RegionMendReq req)
   ReceivedPipesResp receivedPipes()
+  /** How much the schemas on this node may still grow; negative if they exceed its limit. Since 0.3.0. */
+  i64 schemaBytesFree()
 
   /** Begins to look at the sealed files of these regions' replicas here; those that are not here are passed over. */
   ScrubResp beginScrub(1: list<string> regionUuids)

@@ -364,6 +364,15 @@ public final class Parameters {
           AT_RESTART,
           "Memtables of all regions may hold this many bytes; beyond it writers are slowed, then"
               + " refused (606).");
+  public static final Parameter<Long> DN_SCHEMA_BYTES_MAX =
+      listed(
+          "dn_schema_memory_bytes_max",
+          DATANODE,
+          Parameter.longInteger(0, 1L << 40),
+          "0",
+          AT_LOAD_CONFIGURATION,
+          "Heap for the names, tags and deletions of series, in bytes. At this limit, new series are"
+              + " rejected (502) and existing ones remain writable. 0: a third of the heap.");
   public static final Parameter<Long> DN_QUERY_BYTES_MAX =
       listed(
           "dn_query_memory_bytes_max",

@@ -16,6 +16,10 @@ public final class StatusCode {
   public static final int REDIRECTION_RECOMMEND = 400;
   public static final int DATABASE_NOT_EXIST = 500;
   public static final int DATABASE_ALREADY_EXISTS = 501;
+
+  /** A new series would exceed the memory for the schema. IoTDB calls it SERIES_OVERFLOW. */
+  public static final int SERIES_LIMIT = 502;
+
   public static final int ALIAS_ALREADY_EXISTS = 505;
   public static final int METADATA_ERROR = 507;
   public static final int PATH_NOT_EXIST = 508;

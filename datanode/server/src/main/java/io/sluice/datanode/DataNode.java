@@ -224,6 +224,7 @@ public final class DataNode implements AutoCloseable {
     new NodeMeters(regions.host, pipes, node.metrics.registry(), node.clock)
         .withCaches(regions.files)
         .withScrub()
+        .withSchema()
         .withPorts(clients)
         .withCertificate(
             new CertificateWatch(node.certificates::identity, WallClock.SYSTEM)

@@ -115,6 +115,17 @@ final class NodeMeters {
     return this;
   }
 
+  NodeMeters withSchema() {
+    Gauge.builder("sluice.schema.memory.bytes", host, each -> each.schemaMemory().usedBytes())
+        .description("Estimated heap for the names, tags and deletions of series")
+        .register(registry);
+    Gauge.builder(
+            "sluice.schema.memory.limit.bytes", host, each -> each.schemaMemory().limitBytes())
+        .description("Schema memory at which new series are rejected")
+        .register(registry);
+    return this;
+  }
+
   NodeMeters withCaches(SealedFileReader files) {
     cache("index", files, ReadCacheStats::index);
     cache("layouts", files, ReadCacheStats::layouts);

@@ -81,7 +81,8 @@ record NodeOptions(Settings settings) {
 
   RegionHostOptions regions(ClusterMembership.Joined joined, NodeTls tls) {
     RegionOptions usual = RegionOptions.DEFAULT;
-    long writeBytesMax = settings.get(Parameters.DN_WRITE_BYTES_MAX);
+    long writeBytesMax =
+        Math.min(settings.get(Parameters.DN_WRITE_BYTES_MAX), Runtime.getRuntime().maxMemory() / 2);
     return new RegionHostOptions(
         joined.clusterId(),
         joined.nodeId(),

@@ -1,5 +1,6 @@
 package io.sluice.datanode;
 
+import io.sluice.common.config.Parameters;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.catalog.Expiry;
@@ -61,6 +62,13 @@ final class RegionServices {
         resources.add(
             RegionHost.open(node.options.regions(cluster.joined, node.tls), tools, peers));
     host.limitFeaturesTo(catalog.features()::current);
+    host.schemaMemory().setLimit(node.settings.get(Parameters.DN_SCHEMA_BYTES_MAX));
+    node.reconfiguration.onReload(
+        (fresh, dryRun) -> {
+          if (!dryRun) {
+            host.schemaMemory().setLimit(fresh.get(Parameters.DN_SCHEMA_BYTES_MAX));
+          }
+        });
     host.findSharedBy(region -> catalog.index().sharedLog(region));
     resources.add(new SealAtStop(host, SealAtStop.WAIT_MAX));
     expectRegions(cluster.joined, host);

@@ -6,4 +6,11 @@ import org.apache.tsfile.file.metadata.enums.TSEncoding;
 
 /** A measurement of some device and how its points are stored. */
 public record SeriesSpec(
-    String measurement, TSDataType type, TSEncoding encoding, CompressionType compression) {}
+    String measurement, TSDataType type, TSEncoding encoding, CompressionType compression) {
+  /** Returns an equal spec that shares its name with all other series of that measurement. */
+  @SuppressWarnings("ReferenceEquality")
+  public SeriesSpec interned() {
+    String shared = measurement.intern();
+    return shared == measurement ? this : new SeriesSpec(shared, type, encoding, compression);
+  }
+}

@@ -45,6 +45,11 @@ public interface LocalRegions {
   /** The number of replicas that this node has memory for, including its present ones. */
   int replicasMax();
 
+  /**
+   * Returns how much the schemas on this node may still grow; negative if they exceed the limit.
+   */
+  long schemaBytesFree();
+
   /** Checks the replicas' sealed files. */
   RegionScrub scrubs();
 

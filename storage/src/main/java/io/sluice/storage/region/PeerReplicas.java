@@ -96,6 +96,9 @@ public interface PeerReplicas {
   /** Has a region's leader seal it, and returns when it has. */
   void seal(UUID region, int leader) throws IOException;
 
+  /** Asks a node for its {@link LocalRegions#schemaBytesFree}. Nodes before 0.3.0 cannot answer. */
+  long schemaBytesFree(int node) throws IOException;
+
   /**
    * Where a node's Raft server listens, as far as this node knows; the log may hold an older
    * address. Never waits for the network.

@@ -50,6 +50,11 @@ public class NoPeers implements PeerReplicas {
   }
 
   @Override
+  public long schemaBytesFree(int node) throws IOException {
+    throw unreachable(node);
+  }
+
+  @Override
   public Optional<RegionMember> member(int nodeId) {
     return Optional.empty();
   }

@@ -85,6 +85,11 @@ public final class FakeRegions implements LocalRegions {
   }
 
   @Override
+  public long schemaBytesFree() {
+    return Long.MAX_VALUE;
+  }
+
+  @Override
   public int replicasMax() {
     return 100;
   }

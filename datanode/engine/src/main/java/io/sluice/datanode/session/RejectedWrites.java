@@ -30,6 +30,7 @@ final class RejectedWrites {
       List.of(
           StatusCode.ILLEGAL_PARAMETER,
           StatusCode.DISPATCH_ERROR,
+          StatusCode.SERIES_LIMIT,
           StatusCode.METADATA_ERROR,
           StatusCode.ILLEGAL_PATH,
           StatusCode.READ_ONLY,

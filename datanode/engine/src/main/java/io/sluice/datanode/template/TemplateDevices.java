@@ -131,6 +131,10 @@ public final class TemplateDevices {
               try {
                 extend(template, series.values());
               } catch (StatusException e) {
+                if (e.code() == StatusCode.SERIES_LIMIT) {
+                  // The template has grown. The regions reject the values of the missing series.
+                  return;
+                }
                 devices.stream()
                     .filter(
                         device -> index.of(device).orElseThrow().template().name().equals(template))
@@ -177,7 +181,7 @@ public final class TemplateDevices {
           int to = Math.min(ofRegion.size(), from + DEVICES_AT_ONCE_MAX);
           List<String> some = ofRegion.subList(from, to);
           try {
-            create(index, some);
+            createOrKeepWritable(index, some, refused);
           } catch (StatusException e) {
             some.forEach(device -> refused.put(device, refusal(e)));
           }
@@ -187,17 +191,41 @@ public final class TemplateDevices {
   }
 
   /**
+   * Like {@link #create(TemplateIndex, List)}. At the schema's limit, only devices without any
+   * series are rejected, so that a grown template does not block writes to existing series.
+   */
+  private void createOrKeepWritable(
+      TemplateIndex index, List<String> devices, Map<String, ApplyResult> refused)
+      throws StatusException {
+    try {
+      create(index, devices);
+    } catch (StatusException e) {
+      if (e.code() != StatusCode.SERIES_LIMIT) {
+        throw e;
+      }
+      Set<String> active = existing(regions.regionForWriting(devices.get(0)), devices).keySet();
+      devices.stream()
+          .filter(device -> !active.contains(device))
+          .forEach(device -> refused.put(device, refusal(e)));
+    }
+  }
+
+  private static Map<String, List<SeriesInfo>> existing(RegionAccess region, List<String> devices)
+      throws StatusException {
+    List<PathPattern> all =
+        devices.stream().map(device -> PathPattern.parse(device + ".*")).toList();
+    return region.ask(new SeriesRequest(all)).stream()
+        .collect(Collectors.groupingBy(SeriesInfo::device));
+  }
+
+  /**
    * Creates the series that these devices of one region lack.
    *
    * @return the number of created series
    */
   int create(TemplateIndex index, List<String> devices) throws StatusException {
     RegionAccess region = regions.regionForWriting(devices.get(0));
-    List<PathPattern> all =
-        devices.stream().map(device -> PathPattern.parse(device + ".*")).toList();
-    Map<String, List<SeriesInfo>> there =
-        region.ask(new SeriesRequest(all)).stream()
-            .collect(Collectors.groupingBy(SeriesInfo::device));
+    Map<String, List<SeriesInfo>> there = existing(region, devices);
     List<SeriesInfo> missing = new ArrayList<>();
     for (String device : devices) {
       DeviceTemplate template = index.of(device).orElseThrow().template();

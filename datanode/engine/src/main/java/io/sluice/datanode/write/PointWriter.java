@@ -133,6 +133,9 @@ public final class PointWriter {
     if (outcome.code() == StatusCode.METADATA_ERROR) {
       outcome = writeFitted(tablet);
     }
+    if (outcome.code() == StatusCode.SERIES_LIMIT) {
+      outcome = writeExisting(tablet.device(), fit -> fit.tablet(tablet).write(), outcome).join();
+    }
     return times.outcome(outcome, tablet.device(), pending.timesMs());
   }
 
@@ -397,6 +400,10 @@ public final class PointWriter {
     return propose(rows, part)
         .thenComposeAsync(
             outcome -> {
+              if (outcome.code() == StatusCode.SERIES_LIMIT && part.size() == 1) {
+                return writeExisting(rows.get(part.get(0)), outcome)
+                    .thenAccept(partial -> outcomes[part.get(0)] = partial);
+              }
               if (outcome.done() || outcome.again() || part.size() == 1) {
                 part.forEach(i -> outcomes[i] = outcome);
                 return CompletableFuture.completedFuture(null);
@@ -408,6 +415,38 @@ public final class PointWriter {
                       caller);
             },
             caller);
+  }
+
+  private CompletableFuture<WriteOutcome> writeExisting(LogEntry.Row row, WriteOutcome rejection) {
+    return writeExisting(
+        row.device(),
+        fit -> {
+          LogEntry.Row rest = fit.row(row).write();
+          return rest == null ? null : new LogEntry.InsertRows(List.of(rest));
+        },
+        rejection);
+  }
+
+  /** Reduces a write to the columns that a fit keeps; null if it keeps none. */
+  @FunctionalInterface
+  private interface Reduction {
+    LogEntry apply(SchemaFit fit) throws StatusException;
+  }
+
+  /**
+   * Writes the values of existing series after the schema's limit has rejected the new ones. The
+   * client still gets the rejection.
+   */
+  private CompletableFuture<WriteOutcome> writeExisting(
+      String device, Reduction reduction, WriteOutcome rejection) {
+    try {
+      LogEntry rest = reduction.apply(SchemaFit.toExistingSeries(types));
+      return rest == null
+          ? CompletableFuture.completedFuture(rejection)
+          : propose(device, rest).thenApply(outcome -> outcome.done() ? rejection : outcome);
+    } catch (StatusException e) {
+      return CompletableFuture.completedFuture(WriteOutcome.refused(e));
+    }
   }
 
   private CompletableFuture<WriteOutcome> propose(String device, LogEntry entry) {

@@ -19,10 +19,21 @@ import java.util.Map;
  */
 final class SchemaFit {
   private final SeriesTypes types;
+  private final boolean createsSeries;
   private final Map<String, Device> devices = new HashMap<>();
 
   SchemaFit(SeriesTypes types) {
+    this(types, true);
+  }
+
+  private SchemaFit(SeriesTypes types, boolean createsSeries) {
     this.types = types;
+    this.createsSeries = createsSeries;
+  }
+
+  /** Returns a fit that also leaves out the columns whose series do not exist. */
+  static SchemaFit toExistingSeries(SeriesTypes types) {
+    return new SchemaFit(types, false);
   }
 
   private record Device(boolean aligned, Map<String, SeriesSpec> specs) {}
@@ -81,7 +92,11 @@ final class SchemaFit {
   }
 
   /** The existing series' spec, or null if it cannot store the column's values. */
-  private static SeriesSpec column(String name, Device device, SeriesSpec sent, LeftOut leftOut) {
+  private SeriesSpec column(String name, Device device, SeriesSpec sent, LeftOut leftOut) {
+    if (!createsSeries && !device.specs().containsKey(sent.measurement())) {
+      leftOut.add(sent.measurement(), "the series does not exist");
+      return null;
+    }
     SeriesSpec series = device.specs().putIfAbsent(sent.measurement(), sent);
     if (series == null || WiderType.takes(series.type(), sent.type())) {
       return series == null ? sent : series;

@@ -33,6 +33,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.apache.tsfile.read.common.block.TsBlock;
 import org.apache.tsfile.read.common.block.TsBlockBuilder;
 import org.apache.tsfile.utils.Binary;
@@ -63,6 +64,9 @@ public final class FakeRegionAccess implements RegionAccess {
 
   /** Whether its database was dropped without the calling node knowing yet. */
   public volatile boolean dropped;
+
+  /** Whether it rejects entries that create series. */
+  public volatile boolean schemaFull;
 
   /** Runs before each proposal; entries it proposes come first in the log. */
   public Runnable beforeEach = () -> {};
@@ -95,6 +99,9 @@ public final class FakeRegionAccess implements RegionAccess {
   }
 
   private ApplyResult apply(LogEntry entry) {
+    if (schemaFull && !namedSeries(entry).allMatch(schema::containsKey)) {
+      return new ApplyResult.Refused(StatusCode.SERIES_LIMIT, "the schema memory is full");
+    }
     if (entry instanceof LogEntry.InsertRows insert) {
       TreeMap<SeriesKey, SeriesInfo> before = new TreeMap<>(schema);
       for (LogEntry.Row row : insert.rows()) {
@@ -143,6 +150,21 @@ public final class FakeRegionAccess implements RegionAccess {
       }
     }
     return new ApplyResult.Applied(entries.size());
+  }
+
+  private static Stream<SeriesKey> namedSeries(LogEntry entry) {
+    if (entry instanceof LogEntry.InsertRows insert) {
+      return insert.rows().stream().flatMap(row -> keys(row.device(), row.columns()));
+    } else if (entry instanceof LogEntry.InsertTablet tablet) {
+      return keys(tablet.device(), tablet.columns());
+    }
+    return entry instanceof LogEntry.CreateSeries create
+        ? create.series().stream().map(SeriesInfo::key)
+        : Stream.empty();
+  }
+
+  private static Stream<SeriesKey> keys(String device, List<SeriesSpec> columns) {
+    return columns.stream().map(column -> new SeriesKey(device, column.measurement()));
   }
 
   private ApplyResult refusal(String device, boolean aligned, List<SeriesSpec> columns) {

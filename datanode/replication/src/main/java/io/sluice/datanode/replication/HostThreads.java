@@ -9,6 +9,7 @@ import io.sluice.datanode.replication.replica.Compaction;
 import io.sluice.datanode.replication.replica.FileTools;
 import io.sluice.datanode.replication.replica.Proposals;
 import io.sluice.datanode.replication.replica.ReplicaContext;
+import io.sluice.datanode.replication.replica.SchemaAdmission;
 import io.sluice.storage.region.PeerReplicas;
 import io.sluice.storage.region.compact.FileExpiry;
 import io.sluice.storage.region.compact.PipeFloors;
@@ -90,6 +91,7 @@ final class HostThreads implements AutoCloseable {
         answers,
         copies,
         limits,
+        new SchemaAdmission(limits.memtables().schema(), peers, copies, clock),
         peers,
         corrupt,
         new Compaction.Tools(files, floors, expiry, corrupt, mergers, clock),

@@ -30,6 +30,7 @@ import io.sluice.storage.region.compact.PipeFloors;
 import io.sluice.storage.region.scrub.CorruptFileRegister;
 import io.sluice.storage.region.scrub.ScrubOptions;
 import io.sluice.storage.region.store.MemoryBudget;
+import io.sluice.storage.region.store.SchemaMemory;
 import io.sluice.storage.tsfile.write.SealedFileWriter;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -71,7 +72,9 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
         new FailedReplicas(folders.regions(), folders.logs(), options.folder().resolve("replaced"));
     this.limits =
         new Proposals.Limits(
-            new MemoryBudget(options.region().memtableBytesMax()),
+            new MemoryBudget(
+                options.region().memtableBytesMax(),
+                new SchemaMemory(Runtime.getRuntime().maxMemory())),
             new MemoryBudget(options.region().inFlightBytesMax()));
     // Also those still opening: their replay may wait for a flush that has to be tried again.
     this.threads = new HostThreads(MonotonicClock.SYSTEM, this::opened);
@@ -143,6 +146,16 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
   /** Of rows that are in no file yet: sealing them takes as much room on disk, at most. */
   public long memtableBytes() {
     return limits.memtables().usedBytes();
+  }
+
+  /** Returns the account of the schemas of all replicas on this node. */
+  public SchemaMemory schemaMemory() {
+    return limits.memtables().schema();
+  }
+
+  @Override
+  public long schemaBytesFree() {
+    return schemaMemory().freeBytes();
   }
 
   /** From now on files are merged, where they are led here, as far as pipes allow it. */

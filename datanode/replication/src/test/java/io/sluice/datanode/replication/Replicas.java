@@ -390,6 +390,11 @@ public final class Replicas implements AutoCloseable {
     }
 
     @Override
+    public long schemaBytesFree(int node) throws IOException {
+      return reached(node).schemaBytesFree();
+    }
+
+    @Override
     public Optional<RegionMember> member(int nodeId) {
       return Optional.ofNullable(addresses.get(nodeId));
     }

@@ -11,9 +11,11 @@ import java.util.Map;
  *
  * @param series by measurement, those alone that have some
  * @param aliases the measurement each stands for
+ * @param heapBytes the estimated heap of both
  */
-public record DeviceProperties(Map<String, SeriesProperties> series, Map<String, String> aliases) {
-  public static final DeviceProperties NONE = new DeviceProperties(Map.of(), Map.of());
+public record DeviceProperties(
+    Map<String, SeriesProperties> series, Map<String, String> aliases, long heapBytes) {
+  public static final DeviceProperties NONE = new DeviceProperties(Map.of(), Map.of(), 0);
 
   SeriesProperties of(String measurement) {
     return series.getOrDefault(measurement, SeriesProperties.NONE);
@@ -26,7 +28,8 @@ public record DeviceProperties(Map<String, SeriesProperties> series, Map<String,
     } else {
       all.put(measurement, properties);
     }
-    return of(all);
+    long grownBytes = HeapSizes.ofProperties(properties) - HeapSizes.ofProperties(of(measurement));
+    return of(all, heapBytes + grownBytes);
   }
 
   DeviceProperties without(Collection<String> measurements) {
@@ -35,10 +38,10 @@ public record DeviceProperties(Map<String, SeriesProperties> series, Map<String,
     }
     Map<String, SeriesProperties> rest = new HashMap<>(series);
     rest.keySet().removeAll(measurements);
-    return of(rest);
+    return of(rest, rest.values().stream().mapToLong(HeapSizes::ofProperties).sum());
   }
 
-  private static DeviceProperties of(Map<String, SeriesProperties> series) {
+  private static DeviceProperties of(Map<String, SeriesProperties> series, long heapBytes) {
     if (series.isEmpty()) {
       return NONE;
     }
@@ -49,6 +52,6 @@ public record DeviceProperties(Map<String, SeriesProperties> series, Map<String,
             aliases.put(properties.alias(), measurement);
           }
         });
-    return new DeviceProperties(series, aliases);
+    return new DeviceProperties(series, aliases, heapBytes);
   }
 }

@@ -4,10 +4,8 @@ import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesProperties;
 import io.sluice.storage.point.SeriesSpec;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
@@ -21,7 +19,7 @@ import java.util.UUID;
 public record DeviceSchema(
     String device,
     boolean aligned,
-    Map<String, SeriesSpec> specs,
+    SpecTable specs,
     Set<UUID> origins,
     DeviceProperties properties) {
   public static final UUID HERE = new UUID(0, 1);
@@ -40,21 +38,22 @@ public record DeviceSchema(
     return properties.aliases().getOrDefault(name, name);
   }
 
+  /** Returns the estimated heap of this device and its series. */
+  long heapBytes() {
+    return HeapSizes.ofDevice(device) + specs.heapBytes() + properties.heapBytes();
+  }
+
   static DeviceSchema of(String device, boolean aligned, List<SeriesSpec> added) {
-    return new DeviceSchema(device, aligned, Map.of(), Set.of(), DeviceProperties.NONE).with(added);
+    return new DeviceSchema(device, aligned, SpecTable.EMPTY, Set.of(), DeviceProperties.NONE)
+        .with(added);
   }
 
   DeviceSchema with(List<SeriesSpec> added) {
-    Map<String, SeriesSpec> all = new HashMap<>(specs);
-    for (SeriesSpec spec : added) {
-      all.put(spec.measurement(), spec);
-    }
-    return new DeviceSchema(device, aligned, all, origins, properties);
+    return new DeviceSchema(device, aligned, specs.with(added), origins, properties);
   }
 
   DeviceSchema without(Collection<String> measurements) {
-    Map<String, SeriesSpec> rest = new HashMap<>(specs);
-    rest.keySet().removeAll(measurements);
+    SpecTable rest = specs.without(measurements);
     return new DeviceSchema(device, aligned, rest, origins, properties.without(measurements));
   }
 

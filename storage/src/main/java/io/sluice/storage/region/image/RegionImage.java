@@ -9,7 +9,6 @@ import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.point.TagFilter;
-import io.sluice.storage.region.RegionView.Hidden;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.UnsentDrop;
 import java.util.ArrayList;
@@ -30,6 +29,7 @@ import java.util.function.Consumer;
  * @param index the last entry it holds, {@link #NOTHING} before the first
  * @param lastDataIndex the last entry that changed points or schema, 0 for none
  * @param schema by device
+ * @param schemaBytes the estimated heap of {@code schema} and {@code tags}
  * @param tags the schema's series by their tags
  * @param hidden deletions by series
  * @param appliedPositions last applied changeset by source
@@ -48,8 +48,9 @@ public record RegionImage(
     long index,
     long lastDataIndex,
     SortedImage<String, DeviceSchema> schema,
+    long schemaBytes,
     TagIndex tags,
-    SortedImage<SeriesKey, List<Hidden>> hidden,
+    Tombstones hidden,
     Map<Source, AppliedPosition> appliedPositions,
     Map<Source, SourceCheckpoint> checkpoints,
     EpochHistory epochs,
@@ -76,8 +77,9 @@ public record RegionImage(
           NOTHING,
           0,
           SortedImage.empty(),
+          0,
           TagIndex.EMPTY,
-          SortedImage.empty(),
+          Tombstones.NONE,
           Map.of(),
           Map.of(),
           EpochHistory.EMPTY,
@@ -90,30 +92,37 @@ public record RegionImage(
 
   public RegionImage replay(List<? extends Change> changes) {
     RegionImage image = this;
+    List<Change.PointsHidden> ofDevice = new ArrayList<>();
     for (Change change : changes) {
-      image = image.replay(change);
+      // A manifest of 0.2.0 has a change for each deleted series; copy a device once for all of
+      // them.
+      if (change instanceof Change.PointsHidden points) {
+        if (!ofDevice.isEmpty() && !ofDevice.get(0).device().equals(points.device())) {
+          image = image.withHidden(image.hidden.with(ofDevice));
+          ofDevice.clear();
+        }
+        ofDevice.add(points);
+      } else {
+        image = image.replay(change);
+      }
     }
-    return image;
+    return ofDevice.isEmpty() ? image : image.withHidden(image.hidden.with(ofDevice));
   }
 
   public RegionImage replay(Change change) {
     if (change instanceof Change.SeriesAdded added) {
-      return withSchema(schema.with(added.device(), extended(added)));
+      return withDevice(extended(added));
     } else if (change instanceof Change.SeriesRemoved removed) {
       DeviceSchema rest = schema.get(removed.device()).without(removed.measurements());
-      return withTagsOf(rest)
-          .withSchema(
-              rest.specs().isEmpty()
-                  ? schema.without(removed.device())
-                  : schema.with(removed.device(), rest));
+      return withTagsOf(rest).withDevice(rest);
     } else if (change instanceof Change.PropertiesSet set) {
       DeviceSchema device = schema.get(set.device()).with(set.measurement(), set.properties());
-      return withTagsOf(device).withSchema(schema.with(set.device(), device));
+      return withTagsOf(device).withDevice(device);
     } else if (change instanceof Change.PointsHidden points) {
-      return withHidden(hide(points));
+      return withHidden(hidden.with(List.of(points)));
     } else if (change instanceof Change.DeviceWritten written) {
       DeviceSchema device = schema.get(written.device());
-      return withSchema(schema.with(written.device(), device.writtenFrom(written.origin())));
+      return withDevice(device.writtenFrom(written.origin()));
     } else if (change instanceof Change.AppliedPositionSet set) {
       return withAppliedPositions(replaced(appliedPositions, set.source(), set.position()));
     } else if (change instanceof Change.CheckpointSet set) {
@@ -146,6 +155,11 @@ public record RegionImage(
     throw new IllegalArgumentException("unknown change " + change);
   }
 
+  /** Returns the estimated heap of the schema, including the deletions of its series. */
+  public long schemaHeapBytes() {
+    return schemaBytes + hidden.heapBytes();
+  }
+
   /** Log index of the newest deletion, 0 for none. Takes time proportional to their number. */
   public long lastDeletion() {
     long[] last = {0};
@@ -158,27 +172,6 @@ public record RegionImage(
     return now == null
         ? DeviceSchema.of(added.device(), added.aligned(), added.specs())
         : now.with(added.specs());
-  }
-
-  private SortedImage<SeriesKey, List<Hidden>> hide(Change.PointsHidden points) {
-    SortedImage<SeriesKey, List<Hidden>> all = hidden;
-    for (String measurement : points.measurements()) {
-      SeriesKey key = new SeriesKey(points.device(), measurement);
-      List<Hidden> before = all.get(key);
-      List<Hidden> more = before == null ? new ArrayList<>() : new ArrayList<>(before);
-      more.removeIf(old -> covers(points.hidden(), old));
-      more.add(points.hidden());
-      all = all.with(key, List.copyOf(more));
-    }
-    return all;
-  }
-
-  /** Whether the newer deletion makes the older one superfluous. */
-  private static boolean covers(Hidden newer, Hidden older) {
-    return older.atIndex() <= newer.atIndex()
-        && newer.range().contains(older.range())
-        && older.route().equals(newer.route())
-        && (newer.series() || !older.series());
   }
 
   private List<SealedFile> replaced(List<Long> ends, List<SealedFile> added) {
@@ -263,8 +256,16 @@ public record RegionImage(
     return spec == null ? Optional.empty() : Optional.of(device.info(spec));
   }
 
-  private RegionImage withSchema(SortedImage<String, DeviceSchema> now) {
-    return with(copy -> copy.schema = now);
+  /** Replaces a device, or removes it if it has no series left. */
+  private RegionImage withDevice(DeviceSchema now) {
+    DeviceSchema before = schema.get(now.device());
+    boolean removed = now.specs().isEmpty();
+    long grownBytes = (removed ? 0 : now.heapBytes()) - (before == null ? 0 : before.heapBytes());
+    return with(
+        copy -> {
+          copy.schema = removed ? schema.without(now.device()) : schema.with(now.device(), now);
+          copy.schemaBytes += grownBytes;
+        });
   }
 
   /** Updates the tag index for a changed device. */
@@ -274,7 +275,7 @@ public record RegionImage(
     return all == tags ? this : with(copy -> copy.tags = all);
   }
 
-  private RegionImage withHidden(SortedImage<SeriesKey, List<Hidden>> now) {
+  private RegionImage withHidden(Tombstones now) {
     return with(copy -> copy.hidden = now);
   }
 
@@ -338,8 +339,9 @@ public record RegionImage(
     private long index;
     private long lastDataIndex;
     private SortedImage<String, DeviceSchema> schema;
+    private long schemaBytes;
     private TagIndex tags;
-    private SortedImage<SeriesKey, List<Hidden>> hidden;
+    private Tombstones hidden;
     private Map<Source, AppliedPosition> appliedPositions;
     private Map<Source, SourceCheckpoint> checkpoints;
     private EpochHistory epochs;
@@ -355,6 +357,7 @@ public record RegionImage(
       index = image.index;
       lastDataIndex = image.lastDataIndex;
       schema = image.schema;
+      schemaBytes = image.schemaBytes;
       tags = image.tags;
       hidden = image.hidden;
       appliedPositions = image.appliedPositions;
@@ -374,6 +377,7 @@ public record RegionImage(
           index,
           lastDataIndex,
           schema,
+          schemaBytes,
           tags,
           hidden,
           appliedPositions,

@@ -70,7 +70,7 @@ public final class SchemaDraft {
       drafted = new NewDeviceSeries(aligned, new LinkedHashMap<>());
       added.put(device, drafted);
     }
-    drafted.specs().put(spec.measurement(), spec);
+    drafted.specs().put(spec.measurement(), spec.interned());
     return null;
   }
 

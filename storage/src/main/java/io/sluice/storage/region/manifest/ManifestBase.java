@@ -4,7 +4,6 @@ import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.QuarantinedSeries;
-import io.sluice.storage.region.RegionView.Hidden;
 import io.sluice.storage.region.image.AppliedWrites;
 import io.sluice.storage.region.image.Change;
 import io.sluice.storage.region.image.RegionImage;
@@ -36,15 +35,7 @@ final class ManifestBase {
                   .sorted()
                   .forEach(origin -> changes.add(new Change.DeviceWritten(name, origin)));
             });
-    image
-        .hidden()
-        .forEach(
-            (key, all) -> {
-              for (Hidden hidden : all) {
-                changes.add(
-                    new Change.PointsHidden(key.device(), List.of(key.measurement()), hidden));
-              }
-            });
+    changes.addAll(image.hidden().asChanges());
     for (var entry : image.appliedPositions().entrySet()) {
       AppliedPosition record = entry.getValue();
       changes.add(new Change.AppliedPositionSet(entry.getKey(), record));

@@ -8,8 +8,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
@@ -62,7 +60,7 @@ final class ManifestReader {
     ManifestIdentity identity =
         parsed(ManifestFrames.FILE_HEADER_BYTES, first, in -> ManifestRecords.readIdentity(in));
     RegionImage image = RegionImage.EMPTY;
-    List<Change> group = new ArrayList<>();
+    GroupReplay group = new GroupReplay(image);
     long baseBytes = 0;
     long lastGroupOffset = offset;
     long goodBytes = offset;
@@ -74,12 +72,12 @@ final class ManifestReader {
         break;
       }
       Change change = parsed(start, record, in -> ManifestRecords.read(in, files));
-      group.add(change);
+      group.add(change, offset - start);
       if (change instanceof Change.Advanced) {
         // A group is only written once the one before it, or the base, is durable.
-        settled = baseBytes == 0 || group.equals(List.of(Change.Advanced.to(image)));
-        image = replayed(image, group, start);
-        group.clear();
+        settled =
+            baseBytes == 0 || (start == goodBytes && change.equals(Change.Advanced.to(image)));
+        image = replayed(group, start);
         lastGroupOffset = baseBytes == 0 ? offset : goodBytes;
         goodBytes = offset;
         baseBytes = baseBytes == 0 ? goodBytes : baseBytes;
@@ -91,10 +89,9 @@ final class ManifestReader {
     return new Contents(identity, image, baseBytes, lastGroupOffset, goodBytes, length, settled);
   }
 
-  private RegionImage replayed(RegionImage image, List<Change> group, long start)
-      throws CorruptManifestException {
+  private RegionImage replayed(GroupReplay group, long start) throws CorruptManifestException {
     try {
-      return image.replay(group);
+      return group.finish();
     } catch (RuntimeException e) {
       throw corrupt(start, "its records contradict each other", e);
     }

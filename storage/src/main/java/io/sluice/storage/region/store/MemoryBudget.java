@@ -22,7 +22,8 @@ public final class MemoryBudget {
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition freed = lock.newCondition();
-  private final long bytesMax;
+  private final long configuredBytesMax;
+  private final SchemaMemory schema;
   private final long idleMs;
   private final AtomicLong usedBytes = new AtomicLong();
 
@@ -41,9 +42,28 @@ public final class MemoryBudget {
     this(bytesMax, IDLE_MS);
   }
 
+  /** Creates a budget for memtables, whose limit falls as the node's schemas grow. */
+  public MemoryBudget(long bytesMax, SchemaMemory schema) {
+    this(bytesMax, schema, IDLE_MS);
+  }
+
   MemoryBudget(long bytesMax, long idleMs) {
-    this.bytesMax = bytesMax;
+    this(bytesMax, new SchemaMemory(Long.MAX_VALUE), idleMs);
+  }
+
+  private MemoryBudget(long bytesMax, SchemaMemory schema, long idleMs) {
+    this.configuredBytesMax = bytesMax;
+    this.schema = schema;
     this.idleMs = idleMs;
+  }
+
+  /** Returns the account of the schemas that share the heap with this budget. */
+  public SchemaMemory schema() {
+    return schema;
+  }
+
+  private long bytesMax() {
+    return Math.min(configuredBytesMax, schema.memtableBytesMax());
   }
 
   public void take(long bytes) {
@@ -118,7 +138,7 @@ public final class MemoryBudget {
   }
 
   private boolean farBeyond() {
-    return usedBytes.get() - bytesMax >= bytesMax / 4;
+    return usedBytes.get() - bytesMax() >= bytesMax() / 4;
   }
 
   /**
@@ -143,8 +163,9 @@ public final class MemoryBudget {
   }
 
   private boolean takeNow(long bytes, LongSupplier own) {
-    return takeBelow(bytesMax, bytes)
-        || own.getAsLong() < bytesMax / SMALL_SHARE && takeBelow(bytesMax + bytesMax / 8, bytes);
+    return takeBelow(bytesMax(), bytes)
+        || own.getAsLong() < bytesMax() / SMALL_SHARE
+            && takeBelow(bytesMax() + bytesMax() / 8, bytes);
   }
 
   /**
@@ -152,7 +173,7 @@ public final class MemoryBudget {
    */
   public boolean takeWhenRoom(long bytes, LongSupplier own, long waitMs)
       throws InterruptedException {
-    if (takeBelow(bytesMax, bytes)) {
+    if (takeBelow(bytesMax(), bytes)) {
       return true;
     }
     long leftNs = TimeUnit.MILLISECONDS.toNanos(waitMs);
@@ -178,11 +199,11 @@ public final class MemoryBudget {
 
   /** Whether more than half is in use, so that memtables should be written early. */
   public boolean tight() {
-    return usedBytes() > bytesMax / 2;
+    return usedBytes() > bytesMax() / 2;
   }
 
   /** Whether writers are waiting or about to. */
   public boolean full() {
-    return usedBytes() >= bytesMax;
+    return usedBytes() >= bytesMax();
   }
 }

@@ -63,6 +63,9 @@ final class RegionMemory {
   private volatile boolean closing;
   private boolean closed;
 
+  /** What this region has added to the node's {@link SchemaMemory}. */
+  private long schemaBytes;
+
   /**
    * @param durable the image at the opening
    */
@@ -71,6 +74,7 @@ final class RegionMemory {
     this.image = durable;
     this.openStart = durable.index();
     this.writesBefore = durable.writes();
+    countSchema();
   }
 
   // ---------------------------------------------------------------- the applying thread
@@ -240,6 +244,15 @@ final class RegionMemory {
   private void replay(List<Change> decided) {
     image = image.replay(decided);
     changes.addAll(decided);
+    countSchema();
+  }
+
+  private void countSchema() {
+    long nowBytes = closed ? 0 : image.schemaHeapBytes();
+    if (nowBytes != schemaBytes) {
+      budget.schema().add(nowBytes - schemaBytes);
+      schemaBytes = nowBytes;
+    }
   }
 
   private void advance(long term, long index, long lastDataIndex) {
@@ -403,6 +416,7 @@ final class RegionMemory {
   void close() {
     synchronized (lock) {
       closed = true;
+      countSchema();
       lock.notifyAll();
       budget.giveBack(open.bytes());
       sealing.forEach(range -> budget.left(range.points().bytes()));

@@ -53,6 +53,7 @@ public final class ChunkCutter implements TsFileCutter {
               measurement ->
                   DeletedRanges.of(hidden.apply(new SeriesKey(device, measurement))).butOnly(kept);
           new DeviceCut(in, out, id, hiddenOf, options).run();
+          out.spillIndex();
         }
       }
       return out.points() == 0 ? Optional.empty() : Optional.of(out.commit());

@@ -59,6 +59,9 @@ public final class TsFileMerger implements SealedFileMerger {
           sources.add(new DeviceMerge.Source(open.get(number), input.hidden(), input.target()));
         }
         new DeviceMerge(device.getKey(), sources, made, schema, options, () -> check(goOn)).run();
+        for (NewTsFile file : made) {
+          file.spillIndex();
+        }
       }
       return commit(made, targets);
     } finally {

@@ -17,6 +17,7 @@ import org.apache.tsfile.write.writer.TsFileIOWriter;
  */
 public final class NewTsFile implements AutoCloseable {
   private static final String TEMPORARY_SUFFIX = ".unfinished";
+  private static final int INDEX_HEAP_BYTES_MAX = 8 << 20;
   private static final int MASK_BITS = 0xC0;
   private static final int PAGES_BITS = 0x3F;
   private static final int SINGLE_PAGE = 5;
@@ -24,7 +25,7 @@ public final class NewTsFile implements AutoCloseable {
   private final Path target;
   private final Path temporary;
   private final ChecksummedOutput output;
-  private final TsFileIOWriter writer;
+  private final SpillingWriter writer;
   private long firstTime = Long.MAX_VALUE;
   private long lastTime = Long.MIN_VALUE;
   private long points;
@@ -33,6 +34,7 @@ public final class NewTsFile implements AutoCloseable {
   public NewTsFile(Path target) throws IOException {
     this.target = target;
     this.temporary = target.resolveSibling(target.getFileName() + TEMPORARY_SUFFIX);
+    Path spillFile = target.resolveSibling(target.getFileName() + ".index" + TEMPORARY_SUFFIX);
     if (Files.exists(target)) {
       throw new FileAlreadyExistsException(target.toString());
     }
@@ -40,7 +42,7 @@ public final class NewTsFile implements AutoCloseable {
     Files.deleteIfExists(temporary);
     output = new ChecksummedOutput(temporary);
     try {
-      writer = new TsFileIOWriter(output);
+      writer = new SpillingWriter(output, spillFile, INDEX_HEAP_BYTES_MAX);
     } catch (IOException | RuntimeException e) {
       output.release();
       Files.deleteIfExists(temporary);
@@ -54,6 +56,14 @@ public final class NewTsFile implements AutoCloseable {
    */
   public TsFileIOWriter writer() {
     return writer;
+  }
+
+  /**
+   * Moves the index entries so far to disk if they take much heap. Call it only between devices,
+   * and only if devices are written in the ascending order of their ids.
+   */
+  public void spillIndex() throws IOException {
+    writer.checkMetadataSizeAndMayFlush();
   }
 
   /**
@@ -114,5 +124,6 @@ public final class NewTsFile implements AutoCloseable {
       output.release();
       Files.deleteIfExists(temporary);
     }
+    writer.deleteSpillFile();
   }
 }

@@ -249,6 +249,16 @@ public final class ThriftPeers implements PeerReplicas, AutoCloseable {
     }
   }
 
+  @Override
+  public long schemaBytesFree(int node) throws IOException {
+    try {
+      return clients.callIdempotent(
+          located(node).getInternal(), DataNodeService.Client::schemaBytesFree);
+    } catch (TException e) {
+      throw new IOException("DataNode " + node + " did not report its schema memory", e);
+    }
+  }
+
   /** A file as it must be once it is here. */
   private record Whole(int fromNode, String name, long lengthBytes, int crc32c) {}
 

@@ -257,6 +257,11 @@ public final class InternalService extends RegionCalls {
   }
 
   @Override
+  public long schemaBytesFree() {
+    return ports.local().regions().schemaBytesFree();
+  }
+
+  @Override
   public ReceivedPipesResp receivedPipes() {
     return answer(
         "Received pipes",

@@ -11,6 +11,7 @@ import io.sluice.storage.region.ApplyResult.Applied;
 import io.sluice.storage.region.ApplyResult.Unavailable;
 import io.sluice.storage.region.WriteId;
 import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.region.image.SchemaGrowth;
 import io.sluice.storage.region.image.WritePart;
 import io.sluice.storage.region.store.MemoryBudget;
 import io.sluice.storage.region.store.RegionStore;
@@ -42,6 +43,7 @@ public final class Proposals {
   private final RegionLog log;
   private final LogWriter writer;
   private final Limits limits;
+  private final SchemaAdmission schema;
   private final StagedFileReplication spread;
   private final Supplier<RegionStore> store;
   private final Supplier<ClusterFeatures> features;
@@ -69,6 +71,7 @@ public final class Proposals {
       RegionLog log,
       LogWriter writer,
       Limits limits,
+      SchemaAdmission schema,
       StagedFileReplication spread,
       Supplier<RegionStore> store,
       Supplier<ClusterFeatures> features) {
@@ -77,6 +80,7 @@ public final class Proposals {
     this.log = log;
     this.writer = writer;
     this.limits = limits;
+    this.schema = schema;
     this.spread = spread;
     this.store = store;
     this.features = features;
@@ -94,15 +98,17 @@ public final class Proposals {
       if (no != null) {
         return CompletableFuture.completedFuture(no);
       }
-      if (entry instanceof LogEntry.LoadFile load) {
-        ApplyResult known = beforeLoading(load);
-        if (known != null) {
-          return CompletableFuture.completedFuture(known);
-        }
-      }
-      return proposeWithin(entry, write, EntryEncoder.heapBytes(entry) + IN_FLIGHT_OVERHEAD_BYTES);
+      SchemaGrowth growth = SchemaGrowth.of(store.get().image(), entry);
+      return growth.heapBytes() > 0
+          ? proposeGrowing(entry, write, growth)
+          : proposeAdmitted(entry, write);
     } catch (StatusException e) {
-      return CompletableFuture.completedFuture(new ApplyResult.Refused(e.code(), e.getMessage()));
+      // A pipe keeps an Unavailable changeset and retries it until there is room for its series.
+      boolean waits = e.code() == StatusCode.SERIES_LIMIT && entry instanceof LogEntry.LoadFile;
+      return CompletableFuture.completedFuture(
+          waits
+              ? new Unavailable(e.code(), e.getMessage())
+              : new ApplyResult.Refused(e.code(), e.getMessage()));
     } catch (IOException e) {
       return CompletableFuture.completedFuture(
           new Unavailable(StatusCode.INTERNAL_ERROR, "region " + id + ": " + e));
@@ -111,6 +117,31 @@ public final class Proposals {
       return CompletableFuture.completedFuture(
           new Unavailable(StatusCode.WRITE_REJECTED, "interrupted while waiting to write"));
     }
+  }
+
+  /** Holds the memory for the entry's new series until they are counted as part of the schema. */
+  private CompletableFuture<ApplyResult> proposeGrowing(
+      LogEntry entry, WriteId write, SchemaGrowth growth)
+      throws StatusException, IOException, InterruptedException {
+    schema.reserve(growth, log.others());
+    try {
+      return proposeAdmitted(entry, write)
+          .whenComplete((result, failure) -> schema.release(growth));
+    } catch (StatusException | IOException | InterruptedException | RuntimeException e) {
+      schema.release(growth);
+      throw e;
+    }
+  }
+
+  private CompletableFuture<ApplyResult> proposeAdmitted(LogEntry entry, WriteId write)
+      throws StatusException, IOException, InterruptedException {
+    if (entry instanceof LogEntry.LoadFile load) {
+      ApplyResult known = beforeLoading(load);
+      if (known != null) {
+        return CompletableFuture.completedFuture(known);
+      }
+    }
+    return proposeWithin(entry, write, EntryEncoder.heapBytes(entry) + IN_FLIGHT_OVERHEAD_BYTES);
   }
 
   private Unavailable admit(LogEntry entry) throws InterruptedException {

@@ -78,6 +78,7 @@ public final class RegionReplica implements LocalRegion {
             log,
             writer,
             shared.limits(),
+            shared.schema(),
             new StagedFileReplication(id, shared.peers(), shared.copies()),
             this::store,
             shared.features());

@@ -24,6 +24,7 @@ public record ReplicaContext(
     Executor answers,
     Executor copies,
     Proposals.Limits limits,
+    SchemaAdmission schema,
     PeerReplicas peers,
     CorruptFileRegister corrupt,
     Compaction.Tools merging,

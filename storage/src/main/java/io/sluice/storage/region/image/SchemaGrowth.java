@@ -1,0 +1,92 @@
+package io.sluice.storage.region.image;
+
+import io.sluice.storage.point.SeriesInfo;
+import io.sluice.storage.point.SeriesSpec;
+import io.sluice.storage.region.entry.LogEntry;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Predicts how much a log entry will add to a region's schema. */
+public final class SchemaGrowth {
+  private final RegionImage image;
+
+  /** The new measurements by device. */
+  private final Map<String, Set<String>> added = new HashMap<>();
+
+  private long heapBytes;
+  private int deviceSeriesMax;
+
+  private SchemaGrowth(RegionImage image) {
+    this.image = image;
+  }
+
+  /** Returns the growth if the entry is applied to this image. */
+  public static SchemaGrowth of(RegionImage image, LogEntry entry) {
+    SchemaGrowth growth = new SchemaGrowth(image);
+    if (entry instanceof LogEntry.InsertTablet tablet) {
+      growth.addColumns(tablet.device(), tablet.columns());
+    } else if (entry instanceof LogEntry.InsertRows insert) {
+      insert.rows().forEach(row -> growth.addColumns(row.device(), row.columns()));
+    } else if (entry instanceof LogEntry.CreateSeries create) {
+      create.series().forEach(growth::addSeries);
+    } else if (entry instanceof LogEntry.LoadFile load
+        && !load.set().equals(image.appliedPositions().get(load.source()))) {
+      load.series().forEach(growth::addSeries);
+    } else if (entry instanceof LogEntry.AlterSeries alter) {
+      PropertyRules.alter(image, image.index() + 1, alter).changes().forEach(growth::addProperties);
+    }
+    return growth;
+  }
+
+  /** Returns the estimated additional heap; zero or less if the schema does not grow. */
+  public long heapBytes() {
+    return heapBytes;
+  }
+
+  /** Returns how many series the largest of the growing devices will have. */
+  public int deviceSeriesMax() {
+    return deviceSeriesMax;
+  }
+
+  private void addColumns(String path, List<SeriesSpec> columns) {
+    DeviceSchema device = image.schema().get(path);
+    for (SeriesSpec column : columns) {
+      addIfNew(path, device, column.measurement());
+    }
+  }
+
+  private void addSeries(SeriesInfo series) {
+    DeviceSchema device = image.schema().get(series.device());
+    if (addIfNew(series.device(), device, series.spec().measurement())) {
+      heapBytes += HeapSizes.ofProperties(series.properties());
+    }
+  }
+
+  private boolean addIfNew(String path, DeviceSchema device, String name) {
+    if (device != null && device.spec(device.measurement(name)) != null) {
+      return false;
+    }
+    Set<String> names = added.computeIfAbsent(path, first -> new HashSet<>());
+    if (device == null && names.isEmpty()) {
+      heapBytes += HeapSizes.ofDevice(path);
+    }
+    if (!names.add(name)) {
+      return false;
+    }
+    heapBytes += HeapSizes.ofSeries(name);
+    int existing = device == null ? 0 : device.specs().size();
+    deviceSeriesMax = Math.max(deviceSeriesMax, existing + names.size());
+    return true;
+  }
+
+  private void addProperties(Change change) {
+    if (change instanceof Change.PropertiesSet set) {
+      DeviceProperties before = image.schema().get(set.device()).properties();
+      heapBytes += HeapSizes.ofProperties(set.properties());
+      heapBytes -= HeapSizes.ofProperties(before.of(set.measurement()));
+    }
+  }
+}
