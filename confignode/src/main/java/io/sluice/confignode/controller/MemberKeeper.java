@@ -123,7 +123,7 @@ final class MemberKeeper {
     if (heir.isEmpty()) {
       throw new IOException("no other ConfigNode can take the lead");
     }
-    group.members().transferLeadership(heir.get().getKey(), changeTimeoutMs);
+    group.members().transferLeadership(heir.get().getKey());
   }
 
   /** Once, not with every try. */

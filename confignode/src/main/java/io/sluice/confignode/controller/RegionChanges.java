@@ -13,8 +13,10 @@ import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.DataNodeMember;
 import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.core.metadata.RegionChange;
+import io.sluice.confignode.core.region.CatchUpTargets;
 import io.sluice.confignode.core.region.RegionSteps;
 import io.sluice.confignode.core.region.RegionSteps.Action;
+import io.sluice.confignode.core.region.ReplicaSeen;
 import io.sluice.confignode.raft.NotLeadingException;
 import io.sluice.confignode.thrift.ImageConverter;
 import java.util.ArrayList;
@@ -55,6 +57,7 @@ final class RegionChanges {
   private final Set<Integer> underWay = ConcurrentHashMap.newKeySet();
   private final Map<Integer, String> troubles = new ConcurrentHashMap<>();
   private final Map<Integer, Long> leadMovedAtMs = new ConcurrentHashMap<>();
+  private final CatchUpTargets catchUp = new CatchUpTargets();
 
   /** Logs at rest whose lead is being moved. */
   private final Set<Integer> leadMoves = ConcurrentHashMap.newKeySet();
@@ -177,7 +180,9 @@ final class RegionChanges {
 
   private Action atRest(ClusterImage now, Region region) {
     Set<Integer> running = health.fresh(now.nodes().stayingDataNodes());
-    Action action = RegionSteps.atRest(now.nodes(), region, health.replicas(region), running);
+    List<ReplicaSeen> seen = health.replicas(region);
+    Action action =
+        catchUp.filter(region.id(), RegionSteps.atRest(now.nodes(), region, seen, running), seen);
     boolean calm =
         action instanceof Action.TransferLeader
             && clock.nowMs() - leadMovedAtMs.getOrDefault(region.id(), -leadPauseMs) < leadPauseMs;

@@ -1,5 +1,6 @@
 package io.sluice.confignode.raft;
 
+import io.sluice.common.raft.LeadershipTransfer;
 import io.sluice.confignode.core.metadata.Address;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -22,7 +23,6 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
-import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
@@ -35,9 +35,6 @@ import org.slf4j.LoggerFactory;
 public final class MetadataMembers {
   private static final Logger LOG = LoggerFactory.getLogger(MetadataMembers.class);
   private static final String PEER_PREFIX = "confignode-";
-
-  /** Beyond the time-out that Ratis itself keeps. */
-  private static final long TRANSFER_ANSWER_MS = 1_000;
 
   private final Supplier<RaftServer> server;
   private final RaftGroupId groupId;
@@ -132,15 +129,12 @@ public final class MetadataMembers {
    *
    * @throws IOException when it did not happen
    */
-  public void transferLeadership(int toNode, long timeoutMs)
-      throws IOException, InterruptedException {
-    var request =
-        new TransferLeadershipRequest(
-            clientId, self, groupId, callIds.incrementAndGet(), peerId(toNode), timeoutMs);
-    await(
-        server.get().transferLeadershipAsync(request),
-        timeoutMs + TRANSFER_ANSWER_MS,
-        "ConfigNode " + toNode + " did not take the lead");
+  public void transferLeadership(int toNode) throws IOException {
+    RaftClientReply reply = LeadershipTransfer.run(division(), peerId(toNode));
+    if (!reply.isSuccess()) {
+      throw new IOException(
+          "ConfigNode " + toNode + " did not take the lead", reply.getException());
+    }
   }
 
   private static void await(

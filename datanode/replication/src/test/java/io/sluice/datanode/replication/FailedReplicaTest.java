@@ -133,7 +133,7 @@ class FailedReplicaTest {
     nodes.start(2);
     nodes.create(id, 1, 2);
     write(id, 1);
-    nodes.host(nodes.awaitLeader(id)).transferLeader(id, 2); // so that the other must be elected
+    nodes.handOver(id, 2); // so that the other must be elected
     nodes.stop(2);
     Files.delete(regionFolder(2).resolve("manifest-1"));
 

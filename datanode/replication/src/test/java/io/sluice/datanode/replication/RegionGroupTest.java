@@ -232,7 +232,7 @@ class RegionGroupTest {
     write(0, 10);
     int leader = nodes.awaitLeader(id);
     int heir = leader % 3 + 1;
-    nodes.host(leader).transferLeader(id, heir);
+    nodes.handOver(id, heir);
     await().atMost(Replicas.PATIENCE).until(() -> nodes.region(heir, id).leads());
     nodes.host(heir).changeMembers(id, nodes.members(heir, heir % 3 + 1));
     nodes.host(leader).delete(id);

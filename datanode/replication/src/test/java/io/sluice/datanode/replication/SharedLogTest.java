@@ -224,6 +224,26 @@ class SharedLogTest {
     assertHold(regions, 30);
   }
 
+  /** Ratis answers every write with "not the leader" while a transfer is in progress. */
+  @Test
+  void aTransferToAFollowerThatHasNotCaughtUpRejectsNoWrite() throws Exception {
+    start(Replicas.small(64 << 20), 3);
+    List<UUID> regions = begin(1);
+    int leader = nodes.awaitLogLeader(log);
+    int behind = leader % 3 + 1;
+    nodes.stop(behind);
+    write(regions, 0, 1);
+    CompletableFuture<Void> transfer =
+        CompletableFuture.runAsync(
+            () ->
+                assertThatThrownBy(() -> nodes.host(leader).transferLeader(log, behind))
+                    .hasMessageContaining("has not caught up"));
+    for (int row = 1; !transfer.isDone(); row++) {
+      write(regions, row, row + 1);
+    }
+    transfer.get();
+  }
+
   @Test
   void everyWriteIsAnsweredWhileLeadersChange() throws Exception {
     start(Replicas.small(64 << 20), 3);

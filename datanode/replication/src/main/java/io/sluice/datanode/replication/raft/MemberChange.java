@@ -19,8 +19,6 @@ import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
  * the new leader goes on when it is asked the same.
  */
 public final class MemberChange {
-  private static final long TRANSFER_WAIT_MS = 20_000;
-
   private final RaftGroupServer raft;
   private final int self;
 
@@ -49,7 +47,7 @@ public final class MemberChange {
       }
       if (!contains(wanted, self)) {
         int heir = wanted.stream().map(RegionMember::nodeId).min(Comparator.naturalOrder()).get();
-        raft.transferLeader(id, heir, TRANSFER_WAIT_MS);
+        raft.transferLeader(id, heir);
         throw new StatusException(
             StatusCode.REGION_NOT_HERE,
             "region " + id + " is led by DataNode " + heir + " now, which goes on with the change");
@@ -81,7 +79,7 @@ public final class MemberChange {
   /** Returns once that member leads. */
   public void lead(UUID id, int toNode) throws StatusException {
     try {
-      raft.transferLeader(id, toNode, TRANSFER_WAIT_MS);
+      raft.transferLeader(id, toNode);
     } catch (IOException e) {
       throw refusal(id, e);
     }

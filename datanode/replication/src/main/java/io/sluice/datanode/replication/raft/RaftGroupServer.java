@@ -2,6 +2,7 @@ package io.sluice.datanode.replication.raft;
 
 import io.sluice.common.config.HostPort;
 import io.sluice.common.net.NodeTls;
+import io.sluice.common.raft.LeadershipTransfer;
 import io.sluice.common.raft.NamedRpcType;
 import io.sluice.common.raft.PeerAddresses;
 import io.sluice.common.thread.DaemonThreads;
@@ -29,7 +30,6 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
@@ -223,24 +223,27 @@ public final class RaftGroupServer implements Closeable {
       check(server.setConfiguration(request));
     } catch (IllegalStateException e) {
       LOG.warn("Region {}: Raft's books of the members are at odds; a new term begins", id, e);
-      transferLeader(id, null, STEP_DOWN_MS_MAX);
+      stepDown(id);
       throw new LeaderSteppingDownException("region " + id + " begins a new term");
     }
   }
 
-  /** Returns when the other member leads. */
-  void transferLeader(UUID id, int toNode, long waitMs) throws IOException {
-    transferLeader(id, PeerNames.id(toNode), waitMs);
+  /** Returns when the other member leads. Fails soon if it has not caught up. */
+  void transferLeader(UUID id, int toNode) throws IOException {
+    check(
+        LeadershipTransfer.run(server.getDivision(RaftGroupId.valueOf(id)), PeerNames.id(toNode)));
   }
 
-  /**
-   * @param heir null for whomever is elected
-   */
-  private void transferLeader(UUID id, RaftPeerId heir, long waitMs) throws IOException {
+  private void stepDown(UUID id) throws IOException {
     check(
         server.transferLeadership(
             new TransferLeadershipRequest(
-                client, server.getId(), RaftGroupId.valueOf(id), nextCall(), heir, waitMs)));
+                client,
+                server.getId(),
+                RaftGroupId.valueOf(id),
+                nextCall(),
+                null,
+                STEP_DOWN_MS_MAX)));
   }
 
   /** Completes when a majority still takes this node for the leader and it has applied all. */
