@@ -2,11 +2,13 @@ package io.sluice.confignode.core.command;
 
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.Region;
+import io.sluice.confignode.core.metadata.RegionChange;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 
@@ -28,15 +30,13 @@ record NewRegions(ClusterImage image, DatabaseCommand.CreateDatabase wish, long 
    * log is there, nor room for one.
    */
   List<Region> inSharedLogs() {
-    int factor = wish.replicationFactor();
-    List<Region> logs = sharedLogs(factor);
-    int missing = Math.max(0, LOGS_PER_DATA_NODE * wish.dataNodes().size() - logs.size());
-    List<Region> made = groups("", wish.logUuids().subList(0, missing));
+    List<Region> existing = sharedLogs();
+    List<Region> logs = new ArrayList<>(existing.stream().filter(this::available).toList());
+    // A shared log is never removed, so those that are unavailable for now count too.
+    int missing = LOGS_PER_DATA_NODE * wish.dataNodes().size() - existing.size();
+    int wanted = Math.max(missing, logs.isEmpty() ? 1 : 0);
+    List<Region> made = groups("", wish.logUuids().subList(0, wanted));
     logs.addAll(made);
-    if (logs.isEmpty()) {
-      // Too few DataNodes run or have room: a log that goes on with a majority has to do.
-      logs = sharedLogs(factor / 2 + 1);
-    }
     Map<Integer, Integer> regionsIn = regionsInLogs();
     logs.sort(
         Comparator.<Region>comparingInt(log -> regionsIn.getOrDefault(log.id(), 0))
@@ -58,19 +58,29 @@ record NewRegions(ClusterImage image, DatabaseCommand.CreateDatabase wish, long 
     return regions;
   }
 
-  /**
-   * @param running replicas that each has at least
-   */
-  private List<Region> sharedLogs(int running) {
-    List<Region> logs = new ArrayList<>();
-    for (Region region : image.databases().regions().values()) {
-      if (region.sharedLog()
-          && region.replicas().size() == wish.replicationFactor()
-          && region.replicas().stream().filter(wish.dataNodes()::contains).count() >= running) {
-        logs.add(region);
-      }
-    }
-    return logs;
+  /** The shared logs with the database's replication factor. */
+  private List<Region> sharedLogs() {
+    return image.databases().logs().stream()
+        .filter(log -> log.sharedLog() && replicationFactor(log) == wish.replicationFactor())
+        .toList();
+  }
+
+  /** In the last step of a migration, both the old and the new replica are recorded. */
+  private int replicationFactor(Region log) {
+    RegionChange change = image.databases().changes().get(log.id());
+    boolean both =
+        change != null
+            && log.replicas().contains(change.from())
+            && log.replicas().contains(change.to());
+    return log.replicas().size() - (both ? 1 : 0);
+  }
+
+  /** A replica on a DataNode that is being removed serves until it has been moved. */
+  private boolean available(Region log) {
+    Set<Integer> running = Set.copyOf(wish.dataNodes());
+    return log.majority(running)
+        || log.replicas().stream()
+            .allMatch(node -> running.contains(node) || image.nodes().removing().contains(node));
   }
 
   /** By log. */

@@ -13,13 +13,17 @@ import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.Database;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.Region;
+import io.sluice.confignode.core.metadata.RegionChange;
 import io.sluice.confignode.core.metadata.StaleReplica;
 import io.sluice.confignode.core.region.RegionSteps;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Many databases in few logs. Bugs put back and seen here: a log for each database, regions left
@@ -88,13 +92,40 @@ class SharedLogCommandTest {
   }
 
   @Test
-  void aLogOnANodeThatIsDownOrLeavesGetsNoNewRegion() {
+  void aLogOnANodeThatIsDownGetsNoNewRegion() {
     ClusterImage image = databases(1, 1);
     ClusterImage next = after(image, sharing("root.next", 1, 1, 2));
     assertThat(next.databases().databases().get("root.next").regionIds())
         .allSatisfy(id -> assertThat(region(next, id).replicas()).isSubsetOf(1, 2));
     assertThat(next.databases().logs()).hasSize(3);
     assertThat(after(next, sharing("root.two", 2, 1, 2)).databases().logs()).hasSize(5);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void aDatabaseCreatedAtAnyStepOfARemovalAddsNoLog(int factor) {
+    ClusterImage image = made(after(cluster(4), sharing("root.first", factor, 1, 2, 3, 4)));
+    RegionCommand.Nodes nodes = Images.running(1, 2, 3, 4);
+    image = after(image, new RemovalCommand.RemoveDataNode(1, nodes));
+    for (int step = 0; !RemovalCommand.ready(image, 1); step++) {
+      image = after(image, sharing("root.d" + step, factor, 2, 3, 4));
+      assertThat(image.databases().logs()).as("step %d", step).hasSize(4);
+      Optional<RegionChange> change = image.databases().changes().values().stream().findFirst();
+      image =
+          after(
+              image,
+              change.isPresent()
+                  ? new RegionCommand.Advance(change.get())
+                  : RegionSteps.drains(image, nodes, 1).get(0));
+    }
+  }
+
+  @Test
+  void aDatabaseCreatedWhileANodeIsDownAddsALogOnlyIfNoneIsAvailable() {
+    ClusterImage four = made(after(cluster(4), sharing("root.first", 3, 1, 2, 3, 4)));
+    assertThat(after(four, sharing("root.next", 3, 2, 3, 4)).databases().logs()).hasSize(4);
+    ClusterImage one = made(after(THREE, sharing("root.first", 1, 1)));
+    assertThat(after(one, sharing("root.next", 1, 2)).databases().logs()).hasSize(2);
   }
 
   @Test
