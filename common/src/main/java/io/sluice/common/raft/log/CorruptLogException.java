@@ -10,6 +10,7 @@ import java.nio.file.Path;
 public final class CorruptLogException extends IOException {
   private final Path file;
   private final long offset;
+  private final String what;
 
   CorruptLogException(Path file, long offset, String what) {
     super(
@@ -17,8 +18,14 @@ public final class CorruptLogException extends IOException {
             "Raft log %s is corrupt at offset %d: %s; bring this node's folders back from a backup,"
                 + " or, if other nodes hold the same, remove this replica and let it be made again",
             file, offset, what));
+    this.what = what;
     this.file = file;
     this.offset = offset;
+  }
+
+  /** Describes the damage in one sentence, without a remedy. */
+  public String damage() {
+    return "Raft log " + file + " is corrupt at offset " + offset + ": " + what + ".";
   }
 
   public Path file() {

@@ -276,8 +276,8 @@ public final class LogRecovery {
     if (torn) {
       requireNeverAcknowledged(segment, bytes, found);
       LOG.warn(
-          "{}: discarded what follows entry {} at offset {}: it was being written when the node"
-              + " stopped, and was never acknowledged",
+          "{}: discarded the incomplete data after entry {} at offset {}. This is expected if the"
+              + " node stopped during a write",
           segment.file(),
           found.next() - 1,
           found.end());

@@ -36,7 +36,7 @@ final class SegmentBytes {
   private final int written;
 
   /** A whole entry, its size and checksum included: from start to end (exclusive). */
-  record Entry(int start, int end, long index) {}
+  record Entry(int start, int end, long term, long index) {}
 
   SegmentBytes(byte[] bytes) {
     this.bytes = bytes;
@@ -69,6 +69,13 @@ final class SegmentBytes {
     return ByteBuffer.wrap(bytes, from, to - from);
   }
 
+  /** The entry without its size and checksum. */
+  ByteBuffer proto(Entry entry) {
+    ByteBuffer in = slice(entry.start(), entry.end() - CHECKSUM_BYTES);
+    varint(in);
+    return in;
+  }
+
   /** The whole entry that begins there; null when there is none. */
   Entry entryAt(int start) {
     ByteBuffer in = ByteBuffer.wrap(bytes).position(start);
@@ -85,7 +92,9 @@ final class SegmentBytes {
       return null;
     }
     int end = (int) contentEnd + CHECKSUM_BYTES;
-    return checksumWritten(end) == checksumOf(start, end) ? new Entry(start, end, index) : null;
+    return checksumWritten(end) == checksumOf(start, end)
+        ? new Entry(start, end, term, index)
+        : null;
   }
 
   private static long field(byte tag, ByteBuffer in) {

@@ -59,7 +59,7 @@ final class DroppedPipes {
       return untold;
     }
     try (Stream<Path> files = Files.list(folder)) {
-      for (Path file : files.sorted().toList()) {
+      for (Path file : files.filter(DroppedPipes::isOwnFile).sorted().toList()) {
         if (DurableFiles.unfinished(file)) {
           Files.delete(file);
           continue;
@@ -77,6 +77,10 @@ final class DroppedPipes {
       told(untold.remove(untold.size() - 1).getNumber());
     }
     return untold;
+  }
+
+  private static boolean isOwnFile(Path file) {
+    return Files.isRegularFile(file) && file.getFileName().toString().matches("pipe-\\d+(\\.new)?");
   }
 
   private Path file(long pipeNumber) {

@@ -1,7 +1,7 @@
 package io.sluice.datanode.replication;
 
 import io.sluice.common.file.DurableFiles;
-import io.sluice.storage.region.RegionRefusedException;
+import io.sluice.common.file.UuidDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +13,6 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,16 +48,12 @@ final class FailedReplicas {
     if (!Files.isDirectory(replaced)) {
       return;
     }
-    try (Stream<Path> folders = Files.list(replaced)) {
-      for (Path folder : folders.toList()) {
-        UUID id = UUID.fromString(folder.getFileName().toString());
-        keptFor.put(id, "what it was is in " + folder);
-        if (!Files.exists(regions.resolve(id.toString()))) {
-          add(id, "it was to be copied from another replica; what it was is in " + folder);
-        }
+    for (UUID id : UuidDirectories.in(replaced)) {
+      Path folder = replaced.resolve(id.toString());
+      keptFor.put(id, "what it was is in " + folder);
+      if (!Files.exists(regions.resolve(id.toString()))) {
+        add(id, "it was to be copied from another replica; what it was is in " + folder);
       }
-    } catch (IllegalArgumentException e) {
-      throw new RegionRefusedException(replaced + " holds what is no region's; move it away", e);
     }
   }
 

@@ -2,6 +2,7 @@ package io.sluice.datanode.replication;
 
 import io.sluice.common.config.HostPort;
 import io.sluice.common.file.FileTrouble;
+import io.sluice.datanode.replication.group.LogRemedy;
 import io.sluice.datanode.replication.group.ReplicatedLog;
 import io.sluice.datanode.replication.raft.LogStateMachine;
 import io.sluice.datanode.replication.raft.RaftGroupServer;
@@ -113,8 +114,12 @@ final class HostedReplicas {
 
   /** Opens what earlier runs have left, and clears away what they left half done. */
   void open() throws IOException {
+    // Port 0 stands for any free port. Members find each other by node id, not by a logged port.
+    RegionMember self =
+        new RegionMember(options.nodeId(), options.host(), Math.max(1, options.raftPort()));
     for (UUID id : folders.withFolder()) {
       try {
+        opener.resetIfRequested(id, self);
         if (folders.unfinished(id)) {
           LOG.info("Region {}: was never made whole or is removed; clearing it away", id);
           folders.removeLog(id);
@@ -133,7 +138,8 @@ final class HostedReplicas {
       if (!opened.containsKey(id)) {
         failed.add(
             id,
-            "its log is in " + folders.log(id) + ", but it has no folder in " + folders.regions());
+            "its log is in %s, but it has no folder in %s. %s"
+                .formatted(folders.log(id), folders.regions(), LogRemedy.of(folders.folder(id))));
       }
     }
   }
@@ -151,7 +157,7 @@ final class HostedReplicas {
             && !opener.initialMembers(replica.id()).isEmpty()) {
           restart(replica);
         }
-        checkLog(replica);
+        raft.logs().requireOpen(replica.id());
         replica.started();
       } catch (IOException | RuntimeException e) {
         fail(replica, e);
@@ -242,11 +248,7 @@ final class HostedReplicas {
   /** With what is on disk, after its group's server has ended. */
   void startAgain(ReplicatedLog replica) throws IOException {
     restart(replica);
-    checkLog(replica);
-  }
-
-  private void checkLog(ReplicatedLog replica) throws IOException {
-    raft.logs().check(replica.id(), replica.durable().getIndex(), opener.installed(replica));
+    raft.logs().requireOpen(replica.id());
   }
 
   private void restart(ReplicatedLog replica) throws IOException {
@@ -254,7 +256,6 @@ final class HostedReplicas {
     replica.release();
     raft.forget(id);
     replica.reopen();
-    raft.logs().require(id);
     opener.recoverLog(replica, raft.logs().folder(id));
     raft.revive(id, opener.initialMembers(id));
   }

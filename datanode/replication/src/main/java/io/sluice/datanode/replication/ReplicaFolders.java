@@ -1,12 +1,13 @@
 package io.sluice.datanode.replication;
 
 import io.sluice.common.file.DurableFiles;
+import io.sluice.common.file.UuidDirectories;
+import io.sluice.datanode.replication.group.LogRemedy;
 import io.sluice.storage.region.RegionRefusedException;
 import io.sluice.storage.region.manifest.Manifest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
@@ -41,29 +42,11 @@ record ReplicaFolders(Path regions, Path logs) {
   }
 
   List<UUID> withFolder() throws IOException {
-    return children(regions);
+    return UuidDirectories.in(regions);
   }
 
   List<UUID> withLog() throws IOException {
-    return children(logs);
-  }
-
-  private static List<UUID> children(Path folder) throws IOException {
-    try (Stream<Path> entries = Files.list(folder)) {
-      List<UUID> ids = new ArrayList<>();
-      for (Path child : entries.filter(Files::isDirectory).sorted().toList()) {
-        ids.add(idOf(child));
-      }
-      return ids;
-    }
-  }
-
-  private static UUID idOf(Path folder) throws RegionRefusedException {
-    try {
-      return UUID.fromString(folder.getFileName().toString());
-    } catch (IllegalArgumentException e) {
-      throw new RegionRefusedException(folder + " is not a region's folder; move it away", e);
-    }
+    return UuidDirectories.in(logs);
   }
 
   /** Before anything of it is made or removed. */
@@ -89,7 +72,11 @@ record ReplicaFolders(Path regions, Path logs) {
     }
     if (Files.exists(log(id))) {
       throw new RegionRefusedException(
-          folder(id) + " has no manifest, but its log is in " + log(id) + "; bring back both");
+          folder(id)
+              + " has no manifest, but its log is in "
+              + log(id)
+              + ". "
+              + LogRemedy.of(folder(id)));
     }
     return true;
   }

@@ -1,6 +1,9 @@
 package io.sluice.datanode.replication;
 
+import io.sluice.common.raft.log.CorruptLogException;
 import io.sluice.common.raft.log.LogRecovery;
+import io.sluice.common.raft.log.Segment;
+import io.sluice.datanode.replication.group.LogRemedy;
 import io.sluice.datanode.replication.group.ReplicatedLog;
 import io.sluice.datanode.replication.raft.InitialMembers;
 import io.sluice.datanode.replication.replica.RegionOptions;
@@ -50,16 +53,21 @@ final class ReplicaOpener {
   }
 
   /**
+   * Resets the log if the operator has requested it. To be called before {@link #open}.
+   *
+   * @param self this node
+   */
+  void resetIfRequested(UUID id, RegionMember self) throws IOException {
+    new LogReset(folders, stores).runIfRequested(id, self);
+  }
+
+  /**
    * Opens what an earlier run has left.
    *
-   * @throws RegionRefusedException when there is no log
+   * @throws RegionRefusedException when the log is corrupt or contradicts a manifest
    */
   ReplicatedLog open(UUID id) throws IOException {
     Path log = folders.log(id);
-    if (!Files.isDirectory(log)) {
-      throw new RegionRefusedException(
-          "region " + id + " has no log in " + log + "; bring it back from a backup");
-    }
     ReplicatedLog replica = opened(id);
     try {
       recoverLog(replica, log);
@@ -72,6 +80,23 @@ final class ReplicaOpener {
 
   /** Before a Raft server opens it. */
   void recoverLog(ReplicatedLog replica, Path log) throws IOException {
+    Path meta = Segment.folder(log).resolve("raft-meta");
+    if (!Files.isRegularFile(meta)) {
+      // Ratis would create an empty log. A running node tries again, since a disk may come back.
+      throw new IOException(
+          "There is no log: " + meta + " is missing. " + LogRemedy.of(replica.folder()));
+    }
+    try {
+      repair(replica, log);
+      LogConsistency.check(log, replica);
+    } catch (CorruptLogException e) {
+      throw new RegionRefusedException(e.damage() + " " + LogRemedy.of(replica.folder()), e);
+    } catch (RegionRefusedException e) {
+      throw new RegionRefusedException(e.getMessage() + " " + LogRemedy.of(replica.folder()), e);
+    }
+  }
+
+  private void repair(ReplicatedLog replica, Path log) throws IOException {
     long durableIndex = replica.durable().getIndex();
     if (installed(replica)) {
       LogRecovery.dropUpTo(log, durableIndex);
@@ -84,7 +109,7 @@ final class ReplicaOpener {
   }
 
   /** Whether the region is what a peer was, and nothing more is durable since. */
-  boolean installed(ReplicatedLog replica) throws IOException {
+  private boolean installed(ReplicatedLog replica) throws IOException {
     OptionalLong index = IncomingImage.installedIndex(folders.folder(replica.id()));
     return index.isPresent() && index.getAsLong() == replica.durable().getIndex();
   }

@@ -5,7 +5,6 @@ import io.sluice.common.status.StatusException;
 import io.sluice.datanode.replication.group.ReplicatedLog;
 import io.sluice.datanode.replication.group.SharedRegions;
 import io.sluice.datanode.replication.group.UnusedRegion;
-import io.sluice.datanode.replication.replica.RegionReplica;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.LocalRegion;
 import io.sluice.storage.region.LocalRegions;
@@ -94,10 +93,9 @@ final class SharedLogs {
    */
   boolean end(UUID id) throws StatusException {
     for (ReplicatedLog log : replicas.running()) {
-      Optional<RegionReplica> region = log.region(id);
-      if (region.isPresent() && log.sharing().isPresent()) {
-        SharedRegions sharing = log.sharing().get();
-        await(log.id(), region.get().leads() ? sharing.end(id) : sharing.ended(id));
+      SharedRegions sharing = log.sharing().orElse(null);
+      if (sharing != null && (log.region(id).isPresent() || sharing.unopened().contains(id))) {
+        await(log.id(), log.leads() ? sharing.end(id) : sharing.ended(id));
         return true;
       }
     }

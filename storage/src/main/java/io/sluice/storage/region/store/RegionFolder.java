@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +25,11 @@ public record RegionFolder(Path root) {
   private static final Logger LOG = LoggerFactory.getLogger(RegionFolder.class);
 
   static final String FILES = "files";
+
+  /** The names that this class gives to files in {@link #files}, also while they are written. */
+  private static final Pattern OWN_FILE =
+      Pattern.compile(
+          "\\d{20}(\\.loaded|\\.merged-\\d+-\\d+|\\.repaired-\\d+)?\\.tsfile(\\.unfinished)?");
 
   public Path files() {
     return root.resolve(FILES);
@@ -145,7 +151,12 @@ public record RegionFolder(Path root) {
     }
     try (DirectoryStream<Path> present = Files.newDirectoryStream(files())) {
       for (Path file : present) {
-        if (!keep.contains(file.getFileName())) {
+        if (keep.contains(file.getFileName())) {
+          continue;
+        }
+        if (Files.isDirectory(file) || !OWN_FILE.matcher(file.getFileName().toString()).matches()) {
+          LOG.info("Ignoring {}: it is not a file that Sluice created", file);
+        } else {
           LOG.info("removing {}: no durable range lists it", file);
           Files.delete(file);
         }
@@ -167,7 +178,7 @@ public record RegionFolder(Path root) {
   void sweepStaging(Set<String> needed) throws IOException {
     try (DirectoryStream<Path> staged = Files.newDirectoryStream(staging())) {
       for (Path file : staged) {
-        if (!needed.contains(file.getFileName().toString())) {
+        if (!needed.contains(file.getFileName().toString()) && !Files.isDirectory(file)) {
           Files.delete(file);
         }
       }

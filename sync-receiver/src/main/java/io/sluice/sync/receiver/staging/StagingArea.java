@@ -67,7 +67,9 @@ public final class StagingArea {
     try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*" + CONTENT)) {
       for (Path file : files) {
         String name = file.getFileName().toString();
-        area.idle.put(name.substring(0, name.length() - CONTENT.length()), Files.size(file));
+        if (Files.isRegularFile(file)) {
+          area.idle.put(name.substring(0, name.length() - CONTENT.length()), Files.size(file));
+        }
       }
     }
     for (long bytes : area.idle.values()) {

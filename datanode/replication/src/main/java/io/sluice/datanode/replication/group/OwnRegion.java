@@ -42,12 +42,14 @@ final class OwnRegion implements LogRegions {
   @Override
   public Message apply(TermIndex at, StateMachineLogEntryProto entry, Object proposed)
       throws IOException {
-    WritePart part =
-        entry.getClientId().isEmpty()
-            ? null // of before writes had identities, or a leader's own
-            : WritePart.of(ClientId.valueOf(entry.getClientId()).getUuid(), entry.getCallId());
     return new ResultMessage(
-        replica.apply(at, entry.getLogData().asReadOnlyByteBuffer(), proposed, part));
+        replica.apply(at, entry.getLogData().asReadOnlyByteBuffer(), proposed, part(entry)));
+  }
+
+  static WritePart part(StateMachineLogEntryProto entry) {
+    return entry.getClientId().isEmpty()
+        ? null // of before writes had identities, or a leader's own
+        : WritePart.of(ClientId.valueOf(entry.getClientId()).getUuid(), entry.getCallId());
   }
 
   @Override

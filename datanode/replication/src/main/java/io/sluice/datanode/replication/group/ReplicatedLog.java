@@ -69,6 +69,7 @@ public final class ReplicatedLog implements LogStateMachine.Host, RegionLog {
   private final GroupStop stop;
   private volatile RaftGroupServer raft;
   private volatile boolean started;
+  private volatile long lastIndexAtStart;
 
   /** Somebody sends entries of an earlier version. */
   private volatile boolean largeEntries;
@@ -141,8 +142,14 @@ public final class ReplicatedLog implements LogStateMachine.Host, RegionLog {
   }
 
   /** The group's server has started. */
-  public void started() {
+  public void started() throws IOException {
+    lastIndexAtStart = raft.logs().lastIndex(id);
     started = true;
+  }
+
+  /** Whether all entries that the log had at its start have been applied. */
+  boolean replayed() {
+    return started && manifest().image().index() >= lastIndexAtStart;
   }
 
   @Override

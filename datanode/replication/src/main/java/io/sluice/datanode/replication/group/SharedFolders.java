@@ -1,6 +1,7 @@
 package io.sluice.datanode.replication.group;
 
 import io.sluice.common.file.DurableFiles;
+import io.sluice.common.file.UuidDirectories;
 import io.sluice.datanode.replication.replica.RegionReplica;
 import io.sluice.datanode.replication.replica.ReplicaContext;
 import io.sluice.storage.region.manifest.Manifest;
@@ -35,6 +36,7 @@ final class SharedFolders {
 
   private final Path root;
   private final BegunRegions begun;
+  private final FlushedIndexes flushed;
   private final Executor remover;
 
   /** Log indexes of the entries that ended regions whose folders are there still. */
@@ -43,9 +45,10 @@ final class SharedFolders {
   /**
    * @param remover for removing files, which may take a while
    */
-  SharedFolders(Path root, Executor remover) throws IOException {
-    this.root = root;
-    this.begun = new BegunRegions(root.resolveSibling("begun"));
+  SharedFolders(Path logFolder, Executor remover) throws IOException {
+    this.root = logFolder.resolve("regions");
+    this.begun = new BegunRegions(logFolder.resolve("begun"));
+    this.flushed = new FlushedIndexes(logFolder.resolve("flushed"));
     this.remover = remover;
     Files.createDirectories(root);
     DurableFiles.syncFolder(root.toAbsolutePath().getParent());
@@ -82,9 +85,7 @@ final class SharedFolders {
   }
 
   private List<UUID> children() throws IOException {
-    try (Stream<Path> entries = Files.list(root)) {
-      return entries.map(path -> UUID.fromString(path.getFileName().toString())).sorted().toList();
-    }
+    return UuidDirectories.in(root);
   }
 
   /** Regions that have a folder and have not ended. */
@@ -101,10 +102,20 @@ final class SharedFolders {
     return ids;
   }
 
-  /** Before the log may lose the entries that began them. Durable on return. */
-  void begun(Collection<UUID> regions) throws IOException {
+  /**
+   * Before the log may lose the entries that began them. Durable on return.
+   *
+   * @param regions the index that the manifest of each has reached
+   */
+  void begun(Map<UUID, Long> regions) throws IOException {
     DurableFiles.syncFolder(root);
-    begun.write(regions);
+    begun.write(regions.keySet());
+    flushed.write(regions);
+  }
+
+  /** The index that was last given to {@link #begun} for the region; 0 if there was none. */
+  long flushedIndex(UUID region) {
+    return flushed.of(region);
   }
 
   /** The others end once what is on disk is opened again. */

@@ -3,12 +3,14 @@ package io.sluice.datanode.replication.group;
 import io.sluice.datanode.replication.log.LogWriter;
 import io.sluice.datanode.replication.log.SharedBatch;
 import io.sluice.datanode.replication.log.SharedLogWriter;
+import io.sluice.datanode.replication.raft.EncodedEntry;
 import io.sluice.datanode.replication.raft.GroupLogs;
 import io.sluice.datanode.replication.replica.EntryApplier;
 import io.sluice.datanode.replication.replica.RegionReplica;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.ApplyResult.Applied;
 import io.sluice.storage.region.entry.EntryBatch;
+import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.image.WritePart;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -103,13 +105,15 @@ final class SharedRegion {
     if (behind() && leftForLater(at)) {
       return Collections.nCopies(entries.size(), LogWriter.notLed(replica.id()));
     } else if (at.getIndex() <= replica.image().index()) {
+      requireSameHistory(at);
       // It was durable further than what the others need of the log.
       return Collections.nCopies(entries.size(), new Applied(at.getIndex()));
     }
     writer.applies();
     long needed = Math.min(at.getIndex(), replica.firstPending());
     try {
-      return replica.apply(at, entries.stream().map(SharedRegion::logged).toList());
+      return replica.apply(
+          at, entries.stream().map(one -> logged(one.item(), one.proposed())).toList());
     } catch (IOException | RuntimeException | Error e) {
       if (closing) {
         throw e;
@@ -119,10 +123,23 @@ final class SharedRegion {
     }
   }
 
-  private static EntryApplier.Logged logged(SharedBatch.Entry entry) {
-    EntryBatch.Item item = entry.item();
+  /**
+   * An entry that the region has already applied cannot be from a later term than the region's
+   * state. If it is, a leader has assigned the index again, and skipping the entry would drop it.
+   * The exception stops the log, and the check at its next start rejects it.
+   */
+  private void requireSameHistory(TermIndex at) throws IOException {
+    RegionImage image = replica.image();
+    if (at.getTerm() > image.term()) {
+      throw new IOException(
+          "Log entry %d of term %d contradicts region %s, which is at entry %d of term %d"
+              .formatted(at.getIndex(), at.getTerm(), replica.id(), image.index(), image.term()));
+    }
+  }
+
+  static EntryApplier.Logged logged(EntryBatch.Item item, EncodedEntry proposed) {
     WritePart part = item.client() == null ? null : WritePart.of(item.client(), item.callId());
-    return new EntryApplier.Logged(item.bytes(), entry.proposed(), part);
+    return new EntryApplier.Logged(item.bytes(), proposed, part);
   }
 
   private synchronized boolean leftForLater(TermIndex at) {
@@ -185,7 +202,7 @@ final class SharedRegion {
     List<EntryApplier.Logged> mine = new ArrayList<>();
     for (EntryBatch.Item item : EntryBatch.decode(batch)) {
       if (item.region().equals(replica.id()) && item.kind() == EntryBatch.Kind.ENTRY) {
-        mine.add(logged(new SharedBatch.Entry(item, null)));
+        mine.add(logged(item, null));
       }
     }
     if (!mine.isEmpty()) {

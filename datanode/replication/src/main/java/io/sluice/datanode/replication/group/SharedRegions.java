@@ -12,6 +12,7 @@ import io.sluice.datanode.replication.replica.ReplicaContext;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.ApplyResult.Applied;
 import io.sluice.storage.region.PeerReplicas;
+import io.sluice.storage.region.RegionRefusedException;
 import io.sluice.storage.region.entry.EntryBatch;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.store.IncomingImage;
@@ -61,6 +62,9 @@ public final class SharedRegions implements LogRegions {
   /** Regions that could not be opened, and why. What the log has of them stays. */
   private final Map<UUID, String> failed = new ConcurrentHashMap<>();
 
+  /** Regions without a directory that have not been logged as errors yet. */
+  private final Set<UUID> unreported = ConcurrentHashMap.newKeySet();
+
   /** Since this node started. */
   private volatile long appliedBytes;
 
@@ -72,7 +76,7 @@ public final class SharedRegions implements LogRegions {
       ReplicaContext shared)
       throws IOException {
     this.log = log;
-    this.folders = new SharedFolders(folder.resolve("regions"), shared.merging().executor());
+    this.folders = new SharedFolders(folder, shared.merging().executor());
     this.stores = stores;
     this.shared = shared;
     this.batches = new BatchWriter(log::submit, shared.answers());
@@ -157,24 +161,59 @@ public final class SharedRegions implements LogRegions {
   /** Opens what is on disk and not open; a region that cannot be opened is left out. */
   private void openNew() throws IOException {
     for (UUID id : folders.lost()) {
-      LOG.error("{}: region {} has no folder any more, the others go on without it", log, id);
-      failed.put(id, "its folder " + folders.of(id) + " is missing");
+      failed.put(
+          id, "Its directory " + folders.of(id) + " is missing. " + LogRemedy.of(log.folder()));
+      unreported.add(id);
     }
     for (UUID id : folders.present()) {
       if (!members.containsKey(id)) {
         try {
-          open(id);
+          add(id, requireCurrent(opener.open(id, folders.of(id))));
           failed.remove(id);
         } catch (IOException | RuntimeException e) {
           LOG.error("{}: region {} cannot be opened, the others go on without it", log, id, e);
-          failed.put(id, e.toString());
+          failed.put(id, e instanceof RegionRefusedException ? e.getMessage() : e.toString());
         }
       }
     }
   }
 
-  private void open(UUID id) throws IOException {
-    SharedRegion region = opener.open(id, folders.of(id));
+  /** Rejects a region that lacks entries which the log no longer replays. */
+  private SharedRegion requireCurrent(SharedRegion region) throws RegionRefusedException {
+    RegionReplica replica = region.replica();
+    long flushed = folders.flushedIndex(replica.id());
+    if (replica.durableIndex() < Math.min(flushed, log.durable().getIndex())) {
+      replica.close();
+      throw new RegionRefusedException(
+          ("The manifest in %s is at entry %d, but it had already reached entry %d. The directory"
+                  + " is older than its log. %s")
+              .formatted(
+                  folders.of(replica.id()),
+                  replica.durableIndex(),
+                  flushed,
+                  LogRemedy.of(log.folder())));
+    }
+    return region;
+  }
+
+  /**
+   * A deleted region has no directory either, and counts as lost until the entry that ended it has
+   * been replayed.
+   */
+  private void reportLost() {
+    if (unreported.isEmpty() || !log.replayed()) {
+      return;
+    }
+    for (UUID id : unreported) {
+      unreported.remove(id);
+      String why = failed.get(id);
+      if (why != null) {
+        LOG.error("{}: region {} is unavailable; the other regions continue. {}", log, id, why);
+      }
+    }
+  }
+
+  private void add(UUID id, SharedRegion region) {
     members.put(id, region);
     rounds.changed(region);
   }
@@ -256,7 +295,7 @@ public final class SharedRegions implements LogRegions {
   private ApplyResult made(TermIndex at, UUID id, String database) throws IOException {
     if (!members.containsKey(id) && !failed.containsKey(id) && !folders.isEnding(id)) {
       stores.create(folders.of(id), id, database);
-      open(id);
+      add(id, opener.open(id, folders.of(id)));
       members.get(id).replica().goLive();
     }
     return new Applied(at.getIndex());
@@ -290,6 +329,7 @@ public final class SharedRegions implements LogRegions {
   public void tick(long nowMs) {
     if (log.isStarted()) {
       catchUp(nowMs);
+      reportLost();
     }
     rounds.tick(nowMs);
   }
@@ -322,8 +362,9 @@ public final class SharedRegions implements LogRegions {
               .anyMatch(file -> durable < file.last() && file.last() <= index);
       if (frees) {
         // Looked at after the index: what began before it is there, or has ended, or has failed.
-        List<UUID> begun = new ArrayList<>(members.keySet());
-        begun.addAll(failed.keySet());
+        Map<UUID, Long> begun = new HashMap<>();
+        failed.keySet().forEach(id -> begun.put(id, folders.flushedIndex(id)));
+        members.forEach((id, member) -> begun.put(id, member.replica().durableIndex()));
         folders.begun(begun);
         manifest.passDurably(logs.term(log.id(), index), index);
       }
@@ -354,8 +395,9 @@ public final class SharedRegions implements LogRegions {
       shared.peers().copyImage(region.id(), leader, incoming.begin());
       incoming.publish();
     }
-    List<UUID> begun = there.stream().map(PeerReplicas.SharedRegion::id).toList();
-    folders.keepOnly(begun);
+    Map<UUID, Long> begun = new HashMap<>();
+    there.forEach(region -> begun.put(region.id(), region.durableIndex()));
+    folders.keepOnly(begun.keySet());
     folders.begun(begun);
   }
 

@@ -12,10 +12,14 @@ import java.util.concurrent.ThreadLocalRandom;
 public final class NewLeaderEntry {
   private NewLeaderEntry() {}
 
+  /** Returns the entry with a new random epoch. */
+  public static LogEntry.NewLeader draw() {
+    return new LogEntry.NewLeader(ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE));
+  }
+
   public static EntryEncoder.Prepared withNewEpoch() {
-    long epoch = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
     try {
-      return EntryEncoder.prepare(new LogEntry.NewLeader(epoch)).get(0);
+      return EntryEncoder.prepare(draw()).get(0);
     } catch (StatusException e) {
       throw new IllegalStateException("a number can always be written", e);
     }

@@ -2,7 +2,6 @@ package io.sluice.datanode.replication.raft;
 
 import io.sluice.storage.region.RegionRefusedException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.UUID;
@@ -55,26 +54,12 @@ public final class GroupLogs {
     return largeBuffers.size();
   }
 
-  /** Refuses a group that has no log to start with: Ratis would make a new one. */
-  public void require(UUID id) throws IOException {
-    Path meta = folder(id).resolve("current").resolve("raft-meta");
-    if (!Files.isRegularFile(meta)) {
-      throw new IOException(meta + " is missing");
-    }
-  }
-
   /**
-   * Whether the log comes as far as the manifest.
-   *
-   * @param installed a peer's image was put in place and nothing was logged since: the log may be
-   *     empty
-   * @throws RegionRefusedException when the log could not be opened, or its last entry is before
-   *     the manifest's
+   * @throws RegionRefusedException when Ratis could not open the log
    */
-  public void check(UUID id, long durableIndex, boolean installed) throws IOException {
-    RaftLog log;
+  public void requireOpen(UUID id) throws IOException {
     try {
-      log = server.getDivision(RaftGroupId.valueOf(id)).getRaftLog();
+      server.getDivision(RaftGroupId.valueOf(id)).getRaftLog();
     } catch (IOException | RuntimeException e) {
       throw new RegionRefusedException(
           "the log of region "
@@ -84,16 +69,6 @@ public final class GroupLogs {
               + " cannot be opened: "
               + RaftGroupServer.rootText(e),
           e);
-    }
-    TermIndex last = log.getLastEntryTermIndex();
-    long lastIndex = last == null ? RaftLog.INVALID_LOG_INDEX : last.getIndex();
-    if (lastIndex < durableIndex && !(installed && last == null)) {
-      throw new RegionRefusedException(
-          String.format(
-              "the log of region %s in %s ends at %d, but the manifest at %d: what was written"
-                  + " since is missing; bring back both from one backup, or, if other nodes hold"
-                  + " the region, remove this replica and let it be made again",
-              id, folder(id), lastIndex, durableIndex));
     }
   }
 

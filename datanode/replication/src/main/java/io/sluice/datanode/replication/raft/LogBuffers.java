@@ -1,13 +1,12 @@
 package io.sluice.datanode.replication.raft;
 
+import io.sluice.common.raft.log.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
-import java.util.stream.Stream;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.server.RaftServerConfigKeys.Log;
 import org.apache.ratis.util.SizeInBytes;
@@ -60,15 +59,8 @@ public final class LogBuffers extends RaftProperties {
 
   /** Whether a group's log has an entry that a small buffer does not hold. */
   static boolean needsLarge(Path groupFolder) throws IOException {
-    Path current = groupFolder.resolve("current");
-    if (!Files.isDirectory(current)) {
-      return false;
-    }
-    List<Path> logs;
-    try (Stream<Path> files = Files.list(current)) {
-      logs = files.filter(file -> file.getFileName().toString().startsWith("log_")).toList();
-    }
-    for (Path log : logs) {
+    for (Segment segment : Segment.of(groupFolder)) {
+      Path log = segment.file();
       if (Files.size(log) > SMALL_ENTRY_BYTES_MAX && hasLargeEntry(log)) {
         return true;
       }

@@ -113,7 +113,8 @@ public final class EntryApplier {
   }
 
   /** Several at one index, all of which bring points. */
-  List<ApplyResult> apply(RegionStore store, TermIndex at, List<Logged> all) throws IOException {
+  public List<ApplyResult> apply(RegionStore store, TermIndex at, List<Logged> all)
+      throws IOException {
     if (all.size() == 1) {
       return List.of(apply(store, at, all.get(0)));
     }
