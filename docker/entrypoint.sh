@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # What a container of the image runs: ROLE [ARGUMENT]..., ROLE being standalone, confignode, datanode, cli (arguments are
-# those of ./sluice cli), or health, which the engine calls. Any other first word is run as a command.
+# those of ./sluice cli), reset-password, or health, which the engine calls. Any other first word is run as a command.
 #
 # Values come from SLUICE_<key> in the environment, else from a folder mounted at /conf, else from the image's. A value that
 # would be wrong in a container (an address that is the container's own loopback, memory beyond the container's) is
@@ -127,6 +127,7 @@ case "$role" in
     exec /opt/sluice/sluice run "$role" --home "$home" --conf "$conf"
     ;;
   cli) exec /opt/sluice/sluice cli "$@" ;;
+  reset-password) exec /opt/sluice/sluice reset-password --home "$home" --conf "$conf" ;;
   health) health ;;
   *) exec "$role" "$@" ;;
 esac

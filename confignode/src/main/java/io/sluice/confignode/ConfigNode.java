@@ -1,6 +1,7 @@
 package io.sluice.confignode;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.common.credential.Verifier;
 import io.sluice.common.net.InternalServer;
 import io.sluice.common.node.NodeConfiguration;
 import io.sluice.common.rpc.ConfigNodeService;
@@ -109,6 +110,10 @@ public final class ConfigNode implements AutoCloseable {
     NodeFolder folder = open(new NodeFolder(options.folder()));
     Optional<NodeIdentity> known = folder.identity();
     checkName(known);
+    if (known.isPresent()) {
+      folder.requireLog(known.get().clusterId());
+    }
+    Optional<Verifier> newRootPassword = folder.passwordReset().read();
     server =
         open(
             new InternalServer(
@@ -144,6 +149,12 @@ public final class ConfigNode implements AutoCloseable {
     } else {
       awaitMembership(initialMember ? leading : null);
       watch.start();
+    }
+    folder.markLog(identity.clusterId());
+    if (newRootPassword.isPresent()) {
+      open(new PasswordReset(
+              folder.passwordReset(), newRootPassword.get(), internal(), options.tls()))
+          .start(leaderNodeId().isPresent() ? LEADER_MS_MAX : 0);
     }
     LOG.info(
         "ConfigNode {} of cluster {} ({}) is up on {}:{}",

@@ -2,6 +2,7 @@ package io.sluice.confignode;
 
 import io.sluice.common.file.ChecksummedText;
 import io.sluice.common.file.DurableFiles;
+import io.sluice.confignode.raft.MetadataGroup;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -21,6 +22,7 @@ import java.util.UUID;
 final class NodeFolder implements AutoCloseable {
   private static final String VERSION = "1";
   private static final String IDENTITY = "identity";
+  private static final String HAS_LOG = "has-log";
 
   private final Path folder;
   private final FileChannel lockFile;
@@ -54,6 +56,42 @@ final class NodeFolder implements AutoCloseable {
       // Held by this very process, e.g. two nodes of one test.
       return false;
     }
+  }
+
+  /** Whether a ConfigNode has ever started in this directory. */
+  static boolean hasIdentity(Path folder) {
+    return Files.exists(folder.resolve(IDENTITY));
+  }
+
+  PasswordResetFile passwordReset() {
+    return new PasswordResetFile(folder);
+  }
+
+  /**
+   * Rejects a directory that has lost its metadata log. The first ConfigNode would found an empty
+   * cluster under the same id, and any other would vote without the entries it has acknowledged.
+   */
+  void requireLog(UUID clusterId) throws IOException {
+    if (Files.exists(folder.resolve(HAS_LOG)) && !hasLog(clusterId)) {
+      throw new IOException(
+          "The metadata log in "
+              + raftFolder()
+              + " is missing. If the other ConfigNodes have a quorum, remove this one with REMOVE"
+              + " CONFIGNODE and add it again with an empty directory. Otherwise restore "
+              + folder
+              + " from a backup. See docs/recovery.md.");
+    }
+  }
+
+  /** Records that there is a metadata log, if there is one, for {@link #requireLog}. */
+  void markLog(UUID clusterId) throws IOException {
+    if (!Files.exists(folder.resolve(HAS_LOG)) && hasLog(clusterId)) {
+      DurableFiles.replace(folder.resolve(HAS_LOG), new byte[0]);
+    }
+  }
+
+  private boolean hasLog(UUID clusterId) throws IOException {
+    return MetadataGroup.isStoredIn(raftFolder(), clusterId);
   }
 
   Path raftFolder() {

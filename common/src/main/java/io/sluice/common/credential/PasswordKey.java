@@ -10,6 +10,9 @@ public record PasswordKey(SecretBytes bytes) {
   /** Fixed: the same password must give the same key on every cluster. */
   public static final int ITERATIONS = 60_000;
 
+  /** The longest password that a user may have. */
+  public static final int PASSWORD_CHARS_MAX = 256;
+
   private static final String SALT_PREFIX = "sluice password key, version 1:";
 
   /** Takes tens of milliseconds, on purpose: that makes guessing expensive. */

@@ -4,6 +4,7 @@ import io.sluice.common.config.HostPort;
 import io.sluice.common.raft.NamedRpcType;
 import io.sluice.common.raft.PeerAddresses;
 import io.sluice.common.raft.log.LogRecovery;
+import io.sluice.common.raft.log.Segment;
 import io.sluice.common.thread.DaemonThreads;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.format.Proposal;
@@ -87,6 +88,13 @@ public final class MetadataGroup implements AutoCloseable {
     this.proposals = new MetadataProposals(this::server, groupId, self.getId());
     this.addresses = PeerAddresses.open(this::address);
     this.member = newMember();
+  }
+
+  /** Whether {@code folder} has a log segment or a snapshot of the group. */
+  public static boolean isStoredIn(Path folder, UUID groupUuid) throws IOException {
+    Path groupFolder = folder.resolve(groupUuid.toString());
+    return !Segment.of(groupFolder).isEmpty()
+        || MetadataStateMachine.snapshotIndex(groupFolder) >= 0;
   }
 
   /** Where the facts say that a member is; they are of the disk's state while it starts. */

@@ -31,18 +31,22 @@ public final class UserConverter {
         .toList();
   }
 
+  /** Returns the user's name and password verifier, without privileges. */
+  public static UserInfo credentials(User user) {
+    Verifier verifier = user.verifier();
+    return new UserInfo(
+        user.name(),
+        buffer(verifier.salt()),
+        verifier.iterations(),
+        buffer(verifier.storedKey()),
+        buffer(verifier.serverKey()));
+  }
+
   /**
    * @param rights null for a user that is older than rights are
    */
   private static UserInfo user(User user, UserRights rights) {
-    Verifier verifier = user.verifier();
-    UserInfo info =
-        new UserInfo(
-            user.name(),
-            buffer(verifier.salt()),
-            verifier.iterations(),
-            buffer(verifier.storedKey()),
-            buffer(verifier.serverKey()));
+    UserInfo info = credentials(user);
     return rights == null ? info : info.setGrants(grants(rights.own())).setRoles(rights.roles());
   }
 

@@ -26,7 +26,6 @@ import java.util.TreeSet;
  */
 final class UserStatements {
   private static final String ROOT = "root";
-  private static final int PASSWORD_CHARS_MAX = 256;
 
   private final ConfigNodeClient configNode;
   private final ClusterRegions catalog;
@@ -64,10 +63,10 @@ final class UserStatements {
   /** Creates a user with the given account id, or with a new one if that is empty. */
   private UserInfo user(String name, Secret password, byte[] accountId) throws StatusException {
     int length = password.text().length();
-    if (length == 0 || length > PASSWORD_CHARS_MAX) {
+    if (length == 0 || length > PasswordKey.PASSWORD_CHARS_MAX) {
       throw new StatusException(
           StatusCode.ILLEGAL_PARAMETER,
-          "a password has 1 to " + PASSWORD_CHARS_MAX + " characters");
+          "a password has 1 to " + PasswordKey.PASSWORD_CHARS_MAX + " characters");
     }
     Verifier verifier = Verifier.of(PasswordKey.of(name, password.text()), accountId, random);
     return new UserInfo(

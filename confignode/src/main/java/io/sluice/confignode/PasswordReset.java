@@ -1,0 +1,96 @@
+package io.sluice.confignode;
+
+import io.sluice.common.credential.Verifier;
+import io.sluice.common.net.InternalClients;
+import io.sluice.common.net.NodeTls;
+import io.sluice.common.rpc.ConfigNodeService;
+import io.sluice.common.rpc.Status;
+import io.sluice.common.rpc.UserInfo;
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.thread.DaemonThreads;
+import io.sluice.confignode.core.metadata.Address;
+import io.sluice.confignode.core.metadata.User;
+import io.sluice.confignode.thrift.ImageConverter;
+import io.sluice.confignode.thrift.UserConverter;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import org.apache.thrift.TException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies the request of {@link ResetPasswordCommand}: sends the leading ConfigNode the same call
+ * as ALTER USER does, and repeats it until the password is set.
+ */
+final class PasswordReset implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(PasswordReset.class);
+  private static final int CALL_MS_MAX = 15_000;
+  private static final long RETRY_INTERVAL_MS = 200;
+
+  private final PasswordResetFile file;
+  private final UserInfo root;
+  private final Address self;
+  private final InternalClients<ConfigNodeService.Client> clients;
+  private final Thread thread;
+
+  /**
+   * Prepares the reset.
+   *
+   * @param self this ConfigNode, which leads or names the leader
+   */
+  PasswordReset(PasswordResetFile file, Verifier verifier, Address self, NodeTls tls) {
+    this.file = file;
+    this.root = UserConverter.credentials(new User(User.ROOT, verifier));
+    this.self = self;
+    this.clients =
+        new InternalClients<>(
+            new ConfigNodeService.Client.Factory(), tls, CALL_MS_MAX, CALL_MS_MAX);
+    this.thread = DaemonThreads.named("password-reset").newThread(this::run);
+  }
+
+  /** Waits up to {@code waitMs} for the reset; after that it continues in the background. */
+  void start(long waitMs) throws InterruptedException {
+    thread.start();
+    TimeUnit.MILLISECONDS.timedJoin(thread, waitMs);
+    if (thread.isAlive()) {
+      LOG.warn("The password of root will be reset when a quorum of ConfigNodes is running");
+    }
+  }
+
+  private void run() {
+    try {
+      while (!trySetPassword()) {
+        TimeUnit.MILLISECONDS.sleep(RETRY_INTERVAL_MS);
+      }
+      file.delete();
+      LOG.warn("The password of root was reset, as requested by ./sluice reset-password");
+    } catch (IOException e) {
+      LOG.error(
+          "The password of root was reset, but the request could not be deleted. Delete it, or the"
+              + " next start resets the password again.",
+          e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private boolean trySetPassword() {
+    try {
+      Status answer =
+          clients.callIdempotent(ImageConverter.endpoint(self), node -> node.setPassword(root));
+      if (answer.isSetLeader()) {
+        answer = clients.callIdempotent(answer.getLeader(), node -> node.setPassword(root));
+      }
+      return answer.getCode() == StatusCode.SUCCESS;
+    } catch (TException e) {
+      LOG.debug("The password of root is not reset yet", e);
+      return false;
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+    clients.close();
+  }
+}
