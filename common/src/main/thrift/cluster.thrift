@@ -319,6 +319,11 @@ struct RegisterConfigNodeResp {
   4: optional list<ConfigNodeLocation> configNodes
 }
 
+/** The highest versions that a DataNode has ever received. */
+struct MetadataVersions {
+  1: required i64 catalog
+  2: required i64 pipeTable
+}
 struct RegisterDataNodeReq {
   1: required string clusterName
   2: required DataNodeLocation location // id -1: not yet known
@@ -327,6 +332,10 @@ struct RegisterDataNodeReq {
   4: optional i64 processId
   /** The highest feature level that the node supports; absent before 0.3.0. */
   5: optional i32 featureLevel
+  /** A ConfigNode with lower versions rejects the node. Absent before 0.3.0, and after the operator has accepted older metadata. */
+  6: optional MetadataVersions received
+  /** The highest version in the node's copy of the pipe table; the ConfigNode continues above it. Absent before 0.3.0. */
+  7: optional i64 storedPipeTableVersion
 }
 struct RegisterDataNodeResp {
   1: required Status status

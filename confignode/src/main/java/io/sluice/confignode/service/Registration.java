@@ -1,6 +1,7 @@
 package io.sluice.confignode.service;
 
 import io.sluice.common.rpc.FeatureLevelInfo;
+import io.sluice.common.rpc.MetadataVersions;
 import io.sluice.common.rpc.RegisterConfigNodeReq;
 import io.sluice.common.rpc.RegisterConfigNodeResp;
 import io.sluice.common.rpc.RegisterDataNodeReq;
@@ -9,6 +10,7 @@ import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.confignode.controller.LeaderTasks;
+import io.sluice.confignode.core.command.CheckedRegistration;
 import io.sluice.confignode.core.command.NodeCommand;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.MetadataRecord;
@@ -72,12 +74,17 @@ final class Registration {
         .check(
             ImageConverter.member(req.getLocation()),
             processId(req.isSetProcessId(), req.getProcessId()));
+    MetadataVersions received = req.isSetReceived() ? req.getReceived() : new MetadataVersions();
     Decider.Decided decided =
         leader.decide(
-            new NodeCommand.RegisterDataNode(
-                req.getClusterName(),
-                clusterId(req.getClusterId()),
-                ImageConverter.member(req.getLocation())));
+            new CheckedRegistration(
+                new NodeCommand.RegisterDataNode(
+                    req.getClusterName(),
+                    clusterId(req.getClusterId()),
+                    ImageConverter.member(req.getLocation())),
+                received.getCatalog(),
+                received.getPipeTable(),
+                req.getStoredPipeTableVersion()));
     int id =
         find(decided, MetadataRecord.DataNodeSet.class)
             .map(set -> set.node().id())

@@ -12,6 +12,7 @@ import io.sluice.datanode.catalog.CatalogFreshness;
 import io.sluice.datanode.membership.ClusterMembership;
 import io.sluice.datanode.membership.IdentityWatch;
 import io.sluice.datanode.membership.LeaderConfigNode;
+import io.sluice.datanode.pipe.StoredPipeTable;
 import java.io.IOException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
@@ -42,7 +43,9 @@ final class ClusterServices {
                 node.clock));
     ClusterMembership membership =
         new ClusterMembership(node.options.membership(processId), configNode);
-    joined = membership.join();
+    StoredPipeTable storedPipes = new StoredPipeTable(node.settings.folder(Parameters.DN_SYNC_DIR));
+    joined = membership.join(storedPipes.highestVersion());
+    storedPipes.update(joined.pipes());
     identity =
         resources.add(
             new IdentityWatch(

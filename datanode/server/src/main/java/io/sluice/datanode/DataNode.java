@@ -9,6 +9,7 @@ import io.sluice.common.node.NodeConfiguration;
 import io.sluice.common.node.NodeFault;
 import io.sluice.common.node.Reconfiguration;
 import io.sluice.common.rpc.DataNodeService;
+import io.sluice.common.rpc.MetadataVersions;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.time.WallClock;
@@ -24,6 +25,7 @@ import io.sluice.datanode.internal.client.ClusterTasks;
 import io.sluice.datanode.internal.client.ReceivingCluster;
 import io.sluice.datanode.internal.client.ScrubbedCluster;
 import io.sluice.datanode.internal.server.InternalService;
+import io.sluice.datanode.membership.MetadataVersionWatch;
 import io.sluice.datanode.pipe.ExpiredFiles;
 import io.sluice.datanode.pipe.PipeService;
 import io.sluice.datanode.pipe.TsFileTools;
@@ -92,7 +94,9 @@ public final class DataNode implements AutoCloseable {
   private void serve() throws IOException, InterruptedException {
     Users users = new Users(new CatalogUsers(cluster.catalog), node.clock);
     PipeService pipes = startPipes(users);
-    startMaintenance(pipes);
+    UnknownRegions unknown =
+        resources.add(new UnknownRegions(regions.host::all, cluster.catalog::index, node.timer));
+    startMaintenance(pipes, unknown);
     BackgroundTasks tasks = resources.add(new BackgroundTasks(cluster.nodeId(), WallClock.SYSTEM));
     Engine engine = engine(pipes, tasks);
     QueryMemory memory = new QueryMemory(node.options.queries());
@@ -101,7 +105,7 @@ public final class DataNode implements AutoCloseable {
         engine.sessions(
             users, node.options.clients().sessions(), memory, node.metrics.registry(), node.clock);
     ClientServer clients = serveClients(sessions, pipes);
-    publishMetrics(pipes, clients);
+    publishMetrics(pipes, clients, unknown);
     LOG.info(
         "DataNode {} serves clients on port {}",
         cluster.nodeId(),
@@ -135,9 +139,9 @@ public final class DataNode implements AutoCloseable {
   }
 
   /** Starts compaction, expiry and scrubbing. Files must stay until it is known what pipes need. */
-  private void startMaintenance(PipeService pipes) {
+  private void startMaintenance(PipeService pipes, UnknownRegions unknown) {
     RegionHost host = regions.host;
-    host.mergeAsAllowedBy(pipes.floors());
+    host.mergeAsAllowedBy(unknown.protect(pipes.floors()));
     SureExpiry expiry = new SureExpiry(regions.expiry, cluster.catalog::confirmedMsAgo);
     host.expireBy(expiry);
     pipes.backlog().dropExpiredFirst(new ExpiredFiles(host, expiry));
@@ -176,6 +180,7 @@ public final class DataNode implements AutoCloseable {
 
   private void serveNodes(PipeService pipes, BackgroundTasks tasks, StartedRuns continuousQueries)
       throws IOException {
+    MetadataVersionWatch versions = resources.add(watchMetadataVersions(pipes));
     InternalService service =
         resources.add(
             new InternalService(
@@ -184,7 +189,10 @@ public final class DataNode implements AutoCloseable {
                 new InternalService.Ports(
                     cluster.catalog,
                     regions.local,
-                    cluster::heartbeatReceived,
+                    heartbeat -> {
+                      cluster.heartbeatReceived();
+                      versions.heartbeatReceived(heartbeat);
+                    },
                     regions.peers,
                     pipes.control(),
                     tasks,
@@ -206,6 +214,16 @@ public final class DataNode implements AutoCloseable {
     cluster.identity.start();
   }
 
+  private MetadataVersionWatch watchMetadataVersions(PipeService pipes) {
+    return new MetadataVersionWatch(
+        node.settings.folder(Parameters.DN_SYSTEM_DIR),
+        () ->
+            new MetadataVersions(
+                cluster.catalog.catalog().getVersion(), pipes.control().tableVersion()),
+        cluster.identity::checkNow,
+        node.timer);
+  }
+
   /** Opens the client port, on which the senders of other clusters connect too. */
   private ClientServer serveClients(Sessions sessions, PipeService pipes)
       throws IOException, InterruptedException {
@@ -220,11 +238,12 @@ public final class DataNode implements AutoCloseable {
     return clients;
   }
 
-  private void publishMetrics(PipeService pipes, ClientServer clients) {
+  private void publishMetrics(PipeService pipes, ClientServer clients, UnknownRegions unknown) {
     new NodeMeters(regions.host, pipes, node.metrics.registry(), node.clock)
         .withCaches(regions.files)
         .withScrub()
         .withSchema()
+        .withUnknownRegions(unknown)
         .withPorts(clients)
         .withCertificate(
             new CertificateWatch(node.certificates::identity, WallClock.SYSTEM)

@@ -126,6 +126,11 @@ final class NodeMeters {
     return this;
   }
 
+  NodeMeters withUnknownRegions(UnknownRegions regions) {
+    Gauge.builder("sluice.unknown.regions", regions::count).register(registry);
+    return this;
+  }
+
   NodeMeters withCaches(SealedFileReader files) {
     cache("index", files, ReadCacheStats::index);
     cache("layouts", files, ReadCacheStats::layouts);

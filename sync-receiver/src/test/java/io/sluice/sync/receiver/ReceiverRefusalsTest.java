@@ -101,6 +101,14 @@ class ReceiverRefusalsTest {
   }
 
   @Test
+  void anotherPipeWithAKnownNumberIsRefused() throws Exception {
+    welcomed().close();
+    Frame.Hello createdLater =
+        new Frame.Hello(source, "p", 3, 6, "root.a", 0, false, 1, EPOCH_HISTORY, 100);
+    assertRefused(opened().say(createdLater), Refusal.OLD_PIPE);
+  }
+
+  @Test
   void anImpossibleDatabaseIsRefused() throws Exception {
     cluster.makeImpossible("root.a");
     assertRefused(opened().say(hello(source, 3, 1)), Refusal.DATABASE);

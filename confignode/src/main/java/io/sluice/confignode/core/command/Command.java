@@ -11,6 +11,7 @@ import java.util.Optional;
 public sealed interface Command
     permits ContinuousQueryCommand,
         NodeCommand,
+        CheckedRegistration,
         DatabaseCommand,
         FunctionCommand,
         RaiseFeatureLevel,

@@ -167,7 +167,12 @@ public sealed interface NodeCommand extends Command {
             + " "
             + id
             + " was removed from this cluster: to let it join anew, start it with an empty folder"
-        : kind + " " + id + " is not known to this cluster";
+        : kind
+            + " "
+            + id
+            + " is not known to this cluster: the ConfigNodes' metadata is older than this node."
+            + " Restore a newer cn_system_dir, or start this node with an empty directory. See"
+            + " docs/recovery.md.";
   }
 
   private static String taken(String kind, int id, String addresses) {

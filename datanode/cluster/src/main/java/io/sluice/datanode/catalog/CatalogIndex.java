@@ -241,6 +241,11 @@ public final class CatalogIndex {
     return databaseOf(String.join(".", pattern.fixedNodes())).isPresent();
   }
 
+  /** Whether the region is one of {@link #hosted}. */
+  public boolean knows(UUID region) {
+    return places.containsKey(region) || pendingDrops.containsKey(region);
+  }
+
   /** Where a region is; empty when the catalog does not have it. */
   public Optional<Place> place(UUID region) {
     return Optional.ofNullable(places.get(region));

@@ -32,6 +32,7 @@ public final class ClusterMembership {
   private final Options options;
   private final ConfigNodeClient configNode;
   private final MembershipFile file;
+  private final MetadataVersionsFile versions;
 
   /**
    * @param dataFolder holds the membership file
@@ -62,19 +63,23 @@ public final class ClusterMembership {
     this.options = options;
     this.configNode = configNode;
     this.file = new MembershipFile(options.dataFolder());
+    this.versions = new MetadataVersionsFile(options.dataFolder());
   }
 
   /**
    * Registers, trying until a ConfigNode answers, and remembers the answer in the data folder.
    *
+   * @param storedPipeTableVersion the highest version in this node's copy of the pipe table
    * @throws StatusException when the cluster refuses this node or its folder: one line that says
    *     what to do
    * @throws IOException when the data folder cannot be read or written
    * @throws InterruptedException when the node is told to stop meanwhile
    */
-  public Joined join() throws StatusException, IOException, InterruptedException {
+  public Joined join(long storedPipeTableVersion)
+      throws StatusException, IOException, InterruptedException {
     Optional<MembershipFile.Membership> known = file.read();
-    RegisterDataNodeResp answer = register(request(known));
+    RegisterDataNodeResp answer =
+        register(request(known).setStoredPipeTableVersion(storedPipeTableVersion));
     if (answer.getStatus().getCode() != StatusCode.SUCCESS) {
       throw new StatusException(answer.getStatus().getCode(), answer.getStatus().getMessage());
     }
@@ -119,7 +124,8 @@ public final class ClusterMembership {
     return null;
   }
 
-  private RegisterDataNodeReq request(Optional<MembershipFile.Membership> known) {
+  private RegisterDataNodeReq request(Optional<MembershipFile.Membership> known)
+      throws IOException {
     int id = known.map(MembershipFile.Membership::nodeId).orElse(NO_ID);
     RegisterDataNodeReq request =
         new RegisterDataNodeReq(
@@ -127,6 +133,9 @@ public final class ClusterMembership {
             new DataNodeLocation(id, options.client(), options.internal(), options.regionRaft()));
     request.setProcessId(options.processId()).setFeatureLevel(FeatureLevels.SUPPORTED);
     known.ifPresent(membership -> request.setClusterId(membership.clusterId().toString()));
+    if (known.isPresent()) {
+      versions.read().ifPresent(request::setReceived);
+    }
     return request;
   }
 
@@ -158,6 +167,7 @@ public final class ClusterMembership {
             + answered.clusterId()
             + " and call it "
             + answered.nodeId()
-            + ": start with another data folder, or correct dn_seed_config_node");
+            + ": start with another data folder, or correct "
+            + Parameters.DN_TARGETS.key());
   }
 }

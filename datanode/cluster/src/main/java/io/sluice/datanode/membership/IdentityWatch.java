@@ -3,6 +3,7 @@ package io.sluice.datanode.membership;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.DaemonThreads;
 import io.sluice.common.time.MonotonicClock;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -23,6 +24,7 @@ public final class IdentityWatch implements AutoCloseable {
   private final MonotonicClock clock;
   private final Consumer<String> onRefused;
   private final AtomicLong heardAtMs;
+  private final Semaphore checkRequests = new Semaphore(0);
   private final Thread thread;
   private volatile boolean closed;
 
@@ -69,18 +71,25 @@ public final class IdentityWatch implements AutoCloseable {
     heardAtMs.set(clock.nowMs());
   }
 
+  /** Asks a ConfigNode now whether the registration is still valid. Returns at once. */
+  public void checkNow() {
+    checkRequests.release();
+  }
+
   private void run() {
     try {
-      while (!closed && !refused()) {
-        TimeUnit.MILLISECONDS.sleep(options.lookEveryMs());
+      boolean requested = false;
+      while (!closed && !refused(requested)) {
+        requested = checkRequests.tryAcquire(options.lookEveryMs(), TimeUnit.MILLISECONDS);
+        requested |= checkRequests.drainPermits() > 0;
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // closed
     }
   }
 
-  private boolean refused() {
-    if (clock.nowMs() - heardAtMs.get() < options.silenceMsMax()) {
+  private boolean refused(boolean requested) {
+    if (!requested && clock.nowMs() - heardAtMs.get() < options.silenceMsMax()) {
       return false;
     }
     try {

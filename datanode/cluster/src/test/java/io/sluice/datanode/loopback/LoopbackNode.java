@@ -113,7 +113,7 @@ public abstract class LoopbackNode {
                     PROCESS_ID,
                     20),
                 client)
-            .join();
+            .join(0);
     id = joined.nodeId();
     tasks = closing(new BackgroundTasks(id, WallClock.SYSTEM));
     executor = Executors.newScheduledThreadPool(2);
@@ -161,7 +161,7 @@ public abstract class LoopbackNode {
                 new InternalService.Ports(
                     catalog,
                     local,
-                    heartbeats::incrementAndGet,
+                    heartbeat -> heartbeats.incrementAndGet(),
                     peers,
                     pipes,
                     tasks,

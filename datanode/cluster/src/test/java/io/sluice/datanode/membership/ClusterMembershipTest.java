@@ -70,7 +70,7 @@ class ClusterMembershipTest {
                   port * 7L,
                   20),
               client)
-          .join();
+          .join(0);
     }
   }
 

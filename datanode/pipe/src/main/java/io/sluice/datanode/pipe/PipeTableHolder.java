@@ -81,7 +81,10 @@ public final class PipeTableHolder implements PipeControl {
     PipeTableHolder holder = new PipeTableHolder(sender, stored, dropped, baselines, clock);
     sender.whenTold(dropped::told);
     sender.keepReceiversIn(file.resolveSibling("receivers"));
-    dropped.untold().forEach(pipe -> sender.drop(PipeConverter.spec(pipe)));
+    for (PipeInfo pipe : dropped.untold()) {
+      baselines.drop(pipe.getNumber());
+      sender.drop(PipeConverter.spec(pipe));
+    }
     PipeTable table = stored.read().orElse(null);
     if (table != null) {
       holder.known = KnownPipes.of(table.getVersion(), PipeConverter.known(table));

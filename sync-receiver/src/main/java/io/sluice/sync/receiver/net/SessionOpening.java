@@ -23,6 +23,11 @@ import java.util.UUID;
  * What became of a handshake: reads what the targets remember, decides, writes the new checkpoint.
  */
 sealed interface SessionOpening {
+  /** The remedy for a pipe number that was used before; each new pipe gets the next number. */
+  String RESTORED_SENDER =
+      ". If the sender was restored from a backup, drop the pipe and create it again, repeatedly if"
+          + " necessary.";
+
   record Refused(Refusal code, String text) implements SessionOpening {}
 
   /**
@@ -71,12 +76,28 @@ sealed interface SessionOpening {
               + hello.pipeNumber()
               + " is below "
               + old.knownPipeNumber()
-              + ", which has shipped from this source");
+              + ", which has shipped from this source"
+              + RESTORED_SENDER);
+    }
+    if (former != null
+        && former.pipeNumber() == hello.pipeNumber()
+        && former.pipe().createdAtMs() != hello.pipeCreatedAtMs()) {
+      // The positions here are another pipe's, which may have left out what this one must send.
+      return new Refused(
+          Refusal.OLD_PIPE,
+          "pipe number "
+              + hello.pipeNumber()
+              + " of this source belongs to another pipe, "
+              + former.pipe().name()
+              + RESTORED_SENDER);
     }
     if (decided instanceof Handshake.Dropped dropped) {
       return new Refused(
           Refusal.OLD_PIPE,
-          "pipe number " + dropped.pipeNumber() + " of this source has been dropped");
+          "pipe number "
+              + dropped.pipeNumber()
+              + " of this source has been dropped"
+              + RESTORED_SENDER);
     }
     if (decided instanceof Handshake.Deposed) {
       return new Refused(

@@ -41,6 +41,7 @@ import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -74,7 +75,7 @@ public final class InternalService extends RegionCalls {
   public record Ports(
       CatalogCache catalog,
       RegionRoutes.Local local,
-      Runnable onHeartbeat,
+      Consumer<HeartbeatReq> onHeartbeat,
       PeerReplicas peers,
       PipeControl pipes,
       TaskTable tasks,
@@ -130,7 +131,7 @@ public final class InternalService extends RegionCalls {
                     + ", not to "
                     + req.getClusterId());
           }
-          ports.onHeartbeat().run();
+          ports.onHeartbeat().accept(req);
           ports.catalog().features().update(req);
           ports.catalog().heard(req.getCatalogVersion());
           ports.pipes().heard(req.getPipeTableVersion());

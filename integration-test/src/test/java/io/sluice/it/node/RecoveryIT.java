@@ -1,0 +1,88 @@
+package io.sluice.it.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import io.sluice.common.Patience;
+import io.sluice.common.file.DurableFiles;
+import io.sluice.it.Build;
+import io.sluice.it.LiveFiles;
+import io.sluice.it.Meters;
+import io.sluice.it.Sql;
+import io.sluice.it.TestClusters;
+import io.sluice.tools.local.LocalCluster;
+import io.sluice.tools.local.LocalNode;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The procedures of {@code docs/recovery.md} that concern the metadata. */
+class RecoveryIT {
+  @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
+
+  @Test
+  void olderMetadataIsRejectedUntilAcceptedAndItsPasswordCanBeReset() throws Exception {
+    LocalCluster cluster = CLUSTERS.named("restored").start(1, 1);
+    LocalNode configNode = cluster.configNodes().get(0);
+    LocalNode dataNode = cluster.dataNodes().get(0);
+    Path metadata = configNode.home().resolve("data");
+    Path backup = CLUSTERS.folder().resolve("backup");
+    try (Sql sql = Sql.at(dataNode)) {
+      sql.run("INSERT INTO root.early.d(time,s) VALUES (1,1)");
+      configNode.pause();
+      copy(metadata, backup);
+      configNode.resume();
+      sql.run("INSERT INTO root.late.d(time,s) VALUES (1,1)");
+    }
+
+    configNode.stop();
+    DurableFiles.deleteTree(metadata);
+    copy(backup, metadata);
+    configNode.start();
+    Patience.await().until(() -> !dataNode.alive());
+    assertThatIOException().isThrownBy(dataNode::start).withMessageContaining("is older than");
+
+    configNode.stop();
+    resetPassword(configNode, "new secret");
+    Files.delete(dataNode.home().resolve("data/datanode/system/metadata-versions"));
+    configNode.start();
+    dataNode.start();
+
+    try (Sql sql = Sql.as("root", "new secret", dataNode)) {
+      assertThat(sql.table("SELECT s FROM root.*.d").columns()).contains("root.early.d.s");
+    }
+    int metricsPort = dataNode.port("dn_metric_prometheus_reporter_port");
+    Patience.await().until(() -> Meters.at(metricsPort).sum("sluice_unknown_regions") == 1);
+    assertThat(dataNode.home().resolve("logs/datanode/node.log"))
+        .content()
+        .contains("of database root.late is on disk");
+  }
+
+  private static void resetPassword(LocalNode node, String password) throws Exception {
+    ProcessBuilder command =
+        new ProcessBuilder(
+            Build.root().resolve("sluice").toString(),
+            "reset-password",
+            "--home",
+            node.home().toString());
+    command.environment().putAll(Build.environment());
+    Process process = command.redirectErrorStream(true).start();
+    try (OutputStream input = process.getOutputStream()) {
+      input.write((password + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor()).as(output).isZero();
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    for (Path file : LiveFiles.below(from)) {
+      Path target = to.resolve(from.relativize(file));
+      Files.createDirectories(target.getParent());
+      Files.copy(file, target);
+    }
+  }
+}
