@@ -343,6 +343,8 @@ struct RegisterDataNodeResp {
   3: optional i32 nodeId
   4: optional Catalog catalog
   5: optional PipeTable pipes
+  /** UUIDs of the shared logs that the node has created and must therefore have on disk. Absent before 0.3.0. */
+  6: optional list<string> sharedLogs
 }
 
 struct NodeState {

@@ -14,6 +14,7 @@ import io.sluice.confignode.core.command.CheckedRegistration;
 import io.sluice.confignode.core.command.NodeCommand;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.MetadataRecord;
+import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.raft.Decider;
 import io.sluice.confignode.raft.MetadataGroup;
 import io.sluice.confignode.raft.NotLeadingException;
@@ -97,7 +98,16 @@ final class Registration {
         .setClusterId(ImageConverter.clusterId(decided.image()))
         .setNodeId(id)
         .setCatalog(CatalogConverter.whole(image).setFeatures(features))
-        .setPipes(ImageConverter.pipeTable(image));
+        .setPipes(ImageConverter.pipeTable(image))
+        .setSharedLogs(sharedLogsCreatedBy(id, image));
+  }
+
+  private static List<String> sharedLogsCreatedBy(int dataNode, ClusterImage image) {
+    return image.databases().regions().values().stream()
+        .filter(Region::sharedLog)
+        .filter(log -> log.replicas().contains(dataNode) && !log.unconfirmed().contains(dataNode))
+        .map(log -> log.uuid().toString())
+        .toList();
   }
 
   private static OptionalLong processId(boolean said, long id) {

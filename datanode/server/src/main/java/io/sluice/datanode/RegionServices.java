@@ -104,9 +104,11 @@ final class RegionServices {
 
   /**
    * Tells the host which regions the cluster expects here, so that one whose folder has disappeared
-   * counts as failed. Regions in shared logs are created at their first use.
+   * counts as failed. Regions in shared logs are created at their first use, so only their logs are
+   * expected.
    */
   private static void expectRegions(ClusterMembership.Joined joined, RegionHost host) {
+    joined.sharedLogs().forEach(host::expect);
     for (RegionInfo region : joined.catalog().getRegions()) {
       boolean madeHere =
           !region.isSetLog()

@@ -62,6 +62,25 @@ class RecoveryIT {
         .contains("of database root.late is on disk");
   }
 
+  @Test
+  void aMissingDataDirectoryIsReportedWithItsRemedy() throws Exception {
+    LocalNode node = CLUSTERS.named("unmounted").addStandalone();
+    node.start();
+    try (Sql sql = Sql.at(node)) {
+      sql.run("INSERT INTO root.a.d(time,s) VALUES (1,1)");
+    }
+    node.stop();
+    DurableFiles.deleteTree(node.home().resolve("data/datanode/data"));
+    node.start();
+
+    try (Sql sql = Sql.at(node)) {
+      Patience.await()
+          .untilAsserted(
+              () -> assertThat(sql.table("SHOW REGIONS").only("Message")).contains("mounted"));
+      assertThat(sql.refusal("INSERT INTO root.a.d(time,s) VALUES (2,1)")).contains("mounted");
+    }
+  }
+
   private static void resetPassword(LocalNode node, String password) throws Exception {
     ProcessBuilder command =
         new ProcessBuilder(

@@ -92,4 +92,9 @@ public interface LocalRegions {
    * that.
    */
   void delete(UUID id) throws StatusException;
+
+  /** Returns why the region, or the shared log that it belongs to, cannot be opened here. */
+  default Optional<String> failure(UUID region) {
+    return Optional.ofNullable(failed().get(region));
+  }
 }

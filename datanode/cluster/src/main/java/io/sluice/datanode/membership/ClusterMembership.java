@@ -14,6 +14,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -56,8 +57,10 @@ public final class ClusterMembership {
   /**
    * @param catalog databases, regions and nodes
    * @param pipes the pipe table, null when the ConfigNode sent none
+   * @param sharedLogs those that this node has created and must have on disk
    */
-  public record Joined(UUID clusterId, int nodeId, Catalog catalog, PipeTable pipes) {}
+  public record Joined(
+      UUID clusterId, int nodeId, Catalog catalog, PipeTable pipes, List<UUID> sharedLogs) {}
 
   public ClusterMembership(Options options, ConfigNodeClient configNode) {
     this.options = options;
@@ -92,7 +95,12 @@ public final class ClusterMembership {
       file.write(now);
     }
     LOG.info("DataNode {} of cluster {}", now.nodeId(), now.clusterId());
-    return new Joined(now.clusterId(), now.nodeId(), answer.getCatalog(), answer.getPipes());
+    List<UUID> sharedLogs =
+        answer.isSetSharedLogs()
+            ? answer.getSharedLogs().stream().map(UUID::fromString).toList()
+            : List.of();
+    return new Joined(
+        now.clusterId(), now.nodeId(), answer.getCatalog(), answer.getPipes(), sharedLogs);
   }
 
   /**

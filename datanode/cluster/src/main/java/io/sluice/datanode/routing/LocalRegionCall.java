@@ -180,7 +180,7 @@ public final class LocalRegionCall implements RegionCall {
   }
 
   public ElsewhereException elsewhere() {
-    String failure = local.regions().failed().get(id);
+    String failure = local.regions().failure(id).orElse(null);
     return failure == null
         ? ElsewhereException.notHere(id, leaderElsewhere())
         : ElsewhereException.failed(id, "on DataNode " + local.nodeId() + ": " + failure);

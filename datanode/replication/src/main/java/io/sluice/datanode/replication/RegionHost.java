@@ -238,6 +238,13 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
   }
 
   @Override
+  public Optional<String> failure(UUID region) {
+    return LocalRegions.super
+        .failure(region)
+        .or(() -> sharedLogs.logOf(region).flatMap(failed::reason));
+  }
+
+  @Override
   public Optional<String> catchingUp(UUID id) {
     return failed.catchingUp(id);
   }
@@ -252,7 +259,8 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
           id,
           "it has no folder in "
               + folders.regions()
-              + " any more: look whether that is the folder it was, and is mounted");
+              + " any more. Check that dn_data_dirs is correct and mounted, or restore it. See"
+              + " docs/recovery.md.");
     }
   }
 

@@ -36,6 +36,11 @@ final class SharedLogs {
     this.places = places;
   }
 
+  /** Empty for a region that is unknown or has a log of its own. */
+  Optional<UUID> logOf(UUID region) {
+    return places.apply(region).map(SharedLogPlace::log);
+  }
+
   /** See {@link LocalRegions#use}. */
   Optional<LocalRegion> use(UUID id) {
     return here(id).or(() -> places.apply(id).flatMap(place -> begin(id, place)));
