@@ -1,0 +1,202 @@
+package io.sluice.tools.storm.model;
+
+import static io.sluice.tools.storm.model.WriteVersion.DELETED;
+import static io.sluice.tools.storm.model.WriteVersion.NONE;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The possible states of one point, or of neighbouring points with the same history. Parameters
+ * named {@code certain} are false for an operation that may or may not have taken effect.
+ * Parameters named {@code sent} say whether the current pipe sends the operation. Not thread-safe.
+ */
+final class PointState {
+  /** One possibility: the edge's value, and the cloud's value once the pipe has caught up. */
+  private record Pair(WriteVersion edge, WriteVersion cloud) {}
+
+  private Set<Pair> pairs = Set.of(new Pair(NONE, NONE));
+
+  /** Other values that the cloud may have until the pipe has caught up. */
+  private final Set<WriteVersion> inTransit = new HashSet<>();
+
+  /** What the edge's files may still contain, including overwritten values and deletions. */
+  private final Set<WriteVersion> stored = new HashSet<>();
+
+  /** Values from the cloud's own clients. A pipe can overwrite them but cannot delete them. */
+  private final Set<WriteVersion> writtenAtCloud = new HashSet<>();
+
+  /** Whether a TTL has applied to the edge's value, so that its file may be removed at any time. */
+  private boolean expired;
+
+  private boolean editedAtCloud;
+
+  PointState copy() {
+    PointState copy = new PointState();
+    copy.pairs = pairs;
+    copy.inTransit.addAll(inTransit);
+    copy.stored.addAll(stored);
+    copy.writtenAtCloud.addAll(writtenAtCloud);
+    copy.expired = expired;
+    copy.editedAtCloud = editedAtCloud;
+    return copy;
+  }
+
+  boolean sameAs(PointState other) {
+    return pairs.equals(other.pairs)
+        && inTransit.equals(other.inTransit)
+        && stored.equals(other.stored)
+        && writtenAtCloud.equals(other.writtenAtCloud)
+        && expired == other.expired
+        && editedAtCloud == other.editedAtCloud;
+  }
+
+  void write(WriteVersion version, boolean certain, boolean sent) {
+    stored.add(version);
+    expired &= !certain;
+    advance(certain, pair -> Stream.of(new Pair(version, sent ? version : pair.cloud())));
+  }
+
+  void delete(boolean certain, boolean sent) {
+    stored.add(DELETED);
+    advance(
+        certain,
+        pair -> {
+          if (pair.edge().hasValues()) {
+            Pair deleted = new Pair(DELETED, pair.cloud());
+            return sent ? deleteThroughPipe(deleted) : Stream.of(deleted);
+          }
+          // The edge records a deletion only if the series exists, which this point does not show.
+          return sent ? Stream.concat(Stream.of(pair), deleteThroughPipe(pair)) : Stream.of(pair);
+        });
+  }
+
+  /** The edge's database is gone, and with it everything that a later pipe could send. */
+  void dropDatabase() {
+    stored.clear();
+    expired = false;
+    advance(true, pair -> Stream.of(new Pair(NONE, pair.cloud())));
+  }
+
+  /** A TTL hides the point at the edge. The current pipe must still deliver it. */
+  void expire() {
+    expired = true;
+  }
+
+  /** A client of the cloud writes {@code version}, or deletes the point if that is NONE. */
+  void editAtCloud(WriteVersion version) {
+    writtenAtCloud.clear();
+    if (version.hasValues()) {
+      writtenAtCloud.add(version);
+    }
+    editedAtCloud = true;
+    advance(true, pair -> Stream.of(new Pair(pair.edge(), version)));
+    inTransit.clear();
+  }
+
+  /** A new pipe sends the edge's files in the order in which they were written. */
+  void sendHistory(boolean syncDeletions, boolean certain) {
+    Set<WriteVersion> passing = new HashSet<>(stored);
+    if (passing.remove(DELETED) && syncDeletions) {
+      passing.add(NONE);
+      passing.addAll(writtenAtCloud);
+    }
+    advance(
+        certain,
+        pair -> {
+          if (pair.edge().hasValues() && !expired) {
+            return Stream.of(new Pair(pair.edge(), pair.edge()));
+          }
+          if (pair.edge().equals(DELETED) && syncDeletions && !expired) {
+            return deleteThroughPipe(pair);
+          }
+          // Deleted values are sent unless a merge has removed them. Expired history is optional.
+          return Stream.concat(Stream.of(pair), withCloud(pair, passing));
+        });
+    inTransit.addAll(passing);
+  }
+
+  /**
+   * A new pipe with SyncDelOp starts after this point. It may send an earlier deletion of the whole
+   * series, but that must not remove a value that the edge still has.
+   */
+  void sendSeriesDeletions() {
+    if (stored.contains(DELETED)) {
+      advance(
+          false,
+          pair -> pair.cloud().equals(pair.edge()) ? Stream.empty() : deleteThroughPipe(pair));
+    }
+  }
+
+  /** After a failure a sender may repeat files, which undoes what the cloud's clients changed. */
+  void mayRepeatHistory(boolean syncDeletions) {
+    if (editedAtCloud) {
+      sendHistory(syncDeletions, false);
+    }
+  }
+
+  /** RETRY PIPE or REPAIR PIPE sends the edge's current value. */
+  void sendCurrentValue() {
+    advance(
+        !expired,
+        pair -> Stream.of(pair.edge().hasValues() ? new Pair(pair.edge(), pair.edge()) : pair));
+  }
+
+  /** What is in transit may never arrive, so the cloud may keep any intermediate value. */
+  void abandonTransfer() {
+    Set<WriteVersion> intermediate = Set.copyOf(inTransit);
+    advance(false, pair -> withCloud(pair, intermediate));
+  }
+
+  void caughtUp() {
+    inTransit.clear();
+  }
+
+  /** Returns the versions that a query may return; at the cloud, once the pipe has caught up. */
+  List<WriteVersion> candidates(Side side, boolean hasTtl) {
+    Stream<WriteVersion> versions = pairs.stream().map(pair -> at(side, pair));
+    if (side == Side.EDGE && expired) {
+      versions = hasTtl ? Stream.of(NONE) : Stream.concat(versions, Stream.of(NONE));
+    }
+    return versions.distinct().toList();
+  }
+
+  /** Keeps the possibilities that agree with a query result. */
+  void observe(Side side, List<WriteVersion> matching) {
+    if (side == Side.CLOUD || !expired) {
+      pairs = Set.copyOf(pairs.stream().filter(pair -> matching.contains(at(side, pair))).toList());
+    }
+  }
+
+  private static WriteVersion at(Side side, Pair pair) {
+    return side == Side.EDGE ? pair.edge() : pair.cloud();
+  }
+
+  /** An overwritten value of the cloud's own clients returns unless a merge has removed it. */
+  private Stream<Pair> deleteThroughPipe(Pair pair) {
+    if (writtenAtCloud.contains(pair.cloud())) {
+      return Stream.of(pair);
+    }
+    return Stream.concat(Stream.of(new Pair(pair.edge(), NONE)), withCloud(pair, writtenAtCloud));
+  }
+
+  private static Stream<Pair> withCloud(Pair pair, Set<WriteVersion> versions) {
+    return versions.stream().map(version -> new Pair(pair.edge(), version));
+  }
+
+  private void advance(boolean certain, Function<Pair, Stream<Pair>> effect) {
+    Set<Pair> next = new HashSet<>(certain ? Set.of() : pairs);
+    for (Pair before : pairs) {
+      for (Pair after : effect.apply(before).toList()) {
+        next.add(after);
+        if (!after.cloud().equals(before.cloud())) {
+          inTransit.add(before.cloud());
+        }
+      }
+    }
+    pairs = Set.copyOf(next);
+  }
+}

@@ -1,0 +1,334 @@
+package io.sluice.tools.storm.model;
+
+import static io.sluice.tools.storm.model.Side.CLOUD;
+import static io.sluice.tools.storm.model.Side.EDGE;
+import static io.sluice.tools.storm.model.StormModel.FUTURE_MS;
+import static io.sluice.tools.storm.model.StormModel.PAST_MS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.tsfile.enums.TSDataType;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A query result is written as one character for each millisecond: the name of the write whose
+ * value it has, or a dot for no point.
+ */
+class StormModelTest {
+  private static final String DATABASE = "root.db";
+  private static final String DEVICE = DATABASE + ".plain";
+  private static final String SERIES = DEVICE + ".s0";
+
+  private final StormModel model = new StormModel();
+  private final Map<Character, WriteVersion> versions = new HashMap<>();
+  private long firstMs = PAST_MS;
+
+  @Test
+  void acknowledgedWritesAndDeletionsAllowExactlyOneResult() throws Exception {
+    write('a', 0, 4);
+    write('b', 1, 3);
+    model.deletePoints(SERIES, times(2, 3), true);
+
+    rejects(EDGE, "ab..", "aa.a", "abba", "ab.aa", "");
+    sees(EDGE, "ab.a");
+  }
+
+  @Test
+  void aViolationNamesThePointAndTheWrites() {
+    write('a', 0, 1);
+    write('b', 0, 1);
+
+    assertThatThrownBy(() -> sees(EDGE, "a"))
+        .hasMessageMatching(
+            SERIES + " at " + PAST_MS + ": the edge has .* \\(from a\\), expected .* \\(from b\\)");
+  }
+
+  @Test
+  void rejectsRepeatedPointsForeignValuesAndUnknownSeries() throws Exception {
+    write('a', 0, 1);
+    Object value = versions.get('a').valueAt(PAST_MS);
+    SeriesComparison twice = model.compare(EDGE, SERIES);
+    twice.point(PAST_MS, value);
+
+    assertThatThrownBy(() -> twice.point(PAST_MS, value)).hasMessageContaining("twice");
+    assertThatThrownBy(() -> model.compare(EDGE, SERIES).point(PAST_MS, 0.5))
+        .hasMessageContaining("never written");
+    assertThatThrownBy(() -> model.compare(EDGE, DEVICE + ".s1"))
+        .isInstanceOf(ViolationException.class);
+  }
+
+  @Test
+  void anUnansweredWriteMayHaveAnyOfItsPointsButTheyMustThenStay() throws Exception {
+    createPipe(0, true);
+    write('a', 0, 2);
+    model.write(batch('b', 0, 4), false);
+
+    rejects(EDGE, ".abb");
+    sees(EDGE, "ab.b");
+    rejects(EDGE, "aa.b", "bb.b", "ab..", "abbb");
+    rejects(CLOUD, "aa.b", "bb.b", "ab..", "abbb");
+    sees(CLOUD, "ab.b");
+  }
+
+  @Test
+  void anUnansweredDeletionMustHaveTheSameEffectOnBothSides() throws Exception {
+    createPipe(0, true);
+    write('a', 0, 2);
+    model.deletePoints(SERIES, Interval.ALL, false);
+
+    sees(CLOUD, "a.");
+    rejects(EDGE, "aa", "..");
+    sees(EDGE, "a.");
+  }
+
+  @Test
+  void wildcardsMatchWholeNodes() {
+    for (String device : List.of("root.a.d", "root.b.d", "root.ab.e")) {
+      model.newBatch("w", device, List.of("s0", "s1"), times(0, 1), 0);
+    }
+
+    assertThat(model.seriesMatching("root.*.d.s0")).containsExactly("root.a.d.s0", "root.b.d.s0");
+    assertThat(model.seriesMatching("root.a.**")).containsExactly("root.a.d.s0", "root.a.d.s1");
+    assertThat(model.seriesMatching("root.**.s1")).hasSize(3);
+    assertThat(model.seriesMatching("root.*.s1")).isEmpty();
+  }
+
+  @Test
+  void aPipeSendsHistoryAndNewWritesFromItsStartTime() throws Exception {
+    write('a', 0, 3);
+    createPipe(1, true);
+    write('b', 2, 4);
+
+    rejects(CLOUD, "aabb", "..bb", ".aab");
+    sees(CLOUD, ".abb");
+  }
+
+  @Test
+  void withoutSyncDelOpTheCloudGetsAndKeepsDeletedPoints() throws Exception {
+    createPipe(0, false);
+    write('a', 0, 2);
+    model.deletePoints(SERIES, times(0, 1), true);
+    model.dropDatabase(DATABASE);
+
+    sees(EDGE, "");
+    rejects(CLOUD, ".a", "");
+    sees(CLOUD, "aa");
+  }
+
+  @Test
+  void aNewPipeWithoutSyncDelOpMaySendPointsThatWereDeletedBeforeIt() throws Exception {
+    write('a', 0, 3);
+    model.deletePoints(SERIES, times(0, 2), true);
+    createPipe(0, false);
+
+    rejects(CLOUD, "a..");
+    sees(CLOUD, "a.a");
+  }
+
+  @Test
+  void aNewPipeWithSyncDelOpSendsEarlierDeletions() throws Exception {
+    deliver('a', 2, false);
+    model.deletePoints(SERIES, times(0, 1), true);
+    replacePipe(0, true);
+
+    rejects(CLOUD, "aa");
+    sees(CLOUD, ".a");
+  }
+
+  @Test
+  void aDroppedPipeMayHaveSentAnyPartOfWhatWasInTransit() throws Exception {
+    deliver('a', 1, true);
+    write('b', 0, 3);
+    write('c', 2, 4);
+    replacePipe(3, true);
+
+    rejects(CLOUD, ".bbc", "abb.");
+    sees(CLOUD, "a.bc");
+  }
+
+  @Test
+  void aDeletedSeriesLosesThePointsThatAnEarlierPipeSent() throws Exception {
+    deliver('a', 1, true);
+    replacePipe(1, true);
+    model.deleteSeries(SERIES);
+    write('b', 1, 2);
+
+    rejects(CLOUD, "ab");
+    sees(CLOUD, ".b");
+  }
+
+  @Test
+  void aDeletionOfPointsIsLimitedToThePipesTimes() throws Exception {
+    deliver('a', 2, true);
+    replacePipe(1, true);
+    model.deletePoints(SERIES, Interval.ALL, true);
+
+    rejects(CLOUD, "..", "aa");
+    sees(CLOUD, "a.");
+  }
+
+  @Test
+  void aNewPipeMustNotRepeatADeletionOverPointsThatItDoesNotSendAgain() throws Exception {
+    write('a', 0, 1);
+    model.deleteSeries(SERIES);
+    deliver('b', 2, true);
+    replacePipe(1, true);
+
+    rejects(CLOUD, ".b");
+    sees(CLOUD, "bb");
+  }
+
+  @Test
+  void pointsThatExpireBeforeTheyAreSentMustStillReachTheCloud() throws Exception {
+    createPipe(0, true);
+    write('a', 0, 1);
+    model.setTtl(DATABASE);
+    write('b', 1, 2);
+
+    rejects(EDGE, "a.", ".b");
+    sees(EDGE, "");
+    rejects(CLOUD, "a.", ".b");
+    sees(CLOUD, "ab");
+  }
+
+  @Test
+  void pointsThatExpiredBeforeThePipeMayBeSentAndMayReturnAfterUnsetTtl() throws Exception {
+    write('a', 0, 2);
+    model.setTtl(DATABASE);
+    createPipe(0, true);
+    model.unsetTtl(DATABASE);
+    write('b', 2, 3);
+
+    sees(CLOUD, ".ab");
+    sees(EDGE, "aab");
+    sees(EDGE, "..b");
+    rejects(EDGE, "aa.");
+  }
+
+  @Test
+  void aTtlSparesFuturePointsAndEndsWithItsDatabase() throws Exception {
+    firstMs = FUTURE_MS - 1;
+    write('a', 0, 2);
+    model.setTtl(DATABASE);
+    rejects(EDGE, "aa", "..");
+    sees(EDGE, ".a");
+
+    model.dropDatabase(DATABASE);
+    write('b', 0, 1);
+    rejects(EDGE, "");
+    sees(EDGE, "b");
+  }
+
+  @Test
+  void editsAtTheCloudStayUntilTheyAreRepaired() throws Exception {
+    deliver('a', 2, true);
+    model.deleteAtCloud(SERIES, times(0, 1));
+    model.writeAtCloud(batch('c', 1, 3));
+    rejects(CLOUD, "acc", ".ac", ".c.");
+    sees(CLOUD, ".cc");
+
+    model.sendAgain(SERIES);
+    rejects(CLOUD, ".ac", "acc", "aa.");
+    sees(CLOUD, "aac");
+  }
+
+  @Test
+  void aPipeCannotDeleteWhatAClientOfTheCloudWrote() throws Exception {
+    deliver('a', 4, true);
+    model.writeAtCloud(batch('c', 0, 3));
+    write('b', 1, 3);
+    model.deleteSeries(SERIES);
+
+    rejects(CLOUD, ".cc.", "cbc.", "ccca");
+    sees(CLOUD, "cc..");
+  }
+
+  @Test
+  void afterAFaultThePipeMayUndoAnEditAtTheCloud() throws Exception {
+    deliver('a', 3, true);
+    model.deleteAtCloud(SERIES, times(0, 2));
+    model.faultInjected();
+
+    rejects(CLOUD, "aa.");
+    sees(CLOUD, "a.a");
+  }
+
+  @Test
+  void aSeriesMayBeQuarantinedOnlyIfTheCloudCanStillHaveItsOldType() {
+    createPipe(0, true);
+    write('a', 0, 1);
+    write('b', 0, 1);
+    model.newBatch("other", DEVICE, List.of("s1"), times(0, 1), 0);
+    model.deleteSeries(SERIES);
+    model.changeType(SERIES, TSDataType.TEXT);
+    assertThat(model.mayBeQuarantined(SERIES)).isFalse();
+
+    replacePipe(0, false);
+    assertThat(model.mayBeQuarantined(SERIES)).isTrue();
+    assertThat(model.mayBeQuarantined(DEVICE + ".s1")).isFalse();
+  }
+
+  @Test
+  void withoutSyncDelOpUnsentValuesOfAReplacedTypeMayBeSkipped() throws Exception {
+    createPipe(0, false);
+    write('a', 0, 1);
+    model.deleteSeries(SERIES);
+    model.changeType(SERIES, TSDataType.TEXT);
+    write('b', 1, 2);
+
+    assertThat(versions.get('b').valueAt(PAST_MS)).isInstanceOf(String.class);
+    rejects(CLOUD, "a.");
+    sees(CLOUD, ".b");
+  }
+
+  private Interval times(int from, int to) {
+    return new Interval(firstMs + from, firstMs + to);
+  }
+
+  private WriteBatch batch(char name, int from, int to) {
+    WriteBatch batch =
+        model.newBatch(String.valueOf(name), DEVICE, List.of("s0"), times(from, to), 8);
+    versions.put(name, batch.columns().get(0).version());
+    return batch;
+  }
+
+  private void write(char name, int from, int to) {
+    model.write(batch(name, from, to), true);
+  }
+
+  /** Writes the first points and lets a new pipe deliver them. */
+  private void deliver(char name, int count, boolean syncDeletions) {
+    createPipe(0, syncDeletions);
+    write(name, 0, count);
+    model.caughtUp();
+  }
+
+  private void createPipe(int start, boolean syncDeletions) {
+    model.createPipe(new PipeSettings(firstMs + start, syncDeletions));
+  }
+
+  private void replacePipe(int start, boolean syncDeletions) {
+    model.dropPipe();
+    createPipe(start, syncDeletions);
+  }
+
+  private void sees(Side side, String result) throws ViolationException {
+    SeriesComparison comparison = model.compare(side, SERIES);
+    for (int i = 0; i < result.length(); i++) {
+      if (result.charAt(i) != '.') {
+        comparison.point(firstMs + i, versions.get(result.charAt(i)).valueAt(firstMs + i));
+      }
+    }
+    comparison.end();
+  }
+
+  private void rejects(Side side, String... results) {
+    for (String result : results) {
+      assertThatThrownBy(() -> sees(side, result), "%s: '%s'", side, result)
+          .isInstanceOf(ViolationException.class);
+    }
+  }
+}
