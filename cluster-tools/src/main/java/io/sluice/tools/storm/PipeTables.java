@@ -4,6 +4,7 @@ import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
 import io.sluice.tools.local.WrittenPipeTable;
 import io.sluice.tools.storm.PipeBelief.Status;
+import io.sluice.tools.storm.cluster.StormClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,11 +47,11 @@ final class PipeTables {
     for (LocalNode node : cluster.dataNodes()) {
       SortedMap<String, String> shown = shown(node);
       if (!shown.equals(first)) {
-        found.add(FaultSchedule.name(node) + " shows " + shown + ", another one " + first);
+        found.add(node.home().getFileName() + " shows " + shown + ", another one " + first);
       }
       SortedMap<String, String> written = WrittenPipeTable.of(node).statusByName();
       if (!written.equals(first)) {
-        found.add(FaultSchedule.name(node) + " has " + written + ", shown is " + first);
+        found.add(node.home().getFileName() + " has " + written + ", shown is " + first);
       }
     }
     for (PipeBelief belief : beliefs) {

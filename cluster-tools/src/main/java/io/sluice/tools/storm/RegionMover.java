@@ -2,6 +2,8 @@ package io.sluice.tools.storm;
 
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
+import io.sluice.tools.storm.cluster.Refusals;
+import io.sluice.tools.storm.cluster.StormClient;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.Random;

@@ -1,9 +1,10 @@
 package io.sluice.tools.storm;
 
 import io.sluice.cli.time.ElapsedClock;
+import io.sluice.tools.storm.cluster.Refusals;
+import io.sluice.tools.storm.cluster.StormClient;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.apache.iotdb.rpc.IoTDBConnectionException;
 import org.apache.iotdb.rpc.StatementExecutionException;
 
@@ -17,7 +18,6 @@ final class RetriedWrite implements AutoCloseable {
 
   private final InetSocketAddress dataNode;
   private final Refusals refusals;
-  private final AtomicLong slowestAnswerMs;
   private StormClient client;
 
   /** A write of one's own making. */
@@ -26,13 +26,9 @@ final class RetriedWrite implements AutoCloseable {
     void to(StormClient client) throws IoTDBConnectionException, StatementExecutionException;
   }
 
-  /**
-   * @param slowestAnswerMs raised to the longest time that one attempt took to be answered
-   */
-  RetriedWrite(InetSocketAddress dataNode, Refusals refusals, AtomicLong slowestAnswerMs) {
+  RetriedWrite(InetSocketAddress dataNode, Refusals refusals) {
     this.dataNode = dataNode;
     this.refusals = refusals;
-    this.slowestAnswerMs = slowestAnswerMs;
   }
 
   /**
@@ -55,9 +51,7 @@ final class RetriedWrite implements AutoCloseable {
           throw new StuckException(dataNode, e);
         }
       } finally {
-        long tookMs = ElapsedClock.SYSTEM.nowMs() - sentMs;
-        slowestAnswerMs.accumulateAndGet(tookMs, Math::max);
-        refusals.slow(tookMs, dataNode);
+        refusals.slow(ElapsedClock.SYSTEM.nowMs() - sentMs, dataNode);
       }
       TimeUnit.MILLISECONDS.sleep(RETRY_MS);
     }

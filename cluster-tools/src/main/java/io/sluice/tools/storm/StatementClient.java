@@ -3,6 +3,8 @@ package io.sluice.tools.storm;
 import io.sluice.tools.storm.PipeBelief.Answer;
 import io.sluice.tools.storm.PipeBelief.Statement;
 import io.sluice.tools.storm.PipeBelief.Status;
+import io.sluice.tools.storm.cluster.Refusals;
+import io.sluice.tools.storm.cluster.StormClient;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;

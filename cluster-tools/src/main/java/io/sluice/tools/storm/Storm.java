@@ -1,33 +1,63 @@
 package io.sluice.tools.storm;
 
 import io.sluice.cli.time.ElapsedClock;
-import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
-import io.sluice.tools.local.Place;
 import io.sluice.tools.local.ScratchFolder;
 import io.sluice.tools.proxy.ProxyNetwork;
+import io.sluice.tools.storm.cluster.Topology;
+import io.sluice.tools.storm.operation.Activity;
+import io.sluice.tools.storm.operation.Mix;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.Optional;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
 
-/** The whole storm: exits 0 when both sides hold exactly the acknowledged rows, 1 otherwise. */
+/** The storm command: exits 0 if the clusters behaved as the model allows, 1 otherwise. */
 @CommandLine.Command(
     name = "storm",
     mixinStandardHelpOptions = true,
     description =
-        "Kills nodes at random while rows are written and a pipe uploads, then compares every row.")
+        "Runs random operations and faults on an edge and a cloud, and checks both against a model.")
 public final class Storm implements Callable<Integer> {
   private static final int SEEDS = 1_000_000;
+  private static final int DRAWN_WRITERS_MAX = 5;
+
+  @CommandLine.Spec private CommandLine.Model.CommandSpec command;
+
+  @CommandLine.Option(
+      names = "--minutes",
+      defaultValue = "0",
+      description = "Run consecutive seeds until this time has passed; default: one seed.")
+  private int minutes;
+
+  @CommandLine.Option(
+      names = "--steps",
+      defaultValue = "60",
+      description = "activities to draw for each seed; default ${DEFAULT-VALUE}")
+  private int steps;
+
+  @CommandLine.Option(
+      names = "--mix",
+      split = ",",
+      paramLabel = "ACTIVITY",
+      description = "any of ${COMPLETION-CANDIDATES}; default: drawn from the seed")
+  private List<Activity> mix;
+
+  @CommandLine.Option(
+      names = "--standalone",
+      description = "Run each side as one process instead of a cluster.")
+  private boolean standalone;
 
   @CommandLine.Option(
       names = "--kills",
       defaultValue = "20",
-      description = "default ${DEFAULT-VALUE}")
+      description = "the minimum number for each seed; default ${DEFAULT-VALUE}")
   private int kills;
 
   @CommandLine.Option(
@@ -38,14 +68,13 @@ public final class Storm implements Callable<Integer> {
 
   @CommandLine.Option(
       names = "--seed",
-      description = "whom, when and every value; default: drawn and printed")
+      description = "decides every step and value; default: drawn and printed")
   private Long seed;
 
   @CommandLine.Option(
       names = "--writers",
-      defaultValue = "5",
-      description = "that write small batches all the while; default ${DEFAULT-VALUE}")
-  private int writers;
+      description = "that append rows in the background; default: 0 to 5, drawn from the seed")
+  private Integer writers;
 
   @CommandLine.Option(
       names = "--config-nodes",
@@ -76,9 +105,8 @@ public final class Storm implements Callable<Integer> {
 
   @CommandLine.Option(
       names = "--weather",
-      description =
-          "Besides killing, hang nodes (SIGSTOP) and cut them off from each other; Linux.")
-  private boolean faultSchedule;
+      description = "Always mix in pauses (SIGSTOP) and network partitions; Linux.")
+  private boolean weather;
 
   @CommandLine.Option(
       names = "--moves",
@@ -109,18 +137,27 @@ public final class Storm implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    long drawn = seed == null ? ElapsedClock.SYSTEM.nowMs() % SEEDS : seed;
-    out.println("seed " + drawn);
+    long startedMs = ElapsedClock.SYSTEM.nowMs();
+    long next = seed == null ? startedMs % SEEDS : seed;
+    do {
+      if (!run(plan(next++))) {
+        return 1;
+      }
+    } while (ElapsedClock.SYSTEM.nowMs() - startedMs < TimeUnit.MINUTES.toMillis(minutes));
+    return 0;
+  }
+
+  private boolean run(StormPlan plan) throws Exception {
     try (ScratchFolder folder = scratch()) {
       folder.keep();
-      boolean equal = run(folder.path(), plan(drawn));
-      out.println(equal ? "nothing lost, nothing doubled" : "THE STORM FOUND SOMETHING");
-      if (equal && !keep) {
+      boolean passed = new StormRun(plan, out).run(folder.path(), launcher);
+      out.println(passed ? "nothing lost, nothing doubled" : "THE STORM FOUND SOMETHING");
+      if (passed && !keep) {
         folder.forget();
       } else {
         out.println("the nodes' folders stay in " + folder.path());
       }
-      return equal ? 0 : 1;
+      return passed;
     }
   }
 
@@ -130,33 +167,38 @@ public final class Storm implements Callable<Integer> {
         : new ScratchFolder(parent, "sluice-storm");
   }
 
-  private StormPlan plan(long drawn) {
-    return new StormPlan(kills, drawn, points, writers, statementClients, replicas, moves);
+  StormPlan plan(long drawn) {
+    if (configNodes < 1 || dataNodes < 1) {
+      throw usageError("--config-nodes and --data-nodes must be at least 1.");
+    }
+    return new StormPlan(
+        drawn,
+        standalone ? Topology.STANDALONE : new Topology(configNodes, dataNodes, replicas),
+        activities(drawn),
+        steps,
+        kills,
+        points,
+        writers == null ? Mix.randomOf(drawn, "writers").nextInt(DRAWN_WRITERS_MAX + 1) : writers,
+        statementClients,
+        moves);
   }
 
-  private boolean run(Path folder, StormPlan plan) throws Exception {
-    if (!faultSchedule) {
-      return run(folder, plan, Place.LOOPBACK, Optional.empty());
+  private Set<Activity> activities(long drawn) {
+    Set<Activity> activities = mix == null ? Mix.activitiesOf(drawn) : EnumSet.copyOf(mix);
+    if (statementClients > 0) {
+      activities.addAll(List.of(Activity.STOP_PIPE, Activity.REPLACE_PIPE));
     }
-    if (!ProxyNetwork.missing().isEmpty()) {
-      throw new IOException("no weather here: " + ProxyNetwork.missing());
+    if (weather) {
+      activities.addAll(List.of(Activity.PAUSE, Activity.PARTITION));
     }
-    try (ProxyNetwork network = new ProxyNetwork()) {
-      return run(folder, plan, network, Optional.of(network));
+    String missing = ProxyNetwork.missing();
+    if (!missing.isEmpty() && activities.remove(Activity.PARTITION) && (weather || mix != null)) {
+      throw usageError("Cannot partition the network: " + missing + ". Run the storm on Linux.");
     }
+    return activities;
   }
 
-  private boolean run(
-      Path folder, StormPlan plan, Place.Network places, Optional<ProxyNetwork> network)
-      throws Exception {
-    Map<String, String> settings = Map.of("data_replication_factor", Integer.toString(replicas));
-    try (LocalCluster edge = new LocalCluster("edge", folder, launcher, settings, places);
-        LocalCluster cloud = new LocalCluster("cloud", folder, launcher, settings, places)) {
-      edge.start(configNodes, dataNodes);
-      cloud.start(configNodes, dataNodes);
-      return new StormRun(
-              plan, edge, cloud, network.map(to -> new FaultSchedule(to, edge, cloud)), out)
-          .run();
-    }
+  private CommandLine.ParameterException usageError(String message) {
+    return new CommandLine.ParameterException(command.commandLine(), message);
   }
 }

@@ -1,23 +1,58 @@
 package io.sluice.tools.storm;
 
+import io.sluice.tools.storm.cluster.Topology;
+import io.sluice.tools.storm.operation.Activity;
+import java.util.Set;
+import java.util.stream.Collectors;
+
 /**
  * The options of one storm.
  *
+ * @param seed decides every step and every value that is written
+ * @param activities what the seed mixes
+ * @param steps how many activities are drawn
  * @param kills how many times SIGKILL is sent, at least
- * @param seed decides which nodes are killed and when, and every value that is written
- * @param points in the edge before the pipe starts; rounded up to whole tablets; half as many again
- *     are written while nodes are killed
- * @param writers that go on writing all the while, one thread each
- * @param statementClients that issue pipe statements all the while, one thread each; with any, the
- *     pipe that carries the rows is stopped, started and made again too
- * @param replicas of each region
- * @param moves whether replicas are moved between DataNodes all the while
+ * @param points in the edge before the pipe starts
+ * @param writers that append rows in the background, one thread each
+ * @param statementClients that issue pipe statements in the background, one thread each
+ * @param moves whether replicas are moved between DataNodes in the background
  */
 record StormPlan(
-    int kills,
     long seed,
+    Topology topology,
+    Set<Activity> activities,
+    int steps,
+    int kills,
     long points,
     int writers,
     int statementClients,
-    int replicas,
-    boolean moves) {}
+    boolean moves) {
+
+  /** Returns the command that runs the same steps again. */
+  String replayCommand() {
+    String nodes =
+        topology.equals(Topology.STANDALONE)
+            ? " --standalone"
+            : " --config-nodes="
+                + topology.configNodes()
+                + " --data-nodes="
+                + topology.dataNodes()
+                + " --replicas="
+                + topology.replicas();
+    return "./sluice storm --seed="
+        + seed
+        + " --steps="
+        + steps
+        + " --kills="
+        + kills
+        + " --points="
+        + points
+        + " --writers="
+        + writers
+        + nodes
+        + (statementClients > 0 ? " --statement-clients=" + statementClients : "")
+        + (moves ? " --moves" : "")
+        + " --mix="
+        + activities.stream().sorted().map(Activity::toString).collect(Collectors.joining(","));
+  }
+}

@@ -1,20 +1,15 @@
 /**
- * {@code ./sluice storm}: many rows are in an edge, a pipe begins to move them to a cloud, and
- * processes of both are killed (SIGKILL) at random moments and started again while more rows come.
- * At the end both sides must hold exactly the acknowledged rows, by count and value by value.
+ * {@code ./sluice storm}: a black-box check of an edge, a cloud and their pipe against a model. The
+ * nodes are real processes with the shipped configuration (ADR 47).
  *
- * <p>Nouns: {@link io.sluice.tools.storm.StormRun} (the run over two clusters), {@link
- * io.sluice.tools.storm.BulkRows} (rows that follow from a seed, compared without being held),
- * {@link io.sluice.tools.storm.TrickleWriter} (writes on through the kills) and {@link
- * io.sluice.tools.storm.TrickleRows} (what it was acknowledged), {@link
- * io.sluice.tools.storm.FoundRows} (what a cluster gives back), {@link
- * io.sluice.tools.storm.RetriedWrite} (sends a write again until it is acknowledged), {@link
- * io.sluice.tools.storm.Killer} (which nodes are killed, how and when, from a seed), {@link
- * io.sluice.tools.storm.StatementClient} (compares answers of pipe statements with what SHOW says),
- * {@link io.sluice.tools.storm.PipeTender} (stops and remakes the pipe that carries the rows) and
- * {@link io.sluice.tools.storm.RegionMover} (moves replicas).
+ * <p>A {@link io.sluice.tools.storm.StormPlan} holds the options of one seed. {@link
+ * io.sluice.tools.storm.StormRun} starts the clusters (package {@code cluster}) and performs the
+ * steps that the seed draws (package {@code operation}). The steps update the model (package {@code
+ * model}) and compare both sides with it. The first violation ends the run.
  *
- * <p>No deletions: a pipe does not carry them, so which rows the cloud should hold would depend on
- * what had been sent before.
+ * <p>Meanwhile {@link io.sluice.tools.storm.BackgroundClients} keep the clusters busy. A {@link
+ * io.sluice.tools.storm.BackgroundWriter} appends rows, a {@link
+ * io.sluice.tools.storm.StatementClient} compares the answers to pipe statements with what SHOW
+ * says, and a {@link io.sluice.tools.storm.RegionMover} moves replicas.
  */
 package io.sluice.tools.storm;

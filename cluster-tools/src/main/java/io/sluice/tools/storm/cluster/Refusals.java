@@ -1,4 +1,4 @@
-package io.sluice.tools.storm;
+package io.sluice.tools.storm.cluster;
 
 import java.net.InetSocketAddress;
 import java.util.Map;
@@ -8,13 +8,14 @@ import org.apache.iotdb.rpc.StatementExecutionException;
 /**
  * Counts refusals and late answers that clients had while nodes were down, by kind. Thread-safe.
  */
-final class Refusals {
+public final class Refusals {
   private static final int KIND_CHARS_MAX = 110;
   private static final long SLOW_MS = 10_000;
 
   private final Map<String, Integer> countByKind = new TreeMap<>();
+  private long slowestMs;
 
-  synchronized void add(Exception refusal) {
+  public synchronized void add(Exception refusal) {
     String code =
         refusal instanceof StatementExecutionException answered
             ? Integer.toString(answered.getStatusCode())
@@ -25,18 +26,24 @@ final class Refusals {
   }
 
   /** Notes an answer, good or bad, that came late. */
-  synchronized void slow(long tookMs, InetSocketAddress dataNode) {
+  public synchronized void slow(long tookMs, InetSocketAddress dataNode) {
+    slowestMs = Math.max(slowestMs, tookMs);
     if (tookMs >= SLOW_MS) {
       countByKind.merge(
           "(answers from %s after %d s)".formatted(dataNode, tookMs / 1_000), 1, Integer::sum);
     }
   }
 
-  synchronized int total() {
+  /** Returns the longest time that a client has waited for an answer. */
+  public synchronized long slowestMs() {
+    return slowestMs;
+  }
+
+  public synchronized int total() {
     return countByKind.values().stream().mapToInt(Integer::intValue).sum();
   }
 
-  synchronized Map<String, Integer> byKind() {
+  public synchronized Map<String, Integer> byKind() {
     return new TreeMap<>(countByKind);
   }
 }

@@ -1,8 +1,10 @@
-package io.sluice.tools.storm;
+package io.sluice.tools.storm.cluster;
 
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.iotdb.isession.SessionDataSet;
 import org.apache.iotdb.rpc.IoTDBConnectionException;
@@ -10,19 +12,19 @@ import org.apache.iotdb.rpc.StatementExecutionException;
 import org.apache.iotdb.session.Session;
 
 /** A session of the published library with one DataNode; it never retries by itself. */
-record StormClient(Session session) implements AutoCloseable {
+public record StormClient(Session session) implements AutoCloseable {
   private static final int FETCH_ROWS = 10_000;
 
   /** After this the library gives up an answer; far above what anything may take. */
   private static final int ANSWER_MS_MAX = 180_000;
 
-  static final int PIPESINK_ERROR = 1106;
-  static final int PIPE_ERROR = 1107;
+  public static final int PIPESINK_ERROR = 1106;
+  public static final int PIPE_ERROR = 1107;
 
   /** The result of SHOW for a name that does not exist. */
   private static final Set<Integer> ABSENT = Set.of(PIPESINK_ERROR, PIPE_ERROR);
 
-  static StormClient at(InetSocketAddress dataNode) throws IoTDBConnectionException {
+  public static StormClient at(InetSocketAddress dataNode) throws IoTDBConnectionException {
     Session session =
         new Session.Builder()
             .host(dataNode.getHostString())
@@ -38,24 +40,31 @@ record StormClient(Session session) implements AutoCloseable {
     return new StormClient(session);
   }
 
-  /** How many points there are below {@code path}, summed over its series. */
-  long count(String path) throws IoTDBConnectionException, StatementExecutionException {
-    long sum = 0;
-    try (SessionDataSet counts =
-        session.executeQueryStatement("select count(*) from " + path + ".**")) {
-      SessionDataSet.DataIterator at = counts.iterator();
-      int columns = counts.getColumnNames().size();
-      if (at.next()) {
-        for (int column = 1; column <= columns; column++) {
-          sum += at.getLong(column);
+  /** Executes a statement that has no result set. */
+  public void execute(String statement)
+      throws IoTDBConnectionException, StatementExecutionException {
+    session.executeNonQueryStatement(statement);
+  }
+
+  /** Returns the rows of a statement without a time column, each as texts by column name. */
+  public List<Map<String, String>> rows(String query)
+      throws IoTDBConnectionException, StatementExecutionException {
+    List<Map<String, String>> rows = new ArrayList<>();
+    try (SessionDataSet found = session.executeQueryStatement(query)) {
+      SessionDataSet.DataIterator at = found.iterator();
+      while (at.next()) {
+        Map<String, String> row = new LinkedHashMap<>();
+        for (String column : found.getColumnNames()) {
+          row.put(column, at.isNull(column) ? null : at.getString(column));
         }
+        rows.add(row);
       }
     }
-    return sum;
+    return rows;
   }
 
   /** Every row's columns as text, without a time. */
-  List<List<String>> texts(String query)
+  public List<List<String>> texts(String query)
       throws IoTDBConnectionException, StatementExecutionException {
     List<List<String>> rows = new ArrayList<>();
     try (SessionDataSet found = session.executeQueryStatement(query)) {
@@ -73,7 +82,7 @@ record StormClient(Session session) implements AutoCloseable {
   }
 
   /** The rows of SHOW PIPE or SHOW PIPESINK; none when nothing has that name. */
-  List<List<String>> shown(String query)
+  public List<List<String>> shown(String query)
       throws IoTDBConnectionException, StatementExecutionException {
     try {
       return texts(query);

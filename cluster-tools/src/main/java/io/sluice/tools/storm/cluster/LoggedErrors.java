@@ -1,4 +1,4 @@
-package io.sluice.tools.storm;
+package io.sluice.tools.storm.cluster;
 
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;

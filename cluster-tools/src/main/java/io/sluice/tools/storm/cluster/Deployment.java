@@ -1,0 +1,136 @@
+package io.sluice.tools.storm.cluster;
+
+import io.sluice.common.file.ChecksummedText;
+import io.sluice.tools.local.LocalCluster;
+import io.sluice.tools.local.LocalNode;
+import io.sluice.tools.local.Place;
+import io.sluice.tools.proxy.ProxyNetwork;
+import io.sluice.tools.storm.model.Side;
+import io.sluice.tools.storm.model.ViolationException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * An edge and a cloud as local processes. Apart from names, addresses and the replication factor,
+ * the nodes run with the shipped configuration. Only one thread at a time may start or stop nodes.
+ */
+public final class Deployment implements AutoCloseable {
+  private final Topology topology;
+  private final Optional<ProxyNetwork> network;
+  private final Map<Side, LocalCluster> clusters = new EnumMap<>(Side.class);
+
+  /**
+   * Prepares both clusters without starting them.
+   *
+   * @param partitionable whether the nodes reach each other through proxies that can be cut
+   */
+  public Deployment(
+      Topology topology, boolean partitionable, Path folder, LocalNode.Launcher launcher)
+      throws IOException {
+    this.topology = topology;
+    this.network = partitionable ? Optional.of(new ProxyNetwork()) : Optional.empty();
+    Place.Network places = partitionable ? network() : Place.LOOPBACK;
+    Map<String, String> settings =
+        Map.of("data_replication_factor", Integer.toString(topology.replicas()));
+    for (Side side : Side.values()) {
+      clusters.put(side, new LocalCluster(side.toString(), folder, launcher, settings, places));
+    }
+  }
+
+  /** Starts both clusters side by side, and returns when all nodes serve. */
+  public void start() throws IOException, InterruptedException {
+    for (int i = 0; i < topology.configNodes(); i++) {
+      start(List.of(cluster(Side.EDGE).addConfigNode(), cluster(Side.CLOUD).addConfigNode()));
+    }
+    for (int i = 0; i < topology.dataNodes(); i++) {
+      start(List.of(addDataNode(Side.EDGE), addDataNode(Side.CLOUD)));
+    }
+  }
+
+  static void start(List<LocalNode> nodes) throws IOException, InterruptedException {
+    for (LocalNode node : nodes) {
+      node.begin();
+    }
+    for (LocalNode node : nodes) {
+      node.awaitReady();
+    }
+  }
+
+  private LocalNode addDataNode(Side side) throws IOException {
+    LocalCluster cluster = cluster(side);
+    LocalNode node = topology.configNodes() == 0 ? cluster.addStandalone() : cluster.addDataNode();
+    trustClock(node);
+    return node;
+  }
+
+  /**
+   * A new node lets nothing expire during its first hour. This writes the file that a node has
+   * after that hour ({@code docs/formats/trusted-time.md}), so that a TTL has its full effect.
+   */
+  private static void trustClock(LocalNode node) throws IOException {
+    Path system = Files.createDirectories(node.home().resolve("data/datanode/system"));
+    String text = "version=1\ntrusted_ms=" + System.currentTimeMillis() + "\n";
+    Files.write(system.resolve("trusted-time"), ChecksummedText.seal(text));
+  }
+
+  public Topology topology() {
+    return topology;
+  }
+
+  public LocalCluster cluster(Side side) {
+    return clusters.get(side);
+  }
+
+  /** Returns the process with that name. */
+  public LocalNode node(NodeName name) {
+    return cluster(name.side()).nodes().stream()
+        .filter(node -> node.home().endsWith(name.folder()))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  List<LocalNode> nodes(List<NodeName> names) {
+    return names.stream().map(this::node).toList();
+  }
+
+  ProxyNetwork network() {
+    return network.orElseThrow();
+  }
+
+  /** Fails if a process has ended. No fault may be active. */
+  public void requireAlive() throws ViolationException {
+    for (NodeName name : topology.nodes()) {
+      if (!node(name).alive()) {
+        throw new ViolationException(name + " has ended without being killed");
+      }
+    }
+  }
+
+  /** Returns the lines of level ERROR in the logs of all nodes. */
+  public List<String> loggedErrors() throws IOException {
+    List<String> errors = new ArrayList<>();
+    for (LocalCluster cluster : clusters.values()) {
+      errors.addAll(LoggedErrors.of(cluster));
+    }
+    return errors;
+  }
+
+  /** Kills all nodes, which leaves their files as they were when the run ended. */
+  @Override
+  public void close() throws InterruptedException {
+    for (LocalCluster cluster : clusters.values()) {
+      for (LocalNode node : cluster.nodes()) {
+        node.kill9();
+      }
+    }
+    if (network.isPresent()) {
+      network.get().close();
+    }
+  }
+}

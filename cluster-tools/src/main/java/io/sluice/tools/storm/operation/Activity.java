@@ -1,0 +1,74 @@
+package io.sluice.tools.storm.operation;
+
+import java.util.List;
+import java.util.Locale;
+
+/** The kinds of things that a seed can mix. Each draws a short sequence of operations. */
+public enum Activity {
+  WRITE(Scope.ANY_FAULT, 12),
+  DELETE(Scope.ANY_FAULT, 3),
+  RECREATE_SERIES(Scope.ANY_FAULT, 2),
+  RECREATE_DATABASE(Scope.ANY_FAULT, 1),
+  TTL(Scope.ANY_FAULT, 1),
+  FLUSH(Scope.ANY_FAULT, 1),
+  STOP_PIPE(Scope.BRIEF_FAULT, 1),
+  REPLACE_PIPE(Scope.BRIEF_FAULT, 1),
+  AWAIT_PIPE(Scope.NO_FAULT, 2),
+  READ(Scope.NO_FAULT, 2),
+  EDIT_CLOUD(Scope.NO_FAULT, 1),
+  KILL_AFTER_WRITE(Scope.NO_FAULT, 1),
+  KILL(Scope.NO_FAULT, 1),
+  PAUSE(Scope.NO_FAULT, 1),
+  PARTITION(Scope.NO_FAULT, 1);
+
+  /** The worst conditions under which the model can predict an activity, from best to worst. */
+  enum Scope {
+    NO_FAULT,
+    /** Too brief for a DataNode to become Unknown, so no pipe statement can bypass it. */
+    BRIEF_FAULT,
+    ANY_FAULT
+  }
+
+  private final Scope scope;
+  private final int weight;
+
+  Activity(Scope scope, int weight) {
+    this.scope = scope;
+    this.weight = weight;
+  }
+
+  boolean allowedIn(Scope conditions) {
+    return scope.compareTo(conditions) >= 0;
+  }
+
+  /** Returns the relative frequency, before a seed scales it. */
+  int weight() {
+    return weight;
+  }
+
+  List<Operation> draw(Mix mix) {
+    return switch (this) {
+      case WRITE -> List.of(WritePoints.draw(mix, mix.device()));
+      case DELETE -> List.of(DeletePoints.draw(mix, mix.edgeNode(), mix.device()));
+      case RECREATE_SERIES -> DeleteSeries.drawRecreation(mix);
+      case RECREATE_DATABASE -> DeleteDatabase.drawRecreation(mix);
+      case TTL -> ChangeTtl.draw(mix);
+      case FLUSH -> List.of(new FlushMemtables(mix.edgeNode()));
+      case STOP_PIPE -> ChangePipe.drawStop(mix);
+      case REPLACE_PIPE -> ChangePipe.drawReplacement(mix);
+      case AWAIT_PIPE -> List.of(AwaitPipe.draw(mix));
+      case READ -> ReadPoints.drawAfterWrite(mix);
+      case EDIT_CLOUD -> RepairPipe.drawAfterEdit(mix);
+      case KILL_AFTER_WRITE -> KillAfter.draw(mix);
+      case KILL -> List.of(Disruption.drawKill(mix));
+      case PAUSE -> List.of(Disruption.drawPause(mix));
+      case PARTITION -> List.of(Disruption.drawPartition(mix));
+    };
+  }
+
+  /** Returns the name on the command line. */
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+}

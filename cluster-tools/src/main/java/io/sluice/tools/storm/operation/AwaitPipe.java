@@ -1,0 +1,114 @@
+package io.sluice.tools.storm.operation;
+
+import io.sluice.cli.time.ElapsedClock;
+import io.sluice.tools.storm.cluster.NodeName;
+import io.sluice.tools.storm.model.Interval;
+import io.sluice.tools.storm.model.PipeSettings;
+import io.sluice.tools.storm.model.ViolationException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Waits until SHOW PIPES says RUNNING and NORMAL, and the details show nothing left to send. The
+ * model takes that at its word. Quarantined series are handled as the manual tells an operator to.
+ */
+record AwaitPipe(NodeName edge, NodeName cloud) implements Operation {
+  private static final long STALL_MS_MAX = 180_000;
+  private static final long POLL_MS = 100;
+  private static final String SHOW = "SHOW PIPE " + ChangePipe.PIPE;
+
+  static AwaitPipe draw(Mix mix) {
+    return new AwaitPipe(mix.edgeNode(), mix.cloudNode());
+  }
+
+  @Override
+  public String describe() {
+    return edge + ": wait until the pipe has nothing left to send";
+  }
+
+  @Override
+  public void run(Driver driver) throws ViolationException, IOException, InterruptedException {
+    driver.alone(
+        () -> {
+          awaitIdle(driver);
+          driver.model().caughtUp();
+        });
+  }
+
+  private void awaitIdle(Driver driver) throws ViolationException, InterruptedException {
+    List<String> positions = List.of();
+    long movedMs = ElapsedClock.SYSTEM.nowMs();
+    while (true) {
+      List<Map<String, String>> regions =
+          driver.ask(edge, client -> client.rows(SHOW + " DETAILS"));
+      if (regions.stream().allMatch(AwaitPipe::nothingLeft)) {
+        if (regions.stream().allMatch(AwaitPipe::healthy) && shownAsNormal(driver)) {
+          return;
+        }
+        releaseQuarantine(driver);
+      } else if (regions.stream().allMatch(region -> nothingLeft(region) || !hasFeed(region))) {
+        // A region that was never written reports no progress until a FLUSH creates it.
+        driver.attempt(edge, client -> client.execute("FLUSH"));
+      }
+      List<String> now = regions.stream().map(region -> region.get("Position")).toList();
+      if (!now.equals(positions)) {
+        positions = now;
+        movedMs = ElapsedClock.SYSTEM.nowMs();
+      } else if (ElapsedClock.SYSTEM.nowMs() - movedMs > STALL_MS_MAX) {
+        throw new ViolationException("the pipe makes no progress: " + regions);
+      }
+      TimeUnit.MILLISECONDS.sleep(POLL_MS);
+    }
+  }
+
+  private static boolean hasFeed(Map<String, String> region) {
+    return region.get("Position") != null;
+  }
+
+  private static boolean nothingLeft(Map<String, String> region) {
+    return "0".equals(region.get("FilesLeft"))
+        && "0".equals(region.get("UnsealedRows"))
+        && Long.parseLong(region.get("Position")) >= Long.parseLong(region.get("LastDataIndex"));
+  }
+
+  private static boolean healthy(Map<String, String> region) {
+    return region.get("Message").equals("NORMAL") && region.get("Cause").isEmpty();
+  }
+
+  private boolean shownAsNormal(Driver driver) throws ViolationException, InterruptedException {
+    Map<String, String> row = driver.ask(edge, ChangePipe::shown).orElse(Map.of());
+    PipeSettings pipe = driver.model().pipe();
+    String attributes = "SyncDelOp=" + pipe.syncDeletions() + ",";
+    if (!"RUNNING".equals(row.get("Status")) || !row.get("Attributes").startsWith(attributes)) {
+      throw new ViolationException("SHOW PIPES says " + row + ", expected a running " + pipe);
+    }
+    return row.get("Message").equals("NORMAL");
+  }
+
+  /** Deletes each quarantined series at the cloud, and has the pipe send it again. */
+  private void releaseQuarantine(Driver driver) throws ViolationException, InterruptedException {
+    List<Map<String, String>> held =
+        driver.ask(edge, client -> client.rows(SHOW + " QUARANTINE")).stream()
+            .filter(row -> !row.get("State").equals("REJOINING"))
+            .toList();
+    for (Map<String, String> row : held) {
+      String path = row.get("Series");
+      if (!driver.model().mayBeQuarantined(path)) {
+        throw new ViolationException("the pipe holds back data without a type conflict: " + row);
+      }
+      driver.note(path + " is quarantined; deleting it at the cloud and sending it again");
+      driver.ensure(
+          cloud,
+          Statuses.accepting(
+              Statuses.PATH_NOT_EXIST, client -> client.execute("DELETE TIMESERIES " + path)));
+      driver.model().deleteAtCloud(path, Interval.ALL);
+      driver.model().sendAgain(path);
+    }
+    if (!held.isEmpty()) {
+      driver.ensure(
+          edge, client -> client.execute("RETRY PIPE " + ChangePipe.PIPE + " QUARANTINE"));
+    }
+  }
+}

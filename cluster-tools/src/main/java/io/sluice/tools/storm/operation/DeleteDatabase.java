@@ -1,0 +1,47 @@
+package io.sluice.tools.storm.operation;
+
+import io.sluice.tools.storm.cluster.NodeName;
+import io.sluice.tools.storm.model.Interval;
+import io.sluice.tools.storm.model.ViolationException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** DELETE DATABASE at the edge, repeated until it is acknowledged or the database is gone. */
+record DeleteDatabase(NodeName via, String database) implements Operation {
+  /**
+   * Draws a deletion and a write that creates the database again. Often a wildcard deletion follows
+   * immediately at another DataNode, which may not have heard of the new database yet.
+   */
+  static List<Operation> drawRecreation(Mix mix) {
+    String device = mix.device();
+    List<Operation> steps = new ArrayList<>();
+    steps.add(new DeleteDatabase(mix.edgeNode(), Mix.databaseOf(device)));
+    if (mix.percent(30)) {
+      steps.add(ChangeType.draw(mix, device));
+    }
+    WritePoints write = WritePoints.draw(mix, device);
+    steps.add(write);
+    if (mix.percent(50)) {
+      NodeName other = mix.edgeNodeOtherThan(write.via());
+      Interval firstRow = Interval.of(write.times().fromMs(), 1);
+      steps.add(new DeletePoints(other, Mix.inEveryDatabase(device), firstRow));
+    }
+    return steps;
+  }
+
+  private String statement() {
+    return "DELETE DATABASE " + database;
+  }
+
+  @Override
+  public String describe() {
+    return via + ": " + statement();
+  }
+
+  @Override
+  public void run(Driver driver) throws ViolationException, InterruptedException {
+    driver.ensure(
+        via, Statuses.accepting(Statuses.PATH_NOT_EXIST, client -> client.execute(statement())));
+    driver.model().dropDatabase(database);
+  }
+}

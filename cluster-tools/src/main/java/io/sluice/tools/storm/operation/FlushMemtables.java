@@ -1,0 +1,17 @@
+package io.sluice.tools.storm.operation;
+
+import io.sluice.tools.storm.cluster.NodeName;
+import io.sluice.tools.storm.model.ViolationException;
+
+/** FLUSH, which must not change any query result. */
+record FlushMemtables(NodeName via) implements Operation {
+  @Override
+  public String describe() {
+    return via + ": FLUSH";
+  }
+
+  @Override
+  public void run(Driver driver) throws ViolationException, InterruptedException {
+    driver.attempt(via, client -> client.execute("FLUSH"));
+  }
+}

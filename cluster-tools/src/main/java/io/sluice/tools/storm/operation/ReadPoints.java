@@ -1,0 +1,87 @@
+package io.sluice.tools.storm.operation;
+
+import io.sluice.tools.storm.cluster.NodeName;
+import io.sluice.tools.storm.cluster.StormClient;
+import io.sluice.tools.storm.model.SeriesComparison;
+import io.sluice.tools.storm.model.StormModel;
+import io.sluice.tools.storm.model.ViolationException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.iotdb.isession.SessionDataSet;
+import org.apache.iotdb.rpc.IoTDBConnectionException;
+import org.apache.iotdb.rpc.StatementExecutionException;
+
+/** Selects all points of the matching series and compares each with the model. */
+record ReadPoints(NodeName via, String pattern) implements Operation {
+  /** In the client library's numbering, which starts at 1 with the time. */
+  private static final int FIRST_VALUE_COLUMN = 2;
+
+  /** Draws a write, and a query at another DataNode that includes the written device. */
+  static List<Operation> drawAfterWrite(Mix mix) {
+    WritePoints write = WritePoints.draw(mix, mix.device());
+    return List.of(
+        write, new ReadPoints(mix.edgeNodeOtherThan(write.via()), mix.pattern(write.device())));
+  }
+
+  private String query() {
+    int dot = pattern.lastIndexOf('.');
+    return "SELECT " + pattern.substring(dot + 1) + " FROM " + pattern.substring(0, dot);
+  }
+
+  @Override
+  public String describe() {
+    return via + ": " + query();
+  }
+
+  @Override
+  public void run(Driver driver) throws ViolationException, InterruptedException {
+    read(driver);
+  }
+
+  /** Runs the comparison and returns a fingerprint of each series that exists. */
+  Map<String, SeriesFingerprint> read(Driver driver)
+      throws ViolationException, InterruptedException {
+    return driver.ask(via, client -> read(client, driver.model()));
+  }
+
+  private Map<String, SeriesFingerprint> read(StormClient client, StormModel model)
+      throws IoTDBConnectionException, StatementExecutionException, ViolationException {
+    Map<String, SeriesFingerprint> found = new HashMap<>();
+    List<SeriesComparison> comparisons = new ArrayList<>();
+    try (SessionDataSet result = client.session().executeQueryStatement(query())) {
+      List<String> paths = result.getColumnNames().stream().skip(1).toList();
+      for (String path : paths) {
+        comparisons.add(model.compare(via.side(), path));
+        found.put(path, new SeriesFingerprint(model.pipe().startTimeMs()));
+      }
+      SessionDataSet.DataIterator row = result.iterator();
+      while (row.next()) {
+        long timeMs = row.getLong(1);
+        for (int i = 0; i < paths.size(); i++) {
+          if (!row.isNull(FIRST_VALUE_COLUMN + i)) {
+            Object value = value(row, FIRST_VALUE_COLUMN + i);
+            comparisons.get(i).point(timeMs, value);
+            found.get(paths.get(i)).add(timeMs, value);
+          }
+        }
+      }
+    }
+    for (String path : model.seriesMatching(pattern)) {
+      if (!found.containsKey(path)) {
+        comparisons.add(model.compare(via.side(), path));
+      }
+    }
+    for (SeriesComparison comparison : comparisons) {
+      comparison.end();
+    }
+    return found;
+  }
+
+  private static Object value(SessionDataSet.DataIterator row, int column)
+      throws StatementExecutionException {
+    Object value = row.getObject(column);
+    return value instanceof Number || value instanceof Boolean ? value : row.getString(column);
+  }
+}

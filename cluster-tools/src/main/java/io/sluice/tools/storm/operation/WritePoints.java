@@ -1,0 +1,97 @@
+package io.sluice.tools.storm.operation;
+
+import io.sluice.tools.storm.cluster.NodeName;
+import io.sluice.tools.storm.model.Interval;
+import io.sluice.tools.storm.model.Side;
+import io.sluice.tools.storm.model.ViolationException;
+import io.sluice.tools.storm.model.WriteBatch;
+import java.util.List;
+
+/** Writes rows to one device, at the edge or at the cloud. */
+record WritePoints(
+    NodeName via,
+    WriteCall call,
+    String device,
+    List<String> measurements,
+    Interval times,
+    int textLength)
+    implements Operation {
+  /** A text of this length takes about as much room as a number. */
+  static final int SHORT_TEXT_LENGTH = 4;
+
+  private static final int NUMBER_BYTES = 8;
+  private static final int TEXT_LENGTH_MAX = 1 << 20;
+  private static final String TEXT_MEASUREMENT = "s9";
+
+  static WritePoints draw(Mix mix, String device) {
+    WriteCall call = mix.oneOf(List.of(WriteCall.values()));
+    return draw(mix, mix.edgeNode(), call, device, mix.timeMs());
+  }
+
+  static WritePoints draw(Mix mix, NodeName via, WriteCall call, String device, long fromMs) {
+    int bytes = mix.writeBytes();
+    if (mix.longTexts()) {
+      int length = mix.logUniform(Math.min(bytes, TEXT_LENGTH_MAX));
+      Interval times = Interval.of(fromMs, Math.min(bytes / length, call.rowsMax()));
+      return new WritePoints(via, call, device, List.of(TEXT_MEASUREMENT), times, length);
+    }
+    List<String> all = mix.measurements();
+    int first = mix.percent(50) ? 0 : mix.between(0, all.size() - 1);
+    int count = Math.min(all.size() - first, 1 + bytes / NUMBER_BYTES);
+    int rows = Math.min(1 + bytes / (NUMBER_BYTES * (count + 1)), call.rowsMax());
+    List<String> measurements = all.subList(first, first + count);
+    return new WritePoints(
+        via, call, device, measurements, Interval.of(fromMs, rows), SHORT_TEXT_LENGTH);
+  }
+
+  @Override
+  public String describe() {
+    String texts =
+        textLength == SHORT_TEXT_LENGTH ? "" : ", texts of " + textLength + " characters";
+    return via
+        + ": write "
+        + device
+        + measurements
+        + ", "
+        + times.count()
+        + " rows from "
+        + times.fromMs()
+        + texts
+        + ", as "
+        + call;
+  }
+
+  @Override
+  public void run(Driver driver) throws ViolationException, InterruptedException {
+    WriteBatch batch =
+        driver.model().newBatch("step " + driver.step(), device, measurements, times, textLength);
+    if (call == WriteCall.SQL) {
+      createSeries(driver, batch);
+    }
+    Driver.Request request = client -> call.send(client, batch);
+    if (via.side() == Side.CLOUD) {
+      driver.ensure(via, request);
+      driver.model().writeAtCloud(batch);
+      return;
+    }
+    if (driver.model().hasTtl(device)) {
+      // This status is a warning: the expired rows are stored.
+      request = Statuses.accepting(Statuses.OUT_OF_TTL, request);
+    }
+    driver.model().write(batch, driver.attempt(via, request));
+  }
+
+  private void createSeries(Driver driver, WriteBatch batch)
+      throws ViolationException, InterruptedException {
+    for (WriteBatch.Column column : batch.columns()) {
+      String type = " " + column.version().type();
+      String statement =
+          batch.aligned()
+              ? "CREATE ALIGNED TIMESERIES " + device + "(" + column.measurement() + type + ")"
+              : "CREATE TIMESERIES " + batch.series(column) + type;
+      driver.ensure(
+          via,
+          Statuses.accepting(Statuses.SERIES_ALREADY_EXISTS, client -> client.execute(statement)));
+    }
+  }
+}
