@@ -146,6 +146,8 @@ public final class PipeTableHolder implements PipeControl {
         if (order.state() == KnownPipe.State.DROPPED) {
           dropped.add(order.pipe().what());
           baselines.drop(order.pipe().number());
+        } else if (!known.pipes().containsKey(order.pipe().number())) {
+          baselines.createLate(order.pipe().number());
         }
       }
       file.write(PipeConverter.table(taken.table()));

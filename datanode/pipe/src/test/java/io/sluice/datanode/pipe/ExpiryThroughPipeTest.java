@@ -152,6 +152,17 @@ class ExpiryThroughPipeTest extends ConnectedClusters {
   }
 
   @Test
+  void nodeThatMissedTheCreationOfThePipeSkipsNothing() throws Exception {
+    write(3 * HOUR_MS);
+    edge.flush();
+    edge.setTtl(DATABASE, HOUR_MS);
+
+    operate(PipeOperation.START, 1);
+
+    awaitAtCloud(ago(3 * HOUR_MS));
+  }
+
+  @Test
   void fullDiskDropsOnlyExpiredFilesAndRecordsTheLoss() throws Exception {
     operate(PipeOperation.CREATE, 1);
     write(1_000);

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deletions that a pipe sends to a receiver which an earlier pipe has fed. */
 @Tag("slow")
@@ -117,8 +116,9 @@ class ReplacedPipeTest extends ConnectedClusters {
 
   /** The cloud keeps its history longer than the edge does. */
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void repeatedDeletionSparesLaterPointsThatHaveExpired(boolean wholeSeries) throws Exception {
+  @CsvSource({"false, false", "true, false", "true, true"})
+  void repeatedDeletionSparesLaterPointsThatHaveExpired(boolean wholeSeries, boolean missedCreate)
+      throws Exception {
     long nowMs = WallClock.SYSTEM.nowMs();
     run(1);
     write("s", false, 1, 1L);
@@ -133,7 +133,10 @@ class ReplacedPipeTest extends ConnectedClusters {
     edge.setTtl("root.plant", Duration.ofDays(7).toMillis());
     operate(PipeOperation.DROP, 1);
 
-    run(2);
+    if (!missedCreate) {
+      operate(PipeOperation.CREATE, 2);
+    }
+    operate(PipeOperation.START, 2);
     write("s", false, nowMs, 3L);
 
     awaitAtCloud("s 5", "s " + nowMs);

@@ -14,7 +14,7 @@ import java.util.UUID;
 /** Reads and writes the baselines of one pipe; see {@code docs/formats/pipe-table.md}. */
 final class BaselineFile {
   private static final String VERSION_LINE = "version=1";
-  private static final int FIELDS = 5;
+  private static final int FIELDS = 6;
 
   private BaselineFile() {}
 
@@ -41,7 +41,8 @@ final class BaselineFile {
               Long.parseLong(fields[1]),
               Long.parseLong(fields[2]),
               Long.parseLong(fields[3]),
-              Long.parseLong(fields[4])));
+              Long.parseLong(fields[4]),
+              Boolean.parseBoolean(fields[5])));
     }
     return baselines;
   }
@@ -54,12 +55,13 @@ final class BaselineFile {
             body.append(
                 String.format(
                     Locale.ROOT,
-                    "%s %d %d %d %d\n",
+                    "%s %d %d %d %d %b\n",
                     region,
                     baseline.index(),
                     baseline.epoch(),
                     baseline.lastDataIndex(),
-                    baseline.firstUnexpiredMs())));
+                    baseline.firstUnexpiredMs(),
+                    baseline.late())));
     Path directory = Files.createDirectories(file.toAbsolutePath().getParent());
     DurableFiles.syncFolder(directory.getParent());
     DurableFiles.replace(file, ChecksummedText.seal(body.toString()));

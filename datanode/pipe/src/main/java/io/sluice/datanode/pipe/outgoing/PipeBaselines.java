@@ -53,16 +53,29 @@ public final class PipeBaselines {
    * that no later write counts as history.
    */
   public void create(long pipeNumber) throws IOException {
-    if (!baselines(pipeNumber).isEmpty()) {
-      return;
+    // A pipe table that overtakes the statement leaves late baselines, which are replaced here.
+    if (baselines(pipeNumber).values().stream().allMatch(Baseline::late)) {
+      sealExpiringRegions(regions.get());
+      write(pipeNumber, false);
     }
-    List<LocalRegion> replicas = regions.get();
-    sealExpiringRegions(replicas);
+  }
+
+  /**
+   * Records the baselines of a pipe that this node did not know, unless it has some. They limit
+   * repeated deletions, but the pipe skips no expired points. Does not wait for regions.
+   */
+  public synchronized void createLate(long pipeNumber) throws IOException {
+    if (baselines(pipeNumber).isEmpty()) {
+      write(pipeNumber, true);
+    }
+  }
+
+  private synchronized void write(long pipeNumber, boolean late) throws IOException {
     Map<UUID, Baseline> baselines = new HashMap<>();
-    for (LocalRegion region : replicas) {
+    for (LocalRegion region : regions.get()) {
       RegionImage image = region.image();
       if (image.lastDataIndex() > 0) {
-        baselines.put(region.id(), Baseline.of(image, firstUnexpiredMs.applyAsLong(region)));
+        baselines.put(region.id(), Baseline.of(image, firstUnexpiredMs.applyAsLong(region), late));
       }
     }
     if (!baselines.isEmpty()) {
@@ -105,7 +118,7 @@ public final class PipeBaselines {
    */
   long skippedBeforeMs(long pipeNumber, LocalRegion region, SealedFile file) {
     Baseline baseline = of(pipeNumber, region);
-    boolean history = file.end() <= baseline.index();
+    boolean history = !baseline.late() && file.end() <= baseline.index();
     // A TTL that was raised or removed has made some of these points visible again.
     boolean stillExpired = firstUnexpiredMs.applyAsLong(region) >= baseline.firstUnexpiredMs();
     return history && stillExpired ? baseline.firstUnexpiredMs() : Long.MIN_VALUE;
