@@ -6,6 +6,7 @@ import io.sluice.common.net.NodeTls;
 import io.sluice.common.node.SeenConfigNodes;
 import io.sluice.common.rpc.DataNodeService;
 import io.sluice.common.rpc.Endpoint;
+import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TrustedTime;
 import io.sluice.common.time.WallClock;
@@ -25,6 +26,7 @@ import io.sluice.datanode.task.BackgroundTasks;
 import java.lang.reflect.Proxy;
 import java.net.ConnectException;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -39,31 +41,31 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.thrift.transport.TTransportException;
 
 /**
- * One DataNode of a {@link LoopbackCluster}, without regions, which a subclass passes to {@link
- * #route}. Tests can disturb other nodes' calls to it, but not its Raft server.
+ * One DataNode of an {@link InProcessCluster}, without regions, which a subclass adds in {@link
+ * #open}. Tests can disturb other nodes' calls to it, but not its Raft server.
  */
 public abstract class LoopbackNode {
   public static final long PROCESS_ID = 7_000;
+  public static final LeaderConfigNode.Options QUICK =
+      new LeaderConfigNode.Options(2_000, 10_000, 5_000, 3_000, 5_000, 5_000, 20);
 
   public final int id;
-  public final LeaderConfigNode client;
-  public final CatalogCache catalog;
-  public final ThriftPeers peers;
-  public final BackgroundTasks tasks;
-  public final InternalServer server;
+  public final Path folder;
 
-  /** Set by {@link #route}, like the next two fields. */
-  public RegionRoutes routes;
-
-  public Expiry expiry;
-  public CatalogRegions clusterRegions;
-
-  /** Set by {@link #serve}. */
-  public InternalService service;
+  // Each start replaces these.
+  public volatile LeaderConfigNode client;
+  public volatile CatalogCache catalog;
+  public volatile ThriftPeers peers;
+  public volatile BackgroundTasks tasks;
+  public volatile InternalServer server;
+  public volatile RegionRoutes routes;
+  public volatile Expiry expiry;
+  public volatile CatalogRegions clusterRegions;
+  public volatile InternalService service;
 
   public final AtomicInteger heartbeats = new AtomicInteger();
   public final Set<String> refusedSenders = ConcurrentHashMap.newKeySet();
-  public volatile boolean alive = true;
+  public volatile boolean alive;
 
   /** This many of the next calls lose their connection before they are processed. */
   public final AtomicInteger cutCalls = new AtomicInteger();
@@ -76,26 +78,68 @@ public abstract class LoopbackNode {
   /** A value for {@link #cutCalls} that cuts all calls. */
   public static final int ALL_CALLS = Integer.MAX_VALUE;
 
-  private final LoopbackCluster<?> cluster;
+  protected final InProcessCluster<?> cluster;
   private RegionRoutes.Local local;
-  private final ScheduledExecutorService executor;
+  private ScheduledExecutorService executor;
   private final AtomicInteger calls = new AtomicInteger();
   private final Deque<AutoCloseable> open = new ArrayDeque<>();
   private volatile DataNodeService.Processor<DataNodeService.Iface> processor;
 
   /**
-   * Joins the cluster; the node's ports are registered before it serves.
+   * A node's timeouts.
    *
-   * @param clientPort for clients and pipes; 0 for a node that serves neither
+   * @param serviceClock the clock for closing idle scans of other nodes
    */
-  protected LoopbackNode(LoopbackCluster<?> cluster, Path folder, int clientPort) throws Exception {
+  record Tuning(
+      ThriftPeers.Options peers,
+      RegionRoutes.Options routes,
+      InternalService.Options service,
+      MonotonicClock serviceClock) {}
+
+  protected LoopbackNode(InProcessCluster<?> cluster, int id) {
     this.cluster = cluster;
+    this.id = id;
+    folder = cluster.folder(id);
+  }
+
+  /** Opens the node's regions, then calls {@link #route} and {@link #serve}. Runs at each start. */
+  protected abstract void open() throws Exception;
+
+  /** Creates a region of a new database, with its only replica on this node. */
+  protected abstract void createRegion(RegionInfo region);
+
+  /** Returns the port for clients and pipes, or 0 if the node serves neither. */
+  protected int clientPort() {
+    return 0;
+  }
+
+  /** Returns the timeouts of real nodes, unless overridden. */
+  Tuning tuning() {
+    return new Tuning(
+        ThriftPeers.Options.DEFAULT,
+        RegionRoutes.Options.DEFAULT,
+        InternalService.Options.DEFAULT,
+        MonotonicClock.SYSTEM);
+  }
+
+  /** Starts the node on its data directory. On return all running nodes know its addresses. */
+  public final void start() throws Exception {
+    if (alive) {
+      throw new IllegalStateException("DataNode " + id + " is already running");
+    }
+    join(Files.createDirectories(folder.resolve("system")));
+    open();
+    alive = true;
+    cluster.refresh();
+  }
+
+  private void join(Path systemFolder) throws Exception {
     client =
         closing(
             new LeaderConfigNode(
                 List.of(cluster.configNodeAddress()),
-                new SeenConfigNodes(folder),
-                LoopbackCluster.QUICK,
+                new SeenConfigNodes(systemFolder),
+                QUICK,
                 NodeTls.OFF,
                 MonotonicClock.SYSTEM));
     server =
@@ -105,25 +149,22 @@ public abstract class LoopbackNode {
     ClusterMembership.Joined joined =
         new ClusterMembership(
                 new ClusterMembership.Options(
-                    folder,
+                    systemFolder,
                     "test",
-                    new Endpoint("127.0.0.1", clientPort),
+                    new Endpoint("127.0.0.1", clientPort()),
                     internal,
                     internal,
                     PROCESS_ID,
                     20),
                 client)
             .join(0);
-    id = joined.nodeId();
     tasks = closing(new BackgroundTasks(id, WallClock.SYSTEM));
     executor = Executors.newScheduledThreadPool(2);
     open.push(executor::shutdownNow);
     catalog =
         new CatalogCache(joined.catalog(), client, executor, nodes -> {}, MonotonicClock.SYSTEM);
     peers =
-        closing(
-            new ThriftPeers(
-                id, catalog, cluster.tuning.peers(), NodeTls.OFF, MonotonicClock.SYSTEM));
+        closing(new ThriftPeers(id, catalog, tuning().peers(), NodeTls.OFF, MonotonicClock.SYSTEM));
   }
 
   /** Registers a resource to be closed when the node dies, in reverse order. */
@@ -138,7 +179,7 @@ public abstract class LoopbackNode {
     routes =
         closing(
             new RegionRoutes(
-                local, catalog, cluster.tuning.routes(), NodeTls.OFF, MonotonicClock.SYSTEM));
+                local, catalog, tuning().routes(), NodeTls.OFF, MonotonicClock.SYSTEM));
     expiry =
         new Expiry(
             catalog::index,
@@ -168,9 +209,9 @@ public abstract class LoopbackNode {
                     new FakeContinuousRuns(),
                     List::of,
                     refusedSenders::contains),
-                cluster.tuning.service(),
+                tuning().service(),
                 executor,
-                cluster.tuning.serviceClock()));
+                tuning().serviceClock()));
     processor = new DataNodeService.Processor<>(disturbed(service));
     closing(server).start();
   }
@@ -199,7 +240,8 @@ public abstract class LoopbackNode {
   }
 
   /** Stops the node. On return its port refuses connections, like that of a dead process. */
-  public void die() {
+  public final void stop() {
+    boolean wasAlive = alive;
     alive = false;
     while (!open.isEmpty()) {
       try {
@@ -208,6 +250,17 @@ public abstract class LoopbackNode {
         throw new IllegalStateException(e);
       }
     }
+    if (wasAlive) {
+      awaitPortClosed();
+    }
+  }
+
+  /** Stops the node for good. */
+  protected void close() {
+    stop();
+  }
+
+  private void awaitPortClosed() {
     Patience.await()
         .until(
             () -> {

@@ -49,16 +49,13 @@ public class FakeConfigNode implements ConfigNodeService.Iface {
   /** Called for each new region before the answer, since a real ConfigNode creates it first. */
   public volatile java.util.function.Consumer<RegionInfo> onRegion = region -> {};
 
+  /** Regions that each DataNode gets of a new database. */
+  public volatile int regionsPerNode = 1;
+
   private final Catalog catalog;
-  private final int regionsPerNode;
   private int nextRegion = 100;
 
   public FakeConfigNode(String clusterId) {
-    this(clusterId, 1);
-  }
-
-  public FakeConfigNode(String clusterId, int regionsPerNode) {
-    this.regionsPerNode = regionsPerNode;
     catalog =
         new Catalog(
             1,

@@ -13,7 +13,7 @@ import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
-import io.sluice.datanode.loopback.LoopbackCluster;
+import io.sluice.datanode.loopback.LoopbackNode;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -64,7 +64,7 @@ class LeaderConfigNodeTest {
         new LeaderConfigNode(
             List.of(seeds),
             new SeenConfigNodes(folder),
-            LoopbackCluster.QUICK,
+            LoopbackNode.QUICK,
             NodeTls.OFF,
             MonotonicClock.SYSTEM);
     open.push(client);

@@ -10,7 +10,8 @@ import io.sluice.common.rpc.Catalog;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.catalog.CatalogCache;
-import io.sluice.datanode.loopback.ClusterOfFakes;
+import io.sluice.datanode.loopback.FakeRegionsNode;
+import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.membership.FakeConfigNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,11 +29,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 class CatalogRegionsTest {
   @TempDir Path folder;
-  private ClusterOfFakes cluster;
+  private InProcessCluster<FakeRegionsNode> cluster;
 
   @BeforeEach
   void open() throws Exception {
-    cluster = new ClusterOfFakes(folder, 2);
+    cluster = InProcessCluster.start(folder, 2, FakeRegionsNode.factory());
   }
 
   @AfterEach

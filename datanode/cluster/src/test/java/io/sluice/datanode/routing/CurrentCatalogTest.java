@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.sluice.common.Patience;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
-import io.sluice.datanode.loopback.ClusterOfFakes;
+import io.sluice.datanode.loopback.FakeRegionsNode;
+import io.sluice.datanode.loopback.InProcessCluster;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
@@ -21,12 +22,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class CurrentCatalogTest {
   @TempDir Path folder;
-  private ClusterOfFakes cluster;
+  private InProcessCluster<FakeRegionsNode> cluster;
   private CatalogRegions stale;
 
   @BeforeEach
   void open() throws Exception {
-    cluster = new ClusterOfFakes(folder, 2);
+    cluster = InProcessCluster.start(folder, 2, FakeRegionsNode.factory());
     stale = cluster.nodes.get(0).clusterRegions;
     stale.regionForWriting("root.old.d");
     cluster.nodes.get(1).clusterRegions.regionForWriting("root.b.d");

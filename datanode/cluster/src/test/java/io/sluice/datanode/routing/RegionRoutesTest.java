@@ -16,7 +16,8 @@ import io.sluice.common.sync.SharedDevice;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.datanode.internal.client.ReceivingCluster;
-import io.sluice.datanode.loopback.ClusterOfFakes;
+import io.sluice.datanode.loopback.FakeRegionsNode;
+import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.request.SeriesRequest;
 import io.sluice.datanode.request.SummaryRequest;
 import io.sluice.datanode.request.SyncStateRequest;
@@ -66,15 +67,15 @@ class RegionRoutesTest {
       new SummaryRequest(new SummaryScan(SCAN, Panes.ONE, List.of(Statistic.COUNT)));
 
   @TempDir Path folder;
-  private ClusterOfFakes cluster;
-  private ClusterOfFakes.Node here;
-  private ClusterOfFakes.Node there;
+  private InProcessCluster<FakeRegionsNode> cluster;
+  private FakeRegionsNode here;
+  private FakeRegionsNode there;
   private FakeRegion remote;
   private FakeRegion local;
 
   @BeforeEach
   void open() throws Exception {
-    cluster = new ClusterOfFakes(folder, 2);
+    cluster = InProcessCluster.start(folder, 2, FakeRegionsNode.factory());
     here = cluster.nodes.get(0);
     there = cluster.nodes.get(1);
     here.clusterRegions.regionForWriting("root.v.d0");
@@ -187,7 +188,7 @@ class RegionRoutesTest {
             .until(
                 () -> {
                   // The next block is asked for ahead, maybe only now.
-                  cluster.nowMs.addAndGet(ClusterOfFakes.SERVICE.scanIdleMsMax());
+                  there.nowMs.addAndGet(FakeRegionsNode.SERVICE.scanIdleMsMax());
                   return there.service.openScans() == 0;
                 });
       }
@@ -242,7 +243,7 @@ class RegionRoutesTest {
   @Test
   void aDeadNodeIsNamed() {
     RegionAccess access = toRemote();
-    there.die();
+    there.stop();
     String name =
         "{id="
             + there.id
@@ -428,7 +429,7 @@ class RegionRoutesTest {
     there.stopped = goOn;
     assertThat(receiving.pipes()).as("a node that hangs is left out").isEmpty();
     goOn.countDown();
-    there.die();
+    there.stop();
     assertThat(receiving.pipes()).as("a node that does not answer is left out").isEmpty();
   }
 }

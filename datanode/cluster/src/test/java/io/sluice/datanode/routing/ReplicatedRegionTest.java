@@ -10,8 +10,10 @@ import io.sluice.common.rpc.RegionPeer;
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.SharedDevice;
 import io.sluice.common.sync.Source;
-import io.sluice.datanode.loopback.ClusterOfRegions;
+import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.loopback.LoopbackNode;
+import io.sluice.datanode.loopback.RegionGroups;
+import io.sluice.datanode.loopback.RegionNode;
 import io.sluice.datanode.replication.replica.RegionOptions;
 import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.region.ApplyResult;
@@ -41,16 +43,18 @@ class ReplicatedRegionTest {
   private static final Duration LONG = Duration.ofSeconds(60);
 
   @TempDir Path folder;
-  private ClusterOfRegions cluster;
+  private InProcessCluster<RegionNode> cluster;
+  private RegionGroups groups;
   private UUID region;
   private final Map<String, String> written = new TreeMap<>();
   private long nextTime;
 
   @BeforeEach
   void open() throws Exception {
-    cluster = new ClusterOfRegions(folder, 4, RegionOptions.DEFAULT);
-    region = cluster.createRegion(cluster.nodes.subList(0, 3));
-    cluster.leader(region);
+    cluster = InProcessCluster.start(folder, 4, RegionNode.factory(RegionOptions.DEFAULT));
+    groups = new RegionGroups(cluster);
+    region = groups.createRegion(cluster.nodes.subList(0, 3));
+    groups.leader(region);
   }
 
   @AfterEach
@@ -58,7 +62,7 @@ class ReplicatedRegionTest {
     cluster.close();
   }
 
-  private void write(ClusterOfRegions.Node through, int rows) {
+  private void write(RegionNode through, int rows) {
     for (int i = 0; i < rows; i++) {
       long time = nextTime++;
       ApplyResult result =
@@ -69,7 +73,7 @@ class ReplicatedRegionTest {
   }
 
   private void everyNodeReadsWhatWasWritten() throws Exception {
-    for (ClusterOfRegions.Node node : cluster.nodes) {
+    for (RegionNode node : cluster.nodes) {
       if (node.alive) {
         assertThat(node.points(region)).isEqualTo(written);
       }
@@ -81,9 +85,9 @@ class ReplicatedRegionTest {
     cluster.nodes.forEach(node -> write(node, 10)); // also through one that holds no replica
     everyNodeReadsWhatWasWritten();
 
-    ClusterOfRegions.Node leader = cluster.leader(region);
-    leader.die();
-    List<ClusterOfRegions.Node> others = cluster.nodes.stream().filter(node -> node.alive).toList();
+    RegionNode leader = groups.leader(region);
+    leader.stop();
+    List<RegionNode> others = cluster.runningNodes();
     others.forEach(node -> write(node, 10));
     everyNodeReadsWhatWasWritten();
 
@@ -101,31 +105,30 @@ class ReplicatedRegionTest {
           .isInstanceOf(ApplyResult.Applied.class);
     }
     write(cluster.nodes.get(0), 5);
-    ClusterOfRegions.Node leader = cluster.leader(region);
-    ClusterOfRegions.Node fresh = cluster.nodes.get(3);
-    ClusterOfRegions.Node leaving =
+    RegionNode leader = groups.leader(region);
+    RegionNode fresh = cluster.nodes.get(3);
+    RegionNode leaving =
         cluster.nodes.subList(0, 3).stream().filter(node -> node != leader).findFirst().get();
-    List<ClusterOfRegions.Node> members =
-        cluster.nodes.stream().filter(node -> node != leaving).toList();
+    List<RegionNode> members = cluster.nodes.stream().filter(node -> node != leaving).toList();
 
-    RegionInfo info = new RegionInfo(1, region.toString(), ClusterOfRegions.DATABASE, List.of(), 0);
-    ClusterOfRegions.require(
+    RegionInfo info = new RegionInfo(1, region.toString(), RegionGroups.DATABASE, List.of(), 0);
+    RegionGroups.require(
         fresh.service.createRegion(new CreateRegionReq(info, List.of()).setJoins(true)));
-    ClusterOfRegions.require(
+    RegionGroups.require(
         leader.service.changeRegionMembers(
             new ChangeRegionMembersReq(
                 region.toString(),
                 members.stream()
                     .map(node -> new RegionPeer(node.id, node.location().getRegionRaft()))
                     .toList())));
-    ClusterOfRegions.require(leaving.service.deleteRegion(region.toString()));
-    cluster.place(region, members);
+    RegionGroups.require(leaving.service.deleteRegion(region.toString()));
+    groups.place(region, members);
     everyNodeReadsWhatWasWritten();
 
-    ClusterOfRegions.require(leader.service.transferRegionLeader(region.toString(), fresh.id));
+    RegionGroups.require(leader.service.transferRegionLeader(region.toString(), fresh.id));
     Awaitility.await()
         .atMost(LONG)
-        .untilAsserted(() -> assertThat(cluster.leaderNow(region)).contains(fresh));
+        .untilAsserted(() -> assertThat(groups.leaderNow(region)).contains(fresh));
     everyNodeReadsWhatWasWritten();
     cluster.nodes.forEach(node -> write(node, 5));
     everyNodeReadsWhatWasWritten();
@@ -134,8 +137,8 @@ class ReplicatedRegionTest {
   @Test
   void aFileLoadedThroughAFollowerIsOnEveryReplica() throws Exception {
     write(cluster.nodes.get(0), 1);
-    ClusterOfRegions.Node leader = cluster.leader(region);
-    ClusterOfRegions.Node sender = cluster.nodes.get(3);
+    RegionNode leader = groups.leader(region);
+    RegionNode sender = cluster.nodes.get(3);
     byte[] bytes = new byte[3 << 20];
     Path file = Files.write(folder.resolve("piece"), bytes);
     RegionAccess access = sender.routes.to(region);
@@ -155,7 +158,7 @@ class ReplicatedRegionTest {
             List.of(),
             new TimeRange(0, 1));
     assertThat(access.propose(load).join()).isInstanceOf(ApplyResult.Applied.class);
-    for (ClusterOfRegions.Node node : cluster.nodes.subList(0, 3)) {
+    for (RegionNode node : cluster.nodes.subList(0, 3)) {
       Awaitility.await()
           .atMost(LONG)
           .until(
@@ -171,14 +174,13 @@ class ReplicatedRegionTest {
   /** Fails if a leader accepts a file only for a region that already has rows. */
   @Test
   void theFirstFileOfARegionMayComeBeforeAnyRow() throws Exception {
-    region = cluster.createSharedRegion("root.w", cluster.nodes.subList(0, 3));
-    for (ClusterOfRegions.Node node : cluster.nodes) {
+    region = groups.createSharedRegion("root.w", cluster.nodes.subList(0, 3));
+    for (RegionNode node : cluster.nodes) {
       assertThat(load(node, UUID.randomUUID(), 1)).isInstanceOf(ApplyResult.Applied.class);
     }
   }
 
-  private ApplyResult load(ClusterOfRegions.Node through, UUID sender, long index)
-      throws Exception {
+  private ApplyResult load(RegionNode through, UUID sender, long index) throws Exception {
     Path file = changeset(sender, index);
     LogEntry.LoadFile entry = entry(file, sender, index);
     RegionAccess access = through.routes.to(region);
@@ -207,17 +209,17 @@ class ReplicatedRegionTest {
   void sendersOfOneDeviceThroughDifferentNodesAreToldOfEachOther() throws Exception {
     UUID one = UUID.randomUUID();
     UUID two = UUID.randomUUID();
-    ClusterOfRegions.Node first = cluster.nodes.get(0);
-    ClusterOfRegions.Node second = cluster.nodes.get(1);
+    RegionNode first = cluster.nodes.get(0);
+    RegionNode second = cluster.nodes.get(1);
     assertThat(load(first, one, 1)).matches(result -> sharedWith(result) == null);
     assertThat(load(second, two, 1)).matches(result -> one.equals(sharedWith(result)));
     assertThat(load(first, one, 2)).matches(result -> two.equals(sharedWith(result)));
     assertThat(load(first, one, 3)).matches(result -> sharedWith(result) == null);
 
-    ClusterOfRegions.Node leader = cluster.leader(region);
-    leader.die();
-    cluster.leader(region);
-    ClusterOfRegions.Node other = leader == second ? first : second;
+    RegionNode leader = groups.leader(region);
+    leader.stop();
+    groups.leader(region);
+    RegionNode other = leader == second ? first : second;
     assertThat(load(other, two, 2)).matches(result -> one.equals(sharedWith(result)));
   }
 
@@ -228,13 +230,13 @@ class ReplicatedRegionTest {
   @Test
   void whoLacksAFileWhenTheLeaderDiesHasItFromTheOtherSurvivorSoon() throws Exception {
     UUID sender = UUID.randomUUID();
-    ClusterOfRegions.Node leader = cluster.leader(region);
-    List<ClusterOfRegions.Node> survivors =
+    RegionNode leader = groups.leader(region);
+    List<RegionNode> survivors =
         cluster.nodes.subList(0, 3).stream().filter(node -> node != leader).toList();
     LocalRegion lacking = survivors.get(1).host.find(region).orElseThrow();
     Path file = changeset(sender, 1);
     LogEntry.LoadFile entry = entry(file, sender, 1);
-    for (ClusterOfRegions.Node node : List.of(leader, survivors.get(0))) {
+    for (RegionNode node : List.of(leader, survivors.get(0))) {
       Path staging = node.host.find(region).orElseThrow().stagingFolder();
       new StagingFolder(staging).adopt(file, entry.stagedName());
     }
@@ -243,7 +245,7 @@ class ReplicatedRegionTest {
     assertThat(leader.host.find(region).orElseThrow().propose(entry).join())
         .isInstanceOf(ApplyResult.Applied.class);
     Awaitility.await().atMost(LONG).until(() -> leader.cutCalls.get() < LoopbackNode.ALL_CALLS);
-    leader.die();
+    leader.stop();
     Awaitility.await()
         .atMost(Duration.ofSeconds(20))
         .until(() -> entry.set().equals(lacking.image().appliedPositions().get(entry.source())));

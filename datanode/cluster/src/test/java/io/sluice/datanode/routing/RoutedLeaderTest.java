@@ -10,7 +10,8 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Source;
-import io.sluice.datanode.loopback.ClusterOfFakes;
+import io.sluice.datanode.loopback.FakeRegionsNode;
+import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.request.SummaryRequest;
 import io.sluice.datanode.request.SyncStateRequest;
 import io.sluice.storage.point.SeriesKey;
@@ -48,7 +49,7 @@ class RoutedLeaderTest {
 
   /** Less than a call may take. */
   private static final Duration PATIENCE =
-      Duration.ofMillis(ClusterOfFakes.ROUTES.answerTimeoutMs() / 2);
+      Duration.ofMillis(FakeRegionsNode.ROUTES.answerTimeoutMs() / 2);
 
   private static final ScanRequest SCAN =
       new ScanRequest(
@@ -62,16 +63,16 @@ class RoutedLeaderTest {
       new SummaryRequest(new SummaryScan(SCAN, Panes.ONE, List.of(Statistic.COUNT)));
 
   @TempDir Path folder;
-  private ClusterOfFakes cluster;
+  private InProcessCluster<FakeRegionsNode> cluster;
   private UUID id;
   private RegionAccess access;
   private final List<FakeRegion> replicas = new ArrayList<>();
-  private ClusterOfFakes.Node second;
-  private ClusterOfFakes.Node third;
+  private FakeRegionsNode second;
+  private FakeRegionsNode third;
 
   @BeforeEach
   void open() throws Exception {
-    cluster = new ClusterOfFakes(folder, 3);
+    cluster = InProcessCluster.start(folder, 3, FakeRegionsNode.factory());
     second = cluster.nodes.get(1);
     third = cluster.nodes.get(2);
     cluster.nodes.get(0).clusterRegions.regionForWriting("root.v.d0");
@@ -84,7 +85,7 @@ class RoutedLeaderTest {
             }
           }
         });
-    for (ClusterOfFakes.Node node : cluster.nodes) {
+    for (FakeRegionsNode node : cluster.nodes) {
       replicas.add(node.regions.add(id, "root.v"));
       node.catalog.refresh();
     }
@@ -123,7 +124,7 @@ class RoutedLeaderTest {
   @Test
   void aDeadLeadersSuccessorIsFoundAndRemembered() throws Exception {
     applied(access.propose(ROWS).join());
-    second.die();
+    second.stop();
     leadBy(-1);
     CompletableFuture<ApplyResult> write = access.propose(ROWS);
     int asked = cluster.configNode.calls.get();
@@ -217,7 +218,7 @@ class RoutedLeaderTest {
   @Test
   void whileNobodyLeadsOnlyTheFirstCallsWait() {
     leadBy(-1);
-    second.die();
+    second.stop();
     assertThatExceptionOfType(StatusException.class)
         .isThrownBy(() -> access.ask(COUNTS))
         .withMessageContaining("has no leader that answers")
@@ -225,7 +226,7 @@ class RoutedLeaderTest {
     long startNs = System.nanoTime();
     assertThat(access.propose(ROWS).join()).isInstanceOf(ApplyResult.Unavailable.class);
     assertThat(Duration.ofNanos(System.nanoTime() - startNs))
-        .isLessThan(Duration.ofMillis(ClusterOfFakes.ROUTES.movedMs() / 2));
+        .isLessThan(Duration.ofMillis(FakeRegionsNode.ROUTES.movedMs() / 2));
     leadBy(0);
     applied(access.propose(ROWS).join());
   }
@@ -233,7 +234,7 @@ class RoutedLeaderTest {
   @Test
   void aFileIsStagedWhereTheRegionIsLedNow() throws Exception {
     Path file = Files.write(folder.resolve("piece"), new byte[100]);
-    second.die();
+    second.stop();
     leadBy(2);
     replicas.get(0).leader = OptionalInt.empty();
     access.stage(file, "piece.tsfile");

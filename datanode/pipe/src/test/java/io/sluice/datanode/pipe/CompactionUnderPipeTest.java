@@ -47,8 +47,8 @@ class CompactionUnderPipeTest extends ConnectedClusters {
 
   /** Confirms the pipe tables of both nodes. */
   private void confirm() {
-    for (OneNodeCluster cluster : List.of(edge, cloud)) {
-      cluster.pipes().control().heard(cluster.pipes().control().tableVersion());
+    for (PipeNode node : List.of(edge, cloud)) {
+      node.pipes().control().heard(node.pipes().control().tableVersion());
     }
   }
 
@@ -96,14 +96,14 @@ class CompactionUnderPipeTest extends ConnectedClusters {
     edge.flush();
   }
 
-  private static void assertFew(OneNodeCluster cluster) {
-    for (LocalRegion region : cluster.regions()) {
+  private static void assertFew(PipeNode node) {
+    for (LocalRegion region : node.regions()) {
       assertThat(region.figures().files()).isLessThanOrEqualTo(FILES_MAX);
     }
   }
 
-  private static void settle(OneNodeCluster cluster) {
-    for (LocalRegion region : cluster.regions()) {
+  private static void settle(PipeNode node) {
+    for (LocalRegion region : node.regions()) {
       await()
           .atMost(PATIENCE)
           .pollInterval(Duration.ofMillis(5))

@@ -10,6 +10,7 @@ import io.sluice.common.rpc.PipeSinkInfo;
 import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.datanode.verify.Progress;
 import io.sluice.datanode.verify.VerifiedPipe;
@@ -24,16 +25,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * For tests of pipes from an edge to a cloud: two clusters of one DataNode each, over a real
- * connection.
+ * Pipe operations for tests with an edge and a cloud, each an {@link InProcessCluster} of one
+ * {@link PipeNode}.
  */
 abstract class ConnectedClusters {
   /** How long a test waits for what a pipe does in a second or two on an idle machine. */
   static final Duration PATIENCE = Duration.ofSeconds(90);
 
   @TempDir Path folder;
-  OneNodeCluster edge;
-  OneNodeCluster cloud;
+  PipeNode edge;
+  PipeNode cloud;
 
   /** Whether pipes send deletions; set before they are created. */
   boolean syncDeletions;
@@ -43,6 +44,8 @@ abstract class ConnectedClusters {
 
   private final int edgeRegions;
   private final int cloudRegions;
+  private InProcessCluster<PipeNode> edgeCluster;
+  private InProcessCluster<PipeNode> cloudCluster;
 
   /**
    * @param edgeRegions regions of each database at the edge
@@ -55,14 +58,17 @@ abstract class ConnectedClusters {
 
   @BeforeEach
   final void startClusters() throws Exception {
-    edge = new OneNodeCluster(folder.resolve("edge"), edgeRegions);
-    cloud = new OneNodeCluster(folder.resolve("cloud"), cloudRegions);
+    edgeCluster = InProcessCluster.start(folder.resolve("edge"), 1, PipeNode.factory(edgeRegions));
+    cloudCluster =
+        InProcessCluster.start(folder.resolve("cloud"), 1, PipeNode.factory(cloudRegions));
+    edge = edgeCluster.node(1);
+    cloud = cloudCluster.node(1);
   }
 
   @AfterEach
   final void stopClusters() {
-    edge.close();
-    cloud.close();
+    edgeCluster.close();
+    cloudCluster.close();
   }
 
   /** Creates and starts pipe {@code number}; points before {@code startTimeMs} are not sent. */
@@ -89,7 +95,7 @@ abstract class ConnectedClusters {
           case START -> PipeStatus.RUNNING;
           case DROP -> PipeStatus.DROP;
         };
-    PipeSinkInfo sink = new PipeSinkInfo("s", "IoTDB", "127.0.0.1", cloud.port(), 0);
+    PipeSinkInfo sink = new PipeSinkInfo("s", "IoTDB", "127.0.0.1", cloud.clientPort(), 0);
     PipeInfo pipe =
         new PipeInfo("p" + number, number, sink, 5_000, startTimeMs, syncDeletions, status)
             .setChangedAt(++tableVersion);
@@ -116,7 +122,7 @@ abstract class ConnectedClusters {
             feed ->
                 new Progress.Feed(
                     feed.getPosition(),
-                    new Frame.Address("127.0.0.1", cloud.port()),
+                    new Frame.Address("127.0.0.1", cloud.clientPort()),
                     feed.getCause()))
         .findFirst();
   }
@@ -127,8 +133,8 @@ abstract class ConnectedClusters {
 
   final <T> List<T> onEachRegionOfTheEdge(RegionWork<T> work) throws StatusException {
     List<T> results = new ArrayList<>();
-    for (DatabaseInfo database : edge.access().catalog().getDatabases()) {
-      for (RegionAccess region : edge.access().regions(database.getName())) {
+    for (DatabaseInfo database : edge.clusterRegions.catalog().getDatabases()) {
+      for (RegionAccess region : edge.clusterRegions.regions(database.getName())) {
         results.add(work.on(region, database.getName()));
       }
     }

@@ -61,9 +61,9 @@ class DroppedDatabaseTest extends ConnectedClusters {
 
   /** Asks each dropped region once how far its pipes are, and deletes those that no pipe needs. */
   private void settle() throws Exception {
-    InternalService service = edge.service();
+    InternalService service = edge.service;
     List<PartingRegion> rest = new ArrayList<>();
-    for (PartingRegion pendingDrop : pendingDrops(edge.access().catalog())) {
+    for (PartingRegion pendingDrop : pendingDrops(edge.clusterRegions.catalog())) {
       String uuid = pendingDrop.getRegion().getUuid();
       PartRegionResp answer = service.partRegion(uuid);
       assertThat(answer.getStatus().getCode()).isEqualTo(StatusCode.SUCCESS);
@@ -90,7 +90,7 @@ class DroppedDatabaseTest extends ConnectedClusters {
   }
 
   private int kept() {
-    return pendingDrops(edge.access().catalog()).size();
+    return pendingDrops(edge.clusterRegions.catalog()).size();
   }
 
   private void awaitGone() {
@@ -104,7 +104,7 @@ class DroppedDatabaseTest extends ConnectedClusters {
     assertThat(edge.regions())
         .extracting(region -> region.id().toString())
         .containsExactlyInAnyOrderElementsOf(
-            edge.access().catalog().getRegions().stream().map(RegionInfo::getUuid).toList());
+            edge.clusterRegions.catalog().getRegions().stream().map(RegionInfo::getUuid).toList());
   }
 
   private void awaitAtCloud(Map<String, String> points) {
@@ -123,7 +123,7 @@ class DroppedDatabaseTest extends ConnectedClusters {
     expected.put(DEVICE + "1.own 5", "5");
     awaitAtCloud(expected);
     awaitGone();
-    assertThat(cloud.access().regions("root.vehicle")).hasSize(3);
+    assertThat(cloud.clusterRegions.regions("root.vehicle")).hasSize(3);
   }
 
   @ParameterizedTest

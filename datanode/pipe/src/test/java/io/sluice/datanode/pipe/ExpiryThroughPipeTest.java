@@ -189,7 +189,7 @@ class ExpiryThroughPipeTest extends ConnectedClusters {
     edge.confirmPipes();
     LocalRegion region = edge.regions().get(0);
     List<PipeFloor> floors = edge.pipes().floors().of(region.id()).orElseThrow();
-    long cutoffMs = edge.expiry().firstTimeMs(DATABASE);
+    long cutoffMs = edge.expiry.firstTimeMs(DATABASE);
     return ExpiryPlan.next(region.image(), floors, Long.MAX_VALUE, cutoffMs)
         .map(order -> ExpiryPlan.expired(region.image(), order).size())
         .orElse(0);

@@ -9,6 +9,7 @@ import io.sluice.common.rpc.PipeInfo;
 import io.sluice.common.rpc.PipeOperation;
 import io.sluice.common.rpc.PipeSinkInfo;
 import io.sluice.common.rpc.PipeStatus;
+import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.region.LocalRegion;
@@ -17,6 +18,7 @@ import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.entry.LogEntry;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,44 +33,49 @@ class PassedOnDeletionTest {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 
   @TempDir Path folder;
-  private OneNodeCluster a;
-  private OneNodeCluster b;
-  private OneNodeCluster c;
+  private PipeNode a;
+  private PipeNode b;
+  private PipeNode c;
+  private final List<InProcessCluster<PipeNode>> clusters = new ArrayList<>();
   private long changes;
 
   @BeforeEach
   void start() throws Exception {
-    a = new OneNodeCluster(folder.resolve("a"), 1);
-    b = new OneNodeCluster(folder.resolve("b"), 2);
-    c = new OneNodeCluster(folder.resolve("c"), 2);
+    a = startCluster("a", 1);
+    b = startCluster("b", 2);
+    c = startCluster("c", 2);
   }
 
   @AfterEach
   void stop() {
-    a.close();
-    b.close();
-    c.close();
+    clusters.forEach(InProcessCluster::close);
   }
 
-  private void pipe(OneNodeCluster from, OneNodeCluster to) throws Exception {
-    PipeSinkInfo sink = new PipeSinkInfo("s", "IoTDB", "127.0.0.1", to.port(), 0);
+  private PipeNode startCluster(String name, int regions) throws Exception {
+    InProcessCluster<PipeNode> started =
+        InProcessCluster.start(folder.resolve(name), 1, PipeNode.factory(regions));
+    clusters.add(started);
+    return started.node(1);
+  }
+
+  private void pipe(PipeNode from, PipeNode to) throws Exception {
+    PipeSinkInfo sink = new PipeSinkInfo("s", "IoTDB", "127.0.0.1", to.clientPort(), 0);
     PipeInfo pipe =
         new PipeInfo("p", 1, sink, 5_000, Long.MIN_VALUE, true, PipeStatus.RUNNING)
             .setChangedAt(++changes);
     from.pipes().control().operate(PipeOperation.START, pipe);
   }
 
-  private static void delete(OneNodeCluster cluster, LogEntry deletion) throws Exception {
-    for (LocalRegion region : cluster.regions()) {
+  private static void delete(PipeNode node, LogEntry deletion) throws Exception {
+    for (LocalRegion region : node.regions()) {
       region.propose(deletion).get();
     }
   }
 
-  private static void awaitPoints(OneNodeCluster cluster, String... points) {
+  private static void awaitPoints(PipeNode node, String... points) {
     await()
         .atMost(PATIENCE)
-        .untilAsserted(
-            () -> assertThat(cluster.points().keySet()).containsExactlyInAnyOrder(points));
+        .untilAsserted(() -> assertThat(node.points().keySet()).containsExactlyInAnyOrder(points));
   }
 
   /**
@@ -119,7 +126,7 @@ class PassedOnDeletionTest {
     a.write(row("root.x.d", "s", 1, 1), "root.x.d");
     b.write(row("root.x.d", "s", 2, 2), "root.x.d");
     c.write(row("root.x.d", "s", 3, 3), "root.x.d");
-    for (OneNodeCluster one : List.of(a, b, c)) {
+    for (PipeNode one : List.of(a, b, c)) {
       awaitPoints(one, "root.x.d.s 1", "root.x.d.s 2", "root.x.d.s 3");
     }
     TimeRange all = new TimeRange(0, 9);
@@ -135,20 +142,20 @@ class PassedOnDeletionTest {
         .atMost(PATIENCE)
         .untilAsserted(
             () -> {
-              for (OneNodeCluster one : List.of(a, b, c)) {
+              for (PipeNode one : List.of(a, b, c)) {
                 assertThat(loaded(one)).as("files that came, each once").isEqualTo(came(one));
               }
             });
   }
 
   /** One file from each of the other two clusters, and one more from A. */
-  private long came(OneNodeCluster cluster) {
-    return cluster == a ? 2 : 3;
+  private long came(PipeNode node) {
+    return node == a ? 2 : 3;
   }
 
-  private static long loaded(OneNodeCluster cluster) {
+  private static long loaded(PipeNode node) {
     long loaded = 0;
-    for (LocalRegion region : cluster.regions()) {
+    for (LocalRegion region : node.regions()) {
       try (RegionView view = region.view()) {
         loaded += view.files().stream().filter(SealedFile::loaded).count();
       }

@@ -157,9 +157,9 @@ class PipeServiceTest extends ConnectedClusters {
     await().atMost(PATIENCE).until(() -> edge.untoldDrops() == 0);
   }
 
-  private static void deleteData(OneNodeCluster cluster, String pattern, long first, long last)
+  private static void deleteData(PipeNode node, String pattern, long first, long last)
       throws Exception {
-    for (LocalRegion region : cluster.regions()) {
+    for (LocalRegion region : node.regions()) {
       region
           .propose(
               new LogEntry.DeleteData(
@@ -168,9 +168,9 @@ class PipeServiceTest extends ConnectedClusters {
     }
   }
 
-  private static List<String> series(OneNodeCluster cluster) throws Exception {
+  private static List<String> series(PipeNode node) throws Exception {
     List<String> paths = new ArrayList<>();
-    for (LocalRegion region : cluster.regions()) {
+    for (LocalRegion region : node.regions()) {
       try (RegionView view = region.view()) {
         view.series(List.of(PathPattern.parse("root.**")))
             .forEach(series -> paths.add(series.key().path() + " " + series.spec().type()));
@@ -338,8 +338,8 @@ class PipeServiceTest extends ConnectedClusters {
         tablet.values());
   }
 
-  private static void delete(OneNodeCluster cluster, String pattern) throws Exception {
-    for (LocalRegion region : cluster.regions()) {
+  private static void delete(PipeNode node, String pattern) throws Exception {
+    for (LocalRegion region : node.regions()) {
       region.propose(new LogEntry.DeleteSeries(List.of(PathPattern.parse(pattern)))).get();
     }
   }
@@ -361,7 +361,7 @@ class PipeServiceTest extends ConnectedClusters {
     run(1);
     writeSome(1_000);
     awaitEqual();
-    PipeSinkInfo sink = new PipeSinkInfo("s", "IoTDB", "127.0.0.1", edge.port(), 0);
+    PipeSinkInfo sink = new PipeSinkInfo("s", "IoTDB", "127.0.0.1", edge.clientPort(), 0);
     cloud
         .pipes()
         .control()

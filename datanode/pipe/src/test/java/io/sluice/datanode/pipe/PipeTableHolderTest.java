@@ -44,7 +44,7 @@ class PipeTableHolderTest {
     regions = new FakeSourceRegions();
     FakeSourceRegion region = regions.add("root.a", folder);
     region.write("root.a.d", 1, "v");
-    sender = new SyncSender(OneNodeCluster.FAST, regions, nowMs::get);
+    sender = new SyncSender(PipeNode.FAST, regions, nowMs::get);
     holder = PipeTableHolder.open(sender, folder.resolve("sync/pipes"), baselines(), nowMs::get);
   }
 
@@ -56,7 +56,7 @@ class PipeTableHolderTest {
   private void reopen() throws IOException {
     sender.close();
     regions.forgetListeners();
-    sender = new SyncSender(OneNodeCluster.FAST, regions, nowMs::get);
+    sender = new SyncSender(PipeNode.FAST, regions, nowMs::get);
     holder = PipeTableHolder.open(sender, folder.resolve("sync/pipes"), baselines(), nowMs::get);
   }
 

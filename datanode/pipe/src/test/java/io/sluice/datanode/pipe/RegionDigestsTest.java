@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.RangeHash;
 import io.sluice.common.sync.digest.TimeSpan;
+import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.request.DigestRequest;
 import io.sluice.storage.digest.DigestAnswer;
 import io.sluice.storage.digest.DigestQuery;
@@ -72,28 +73,27 @@ class RegionDigestsTest {
     return rows;
   }
 
-  private static void write(OneNodeCluster cluster, List<LogEntry.Row> rows, Random random)
+  private static void write(PipeNode node, List<LogEntry.Row> rows, Random random)
       throws Exception {
     List<LogEntry.Row> shuffled = new ArrayList<>(rows);
     Collections.shuffle(shuffled, random);
     int from = 0;
     while (from < shuffled.size()) {
       int to = Math.min(shuffled.size(), from + 1 + random.nextInt(400));
-      cluster.write(new LogEntry.InsertRows(shuffled.subList(from, to)), "root.a.d");
+      node.write(new LogEntry.InsertRows(shuffled.subList(from, to)), "root.a.d");
       if (random.nextInt(4) == 0) {
-        cluster.flush();
+        node.flush();
       }
       from = to;
     }
   }
 
-  private static DigestAnswer digest(OneNodeCluster cluster, DigestQuery query) throws Exception {
-    return cluster.access().regionOf("root.a.d").ask(new DigestRequest(query));
+  private static DigestAnswer digest(PipeNode node, DigestQuery query) throws Exception {
+    return node.clusterRegions.regionOf("root.a.d").ask(new DigestRequest(query));
   }
 
-  private static List<RangeHash> hashes(OneNodeCluster cluster, List<TimeSpan> spans)
-      throws Exception {
-    DigestAnswer answer = digest(cluster, DigestQuery.asAsked(PART, spans));
+  private static List<RangeHash> hashes(PipeNode node, List<TimeSpan> spans) throws Exception {
+    DigestAnswer answer = digest(node, DigestQuery.asAsked(PART, spans));
     assertThat(answer.complete()).isTrue();
     return answer.digests().stream().map(SpanDigest::hash).toList();
   }
@@ -101,8 +101,10 @@ class RegionDigestsTest {
   @Test
   void hashesDependOnPointsAlone() throws Exception {
     Random random = new Random(5);
-    try (var one = new OneNodeCluster(folder.resolve("one"), 1);
-        var other = new OneNodeCluster(folder.resolve("other"), 1)) {
+    try (var first = InProcessCluster.start(folder.resolve("one"), 1, PipeNode.factory(1));
+        var second = InProcessCluster.start(folder.resolve("other"), 1, PipeNode.factory(1))) {
+      PipeNode one = first.node(1);
+      PipeNode other = second.node(1);
       List<LogEntry.Row> rows = rows(random);
       write(one, rows, random);
       write(other, rows, random);
@@ -125,7 +127,7 @@ class RegionDigestsTest {
   }
 
   private static void assertEveryDamageShows(
-      OneNodeCluster cluster,
+      PipeNode node,
       List<LogEntry.Row> rows,
       Random random,
       List<TimeSpan> spans,
@@ -137,8 +139,8 @@ class RegionDigestsTest {
       Object changed = value(type, random);
       LogEntry.Row damage =
           new LogEntry.Row(row.device(), false, row.time(), row.columns(), List.of(changed));
-      cluster.write(new LogEntry.InsertRows(List.of(damage)), "root.a.d");
-      List<RangeHash> hashes = hashes(cluster, spans);
+      node.write(new LogEntry.InsertRows(List.of(damage)), "root.a.d");
+      List<RangeHash> hashes = hashes(node, spans);
       for (int span = 0; span < spans.size(); span++) {
         boolean within =
             spans.get(span).first() <= row.time() && row.time() <= spans.get(span).last();
@@ -146,13 +148,14 @@ class RegionDigestsTest {
             .as(row + " to " + changed)
             .isEqualTo(!within || changed.equals(row.values().get(0)));
       }
-      cluster.write(new LogEntry.InsertRows(List.of(row)), "root.a.d");
+      node.write(new LogEntry.InsertRows(List.of(row)), "root.a.d");
     }
   }
 
   @Test
   void whatIsNotThereIsNothing() throws Exception {
-    try (var one = new OneNodeCluster(folder.resolve("one"), 1)) {
+    try (var cluster = InProcessCluster.start(folder, 1, PipeNode.factory(1))) {
+      PipeNode one = cluster.node(1);
       one.write(new LogEntry.InsertRows(rows(new Random(1)).subList(0, 10)), "root.a.d");
       DigestPart nothing = new DigestPart("root.a.x", List.of("s0"));
       assertThat(digest(one, DigestQuery.asAsked(nothing, List.of(ALL))).digests())

@@ -29,15 +29,15 @@ class TwoWayPipesTest extends ConnectedClusters {
 
   private void runBothPipes() throws Exception {
     run(1);
-    PipeSinkInfo sink = new PipeSinkInfo("s", "IoTDB", "127.0.0.1", edge.port(), 0);
+    PipeSinkInfo sink = new PipeSinkInfo("s", "IoTDB", "127.0.0.1", edge.clientPort(), 0);
     PipeInfo back =
         new PipeInfo("back", 1, sink, 5_000, Long.MIN_VALUE, false, PipeStatus.RUNNING)
             .setChangedAt(1);
     cloud.pipes().control().operate(PipeOperation.START, back);
   }
 
-  private static void write(OneNodeCluster cluster, long time, long value) throws Exception {
-    cluster.write(row(DEVICE, "setpoint", time, value), DEVICE);
+  private static void write(PipeNode node, long time, long value) throws Exception {
+    node.write(row(DEVICE, "setpoint", time, value), DEVICE);
   }
 
   private void swapValues() throws Exception {
@@ -50,40 +50,40 @@ class TwoWayPipesTest extends ConnectedClusters {
     assertThat(cloud.points()).containsEntry(POINT, "10");
   }
 
-  private static PipeReport report(OneNodeCluster cluster) {
-    return cluster.pipes().control().reports().get(0);
+  private static PipeReport report(PipeNode node) {
+    return node.pipes().control().reports().get(0);
   }
 
-  private static void awaitWarning(OneNodeCluster cluster) {
+  private static void awaitWarning(PipeNode node) {
     await()
         .atMost(PATIENCE)
         .untilAsserted(
             () ->
-                assertThat(report(cluster).getCause())
+                assertThat(report(node).getCause())
                     .startsWith(
                         "DIVERGED: root.plant.d.setpoint was written at both ends for timestamp 1"));
-    assertThat(report(cluster).getHealth()).isEqualTo(PipeHealth.WARN);
+    assertThat(report(node).getHealth()).isEqualTo(PipeHealth.WARN);
   }
 
   /** Waits until both ends have checked every received file and found nothing. */
   private void awaitCheckedAndNormal() {
-    for (OneNodeCluster cluster : List.of(edge, cloud)) {
+    for (PipeNode node : List.of(edge, cloud)) {
       await()
           .atMost(PATIENCE)
           .untilAsserted(
               () -> {
-                PipeFloor floor = floor(cluster);
+                PipeFloor floor = floor(node);
                 assertThat(floor.position())
-                    .isGreaterThanOrEqualTo(cluster.regions().get(0).image().lastDataIndex());
+                    .isGreaterThanOrEqualTo(node.regions().get(0).image().lastDataIndex());
                 assertThat(floor.unmerged()).isEmpty();
-                assertThat(report(cluster).getHealth()).isEqualTo(PipeHealth.NORMAL);
+                assertThat(report(node).getHealth()).isEqualTo(PipeHealth.NORMAL);
               });
     }
   }
 
-  private static PipeFloor floor(OneNodeCluster cluster) {
-    cluster.confirmPipes();
-    return cluster.pipes().floors().of(cluster.regions().get(0).id()).orElseThrow().get(0);
+  private static PipeFloor floor(PipeNode node) {
+    node.confirmPipes();
+    return node.pipes().floors().of(node.regions().get(0).id()).orElseThrow().get(0);
   }
 
   @Test

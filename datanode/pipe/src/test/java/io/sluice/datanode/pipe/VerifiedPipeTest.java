@@ -52,7 +52,7 @@ class VerifiedPipeTest extends ConnectedClusters {
   private List<RegionReport> reports(Receiver.Reaching receivers, long startTimeMs, boolean repairs)
       throws Exception {
     PipeVerifier verifier =
-        new PipeVerifier(receivers, edge.pipes().rowsFiles(), edge.expiry(), MonotonicClock.SYSTEM);
+        new PipeVerifier(receivers, edge.pipes().rowsFiles(), edge.expiry, MonotonicClock.SYSTEM);
     return onEachRegionOfTheEdge(
         (region, database) ->
             repairs
@@ -79,9 +79,8 @@ class VerifiedPipeTest extends ConnectedClusters {
             one.extra());
   }
 
-  private static void delete(OneNodeCluster cluster, String series, long first, long last)
-      throws Exception {
-    for (LocalRegion region : cluster.regions()) {
+  private static void delete(PipeNode node, String series, long first, long last) throws Exception {
+    for (LocalRegion region : node.regions()) {
       List<PathPattern> patterns = List.of(PathPattern.parse(series));
       region.propose(new LogEntry.DeleteData(patterns, new TimeRange(first, last))).get();
     }
@@ -221,7 +220,7 @@ class VerifiedPipeTest extends ConnectedClusters {
       assertThatThrownBy(() -> verify(Long.MIN_VALUE))
           .isInstanceOf(StatusException.class)
           .hasMessageContaining(
-              "the receiver cannot be asked: connection to 127.0.0.1:" + cloud.port());
+              "the receiver cannot be asked: connection to 127.0.0.1:" + cloud.clientPort());
     } finally {
       cloud.start();
     }
@@ -285,7 +284,7 @@ class VerifiedPipeTest extends ConnectedClusters {
   }
 
   /** Restarts before it is queried. */
-  private record RestartedReceiver(Receiver real, OneNodeCluster node) implements Receiver {
+  private record RestartedReceiver(Receiver real, PipeNode node) implements Receiver {
     @Override
     public UUID clusterId() {
       return real.clusterId();

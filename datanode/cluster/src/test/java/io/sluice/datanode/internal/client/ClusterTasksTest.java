@@ -3,7 +3,8 @@ package io.sluice.datanode.internal.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sluice.datanode.loopback.ClusterOfFakes;
+import io.sluice.datanode.loopback.FakeRegionsNode;
+import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.task.TaskInfo;
 import io.sluice.datanode.task.TaskResult;
 import java.nio.file.Path;
@@ -19,14 +20,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two DataNodes: what runs on one is seen, read and stopped through the other. */
 class ClusterTasksTest {
   @TempDir Path folder;
-  private ClusterOfFakes cluster;
-  private ClusterOfFakes.Node there;
+  private InProcessCluster<FakeRegionsNode> cluster;
+  private FakeRegionsNode there;
   private ClusterTasks seenHere;
 
   @BeforeEach
   void open() throws Exception {
-    cluster = new ClusterOfFakes(folder, 2);
-    ClusterOfFakes.Node here = cluster.nodes.get(0);
+    cluster = InProcessCluster.start(folder, 2, FakeRegionsNode.factory());
+    FakeRegionsNode here = cluster.nodes.get(0);
     there = cluster.nodes.get(1);
     here.catalog.refresh();
     seenHere = new ClusterTasks(here.id, here.catalog, here.routes, here.tasks);

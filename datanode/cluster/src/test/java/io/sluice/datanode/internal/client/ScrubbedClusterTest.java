@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
-import io.sluice.datanode.loopback.ClusterOfFakes;
+import io.sluice.datanode.loopback.FakeRegionsNode;
+import io.sluice.datanode.loopback.InProcessCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,14 +19,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two nodes over loopback, each with a region of its own; what they look at is fake. */
 class ScrubbedClusterTest {
   @TempDir Path folder;
-  private ClusterOfFakes cluster;
-  private ClusterOfFakes.Node here;
-  private ClusterOfFakes.Node there;
+  private InProcessCluster<FakeRegionsNode> cluster;
+  private FakeRegionsNode here;
+  private FakeRegionsNode there;
   private ScrubbedCluster scrubs;
 
   @BeforeEach
   void open() throws Exception {
-    cluster = new ClusterOfFakes(folder, 2);
+    cluster = InProcessCluster.start(folder, 2, FakeRegionsNode.factory());
     here = cluster.nodes.get(0);
     there = cluster.nodes.get(1);
     here.clusterRegions.regionForWriting("root.a.d");
@@ -81,7 +82,7 @@ class ScrubbedClusterTest {
 
   @Test
   void aNodeThatIsDeadIsSaidSo() throws Exception {
-    there.die();
+    there.stop();
     List<ScrubbedCluster.Replica> replicas = scrubs.scrub(List.of(), false, done -> {});
     assertThat(replicas)
         .filteredOn(replica -> replica.node() == there.id)

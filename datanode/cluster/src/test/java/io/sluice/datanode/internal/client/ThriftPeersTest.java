@@ -16,7 +16,8 @@ import io.sluice.common.rpc.RegionImageResp;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.internal.message.FileChunks;
-import io.sluice.datanode.loopback.ClusterOfFakes;
+import io.sluice.datanode.loopback.FakeRegionsNode;
+import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.routing.FakeRegion;
 import io.sluice.storage.region.DurableImage;
 import io.sluice.storage.region.RegionMember;
@@ -43,16 +44,16 @@ class ThriftPeersTest {
   private static final int LARGE_BYTES = (3 << 20) + 17;
 
   @TempDir Path folder;
-  private ClusterOfFakes cluster;
-  private ClusterOfFakes.Node here;
-  private ClusterOfFakes.Node there;
+  private InProcessCluster<FakeRegionsNode> cluster;
+  private FakeRegionsNode here;
+  private FakeRegionsNode there;
   private FakeRegion region;
   private FakeRegion mine;
   private Path into;
 
   @BeforeEach
   void open() throws Exception {
-    cluster = new ClusterOfFakes(folder.resolve("nodes"), 2);
+    cluster = InProcessCluster.start(folder.resolve("nodes"), 2, FakeRegionsNode.factory());
     here = cluster.nodes.get(0);
     there = cluster.nodes.get(1);
     there.clusterRegions.regionForWriting("root.v.d0");
@@ -139,7 +140,7 @@ class ThriftPeersTest {
   @Test
   void aNodeThatIsGoneIsNamedAfterABoundedTime() throws Exception {
     listed("manifest-0", 10);
-    there.die();
+    there.stop();
     assertThatExceptionOfType(IOException.class)
         .isThrownBy(this::copyImage)
         .withMessageContaining("Connection refused on DataNode: {id=" + there.id);
@@ -196,7 +197,7 @@ class ThriftPeersTest {
     }
     assertThat(opened).isBetween(4, 64);
     assertThat(region.openImages).hasValue(opened);
-    cluster.nowMs.addAndGet(120_000);
+    there.nowMs.addAndGet(120_000);
     Patience.await().untilAsserted(() -> assertThat(region.openImages).hasValue(0));
     long closed = last.getImageId();
     assertThat(call(c -> c.readRegionImage(closed, "manifest-0", 0, 10)).getStatus().getCode())
@@ -236,7 +237,7 @@ class ThriftPeersTest {
     here.peers.copyLoadFile(region.id, there.id, "piece-1.tsfile", LARGE_BYTES, crc, target, 5_000);
     assertThat(target).hasBinaryContent(whole);
 
-    cluster.nowMs.addAndGet(120_000);
+    there.nowMs.addAndGet(120_000);
     Patience.await().untilAsserted(() -> assertThat(there.service.openForPeers()).isZero());
     assertThatExceptionOfType(IOException.class)
         .isThrownBy(
@@ -266,7 +267,7 @@ class ThriftPeersTest {
             MonotonicClock.SYSTEM)) {
       assertTimeout(Duration.ofSeconds(15), () -> assertNotToBeHad(peers));
       there.stopped.countDown();
-      there.die();
+      there.stop();
       assertTimeout(Duration.ofSeconds(15), () -> assertNotToBeHad(peers));
     }
   }

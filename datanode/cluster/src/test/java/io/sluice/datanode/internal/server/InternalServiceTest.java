@@ -25,7 +25,8 @@ import io.sluice.common.rpc.SeriesQuery;
 import io.sluice.common.rpc.StageChunkReq;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
-import io.sluice.datanode.loopback.ClusterOfFakes;
+import io.sluice.datanode.loopback.FakeRegionsNode;
+import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.loopback.LoopbackNode;
 import io.sluice.datanode.membership.MembershipFile;
 import io.sluice.datanode.request.StagedName;
@@ -53,14 +54,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 class InternalServiceTest {
   @TempDir Path folder;
-  private ClusterOfFakes cluster;
-  private ClusterOfFakes.Node node;
+  private InProcessCluster<FakeRegionsNode> cluster;
+  private FakeRegionsNode node;
   private FakeRegion region;
   private InternalClients<DataNodeService.Client> clients;
 
   @BeforeEach
   void open() throws Exception {
-    cluster = new ClusterOfFakes(folder, 1);
+    cluster = InProcessCluster.start(folder, 1, FakeRegionsNode.factory());
     node = cluster.nodes.get(0);
     node.clusterRegions.regionForWriting("root.v.d0");
     region = node.regions.regions.values().iterator().next();
@@ -210,8 +211,7 @@ class InternalServiceTest {
                 .getCode())
         .isEqualTo(StatusCode.ILLEGAL_PARAMETER);
     assertThat(
-            call(c ->
-                    c.propose(UUID.randomUUID().toString(), cluster.entryBytes.encode(null), null))
+            call(c -> c.propose(UUID.randomUUID().toString(), node.entryBytes.encode(null), null))
                 .getStatus()
                 .getCode())
         .isEqualTo(StatusCode.REGION_NOT_HERE);
@@ -248,12 +248,12 @@ class InternalServiceTest {
   void anIdleScanIsClosedAndItsReaderToldSo() throws Exception {
     ScanResp first = call(c -> c.openScan(scan()));
     assertThat(first.isSetBlock()).isTrue();
-    cluster.nowMs.addAndGet(59_999);
+    node.nowMs.addAndGet(59_999);
     ScanResp second = call(c -> c.nextBlock(first.getScanId()));
     assertThat(second.isSetBlock()).isTrue();
-    cluster.nowMs.addAndGet(59_999);
+    node.nowMs.addAndGet(59_999);
     assertThat(node.reader.open).hasValue(1);
-    cluster.nowMs.addAndGet(1);
+    node.nowMs.addAndGet(1);
 
     Patience.await().untilAsserted(() -> assertThat(node.reader.open).hasValue(0));
     assertThat(region.openViews).hasValue(0);
@@ -263,17 +263,17 @@ class InternalServiceTest {
 
   @Test
   void openScansAreBounded() throws Exception {
-    for (int i = 0; i < ClusterOfFakes.SERVICE.scansMax(); i++) {
+    for (int i = 0; i < FakeRegionsNode.SERVICE.scansMax(); i++) {
       assertThat(call(c -> c.openScan(scan())).getStatus().getCode()).isEqualTo(StatusCode.SUCCESS);
     }
     assertThat(call(c -> c.openScan(scan())).getStatus().getCode())
         .isEqualTo(StatusCode.EXECUTE_ERROR);
-    assertThat(node.reader.open).hasValue(ClusterOfFakes.SERVICE.scansMax());
-    cluster.nowMs.addAndGet(1_000);
+    assertThat(node.reader.open).hasValue(FakeRegionsNode.SERVICE.scansMax());
+    node.nowMs.addAndGet(1_000);
     assertThat(call(c -> c.openScan(scan())).getStatus().getCode())
         .as("in place of one whose client pauses")
         .isEqualTo(StatusCode.SUCCESS);
-    assertThat(node.reader.open).hasValue(ClusterOfFakes.SERVICE.scansMax());
+    assertThat(node.reader.open).hasValue(FakeRegionsNode.SERVICE.scansMax());
   }
 
   @Test

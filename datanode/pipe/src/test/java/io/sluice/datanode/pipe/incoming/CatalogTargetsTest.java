@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.common.rpc.DataNodeLocation;
 import io.sluice.common.rpc.Endpoint;
 import io.sluice.common.sync.frame.Frame;
-import io.sluice.datanode.pipe.OneNodeCluster;
+import io.sluice.datanode.loopback.InProcessCluster;
+import io.sluice.datanode.pipe.PipeNode;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesSpec;
@@ -40,11 +41,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 class CatalogTargetsTest extends TargetContract {
   @TempDir Path folder;
-  private OneNodeCluster cluster;
+  private InProcessCluster<PipeNode> cluster;
+  private PipeNode node;
 
   @BeforeEach
   void start() throws Exception {
-    cluster = new OneNodeCluster(folder, 3);
+    cluster = InProcessCluster.start(folder, 1, PipeNode.factory(3));
+    node = cluster.node(1);
   }
 
   @AfterEach
@@ -54,12 +57,12 @@ class CatalogTargetsTest extends TargetContract {
 
   @Override
   protected TargetCluster cluster() {
-    return cluster.targets();
+    return node.targets();
   }
 
   @Override
   protected ChangesetSplitter splitter() {
-    return cluster.splitter();
+    return node.splitter();
   }
 
   @Override
@@ -78,7 +81,7 @@ class CatalogTargetsTest extends TargetContract {
 
   @Override
   protected int points() throws Exception {
-    return cluster.points().size();
+    return node.points().size();
   }
 
   @Test

@@ -7,7 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.sluice.common.file.FlippedBit;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.SeriesConflict;
-import io.sluice.datanode.pipe.OneNodeCluster;
+import io.sluice.datanode.loopback.InProcessCluster;
+import io.sluice.datanode.pipe.PipeNode;
 import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.region.LocalRegion;
 import io.sluice.storage.region.SealedFile;
@@ -36,12 +37,14 @@ class RegionSourceTest extends SourceRegionContract {
   private static final String DEVICE = "root.a.d";
 
   @TempDir Path folder;
-  private OneNodeCluster cluster;
+  private InProcessCluster<PipeNode> cluster;
+  private PipeNode node;
 
   @BeforeEach
   void start() throws Exception {
-    cluster = new OneNodeCluster(folder, 1);
-    cluster.targets().ensureDatabase("root.a");
+    cluster = InProcessCluster.start(folder, 1, PipeNode.factory(1));
+    node = cluster.node(1);
+    node.targets().ensureDatabase("root.a");
   }
 
   @AfterEach
@@ -51,17 +54,17 @@ class RegionSourceTest extends SourceRegionContract {
 
   @Override
   protected SourceRegion region() {
-    return cluster.source(cluster.regions().get(0));
+    return node.source(node.regions().get(0));
   }
 
   @Override
   protected void write(long time) throws Exception {
-    cluster.write(row(DEVICE, "s", time, time), DEVICE);
+    node.write(row(DEVICE, "s", time, time), DEVICE);
   }
 
   @Override
   protected void seal() throws Exception {
-    cluster.flush();
+    node.flush();
   }
 
   @Override
@@ -71,7 +74,7 @@ class RegionSourceTest extends SourceRegionContract {
 
   @Override
   protected void rejoin(long pipeNumber) throws Exception {
-    cluster.write(new LogEntry.Rejoin(pipeNumber), DEVICE);
+    node.write(new LogEntry.Rejoin(pipeNumber), DEVICE);
   }
 
   @Test
@@ -89,10 +92,10 @@ class RegionSourceTest extends SourceRegionContract {
   void aCorruptFileIsNamedAndNotSent() throws Exception {
     write(10);
     seal();
-    LocalRegion region = cluster.regions().get(0);
+    LocalRegion region = node.regions().get(0);
     SealedFile file = region.firstSealedAfter(0).orElseThrow();
     FlippedBit.at(file.path(), file.lengthBytes() / 2);
-    assertThatThrownBy(() -> cluster.source(region).openNextAfter(0, EVERYTHING))
+    assertThatThrownBy(() -> node.source(region).openNextAfter(0, EVERYTHING))
         .isInstanceOf(CorruptFileException.class)
         .hasMessageContaining(file.path().toString());
   }
@@ -100,17 +103,17 @@ class RegionSourceTest extends SourceRegionContract {
   /** The receiver would keep the old type and refuse what the series holds now. */
   @Test
   void valuesOfASeriesThatIsThereAgainWithAnotherTypeStayHere() throws Exception {
-    cluster.write(row(DEVICE, "s0", 10, 1), DEVICE);
+    node.write(row(DEVICE, "s0", 10, 1), DEVICE);
     write(10);
     seal();
-    cluster.write(
+    node.write(
         new LogEntry.DeleteSeries(
             List.of(PathPattern.parse(DEVICE + ".s0"), PathPattern.parse(DEVICE + ".s"))),
         DEVICE);
     Wanted withoutDeletions = new Wanted(1, Long.MIN_VALUE, false, UUID.randomUUID());
     assertThat(sent(withoutDeletions)).as("as it was written").containsExactly("s", "s0");
 
-    cluster.write(Writes.tablet(DEVICE, 20, 1, 1), DEVICE);
+    node.write(Writes.tablet(DEVICE, 20, 1, 1), DEVICE);
     write(20);
     assertThat(sent(withoutDeletions)).containsExactly("s");
   }
@@ -128,8 +131,8 @@ class RegionSourceTest extends SourceRegionContract {
   void aNewLeaderWhoseOwnFilesLagNamesAnEndAtOrAboveEveryRangeOfTheFormerOne() throws Exception {
     write(10);
     seal();
-    LocalRegion region = cluster.regions().get(0);
-    ReadyRange range = cluster.source(region).openNextAfter(0, EVERYTHING).orElseThrow();
+    LocalRegion region = node.regions().get(0);
+    ReadyRange range = node.source(region).openNextAfter(0, EVERYTHING).orElseThrow();
     range.file().ifPresent(ChangesetFile::close);
     assertThat(range.end()).as("the Seal's").isGreaterThan(region.image().lastDataIndex());
     LocalRegion lagging =
@@ -141,7 +144,7 @@ class RegionSourceTest extends SourceRegionContract {
                     method.getName().equals("durableIndex")
                         ? Long.valueOf(0)
                         : method.invoke(region, arguments));
-    assertThat(cluster.source(lagging).logEnd()).isGreaterThanOrEqualTo(range.end());
+    assertThat(node.source(lagging).logEnd()).isGreaterThanOrEqualTo(range.end());
   }
 
   /** Seen to fail when it is looked first what is quarantined: the pipe passed the series by. */
@@ -152,7 +155,7 @@ class RegionSourceTest extends SourceRegionContract {
     ReadyRange refused = region().openNextAfter(0, EVERYTHING).orElseThrow();
     refused.file().orElseThrow().close();
     region().quarantine(EVERYTHING.pipeNumber(), refused.end(), List.of(series()));
-    LocalRegion region = cluster.regions().get(0);
+    LocalRegion region = node.regions().get(0);
     boolean[] rejoined = new boolean[1];
     LocalRegion slow =
         (LocalRegion)
@@ -171,7 +174,7 @@ class RegionSourceTest extends SourceRegionContract {
     List<TimeRange> sent = new ArrayList<>();
     long position = refused.end();
     while (!rejoined[0] || position < region.image().lastDataIndex()) {
-      ReadyRange range = cluster.source(slow).openNextAfter(position, EVERYTHING).orElseThrow();
+      ReadyRange range = node.source(slow).openNextAfter(position, EVERYTHING).orElseThrow();
       position = range.end();
       if (range.file().isPresent()) {
         try (ChangesetFile file = range.file().get()) {

@@ -15,10 +15,8 @@ import io.sluice.common.rpc.DatabaseInfo;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
-import io.sluice.datanode.catalog.Expiry;
 import io.sluice.datanode.catalog.SureExpiry;
-import io.sluice.datanode.internal.server.InternalService;
-import io.sluice.datanode.loopback.LoopbackCluster;
+import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.loopback.LoopbackNode;
 import io.sluice.datanode.pipe.incoming.CatalogTargets;
 import io.sluice.datanode.pipe.incoming.TsFileSplitter;
@@ -33,7 +31,6 @@ import io.sluice.datanode.replication.replica.RegionOptions;
 import io.sluice.datanode.request.QuarantineRequest;
 import io.sluice.datanode.request.QuarantinedRange;
 import io.sluice.datanode.request.RegionMessages;
-import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.DiskSpace;
 import io.sluice.datanode.routing.LoggedBytes;
 import io.sluice.datanode.routing.RegionAccess;
@@ -66,9 +63,9 @@ import io.sluice.sync.sender.port.TlsContexts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,10 +76,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A cluster of one DataNode with real regions and pipes, to be connected with others; its
- * ConfigNode outlives the node.
+ * A node with real regions and pipes, which is the only DataNode of its cluster. It receives from
+ * other clusters on a port that stays the same across restarts.
  */
-public final class OneNodeCluster extends LoopbackCluster<OneNodeCluster.Node> {
+public final class PipeNode extends LoopbackNode {
   /** Retries soon, but has long timeouts, since the machine may be busy for some seconds. */
   static final SyncSenderOptions FAST =
       new SyncSenderOptions(2, 5, 50, 200, 5_000, 10_000, 20_000, 4, 1, 1, 60_000);
@@ -90,90 +87,81 @@ public final class OneNodeCluster extends LoopbackCluster<OneNodeCluster.Node> {
   private static final RegionOptions SEALS_SOON =
       new RegionOptions(32L << 20, 600_000, 100, 96L << 20, 32L << 20, 5_000, 64L << 20, 64L << 20);
 
-  private final Path folder;
   private final EventLoopGroup loops;
   private final int port;
-  private Channel server;
+  private Channel listener;
 
   /** Bound to the port, and not listening: no neighbour is given it while the node is stopped. */
   private Socket whileAway;
 
-  private Node node;
+  // Each start replaces these.
+  private volatile SealedFileReader files;
+  private volatile RegionHost host;
+  private volatile PipeService pipes;
 
-  public OneNodeCluster(Path folder, int regionsPerDatabase) throws Exception {
-    super(Tuning.DEFAULT, regionsPerDatabase);
-    this.folder = folder;
-    this.loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-    configNode.onRegion = this::create;
+  private PipeNode(InProcessCluster<?> cluster, int id) throws IOException {
+    super(cluster, id);
+    loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     whileAway = bound(0);
     port = whileAway.getLocalPort();
-    start();
   }
 
-  /** Starts the node; its port is the one it had. */
-  void start() throws Exception {
-    node = new Node();
-    nodes.add(node);
+  public static InProcessCluster.NodeFactory<PipeNode> factory(int regionsPerDatabase) {
+    return (cluster, id) -> {
+      cluster.configNode.regionsPerNode = regionsPerDatabase;
+      return new PipeNode(cluster, id);
+    };
+  }
+
+  @Override
+  protected void open() throws Exception {
+    files = closing(new SealedFileReader(ReadCacheOptions.DEFAULT));
+    host =
+        closing(
+            RegionHost.open(
+                new RegionHostOptions(
+                    UUID.fromString(cluster.clusterId), id, folder, "127.0.0.1", 0, SEALS_SOON),
+                new FileTools(writer(), new TsFileMerger(SealOptions.DEFAULT), files::forget),
+                new NoPeers()));
+    files.reportDamageTo(host::suspect);
+    CorruptFileReplacement replacement =
+        new CorruptFileReplacement(
+            reader(), new ChunkCutter(SealOptions.DEFAULT), new TsFileMerger(SealOptions.DEFAULT));
+    route(
+        new RegionRoutes.Local(
+            id,
+            host,
+            reader(),
+            new LoggedBytes(),
+            new DiskSpace(folder, 0, MonotonicClock.SYSTEM),
+            closing(new Repairs(replacement, MonotonicClock.SYSTEM))));
+    pipes =
+        closing(
+            new PipeService(
+                new PipeServiceOptions(
+                    UUID.fromString(cluster.clusterId),
+                    folder.resolve("sync"),
+                    FAST,
+                    SyncReceiverOptions.DEFAULT,
+                    SenderRules.of(WhiteList.parse("127.0.0.1/32")),
+                    TlsContexts.NONE),
+                host,
+                clusterRegions,
+                client,
+                new TsFileTools(new ChunkCutter(SealOptions.DEFAULT), reader(), writer()),
+                SenderUsers.NONE,
+                expiry,
+                MonotonicClock.SYSTEM));
+    host.mergeAsAllowedBy(pipes.floors());
+    SureExpiry sureExpiry = new SureExpiry(expiry, () -> 0);
+    host.expireBy(sureExpiry);
+    pipes.backlog().dropExpiredFirst(new ExpiredFiles(host, sureExpiry));
+    serve(pipes.control());
     listen();
   }
 
-  /** One run of the DataNode, from start to stop. */
-  final class Node extends LoopbackNode {
-    private final SealedFileReader files;
-    private final RegionHost host;
-    private final PipeService pipes;
-
-    private Node() throws Exception {
-      super(OneNodeCluster.this, folder.resolve("system"), port);
-      files = closing(new SealedFileReader(ReadCacheOptions.DEFAULT));
-      host =
-          closing(
-              RegionHost.open(
-                  new RegionHostOptions(
-                      UUID.fromString(clusterId), id, folder, "127.0.0.1", 0, SEALS_SOON),
-                  new FileTools(writer(), new TsFileMerger(SealOptions.DEFAULT), files::forget),
-                  new NoPeers()));
-      files.reportDamageTo(host::suspect);
-      CorruptFileReplacement replacement =
-          new CorruptFileReplacement(
-              reader(),
-              new ChunkCutter(SealOptions.DEFAULT),
-              new TsFileMerger(SealOptions.DEFAULT));
-      route(
-          new RegionRoutes.Local(
-              id,
-              host,
-              reader(),
-              new LoggedBytes(),
-              new DiskSpace(folder, 0, MonotonicClock.SYSTEM),
-              closing(new Repairs(replacement, MonotonicClock.SYSTEM))));
-      pipes =
-          closing(
-              new PipeService(
-                  new PipeServiceOptions(
-                      UUID.fromString(clusterId),
-                      folder.resolve("sync"),
-                      FAST,
-                      SyncReceiverOptions.DEFAULT,
-                      SenderRules.of(WhiteList.parse("127.0.0.1/32")),
-                      TlsContexts.NONE),
-                  host,
-                  clusterRegions,
-                  client,
-                  new TsFileTools(new ChunkCutter(SealOptions.DEFAULT), reader(), writer()),
-                  SenderUsers.NONE,
-                  expiry,
-                  MonotonicClock.SYSTEM));
-      host.mergeAsAllowedBy(pipes.floors());
-      SureExpiry sureExpiry = new SureExpiry(expiry, () -> 0);
-      host.expireBy(sureExpiry);
-      pipes.backlog().dropExpiredFirst(new ExpiredFiles(host, sureExpiry));
-      serve(pipes.control());
-    }
-
-    private RegionReader reader() {
-      return new MergingRegionReader(files, ReadOptions.DEFAULT);
-    }
+  private RegionReader reader() {
+    return new MergingRegionReader(files, ReadOptions.DEFAULT);
   }
 
   private static SealedFileWriter writer() {
@@ -194,7 +182,7 @@ public final class OneNodeCluster extends LoopbackCluster<OneNodeCluster.Node> {
   private static Socket bound(int port) throws IOException {
     Socket socket = new Socket();
     socket.setReuseAddress(true);
-    socket.bind(new InetSocketAddress("127.0.0.1", port));
+    socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
     return socket;
   }
 
@@ -208,7 +196,7 @@ public final class OneNodeCluster extends LoopbackCluster<OneNodeCluster.Node> {
 
   private void listen() {
     leavePort();
-    server =
+    listener =
         new ServerBootstrap()
             .group(loops)
             .channel(NioServerSocketChannel.class)
@@ -216,27 +204,27 @@ public final class OneNodeCluster extends LoopbackCluster<OneNodeCluster.Node> {
                 new ChannelInitializer<Channel>() {
                   @Override
                   protected void initChannel(Channel channel) {
-                    node.pipes.receiver().install(channel.pipeline());
+                    pipes.receiver().install(channel.pipeline());
                   }
                 })
             .bind("127.0.0.1", port)
             .syncUninterruptibly()
             .channel();
+    closing(this::stopListening);
   }
 
-  void stop() {
-    server.close().syncUninterruptibly();
+  private void stopListening() {
+    listener.close().syncUninterruptibly();
     keepPort();
-    node.die();
-    nodes.clear();
   }
 
-  int port() {
+  @Override
+  public int clientPort() {
     return port;
   }
 
   PipeService pipes() {
-    return node.pipes;
+    return pipes;
   }
 
   /** Number of recorded dropped pipes whose receiver may not know of the drop. */
@@ -246,34 +234,34 @@ public final class OneNodeCluster extends LoopbackCluster<OneNodeCluster.Node> {
   }
 
   public CatalogTargets targets() {
-    return new CatalogTargets(node.clusterRegions, node.client, MonotonicClock.SYSTEM, folder);
+    return new CatalogTargets(clusterRegions, client, MonotonicClock.SYSTEM, folder);
   }
 
   public TsFileSplitter splitter() {
     return new TsFileSplitter(
-        node.clusterRegions, new ChunkCutter(SealOptions.DEFAULT), folder, Runnable::run);
+        clusterRegions, new ChunkCutter(SealOptions.DEFAULT), folder, Runnable::run);
   }
 
   public RegionSource source(LocalRegion region) {
-    ReleasedChangeset rejoins = new ReleasedChangeset(node.reader(), writer());
+    ReleasedChangeset rejoins = new ReleasedChangeset(reader(), writer());
     return new RegionSource(
         region,
         new ChunkCutter(SealOptions.DEFAULT),
-        node.reader(),
+        reader(),
         rejoins,
         new PipeBaselines(folder.resolve("sync/baselines"), List::of, any -> Long.MIN_VALUE),
-        new ShippingOrder(node.clusterRegions::catalog),
+        new ShippingOrder(clusterRegions::catalog),
         folder);
   }
 
   /** Confirms the pipe table as a heartbeat would, so that files may be merged and removed. */
   void confirmPipes() {
-    node.pipes.control().heard(node.pipes.control().tableVersion());
+    pipes.control().heard(pipes.control().tableVersion());
   }
 
   /** RETRY PIPE ... QUARANTINE. */
   void retry(long pipeNumber) throws Exception {
-    for (LocalRegion region : node.host.all()) {
+    for (LocalRegion region : host.all()) {
       region.propose(new LogEntry.Rejoin(pipeNumber)).get(60, TimeUnit.SECONDS);
     }
   }
@@ -281,8 +269,8 @@ public final class OneNodeCluster extends LoopbackCluster<OneNodeCluster.Node> {
   /** The quarantined series of a pipe, like SHOW PIPE ... QUARANTINE. */
   List<QuarantinedRange> held(long pipeNumber) throws Exception {
     List<QuarantinedRange> held = new ArrayList<>();
-    for (DatabaseInfo database : configNode.catalogNow().getDatabases()) {
-      for (RegionAccess region : node.clusterRegions.regions(database.getName())) {
+    for (DatabaseInfo database : cluster.configNode.catalogNow().getDatabases()) {
+      for (RegionAccess region : clusterRegions.regions(database.getName())) {
         held.addAll(region.ask(new QuarantineRequest(pipeNumber)));
       }
     }
@@ -290,35 +278,26 @@ public final class OneNodeCluster extends LoopbackCluster<OneNodeCluster.Node> {
   }
 
   PipeVerifier verifier() {
-    return new PipeVerifier(
-        node.pipes.receivers(), node.pipes.rowsFiles(), node.expiry, MonotonicClock.SYSTEM);
+    return new PipeVerifier(pipes.receivers(), pipes.rowsFiles(), expiry, MonotonicClock.SYSTEM);
   }
 
   RegionScrub scrubs() {
-    return node.host.scrubs();
-  }
-
-  Expiry expiry() {
-    return node.expiry;
-  }
-
-  ClusterRegions access() {
-    return node.clusterRegions;
+    return host.scrubs();
   }
 
   public List<LocalRegion> regions() {
-    return node.host.all();
+    return host.all();
   }
 
   public void write(LogEntry entry, String device) throws Exception {
-    ApplyResult result = node.clusterRegions.regionForWriting(device).propose(entry).get();
+    ApplyResult result = clusterRegions.regionForWriting(device).propose(entry).get();
     if (!(result instanceof ApplyResult.Applied)) {
       throw new IllegalStateException(result.toString());
     }
   }
 
   public void flush() throws Exception {
-    for (LocalRegion region : node.host.all()) {
+    for (LocalRegion region : host.all()) {
       region.flush().get(60, TimeUnit.SECONDS);
     }
   }
@@ -326,23 +305,18 @@ public final class OneNodeCluster extends LoopbackCluster<OneNodeCluster.Node> {
   /** All points: series path and time to value's text. */
   public Map<String, String> points() throws Exception {
     Map<String, String> points = new TreeMap<>();
-    for (String database : node.clusterRegions.databasesOf(List.of(PathPattern.parse("root.**")))) {
-      for (RegionAccess region : node.clusterRegions.regions(database)) {
+    for (String database : clusterRegions.databasesOf(List.of(PathPattern.parse("root.**")))) {
+      for (RegionAccess region : clusterRegions.regions(database)) {
         points.putAll(VisiblePoints.of(region));
       }
     }
     return points;
   }
 
-  /** The node as its ConfigNode reaches it. */
-  InternalService service() {
-    return node.service;
-  }
-
   /** Changes the ConfigNode's catalog; returns once the node has the change. */
   void decide(Consumer<Catalog> change) throws Exception {
-    configNode.change(change);
-    node.clusterRegions.refresh();
+    cluster.configNode.change(change);
+    clusterRegions.refresh();
   }
 
   /** Points older than {@code ttlMs} are not to be seen; 0: all are. */
@@ -358,20 +332,23 @@ public final class OneNodeCluster extends LoopbackCluster<OneNodeCluster.Node> {
         });
   }
 
-  private void create(RegionInfo region) {
+  @Override
+  protected void createRegion(RegionInfo region) {
     try {
-      node.host.create(
+      host.create(
           UUID.fromString(region.getUuid()),
           region.getDatabase(),
-          configNode.catalogNow().getDataNodes().stream().map(RegionMessages::member).toList());
+          cluster.configNode.catalogNow().getDataNodes().stream()
+              .map(RegionMessages::member)
+              .toList());
     } catch (StatusException e) {
       throw new IllegalStateException(e);
     }
   }
 
   @Override
-  public void close() {
-    stop();
+  protected void close() {
+    super.close();
     leavePort();
     loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
   }

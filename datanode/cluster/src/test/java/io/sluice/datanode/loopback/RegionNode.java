@@ -1,0 +1,87 @@
+package io.sluice.datanode.loopback;
+
+import io.sluice.common.rpc.CreateRegionReq;
+import io.sluice.common.rpc.DataNodeLocation;
+import io.sluice.common.rpc.Endpoint;
+import io.sluice.common.rpc.RegionInfo;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.time.MonotonicClock;
+import io.sluice.datanode.internal.server.FakePipeControl;
+import io.sluice.datanode.replication.RegionHost;
+import io.sluice.datanode.replication.RegionHostOptions;
+import io.sluice.datanode.replication.replica.RegionOptions;
+import io.sluice.datanode.routing.DiskSpace;
+import io.sluice.datanode.routing.LoggedBytes;
+import io.sluice.datanode.routing.RegionRoutes;
+import io.sluice.datanode.routing.VisiblePoints;
+import io.sluice.storage.read.MergingRegionReader;
+import io.sluice.storage.read.ReadOptions;
+import io.sluice.storage.tsfile.read.ReadCacheOptions;
+import io.sluice.storage.tsfile.read.SealedFileReader;
+import io.sluice.storage.tsfile.write.SealOptions;
+import io.sluice.storage.tsfile.write.TsFileSealer;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/** A node with real regions and a Raft server. */
+public final class RegionNode extends LoopbackNode {
+  /** Replaced at each start. */
+  public volatile RegionHost host;
+
+  private final RegionOptions options;
+
+  private RegionNode(InProcessCluster<RegionNode> cluster, int id, RegionOptions options) {
+    super(cluster, id);
+    this.options = options;
+  }
+
+  public static InProcessCluster.NodeFactory<RegionNode> factory(RegionOptions options) {
+    return (cluster, id) -> new RegionNode(cluster, id, options);
+  }
+
+  @Override
+  protected void open() throws Exception {
+    host =
+        closing(
+            RegionHost.open(
+                new RegionHostOptions(
+                    UUID.fromString(cluster.clusterId), id, folder, "127.0.0.1", 0, options),
+                new TsFileSealer(SealOptions.DEFAULT),
+                peers));
+    host.findSharedBy(region -> catalog.index().sharedLog(region));
+    SealedFileReader files = closing(new SealedFileReader(ReadCacheOptions.DEFAULT));
+    route(
+        new RegionRoutes.Local(
+            id,
+            host,
+            new MergingRegionReader(files, ReadOptions.DEFAULT),
+            new LoggedBytes(),
+            new DiskSpace(folder, 0, MonotonicClock.SYSTEM),
+            null));
+    serve(new FakePipeControl());
+    cluster.configNode.change(
+        all ->
+            all.getDataNodes().stream()
+                .filter(node -> node.getId() == id)
+                .forEach(node -> node.setRegionRaft(raft())));
+  }
+
+  @Override
+  protected void createRegion(RegionInfo region) {
+    RegionGroups.require(service.createRegion(new CreateRegionReq(region, List.of(location()))));
+  }
+
+  private Endpoint raft() {
+    return new Endpoint("127.0.0.1", host.raftPort());
+  }
+
+  public DataNodeLocation location() {
+    return new DataNodeLocation(id, internal(), internal(), raft());
+  }
+
+  /** All points of a region, read through this node. */
+  public Map<String, String> points(UUID region) throws StatusException {
+    return VisiblePoints.of(routes.to(region));
+  }
+}
