@@ -2,6 +2,7 @@ package io.sluice.it;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.sluice.it.containers.ContainerNetwork;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
 import io.sluice.tools.local.Place;
@@ -16,16 +17,22 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 
 /**
  * The clusters of one test class, in a temporary folder; stopped after the last test. When a test
- * fails, the nodes' logs are copied to {@code target/node-logs} and their last lines printed.
+ * fails, the nodes' logs are copied to {@code target/node-logs} and their last lines printed. Nodes
+ * run as processes on this machine or in {@link #containers}, whose logs are only printed.
  */
 public final class TestClusters
-    implements BeforeAllCallback, AfterTestExecutionCallback, AfterAllCallback {
+    implements BeforeAllCallback,
+        AfterTestExecutionCallback,
+        LifecycleMethodExecutionExceptionHandler,
+        AfterAllCallback {
   private final List<LocalCluster> clusters = new ArrayList<>();
   private ScratchFolder folder;
   private ProxyNetwork network;
+  private ContainerNetwork containers;
 
   @Override
   public void beforeAll(ExtensionContext context) throws IOException {
@@ -84,6 +91,14 @@ public final class TestClusters
     return network;
   }
 
+  /** Returns the network for clusters in containers, which requires a container engine. */
+  public ContainerNetwork containers() {
+    if (containers == null) {
+      containers = new ContainerNetwork();
+    }
+    return containers;
+  }
+
   @Override
   public void afterTestExecution(ExtensionContext context) throws IOException {
     if (context.getExecutionException().isPresent()) {
@@ -91,7 +106,20 @@ public final class TestClusters
     }
   }
 
+  @Override
+  public void handleAfterEachMethodExecutionException(ExtensionContext context, Throwable failure)
+      throws Throwable {
+    keepLogs(context);
+    throw failure;
+  }
+
   private void keepLogs(ExtensionContext context) throws IOException {
+    if (containers != null) {
+      containers.printLogEnds();
+    }
+    if (clusters.isEmpty()) {
+      return;
+    }
     NodeLogs.keep(
         clusters,
         Path.of("target", "node-logs")
@@ -111,6 +139,9 @@ public final class TestClusters
       }
       if (network != null) {
         network.close();
+      }
+      if (containers != null) {
+        containers.close();
       }
       folder.close();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.it.Sql;
+import io.sluice.it.TestClusters;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,21 +20,22 @@ class CloudClusterIT {
   private static final Duration PERIOD = Duration.ofMillis(50);
   private static final int ROUNDS = 60;
 
-  @RegisterExtension static final Stage STAGE = new Stage();
+  @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 
   private static SluiceCluster edge;
   private static SluiceCluster cloud;
 
   @BeforeAll
   static void start() throws Exception {
-    edge = STAGE.start(STAGE.cluster("edge"));
+    edge = CLUSTERS.containers().named("edge").start();
     cloud =
-        STAGE.start(
-            STAGE
-                .cluster("cloud")
-                .nodes(3, 3)
-                .with("data_replication_factor", "3")
-                .with("ip_white_list", edge.dataNode(0).address() + "/32"));
+        CLUSTERS
+            .containers()
+            .named("cloud")
+            .nodes(3, 3)
+            .with("data_replication_factor", "3")
+            .with("ip_white_list", edge.dataNode(0).address() + "/32")
+            .start();
     try (Sql sender = edge.sql()) {
       sender.run(
           "CREATE PIPESINK cloud AS IoTDB (ip='" + cloud.dataNode(0).address() + "',port=6667)");
@@ -42,7 +44,7 @@ class CloudClusterIT {
 
   @AfterEach
   void repair() {
-    STAGE.faults().heal();
+    CLUSTERS.containers().faults().heal();
     for (SluiceNode node : cloud.nodes()) {
       node.resume();
       node.begin();
@@ -119,9 +121,9 @@ class CloudClusterIT {
           SluiceNode apart = cloud.dataNode(2);
           List<SluiceNode> others = new ArrayList<>(cloud.nodes());
           others.remove(apart);
-          STAGE.faults().cut(apart, others);
+          CLUSTERS.containers().faults().cut(apart, others);
           awaitProgress(rows, cloud.dataNode(0));
-          STAGE.faults().heal();
+          CLUSTERS.containers().faults().heal();
         });
   }
 

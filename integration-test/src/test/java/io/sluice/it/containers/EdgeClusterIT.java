@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.it.Refusals;
 import io.sluice.it.Sql;
+import io.sluice.it.TestClusters;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ class EdgeClusterIT {
   private static final Duration PERIOD = Duration.ofMillis(50);
   private static final int ROUNDS = 40;
 
-  @RegisterExtension static final Stage STAGE = new Stage();
+  @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 
   private static SluiceCluster edge;
   private static SluiceCluster cloud;
@@ -33,10 +34,14 @@ class EdgeClusterIT {
     // Long enough to issue statements while the node still counts as Running, even on a busy
     // machine.
     edge =
-        STAGE.start(
-            STAGE.cluster("edge").nodes(3, 2).with("unknown_node_threshold_in_ms", "30000"));
+        CLUSTERS
+            .containers()
+            .named("edge")
+            .nodes(3, 2)
+            .with("unknown_node_threshold_in_ms", "30000")
+            .start();
     String senders = edge.dataNode(0).address() + "/32," + edge.dataNode(1).address() + "/32";
-    cloud = STAGE.start(STAGE.cluster("cloud").with("ip_white_list", senders));
+    cloud = CLUSTERS.containers().named("cloud").with("ip_white_list", senders).start();
     try (Sql sender = edge.sql()) {
       sender.run(
           "CREATE PIPESINK cloud AS IoTDB (ip='" + cloud.dataNode(0).address() + "',port=6667)");
@@ -46,7 +51,7 @@ class EdgeClusterIT {
   /** Undoes the test's faults, and removes what a failed test has left behind. */
   @AfterEach
   void repair() {
-    STAGE.faults().heal();
+    CLUSTERS.containers().faults().heal();
     for (SluiceNode node : edge.nodes()) {
       node.resume();
       node.begin();
@@ -126,11 +131,11 @@ class EdgeClusterIT {
         "root.killed",
         "Connection refused",
         () -> {
-          STAGE.faults().refuse(other());
+          CLUSTERS.containers().faults().refuse(other());
           other().pause();
         },
         () -> {
-          STAGE.faults().heal();
+          CLUSTERS.containers().faults().heal();
           other().resume();
           other().kill();
           other().start();
@@ -147,8 +152,8 @@ class EdgeClusterIT {
     statementsUnder(
         "root.cut",
         "Timeout",
-        () -> STAGE.faults().cut(other(), edge.configNodes()),
-        STAGE.faults()::heal);
+        () -> CLUSTERS.containers().faults().cut(other(), edge.configNodes()),
+        CLUSTERS.containers().faults()::heal);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.it.Sql;
+import io.sluice.it.TestClusters;
 import java.time.Duration;
 import org.apache.iotdb.rpc.StatementExecutionException;
 import org.junit.jupiter.api.AfterEach;
@@ -23,20 +24,21 @@ class FullDiskIT {
   private static final int ROUNDS = 40;
   private static final int READ_ONLY = 600;
 
-  @RegisterExtension static final Stage STAGE = new Stage();
+  @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 
   private static SluiceCluster edge;
   private static SluiceCluster cloud;
 
   @BeforeAll
   static void start() throws Exception {
-    edge = STAGE.start(STAGE.cluster("edge").diskMb(DISK_MB));
+    edge = CLUSTERS.containers().named("edge").diskMb(DISK_MB).start();
     cloud =
-        STAGE.start(
-            STAGE
-                .cluster("cloud")
-                .diskMb(DISK_MB)
-                .with("ip_white_list", edge.dataNode(0).address() + "/32"));
+        CLUSTERS
+            .containers()
+            .named("cloud")
+            .diskMb(DISK_MB)
+            .with("ip_white_list", edge.dataNode(0).address() + "/32")
+            .start();
     try (Sql sender = edge.sql()) {
       sender.run(
           "CREATE PIPESINK cloud AS IoTDB (ip='" + cloud.dataNode(0).address() + "',port=6667)");

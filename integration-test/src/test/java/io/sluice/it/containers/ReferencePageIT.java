@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.it.Meters;
 import io.sluice.it.Sql;
+import io.sluice.it.TestClusters;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -23,7 +24,7 @@ class ReferencePageIT {
   private static final Duration ARRIVAL_MAX = Duration.ofSeconds(90);
   private static final String START = "1648569600000";
 
-  @RegisterExtension static final Stage STAGE = new Stage();
+  @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
   @TempDir static Path conf;
 
   private static SluiceCluster edge;
@@ -33,9 +34,9 @@ class ReferencePageIT {
   static void start() throws Exception {
     // The node in the container runs as another user than this test.
     Files.setPosixFilePermissions(conf, PosixFilePermissions.fromString("rwxr-xr-x"));
-    edge = STAGE.start(STAGE.cluster("edge"));
+    edge = CLUSTERS.containers().named("edge").start();
     whiteList(edge.dataNode(0).address() + "/32");
-    cloud = STAGE.start(STAGE.cluster("cloud").confFolder(conf));
+    cloud = CLUSTERS.containers().named("cloud").confFolder(conf).start();
     try (Sql sender = edge.sql()) {
       sender.run("CREATE PIPESINK my_iotdb AS IoTDB (IP='" + address() + "',PORT=6667)");
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.it.Sql;
+import io.sluice.it.TestClusters;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -23,15 +24,15 @@ class RoughRoadIT {
   private static final int NARROW_KILOBITS = 64;
   private static final int ROUNDS = 100;
 
-  @RegisterExtension static final Stage STAGE = new Stage();
+  @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 
   private static SluiceCluster edge;
   private static SluiceCluster cloud;
 
   @BeforeAll
   static void start() throws Exception {
-    edge = STAGE.start(STAGE.cluster("edge"));
-    cloud = STAGE.start(STAGE.cluster("cloud").with("ip_white_list", "0.0.0.0/0"));
+    edge = CLUSTERS.containers().named("edge").start();
+    cloud = CLUSTERS.containers().named("cloud").with("ip_white_list", "0.0.0.0/0").start();
     try (Sql sender = edge.sql()) {
       sender.run("CREATE PIPESINK cloud AS IoTDB (ip='" + cloudAddress() + "',port=6667)");
     }
@@ -39,7 +40,7 @@ class RoughRoadIT {
 
   @AfterEach
   void heal() {
-    STAGE.faults().heal();
+    CLUSTERS.containers().faults().heal();
     edge.dropPipes();
   }
 
@@ -60,10 +61,12 @@ class RoughRoadIT {
   void aTenthOfThePacketsIsLost() throws Exception {
     try (AcknowledgedRows rows = flowing("lossy", "cloud")) {
       // Packets are dropped at the cloud, so that the test's own connection to the edge works.
-      STAGE.faults().lose(cloud.dataNode(0), LOSS);
+      CLUSTERS.containers().faults().lose(cloud.dataNode(0), LOSS);
       rows.write(ROUNDS);
       rows.awaitEverywhere(edge, cloud, "lossy", ARRIVAL_MAX);
-      assertThat(STAGE.faults().dropped(cloud.dataNode(0))).as("packets lost").isPositive();
+      assertThat(CLUSTERS.containers().faults().dropped(cloud.dataNode(0)))
+          .as("packets lost")
+          .isPositive();
     }
   }
 
@@ -72,13 +75,13 @@ class RoughRoadIT {
     long delayMs = 400;
     try (DelayingProxy proxy =
         DelayingProxy.open(
-            STAGE.network().ownAddress(),
+            CLUSTERS.containers().network().ownAddress(),
             new InetSocketAddress(cloudAddress(), SluiceNode.CLIENT_PORT),
             delayMs)) {
       try (Sql sender = edge.sql()) {
         sender.run(
             "CREATE PIPESINK far AS IoTDB (ip='"
-                + STAGE.network().ownAddress()
+                + CLUSTERS.containers().network().ownAddress()
                 + "',port="
                 + proxy.port()
                 + ")");
@@ -100,12 +103,14 @@ class RoughRoadIT {
         sender.run("STOP PIPE narrow");
         rows.write(10 * ROUNDS);
         // Limited at the cloud, so that the test's own connection to the edge stays fast.
-        STAGE.faults().narrow(cloud.dataNode(0), NARROW_KILOBITS);
+        CLUSTERS.containers().faults().narrow(cloud.dataNode(0), NARROW_KILOBITS);
         sender.run("START PIPE narrow");
       }
       rows.write(ROUNDS);
       rows.awaitEverywhere(edge, cloud, "narrow", ARRIVAL_MAX);
-      assertThat(STAGE.faults().held(cloud.dataNode(0))).as("packets that waited").isPositive();
+      assertThat(CLUSTERS.containers().faults().held(cloud.dataNode(0)))
+          .as("packets that waited")
+          .isPositive();
     }
   }
 
@@ -115,7 +120,7 @@ class RoughRoadIT {
     String before = node.address();
     try (AcknowledgedRows rows = flowing("moved", "cloud")) {
       node.unplug();
-      node.plug(STAGE.network().newAddress());
+      node.plug(CLUSTERS.containers().network().newAddress());
       assertThat(node.address()).isNotEqualTo(before);
       rows.write(ROUNDS);
       rows.awaitEverywhere(edge, cloud, "moved", ARRIVAL_MAX);
@@ -148,14 +153,14 @@ class RoughRoadIT {
   /** Writes while the cloud is unreachable, and restarts the edge meanwhile. */
   private void offLine(String name, int rounds) throws Exception {
     try (AcknowledgedRows rows = flowing(name, "cloud")) {
-      STAGE.faults().cut(cloud.dataNode(0), edge.nodes());
+      CLUSTERS.containers().faults().cut(cloud.dataNode(0), edge.nodes());
       rows.write(rounds / 2);
       awaitTrouble(name);
       edge.dataNode(0).kill();
       edge.dataNode(0).start();
       rows.write(rounds / 2);
       awaitTrouble(name);
-      STAGE.faults().heal();
+      CLUSTERS.containers().faults().heal();
       rows.awaitEverywhere(edge, cloud, name, ARRIVAL_MAX);
     }
   }

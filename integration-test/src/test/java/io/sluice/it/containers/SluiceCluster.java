@@ -10,10 +10,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
- * A cluster in containers: {@code SluiceCluster.named("cloud").on(network).dataNodes(3).start()}.
- * Small heaps, since several such clusters share a machine. Confined to one thread.
+ * A cluster in containers: {@code clusters.containers().named("cloud").nodes(3, 3).start()}. Small
+ * heaps, since several such clusters share a machine. Confined to one thread.
  */
 final class SluiceCluster implements AutoCloseable {
   private static final Duration GATHER_MAX = Duration.ofMinutes(3);
@@ -26,33 +27,26 @@ final class SluiceCluster implements AutoCloseable {
     this.dataNodes = dataNodes;
   }
 
-  /** Plans a cluster: a single standalone process, unless {@link Plan#nodes} is called. */
-  static Plan named(String name) {
-    return new Plan(name);
-  }
-
-  /** The configuration of a cluster to start. */
+  /** A cluster to start: a single standalone process, unless {@link Plan#nodes} is called. */
   static final class Plan {
     private static final int CONFIG_NODE_MB = 224;
     private static final int DATA_NODE_MB = 448;
 
     private final String name;
     private final Map<String, String> settings = new HashMap<>();
-    private TestNetwork network;
+    private final TestNetwork network;
+    private final Consumer<SluiceCluster> onStarted;
     private int configNodes;
     private int dataNodes;
     private int diskMb;
     private Path confFolder;
 
-    private Plan(String name) {
+    Plan(String name, TestNetwork network, Consumer<SluiceCluster> onStarted) {
       this.name = name;
+      this.network = network;
+      this.onStarted = onStarted;
       // Detects failed nodes sooner, since the tests cause many failures.
       settings.put("heartbeat_interval_in_ms", "500");
-    }
-
-    Plan on(TestNetwork chosen) {
-      network = chosen;
-      return this;
     }
 
     Plan nodes(int configNodeCount, int dataNodeCount) {
@@ -85,6 +79,7 @@ final class SluiceCluster implements AutoCloseable {
       try {
         cluster.startAll();
         started = true;
+        onStarted.accept(cluster);
         return cluster;
       } finally {
         if (!started) {

@@ -10,9 +10,8 @@
  * writer that knows what it was promised, and the check with which every test ends: each
  * acknowledged point is on the cloud exactly as last written).
  *
- * <p>To use the fixture elsewhere, copy this package without its {@code *IT} classes, and {@code
- * Sql}, {@code Meters} and {@code Build} of the package above. Clusters are shared between the
- * tests of a class; each test uses databases, sinks and pipes of its own. {@code docs/testing.md}
- * lists reintroduced bugs and the tests that found them.
+ * <p>Tests start clusters through {@link io.sluice.it.TestClusters#containers}. Clusters are shared
+ * between the tests of a class; each test uses databases, sinks and pipes of its own. {@code
+ * docs/testing.md} lists reintroduced bugs and the tests that found them.
  */
 package io.sluice.it.containers;
