@@ -83,6 +83,15 @@ class ReceiverRefusalsTest {
     assertRefused(sender, Refusal.VERSION);
   }
 
+  /** The ranges are those of 0.1.0, of 0.2.0, and of a later sender. */
+  @ParameterizedTest
+  @CsvSource({"1, 3, 3", "3, 3, 3", "3, 9, " + Opening.VERSION})
+  void theHighestCommonVersionIsChosen(int lowest, int highest, int chosen) throws Exception {
+    try (RawSender sender = new RawSender(server.port()).opening(new Opening(lowest, highest))) {
+      assertThat(sender.hear()).isEqualTo(new Frame.Greeting(chosen, cluster.clusterId()));
+    }
+  }
+
   @Test
   void aSenderOfThisClusterIsRefused() throws Exception {
     Source own = new Source(cluster.clusterId(), UUID.randomUUID());

@@ -1,5 +1,6 @@
 package io.sluice.common.sync.frame;
 
+import java.util.OptionalInt;
 import io.netty.buffer.ByteBuf;
 
 /**
@@ -17,10 +18,13 @@ public record Opening(int lowestVersion, int highestVersion) {
 
   public static final int BYTES = 8;
 
-  /** The version this code speaks; the releases before it spoke others. */
+  /** The highest version that 0.1.0 and 0.2.0 support, which every later release must keep. */
+  public static final int VERSION_MIN = 3;
+
+  /** The highest version that this build supports. */
   public static final int VERSION = 3;
 
-  public static final Opening OURS = new Opening(VERSION, VERSION);
+  public static final Opening OURS = new Opening(VERSION_MIN, VERSION);
 
   /** Whether a connection's first bytes are a sender's. Reads nothing; needs MAGIC_BYTES. */
   public static boolean startsWith(ByteBuf firstBytes) {
@@ -28,8 +32,21 @@ public record Opening(int lowestVersion, int highestVersion) {
         && firstBytes.getInt(firstBytes.readerIndex()) == MAGIC;
   }
 
-  /** Whether the sender knows the version that this code speaks. */
-  public boolean understood() {
-    return lowestVersion <= VERSION && VERSION <= highestVersion;
+  /** Returns the highest version that both ends support; empty if there is none. */
+  public OptionalInt negotiate(Opening other) {
+    int version = Math.min(highestVersion, other.highestVersion);
+    return supports(version) && other.supports(version) ? OptionalInt.of(version) : OptionalInt.empty();
+  }
+
+  /** Returns whether a version is in this range. */
+  public boolean supports(int version) {
+    return lowestVersion <= version && version <= highestVersion;
+  }
+
+  /** Describes the range for messages. */
+  public String versions() {
+    return lowestVersion == highestVersion
+        ? "version " + lowestVersion
+        : "versions " + lowestVersion + " to " + highestVersion;
   }
 }

@@ -1,5 +1,6 @@
 package io.sluice.sync.receiver.net;
 
+import java.util.OptionalInt;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -164,15 +165,12 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
       return;
     }
     admitted = true;
-    if (!opening.understood()) {
+    OptionalInt version = Opening.OURS.negotiate(opening);
+    if (version.isEmpty()) {
       refuse(
           Refusal.VERSION,
-          "sync protocol "
-              + opening.lowestVersion()
-              + " to "
-              + opening.highestVersion()
-              + ", this receiver speaks "
-              + Opening.VERSION);
+          "no common sync protocol version: the sender supports %s and the receiver %s. Upgrade the older cluster."
+              .formatted(opening.versions(), Opening.OURS.versions()));
       return;
     }
     lane = new SerialTasks(host.workers(), host.tasksEnded());
@@ -182,7 +180,7 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
         channel
             .eventLoop()
             .scheduleWithFixedDelay(this::tick, TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
-    send(new Frame.Greeting(Opening.VERSION, host.cluster().clusterId()));
+    send(new Frame.Greeting(version.getAsInt(), host.cluster().clusterId()));
   }
 
   private void tick() {
