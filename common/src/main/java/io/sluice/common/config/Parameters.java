@@ -101,7 +101,7 @@ public final class Parameters {
               AT_LOAD_CONFIGURATION,
               "Whether a user that is created may do everything at once but manage users and roles."
                   + " false: nothing before GRANT, as IoTDB has it. Without this line: true, as in"
-                  + " earlier releases."));
+                  + " version 0.1.0."));
   public static final Parameter<Long> MEMTABLE_BYTES =
       listed(
           "memtable_size_threshold",
@@ -152,6 +152,14 @@ public final class Parameters {
           "1000",
           AT_RESTART,
           "The shortest time between two runs of a continuous query, in milliseconds.");
+  public static final Parameter<String> WILDCARD_COLUMN_ORDER =
+      listed(
+          "wildcard_column_order",
+          COMMON,
+          Parameter.oneOf("iotdb", "name"),
+          "iotdb",
+          AT_RESTART,
+          "Order of the columns that a wildcard selects. iotdb: as in IoTDB and Sluice 0.2.0. name: by device, then by measurement, as in Sluice 0.1.0. Use the same value on all DataNodes.");
 
   // ------------------------------------------------------------------ iotdb-confignode.properties
 

@@ -1,7 +1,7 @@
 package io.sluice.common.sync.frame;
 
-import java.util.OptionalInt;
 import io.netty.buffer.ByteBuf;
+import java.util.OptionalInt;
 
 /**
  * The first bytes a sender says: a magic and the protocol versions it knows.
@@ -35,7 +35,9 @@ public record Opening(int lowestVersion, int highestVersion) {
   /** Returns the highest version that both ends support; empty if there is none. */
   public OptionalInt negotiate(Opening other) {
     int version = Math.min(highestVersion, other.highestVersion);
-    return supports(version) && other.supports(version) ? OptionalInt.of(version) : OptionalInt.empty();
+    return supports(version) && other.supports(version)
+        ? OptionalInt.of(version)
+        : OptionalInt.empty();
   }
 
   /** Returns whether a version is in this range. */

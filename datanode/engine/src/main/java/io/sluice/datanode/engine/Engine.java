@@ -53,7 +53,8 @@ public final class Engine {
             regions,
             ports.configNode(),
             limit,
-            new UserViews.Shared(writer, types, known, definitions, templates, functions));
+            new UserViews.Shared(
+                writer, types, known, definitions, templates, functions, options.columnOrder()));
     this.statements = new StatementExecutor(ports, options, views, functions, clock);
   }
 

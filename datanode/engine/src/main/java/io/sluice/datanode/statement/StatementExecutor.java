@@ -8,6 +8,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.membership.ConfigNodeClient;
+import io.sluice.datanode.query.plan.ColumnOrder;
 import io.sluice.datanode.query.user.CatalogFunctions;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.rights.RightsStatements;
@@ -55,6 +56,7 @@ import io.sluice.storage.point.TimeRange;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Executes SQL. Thread-safe; a call returns when its result is final. */
@@ -101,6 +103,7 @@ public final class StatementExecutor {
    * @param continuousEveryMsMin between two runs of a continuous query
    * @param ownFolders of this node, whose files LOAD must not read
    * @param functionJars folder of the classes of users' functions
+   * @param columnOrder of the columns that a wildcard selects
    * @param version what SHOW VERSION prints
    */
   public record Options(
@@ -110,6 +113,7 @@ public final class StatementExecutor {
       int continuousEveryMsMin,
       List<Path> ownFolders,
       Path functionJars,
+      ColumnOrder columnOrder,
       ServerVersion version) {
     public static Options defaults(Path functionJars) {
       return new Options(
@@ -119,6 +123,7 @@ public final class StatementExecutor {
           1_000,
           List.of(),
           functionJars,
+          ColumnOrder.IOTDB,
           ServerVersion.ofBuild());
     }
 
@@ -136,6 +141,8 @@ public final class StatementExecutor {
               .map(settings::folder)
               .toList(),
           settings.folder(Parameters.DN_FUNCTION_DIR),
+          ColumnOrder.valueOf(
+              settings.get(Parameters.WILDCARD_COLUMN_ORDER).toUpperCase(Locale.ROOT)),
           ServerVersion.ofBuild());
     }
   }

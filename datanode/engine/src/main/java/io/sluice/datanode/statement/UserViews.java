@@ -5,6 +5,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.query.Queries;
 import io.sluice.datanode.query.into.IntoQueries;
+import io.sluice.datanode.query.plan.ColumnOrder;
 import io.sluice.datanode.query.user.UserFunctions;
 import io.sluice.datanode.rights.Account;
 import io.sluice.datanode.rights.AliasResolver;
@@ -45,7 +46,8 @@ public final class UserViews {
       Templates known,
       SeriesDefinitions definitions,
       TemplateStatements templates,
-      UserFunctions functions) {}
+      UserFunctions functions,
+      ColumnOrder columnOrder) {}
 
   public UserViews(
       ClusterRegions regions, ConfigNodeClient configNode, QueryLimit limit, Shared shared) {
@@ -78,7 +80,7 @@ public final class UserViews {
 
   private UserView view(ClusterRegions seen, PointWriter writer) {
     ClusterRegions timed = new TimedRegions(seen, limit);
-    Queries queries = new Queries(timed, shared.functions());
+    Queries queries = new Queries(timed, shared.functions(), shared.columnOrder());
     return new UserView(
         writer,
         queries,

@@ -112,6 +112,10 @@ public final class FakeCluster implements ClusterRegions {
   }
 
   public Engine engine() {
+    return engine(StatementExecutor.Options.defaults(functionJars));
+  }
+
+  public Engine engine(StatementExecutor.Options options) {
     return new Engine(
         new StatementExecutor.Ports(
             this,
@@ -127,7 +131,7 @@ public final class FakeCluster implements ClusterRegions {
             tasks,
             tasks,
             running),
-        StatementExecutor.Options.defaults(functionJars),
+        options,
         clock());
   }
 

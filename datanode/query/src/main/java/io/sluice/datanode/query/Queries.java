@@ -3,6 +3,7 @@ package io.sluice.datanode.query;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.operator.SortColumn;
+import io.sluice.datanode.query.plan.ColumnOrder;
 import io.sluice.datanode.query.plan.ScanPlan;
 import io.sluice.datanode.query.plan.SelectedSeries;
 import io.sluice.datanode.query.user.UserFunctions;
@@ -24,10 +25,12 @@ import org.apache.tsfile.enums.TSDataType;
 public final class Queries {
   private final ClusterRegions regions;
   private final UserFunctions functions;
+  private final ColumnOrder columnOrder;
 
-  public Queries(ClusterRegions regions, UserFunctions functions) {
+  public Queries(ClusterRegions regions, UserFunctions functions, ColumnOrder columnOrder) {
     this.regions = regions;
     this.functions = functions;
+    this.columnOrder = columnOrder;
   }
 
   /**
@@ -40,7 +43,8 @@ public final class Queries {
       return last(select, memory);
     }
     if (!select.groupBy().tags().isEmpty()) {
-      return new ByTags(select, SelectedSeries.of(regions, Paths.of(select)), zone).rows(memory);
+      return new ByTags(select, SelectedSeries.of(regions, Paths.of(select), columnOrder), zone)
+          .rows(memory);
     }
     return selected(select, zone, memory).rows();
   }
@@ -53,7 +57,7 @@ public final class Queries {
       throws StatusException {
     StatementResult.Rows rows = select(select, zone, memory);
     rows.blocks().close();
-    SelectedSeries series = SelectedSeries.of(regions, Paths.of(select));
+    SelectedSeries series = SelectedSeries.of(regions, Paths.of(select), columnOrder);
     return Explanation.of(select, series, rows.columns().size());
   }
 
@@ -61,7 +65,7 @@ public final class Queries {
   public SelectedRows selected(Select select, ZoneId zone, QueryMemory.Share memory)
       throws StatusException {
     Clauses.check(select);
-    SelectedSeries series = SelectedSeries.of(regions, Paths.of(select));
+    SelectedSeries series = SelectedSeries.of(regions, Paths.of(select), columnOrder);
     if (!select.byDevice()) {
       return new SelectedRows(
           new ByTime(select, series, zone, functions).rows(memory), List.of(), series);
@@ -98,7 +102,8 @@ public final class Queries {
   public StatementResult.Rows rows(
       List<PathPattern> patterns, TimeRange times, QueryMemory.Share memory)
       throws StatusException {
-    List<SelectedSeries.Named> found = SelectedSeries.of(regions, patterns).inOrderOf(patterns);
+    List<SelectedSeries.Named> found =
+        SelectedSeries.of(regions, patterns, columnOrder).inOrderOf(patterns);
     memory.needColumns(found.size());
     ScanPlan plan = new ScanPlan(regions);
     List<ResultColumn> columns = new ArrayList<>();

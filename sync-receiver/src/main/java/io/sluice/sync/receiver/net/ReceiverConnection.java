@@ -1,6 +1,5 @@
 package io.sluice.sync.receiver.net;
 
-import java.util.OptionalInt;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -17,6 +16,7 @@ import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;

@@ -62,7 +62,9 @@ final class FeedConnection {
                 if (tls != null) {
                   made.pipeline().addLast(tls);
                 }
-                made.pipeline().addLast(new FrameDecoder(false), new FrameEncoder(), new ProtocolVersionCheck());
+                made.pipeline()
+                    .addLast(
+                        new FrameDecoder(false), new FrameEncoder(), new ProtocolVersionCheck());
                 if (exchange != null) {
                   made.pipeline().addLast(exchange);
                 }

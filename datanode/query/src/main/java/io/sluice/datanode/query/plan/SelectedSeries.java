@@ -57,12 +57,14 @@ public final class SelectedSeries {
   }
 
   /** Finds the series of all patterns, with one request to each region. */
-  public static SelectedSeries of(ClusterRegions regions, List<PathPattern> patterns)
+  public static SelectedSeries of(
+      ClusterRegions regions, List<PathPattern> patterns, ColumnOrder order)
       throws StatusException {
     List<Found> found = matching(regions, patterns);
-    boolean wild = patterns.stream().anyMatch(PathPattern::hasWildcard);
+    boolean reorder =
+        order == ColumnOrder.IOTDB && patterns.stream().anyMatch(PathPattern::hasWildcard);
     return new SelectedSeries(
-        regions, List.copyOf(patterns), wild ? WildcardOrder.of(found) : found);
+        regions, List.copyOf(patterns), reorder ? WildcardOrder.of(found) : found);
   }
 
   /** Every series that matches any of the patterns, once, ordered by key. */
