@@ -11,12 +11,39 @@ conf=/opt/sluice/conf
 if [ -d /conf ]; then conf=/conf; fi
 home=/var/lib/sluice
 
+# Prints the last value of a key, or fails if the file does not set it: property PATH KEY
+# Deleting these bytes removes byte-order marks and carriage returns, and turns UTF-16 into ASCII.
+property() {
+  local line
+  [ -r "$1" ] || return 1
+  line="$(LC_ALL=C tr -d '\000\r\357\273\277\376\377' <"$1" | grep -aE "^[[:space:]]*($2)[[:space:]]*=" | tail -1)" || return 1
+  line="${line#*=}"
+  read -r line <<<"${line//\\:/:}"
+  echo "$line"
+}
+
+# The file that a node reads last for a key. An existing node takes its addresses from the values that it saved at its first
+# start, and no longer from iotdb-system.properties: fallback_file FILE KEY
+fallback_file() {
+  local role=datanode identity=system.properties directory
+  if [[ "$2" == cn_* ]]; then role=confignode identity=identity; fi
+  if [[ "$2" =~ _(address|port|list)$ ]]; then
+    directory="$(explicit_setting "$1" "${2%%_*}_system_dir")" || directory="data/$role/system"
+    [[ "$directory" == /* ]] || directory="$home/$directory"
+    if [ -e "$directory/$identity" ]; then echo "$directory/first-start.properties"; return; fi
+  fi
+  echo "$conf/iotdb-system.properties"
+}
+
+# The value in the environment or in the parameter's own file; fails if there is none: explicit_setting FILE KEY
+explicit_setting() {
+  local override="SLUICE_$2"
+  if [ -n "${!override+x}" ]; then echo "${!override}"; else property "$conf/$1" "$2"; fi
+}
+
 # The value of a parameter: setting FILE KEY
 setting() {
-  local override="SLUICE_$2"
-  if [ -n "${!override+x}" ]; then echo "${!override}"; return; fi
-  [ -r "$conf/$1" ] || return 0
-  sed -n "s/^[[:space:]]*$2[[:space:]]*=[[:space:]]*//p" "$conf/$1" | tail -1
+  explicit_setting "$1" "$2" || property "$(fallback_file "$1" "$2")" "$2|${2/target_config_node_list/seed_config_node}" || true
 }
 
 # Sets a parameter that still has the value of the shipped files, or none: prefer FILE KEY SHIPPED VALUE

@@ -23,6 +23,8 @@ struct Status {
   5: optional list<string> takeRestart
   /** With code 1192: why the replica on this DataNode cannot be opened. */
   6: optional string regionFailure
+  /** Of a LOAD CONFIGURATION that succeeded: unknown, duplicate and overridden keys, one line each. */
+  7: optional list<string> ignoredSettings
 }
 
 // ---------------------------------------------------------------- the cluster's shape

@@ -107,6 +107,14 @@ class CliTest {
   }
 
   @Test
+  void aScriptMayStartWithAByteOrderMark() {
+    console.in("\ufeffshow time_zone;");
+
+    assertThat(run("--time-zone", "Z")).isZero();
+    assertThat(console.out()).startsWith("Time zone: Z");
+  }
+
+  @Test
   void anEmptyResultStillShowsItsColumns() {
     server.answer("SHOW PIPES", FakeTable.ofTexts(List.of("CreateTime", "Name"), List.of()));
 

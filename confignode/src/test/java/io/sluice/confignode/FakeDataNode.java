@@ -52,6 +52,7 @@ final class FakeDataNode implements AutoCloseable {
   final List<ContinuousQueryRun> runs = new CopyOnWriteArrayList<>();
   volatile Map<String, String> settings = Map.of();
   volatile List<String> takeRestart = List.of();
+  volatile List<String> ignoredSettings = List.of();
   volatile int id = -1;
   volatile boolean readOnly;
   volatile Status refusal;
@@ -201,7 +202,7 @@ final class FakeDataNode implements AutoCloseable {
       case "replacePipeTable" -> replace((PipeTable) arguments[0]);
       case "loadConfiguration" -> {
         told.add("load configuration");
-        return new Status(OK).setTakeRestart(takeRestart);
+        return new Status(OK).setTakeRestart(takeRestart).setIgnoredSettings(ignoredSettings);
       }
       case "runningSettings" -> {
         return new VariablesResp(OK).setVariables(settings);

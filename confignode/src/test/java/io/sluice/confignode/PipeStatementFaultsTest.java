@@ -186,6 +186,9 @@ class PipeStatementFaultsTest extends PipeCluster {
     two.takeRestart = List.of("dn_rpc_port is '1' in the files, but '2' until a restart");
     assertThat(client.call(c -> c.loadConfiguration()).getTakeRestart())
         .containsExactly("dn_rpc_port is '1' in the files, but '2' until a restart" + onNodeTwo());
+    two.ignoredSettings = List.of("unknown parameter x");
+    assertThat(client.call(c -> c.loadConfiguration()).getIgnoredSettings())
+        .containsExactly("unknown parameter x" + onNodeTwo());
     two.refusal = new Status(303, "ip_white_list is not a list of networks");
     refused(
         client.call(c -> c.loadConfiguration()),

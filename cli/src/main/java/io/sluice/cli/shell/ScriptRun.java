@@ -10,6 +10,7 @@ import java.util.List;
 /** Runs the statements of a script, read chunk by chunk. Confined to one thread. */
 public final class ScriptRun {
   private static final int BUFFER_CHARS = 8_192;
+  private static final char BYTE_ORDER_MARK = '\ufeff';
 
   private final StatementRunner runner;
   private final PrintWriter err;
@@ -40,6 +41,9 @@ public final class ScriptRun {
     StatementSplitter splitter = new StatementSplitter();
     char[] buffer = new char[BUFFER_CHARS];
     int length = script.read(buffer);
+    if (length > 0 && buffer[0] == BYTE_ORDER_MARK) {
+      buffer[0] = ' ';
+    }
     boolean more = true;
     while (more && length >= 0) {
       more = runAll(splitter.read(new String(buffer, 0, length)));

@@ -1,5 +1,6 @@
 package io.sluice.tools.local;
 
+import io.sluice.common.file.ByteOrderMarks;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -231,7 +232,7 @@ public final class LocalNode implements AutoCloseable {
     for (String file : List.of("iotdb-common", "iotdb-confignode", "iotdb-datanode")) {
       Path shipped = launcher.confFolder().resolve(file + ".properties");
       StringBuilder text = new StringBuilder();
-      for (String line : Files.readAllLines(shipped)) {
+      for (String line : ByteOrderMarks.decode(Files.readAllBytes(shipped)).lines().toList()) {
         int equals = line.indexOf('=');
         String key = equals > 0 && !line.startsWith("#") ? line.substring(0, equals) : "";
         text.append(settings.containsKey(key) ? key + "=" + settings.get(key) : line).append('\n');

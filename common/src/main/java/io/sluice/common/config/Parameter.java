@@ -23,6 +23,11 @@ public record Parameter<T>(
     Reload reload,
     String meaning) {
 
+  /** Returns a value of this parameter as logs and answers may show it. */
+  String shown(String text) {
+    return type.secret() && !text.isEmpty() ? "***" : text;
+  }
+
   /** The files, all in one folder. */
   public enum ConfFile {
     COMMON("iotdb-common.properties"),

@@ -257,8 +257,7 @@ public final class Parameters {
           Parameter.requiredText("a folder"),
           "data/datanode/system",
           AT_RESTART,
-          "Who this node is, and its copy of the pipe table. A relative folder is below the"
-              + " launcher's --home.");
+          "The identity of this node, the known ConfigNodes and the trusted time. A relative directory is below the launcher's --home.");
   public static final Parameter<String> DN_DATA_DIR =
       listed(
           "dn_data_dirs",
@@ -274,7 +273,7 @@ public final class Parameters {
           Parameter.requiredText("a folder"),
           "data/datanode/sync",
           AT_RESTART,
-          "Receiver: files on their way in. Must be on the file system of dn_data_dirs.");
+          "The pipe table of this node and the files that pipes are transferring. Must be on the file system of dn_data_dirs.");
   public static final Parameter<String> DN_FUNCTION_DIR =
       listed(
           "udf_lib_dir",

@@ -1,10 +1,6 @@
 package io.sluice.common.config;
 
 import java.io.IOException;
-import java.io.Reader;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,7 +8,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
+import java.util.stream.Stream;
 
 /**
  * The values of all parameters, as read from the files at one moment. Immutable; reading again
@@ -23,17 +19,26 @@ public final class Settings {
 
   private final Path home;
   private final Map<Parameter<?>, String> texts;
+  private final Map<Parameter<?>, String> fromSystemFile;
   private final List<String> warnings;
+  private final List<String> ignored;
 
-  private Settings(Path home, Map<Parameter<?>, String> texts, List<String> warnings) {
+  private Settings(
+      Path home,
+      Map<Parameter<?>, String> texts,
+      Map<Parameter<?>, String> fromSystemFile,
+      List<String> warnings,
+      List<String> ignored) {
     this.home = home;
     this.texts = Map.copyOf(texts);
+    this.fromSystemFile = Map.copyOf(fromSystemFile);
     this.warnings = List.copyOf(warnings);
+    this.ignored = ignored.stream().distinct().toList();
   }
 
   /**
    * Reads the files in {@code folder}; a file that is not there leaves its parameters at their
-   * defaults.
+   * defaults. {@link SystemFile} has the lowest precedence.
    *
    * @param home relative folders among the values are below it
    * @param environment a value in {@code SLUICE_<key>} overrides the files
@@ -42,31 +47,25 @@ public final class Settings {
    */
   public static Settings read(Path folder, Path home, Map<String, String> environment)
       throws IOException, SettingsException {
-    Map<Parameter<?>, String> texts = new HashMap<>();
     List<String> warnings = new ArrayList<>();
+    List<String> ignored = new ArrayList<>();
     List<String> errors = new ArrayList<>();
-    boolean any = false;
-    for (Parameter.ConfFile file : Parameter.ConfFile.values()) {
-      Path path = folder.resolve(file.fileName());
-      if (Files.exists(path)) {
-        any = true;
-        readFile(file, path, texts, warnings);
-      }
-    }
-    if (!any) {
-      warnings.add(
-          "no configuration file is in " + folder + ": only the environment and defaults count");
-    }
+    Map<Parameter<?>, String> texts = readFiles(folder, warnings, ignored);
     for (Parameter<?> parameter : Parameters.ALL) {
       String override = environment.get(OVERRIDE_PREFIX + parameter.key());
       if (override != null) {
         texts.put(parameter, override.trim());
       }
+    }
+    Map<Parameter<?>, String> fromSystemFile =
+        SystemFile.read(folder.resolve(SystemFile.NAME), home, texts, ignored::add);
+    texts.putAll(fromSystemFile);
+    for (Parameter<?> parameter : Parameters.ALL) {
       String text = texts.getOrDefault(parameter, parameter.defaultText());
       if (!texts.containsKey(parameter)
           && !parameter.shippedText().equals(parameter.defaultText())) {
         warnings.add(
-            "%s is not set in %s: it is %s, as in earlier releases; new files have %s"
+            "%s is not set in %s: it is %s, as in version 0.1.0; new files have %s"
                 .formatted(
                     parameter.key(),
                     folder.resolve(parameter.file().fileName()),
@@ -82,40 +81,50 @@ public final class Settings {
     if (!errors.isEmpty()) {
       throw new SettingsException(errors);
     }
-    return new Settings(home, texts, warnings);
+    return new Settings(home, texts, fromSystemFile, warnings, ignored);
   }
 
-  private static void readFile(
-      Parameter.ConfFile file, Path path, Map<Parameter<?>, String> texts, List<String> warnings)
-      throws IOException {
-    Properties properties = new Properties();
-    try (Reader reader = Files.newBufferedReader(path, StandardCharsets.UTF_8)) {
-      properties.load(reader);
-    } catch (IllegalArgumentException e) {
-      throw new IOException(path + " is not a properties file: " + e.getMessage(), e);
-    } catch (CharacterCodingException e) {
-      throw new IOException(path + " is not in UTF-8: save it so", e);
-    } catch (AccessDeniedException e) {
-      throw new IOException(path + " may not be read by this process", e);
-    }
-    for (String key : properties.stringPropertyNames().stream().sorted().toList()) {
-      Parameter<?> parameter =
-          Parameters.ALL.stream().filter(known -> known.key().equals(key)).findFirst().orElse(null);
-      if (parameter == null) {
-        warnings.add("unknown parameter " + key + " in " + path + " is ignored");
-      } else {
-        if (parameter.file() != file) {
+  /** Reads the three files; if several set a parameter, the last one wins. */
+  private static Map<Parameter<?>, String> readFiles(
+      Path folder, List<String> warnings, List<String> ignored) throws IOException {
+    Map<Parameter<?>, String> texts = new HashMap<>();
+    Map<Parameter<?>, Path> sources = new HashMap<>();
+    for (Parameter.ConfFile file : Parameter.ConfFile.values()) {
+      Path path = folder.resolve(file.fileName());
+      Map<Parameter<?>, String> values = PropertiesFile.read(path, Map.of(), ignored::add);
+      for (Parameter<?> parameter : values.keySet()) {
+        Path earlier = sources.put(parameter, path);
+        if (earlier != null) {
+          ignored.add(
+              "duplicate parameter %s in %s and %s: the value in the second file is used"
+                  .formatted(parameter.key(), earlier, path));
+        } else if (parameter.file() != file) {
           warnings.add(
-              key
-                  + " in "
-                  + path
-                  + " belongs in "
-                  + parameter.file().fileName()
-                  + "; used all the same");
+              "%s in %s belongs in %s; used all the same"
+                  .formatted(parameter.key(), path, parameter.file().fileName()));
         }
-        texts.put(parameter, properties.getProperty(key).trim());
       }
+      texts.putAll(values);
     }
+    if (Stream.concat(
+            Stream.of(SystemFile.NAME),
+            Stream.of(Parameter.ConfFile.values()).map(Parameter.ConfFile::fileName))
+        .noneMatch(name -> Files.exists(folder.resolve(name)))) {
+      warnings.add(
+          "no configuration file is in " + folder + ": only the environment and defaults count");
+    }
+    return texts;
+  }
+
+  /**
+   * Before the first start of a node, saves the directories, name and addresses that it takes from
+   * {@code iotdb-system.properties}, so that it keeps them.
+   *
+   * @param role {@code confignode} or {@code datanode}
+   */
+  public void savePlacement(String role) throws IOException {
+    NodePlacement placement = NodePlacement.OF_ROLE.get(role);
+    placement.save(folder(placement.systemDirectory()), fromSystemFile);
   }
 
   public <T> T get(Parameter<T> parameter) {
@@ -129,8 +138,7 @@ public final class Settings {
 
   /** The value as it may be shown. */
   public String shown(Parameter<?> parameter) {
-    String text = text(parameter);
-    return parameter.type().secret() && !text.isEmpty() ? "***" : text;
+    return parameter.shown(text(parameter));
   }
 
   /** A folder parameter's value, below the home folder when it is relative. */
@@ -154,12 +162,17 @@ public final class Settings {
         mixed.put(parameter, fresh.text(parameter));
       }
     }
-    return new Settings(home, mixed, warnings);
+    return new Settings(home, mixed, fromSystemFile, fresh.warnings, fresh.ignored);
   }
 
-  /** Lines to log: unknown keys, keys in the wrong file, and values to decide on. */
+  /** Lines to log: {@link #ignored}, keys in the wrong file, and values to decide on. */
   public List<String> warnings() {
-    return warnings;
+    return Stream.concat(ignored.stream(), warnings.stream()).toList();
+  }
+
+  /** Returns a warning for each line without effect: unknown, duplicate and overridden keys. */
+  public List<String> ignored() {
+    return ignored;
   }
 
   /** Parameters whose text differs in {@code other}, by key. */

@@ -21,7 +21,8 @@ public final class ChecksummedText {
   }
 
   /** The body of a sealed text; empty when the checksum does not match. */
-  public static Optional<String> open(String text) {
+  public static Optional<String> open(String stored) {
+    String text = ByteOrderMarks.strip(stored);
     int end = text.lastIndexOf(KEY);
     boolean whole = end >= 0 && text.substring(end).equals(checksumLine(text.substring(0, end)));
     return whole ? Optional.of(text.substring(0, end)) : Optional.empty();

@@ -86,6 +86,9 @@ public final class Main {
     Settings settings;
     try {
       settings = source.read();
+      for (String role : roles) {
+        settings.savePlacement(role);
+      }
     } catch (IOException | SettingsException e) {
       throw new NodeStartException(FileTrouble.textOf(e), e);
     }

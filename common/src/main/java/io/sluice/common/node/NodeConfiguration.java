@@ -23,6 +23,11 @@ public interface NodeConfiguration {
    */
   List<String> reload() throws StatusException;
 
+  /** Returns warnings about the lines without effect in the files as they were last read. */
+  default List<String> ignored() {
+    return List.of();
+  }
+
   /** The values in use, by key; secrets are masked. */
   default Map<String, String> running() {
     return Map.of();
@@ -38,6 +43,11 @@ public interface NodeConfiguration {
         } catch (Reconfiguration.SettingsRefusedException e) {
           throw new StatusException(StatusCode.ILLEGAL_PARAMETER, e.getMessage(), e);
         }
+      }
+
+      @Override
+      public List<String> ignored() {
+        return files.running().ignored();
       }
 
       @Override

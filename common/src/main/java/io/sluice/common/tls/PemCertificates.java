@@ -1,5 +1,6 @@
 package io.sluice.common.tls;
 
+import io.sluice.common.file.ByteOrderMarks;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.Certificate;
@@ -30,7 +31,9 @@ final class PemCertificates {
   }
 
   private static String text(byte[] bytes) {
-    return new String(bytes, StandardCharsets.ISO_8859_1);
+    return new String(
+        bytes,
+        ByteOrderMarks.isUtf16(bytes) ? StandardCharsets.UTF_16 : StandardCharsets.ISO_8859_1);
   }
 
   /**

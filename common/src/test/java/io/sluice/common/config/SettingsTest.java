@@ -3,7 +3,10 @@ package io.sluice.common.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.common.node.NodeConfiguration;
+import io.sluice.common.node.Reconfiguration;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SettingsTest {
   @TempDir Path folder;
@@ -53,6 +58,38 @@ class SettingsTest {
     assertThatThrownBy(() -> Settings.read(folder, folder, Map.of()))
         .isInstanceOf(IOException.class)
         .hasMessage(file + " is not in UTF-8: save it so");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void aByteOrderMarkIsNotPartOfTheFirstKey(String charset) throws Exception {
+    Files.writeString(
+        folder.resolve("iotdb-common.properties"),
+        "\ufeffsync_require_credentials=true\r\n\ufeffcluster_name=S\u00fcd\r\n",
+        Charset.forName(charset));
+    Settings settings = Settings.read(folder, folder, Map.of());
+    assertThat(settings.get(Parameters.SYNC_REQUIRE_CREDENTIALS)).isTrue();
+    assertThat(settings.get(Parameters.CLUSTER_NAME)).isEqualTo("S\u00fcd");
+    assertThat(settings.ignored()).isEmpty();
+  }
+
+  @Test
+  void aReloadReportsUnknownAndDuplicateKeys() throws Exception {
+    Reconfiguration.Source source = () -> Settings.read(folder, folder, Map.of());
+    NodeConfiguration node = NodeConfiguration.of(new Reconfiguration(source, source.read()));
+    Files.writeString(
+        folder.resolve("iotdb-common.properties"),
+        "ip_whitelist=x\nip_white_list=10.0.0.0/8\nip_white_list=\nsync_backlog_bytes_max=1\n");
+    Files.writeString(folder.resolve("iotdb-datanode.properties"), "sync_backlog_bytes_max=2\n");
+    node.reload();
+    assertThat(node.ignored())
+        .satisfiesExactly(
+            line -> assertThat(line).startsWith("unknown parameter ip_whitelist in"),
+            line -> assertThat(line).startsWith("duplicate parameter ip_white_list in"),
+            line -> assertThat(line).startsWith("duplicate parameter sync_backlog_bytes_max in"));
+    assertThat(node.running())
+        .containsEntry("ip_white_list", "")
+        .containsEntry("sync_backlog_bytes_max", "2");
   }
 
   @Test

@@ -43,6 +43,8 @@ class PemCertificatesTest {
     assertThat(read(pem.replace("\n", "\r\n"))).isEqualTo(1);
     assertThat(read(KEY + pem)).isEqualTo(1);
     assertThat(read(KEY)).isZero();
+    assertThat(PemCertificates.read((BYTE_ORDER_MARK + pem).getBytes(StandardCharsets.UTF_16LE)))
+        .hasSize(1);
   }
 
   @Test

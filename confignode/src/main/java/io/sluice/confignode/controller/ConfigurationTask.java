@@ -70,29 +70,30 @@ public final class ConfigurationTask implements AutoCloseable {
       return NodeFailure.text(kind, id, internal, cause);
     }
 
+    /** Adds this node to each line; null stands for no lines. */
+    List<String> texts(List<String> lines) {
+      return lines == null ? List.of() : lines.stream().map(this::text).toList();
+    }
+
     String shortName() {
       return kind + " " + id;
     }
   }
 
   /** How one node took it. */
-  private record Loaded(Optional<String> failure, List<String> takeRestart) {
+  private record Loaded(Optional<String> failure, List<String> takeRestart, List<String> ignored) {
     static Loaded not(String failure) {
-      return new Loaded(Optional.of(failure), List.of());
-    }
-
-    static Loaded but(List<String> takeRestart) {
-      return new Loaded(Optional.empty(), takeRestart);
+      return new Loaded(Optional.of(failure), List.of(), List.of());
     }
   }
 
   /**
    * Returns once every node has taken over its files.
    *
-   * @return what takes a restart, one line each with its node
+   * @return a success with what takes a restart and what was ignored, one line each with its node
    * @throws StatusException naming each node that did not, and why; the others have
    */
-  public List<String> load() throws StatusException {
+  public Status load() throws StatusException {
     List<CompletableFuture<Loaded>> asked = new ArrayList<>();
     for (Node node : nodes()) {
       asked.add(CompletableFuture.supplyAsync(() -> loaded(node), executor));
@@ -104,7 +105,9 @@ public final class ConfigurationTask implements AutoCloseable {
           StatusCode.EXECUTE_ERROR,
           "Fail to load configuration because " + String.join(", ", failures) + ".");
     }
-    return answers.stream().flatMap(one -> one.takeRestart().stream()).toList();
+    return new Status(StatusCode.SUCCESS, "")
+        .setTakeRestart(answers.stream().flatMap(one -> one.takeRestart().stream()).toList())
+        .setIgnoredSettings(answers.stream().flatMap(one -> one.ignored().stream()).toList());
   }
 
   private static Loaded loaded(Node node) {
@@ -113,9 +116,10 @@ public final class ConfigurationTask implements AutoCloseable {
       if (answer.getCode() != StatusCode.SUCCESS) {
         return Loaded.not(node.text(answer.getMessage()));
       }
-      return answer.isSetTakeRestart()
-          ? Loaded.but(answer.getTakeRestart().stream().map(node::text).toList())
-          : Loaded.but(List.of());
+      return new Loaded(
+          Optional.empty(),
+          node.texts(answer.getTakeRestart()),
+          node.texts(answer.getIgnoredSettings()));
     } catch (TException e) {
       return Loaded.not(node.text(CallFailure.cause(e)));
     }

@@ -5,6 +5,7 @@ import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.net.NodeTls;
+import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.DaemonThreads;
@@ -22,7 +23,6 @@ import io.sluice.confignode.raft.MetadataGroup;
 import io.sluice.confignode.raft.NotLeadingException;
 import io.sluice.confignode.raft.UnknownOutcomeException;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -379,7 +379,7 @@ public final class LeaderTasks implements AutoCloseable {
   }
 
   /** LOAD CONFIGURATION: see {@link ConfigurationTask#load}. */
-  public List<String> loadConfiguration() throws StatusException, InterruptedException {
+  public Status loadConfiguration() throws StatusException, InterruptedException {
     awaitFirstRound();
     return configuration.load();
   }

@@ -387,7 +387,7 @@ public final class ConfigNodeHandler extends RightsCalls {
   @Override
   public Status loadOwnConfiguration() {
     try {
-      return success().setTakeRestart(own.reload());
+      return success().setTakeRestart(own.reload()).setIgnoredSettings(own.ignored());
     } catch (StatusException e) {
       return new Status(e.code(), e.getMessage());
     }
@@ -405,7 +405,6 @@ public final class ConfigNodeHandler extends RightsCalls {
 
   @Override
   public Status loadConfiguration() {
-    return leading.answer(
-        leader -> success().setTakeRestart(leader.loadConfiguration()), Function.identity());
+    return leading.answer(LeaderTasks::loadConfiguration, Function.identity());
   }
 }

@@ -18,6 +18,11 @@ record NamedReload(NodeConfiguration files, int nodeId, Endpoint internal)
     }
   }
 
+  @Override
+  public List<String> ignored() {
+    return files.ignored().stream().map(this::named).toList();
+  }
+
   private String named(String text) {
     return "%s on DataNode: {id=%d, internalEndPoint=TEndPoint(ip:%s, port:%d)}"
         .formatted(text, nodeId, internal.getHost(), internal.getPort());

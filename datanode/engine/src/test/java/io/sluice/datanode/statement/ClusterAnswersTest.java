@@ -216,6 +216,19 @@ class ClusterAnswersTest extends ExecutedStatements {
   }
 
   @Test
+  void ignoredKeysAreReportedInASecondColumn() throws Exception {
+    cluster.configNode.takeRestart = List.of("a is '1'");
+    cluster.configNode.ignoredSettings = List.of("unknown b");
+    assertThat(ask("LOAD CONFIGURATION"))
+        .isEqualTo(
+            """
+            |TakesRestart|  Warning|
+            |    a is '1'|     null|
+            |        null|unknown b|
+            """);
+  }
+
+  @Test
   void onlyRootManagesUsers() {
     for (String sql :
         List.of("CREATE USER bob 'x'", "DROP USER bob", "ALTER USER root SET PASSWORD 'x'")) {

@@ -59,6 +59,7 @@ public final class FakePipesConfigNode extends FakeConfigNode {
   public List<PipeDetail> details = List.of();
   public int reloads;
   public List<String> takeRestart = List.of();
+  public List<String> ignoredSettings = List.of();
 
   /** The pipe that is being created; null when none is. */
   public String creating;
@@ -275,7 +276,7 @@ public final class FakePipesConfigNode extends FakeConfigNode {
   @Override
   public Status loadConfiguration() {
     reloads++;
-    return new Status(OK).setTakeRestart(takeRestart);
+    return new Status(OK).setTakeRestart(takeRestart).setIgnoredSettings(ignoredSettings);
   }
 
   @Override

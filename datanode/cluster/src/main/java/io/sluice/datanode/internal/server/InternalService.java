@@ -245,7 +245,10 @@ public final class InternalService extends RegionCalls {
   public Status loadConfiguration() {
     return answer(
         "Load configuration",
-        () -> new Status(StatusCode.SUCCESS, "").setTakeRestart(ports.configuration().reload()),
+        () ->
+            new Status(StatusCode.SUCCESS, "")
+                .setTakeRestart(ports.configuration().reload())
+                .setIgnoredSettings(ports.configuration().ignored()),
         Function.identity());
   }
 

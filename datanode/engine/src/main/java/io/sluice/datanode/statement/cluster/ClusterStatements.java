@@ -118,17 +118,26 @@ public final class ClusterStatements {
   }
 
   /**
-   * Answers with rows only when a change needs a restart, since few clients show the text of a
-   * success.
+   * Answers with rows only when a change needs a restart or a line was ignored, since few clients
+   * show the text of a success.
    */
   private StatementResult load(boolean local) throws StatusException {
     List<String> takeRestart;
+    List<String> ignored;
     if (local) {
       takeRestart = configuration.reload();
+      ignored = configuration.ignored();
     } else {
       Status answer = configNode.call(node -> node.loadConfiguration());
       RemoteFailure.check(answer);
       takeRestart = answer.isSetTakeRestart() ? answer.getTakeRestart() : List.of();
+      ignored = answer.isSetIgnoredSettings() ? answer.getIgnoredSettings() : List.of();
+    }
+    if (!ignored.isEmpty()) {
+      ResultTable table = new ResultTable().text("TakesRestart", "Warning");
+      takeRestart.forEach(line -> table.row(line, null));
+      ignored.forEach(line -> table.row(null, line));
+      return table.result();
     }
     if (takeRestart.isEmpty()) {
       return new StatementResult.Done();
