@@ -1,5 +1,6 @@
 package io.sluice.datanode.routing;
 
+import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.net.InternalClients;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.rpc.DataNodeLocation;
@@ -128,6 +129,10 @@ public final class RegionRoutes implements AutoCloseable {
   /** A new id for a write to the region, to be used for all its attempts. */
   WriteId newWrite(UUID region) {
     return numbers.next(region);
+  }
+
+  ClusterFeatures features() {
+    return catalog.features().current();
   }
 
   int self() {

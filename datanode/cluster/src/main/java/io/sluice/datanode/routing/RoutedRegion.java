@@ -2,6 +2,7 @@ package io.sluice.datanode.routing;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.replication.replica.EntryFeatures;
 import io.sluice.datanode.request.RegionRequest;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.ScanRequest;
@@ -9,6 +10,7 @@ import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.WriteId;
 import io.sluice.storage.region.entry.LogEntry;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -57,6 +59,11 @@ final class RoutedRegion implements RegionAccess {
 
   @Override
   public CompletableFuture<ApplyResult> propose(LogEntry entry) {
+    // The leader checks this too, unless it is the node that is too old to decode the entry.
+    Optional<ApplyResult> rejection = EntryFeatures.rejection(entry, routes.features());
+    if (rejection.isPresent()) {
+      return CompletableFuture.completedFuture(rejection.get());
+    }
     WriteId write = routes.newWrite(id);
     return write(replica -> replica.proposeLater(entry, write), new Write(entry, write));
   }

@@ -1,5 +1,6 @@
 package io.sluice.datanode.membership;
 
+import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.CatalogResp;
 import io.sluice.common.rpc.ClusterStateResp;
@@ -51,6 +52,9 @@ public class FakeConfigNode implements ConfigNodeService.Iface {
 
   /** Regions that each DataNode gets of a new database. */
   public volatile int regionsPerNode = 1;
+
+  /** What nodes are told when they register. */
+  public volatile ClusterFeatures features = ClusterFeatures.ALL;
 
   private final Catalog catalog;
   private int nextRegion = 100;
@@ -115,7 +119,7 @@ public class FakeConfigNode implements ConfigNodeService.Iface {
     return answer
         .setClusterId(catalog.getClusterId())
         .setNodeId(location.getId())
-        .setCatalog(new Catalog(catalog))
+        .setCatalog(new Catalog(catalog).setFeatures(features.toWire()))
         .setPipes(new PipeTable(0, List.of()));
   }
 

@@ -1,35 +1,47 @@
 package io.sluice.datanode.replication.replica;
 
+import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.feature.Feature;
+import io.sluice.common.status.StatusCode;
 import io.sluice.datanode.replication.raft.EntryEncoder;
+import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.entry.LogEntry;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 
-/** Determines which features a replica must support to apply a log entry. */
-final class EntryFeatures {
+/**
+ * Rejects log entries that some node of the cluster could not apply. The result is Unavailable
+ * rather than Refused, so that a pipe retries until the upgrade is complete.
+ */
+public final class EntryFeatures {
   private EntryFeatures() {}
 
-  /**
-   * Returns the features that an entry uses.
-   *
-   * @param encoded the entry as it would be appended to the log
-   */
-  static Set<Feature> of(LogEntry entry, List<EntryEncoder.Prepared> encoded) {
-    Set<Feature> features = EnumSet.noneOf(Feature.class);
-    if (encoded.stream().anyMatch(part -> part.messages().size() > 1)) {
-      features.add(Feature.LARGE_ENTRIES);
-    }
+  /** Returns the rejection of an entry whose content needs a feature that the cluster lacks. */
+  public static Optional<ApplyResult> rejection(LogEntry entry, ClusterFeatures cluster) {
     if (entry instanceof LogEntry.AlterSeries
         || (entry instanceof LogEntry.CreateSeries create
             && create.series().stream().anyMatch(series -> !series.properties().isEmpty()))) {
-      features.add(Feature.SERIES_PROPERTIES);
+      return unless(Feature.SERIES_PROPERTIES, cluster);
     }
     if (entry instanceof LogEntry.WriteCheckpoint write
         && !write.checkpoint().pipe().subject().isEmpty()) {
-      features.add(Feature.SENDER_CERTIFICATES);
+      return unless(Feature.SENDER_CERTIFICATES, cluster);
     }
-    return features;
+    return Optional.empty();
+  }
+
+  /** Returns the rejection of an encoded entry that is too large for the cluster. */
+  static Optional<ApplyResult> rejection(
+      List<EntryEncoder.Prepared> encoded, ClusterFeatures cluster) {
+    return encoded.stream().anyMatch(part -> part.messages().size() > 1)
+        ? unless(Feature.LARGE_ENTRIES, cluster)
+        : Optional.empty();
+  }
+
+  private static Optional<ApplyResult> unless(Feature feature, ClusterFeatures cluster) {
+    return cluster.supports(feature)
+        ? Optional.empty()
+        : Optional.of(
+            new ApplyResult.Unavailable(StatusCode.UNSUPPORTED, cluster.rejection(feature)));
   }
 }

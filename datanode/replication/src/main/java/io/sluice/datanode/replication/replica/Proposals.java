@@ -17,6 +17,7 @@ import io.sluice.storage.region.store.MemoryBudget;
 import io.sluice.storage.region.store.RegionStore;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -218,16 +219,14 @@ public final class Proposals {
     limits.inFlight().giveBack(heapBytes);
   }
 
-  /** An unsupported entry is Unavailable, so that a pipe retries it until the upgrade is over. */
   private CompletableFuture<ApplyResult> submitIfSupported(LogEntry entry, WriteId write)
       throws StatusException {
     List<EntryEncoder.Prepared> parts = EntryEncoder.prepare(entry);
     ClusterFeatures cluster = features.get();
-    for (Feature feature : EntryFeatures.of(entry, parts)) {
-      if (!cluster.supports(feature)) {
-        return CompletableFuture.completedFuture(
-            new Unavailable(StatusCode.UNSUPPORTED, cluster.rejection(feature)));
-      }
+    Optional<ApplyResult> rejection =
+        EntryFeatures.rejection(entry, cluster).or(() -> EntryFeatures.rejection(parts, cluster));
+    if (rejection.isPresent()) {
+      return CompletableFuture.completedFuture(rejection.get());
     }
     // Write ids reach the manifest, which a lagging replica of 0.1.0 would copy and fail to read.
     return submitAll(parts, cluster.supports(Feature.WRITE_DEDUPLICATION) ? write : null);
