@@ -1,5 +1,6 @@
 package io.sluice.datanode.statement.load;
 
+import io.sluice.common.file.ByteOrderMarks;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
@@ -107,7 +108,7 @@ final class DeletionFiles {
   private static List<Deleted> readText(Path file) throws StatusException, IOException {
     List<String> lines;
     try {
-      lines = Files.readAllLines(file, StandardCharsets.UTF_8);
+      lines = ByteOrderMarks.decode(Files.readAllBytes(file)).lines().toList();
     } catch (CharacterCodingException e) {
       throw unreadable(file, "it is not UTF-8 text");
     }

@@ -144,7 +144,7 @@ class FileLoadsTest {
     Files.writeString(
         Path.of(file + ".mods"),
         """
-        DELETION,root.p.y.b.n,100000,2,8
+        \ufeffDELETION,root.p.y.b.n,100000,2,8
         DELETION,root.p.*.b.t,100000,1,4
         aborted
         DELETION,root.p.y.b.t,3,1,9
