@@ -4,10 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.it.Sql;
 import io.sluice.it.TestClusters;
-import io.sluice.tools.local.LocalNode;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -30,19 +26,7 @@ class ReleasedDataIT {
 
   @BeforeAll
   static void open() throws Exception {
-    LocalNode node = CLUSTERS.named("defaultCluster").addStandalone();
-    Path archive = CLUSTERS.folder().resolve(FOLDER);
-    try (InputStream in = ReleasedDataIT.class.getResourceAsStream(FOLDER)) {
-      Files.copy(in, archive);
-    }
-    Files.createDirectories(node.home());
-    Process tar =
-        new ProcessBuilder("tar", "xzf", archive.toString(), "-C", node.home().toString())
-            .inheritIO()
-            .start();
-    assertThat(tar.waitFor()).isZero();
-    node.start();
-    sql = Sql.at(node);
+    sql = Sql.at(ReleasedData.start(CLUSTERS, FOLDER));
   }
 
   @AfterAll
