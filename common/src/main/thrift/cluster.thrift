@@ -86,7 +86,7 @@ struct UserInfo {
   3: required i32 iterations
   4: required binary storedKey
   5: required binary serverKey
-  /** What the user may do by itself; absent: all but manage users, as in releases without privileges. */
+  /** What the user may do by itself; absent: all but manage users, as in 0.1.0. */
   6: optional list<PathGrant> grants
   /** By name; absent: none. */
   7: optional set<string> roles

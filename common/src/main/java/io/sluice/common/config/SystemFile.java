@@ -66,9 +66,9 @@ final class SystemFile {
   private static String reason(Parameter<?> parameter, String used, boolean explicit) {
     String file = parameter.file().fileName();
     return explicit
-        ? "the value '%s' from %s or the environment takes precedence. Change or remove it there."
+        ? "the value '%s' from %s or the environment takes precedence (change or remove it there)"
             .formatted(parameter.shown(used), file)
-        : "this node already exists and keeps '%s'. To change it, set it in %s."
+        : "this node already exists and keeps '%s' (to change it, set it in %s)"
             .formatted(used, file);
   }
 

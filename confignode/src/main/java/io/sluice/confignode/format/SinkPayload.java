@@ -17,7 +17,7 @@ final class SinkPayload {
 
   private SinkPayload() {}
 
-  /** Of the options only what is used is written: earlier releases read that. */
+  /** Of the options only what is used is written: version 0.1.0 reads that. */
   static int type(PipeSink sink) {
     if (sink.options().trustStore().isPresent()) {
       return PIPE_SINK_WITH_TLS_SET;

@@ -92,7 +92,7 @@ public final class RegionMessages {
     return new WriteIdentity(write.writer().toString(), write.number(), write.again());
   }
 
-  /** The write's id; null from an older node, which sends none. */
+  /** The write's id; null from a node of 0.1.0, which sends none. */
   public static WriteId fromWire(WriteIdentity write) {
     return write == null
         ? null

@@ -52,7 +52,7 @@ public record SummaryRequest(SummaryScan summaries) implements RegionRequest<TsB
       if (e.getType() != TApplicationException.UNKNOWN_METHOD) {
         throw e;
       }
-      String text = "A DataNode of an older release cannot summarize";
+      String text = "A DataNode of version 0.1.0 cannot summarize";
       return new Reply<>(new Status(StatusCode.UNSUPPORTED, text), () -> null);
     }
     return new Reply<>(

@@ -2,12 +2,12 @@ package io.sluice.datanode.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.status.StatusCode;
 import io.sluice.datanode.loopback.FakeRegionsNode;
+import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.entry.LogEntry;

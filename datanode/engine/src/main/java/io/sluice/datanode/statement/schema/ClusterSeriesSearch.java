@@ -45,7 +45,7 @@ final class ClusterSeriesSearch {
     return found;
   }
 
-  /** Checks tags again, since a leader of the last release ignores them. */
+  /** Checks tags again, since a leader of 0.1.0 ignores them. */
   private static boolean accepts(Filter filter, TagFilter wanted, SeriesInfo series) {
     if (filter instanceof Filter.Path path) {
       return series.key().path().contains(path.part());

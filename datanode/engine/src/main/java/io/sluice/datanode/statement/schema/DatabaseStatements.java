@@ -165,7 +165,7 @@ public final class DatabaseStatements {
                     && database.getTtlMs() == request.getTtlMs());
   }
 
-  /** Sets the TTL afterwards, since a ConfigNode of an older release ignores it at the creation. */
+  /** Sets the TTL afterwards, since a ConfigNode of 0.1.0 ignores it at the creation. */
   private void setTtlLate(CreateDatabaseReq request) throws StatusException {
     try {
       setTtl(request.getName(), request.getTtlMs());

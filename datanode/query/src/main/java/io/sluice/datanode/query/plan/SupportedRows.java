@@ -6,8 +6,8 @@ import io.sluice.storage.read.RowBlocks;
 import org.apache.tsfile.read.common.block.TsBlock;
 
 /**
- * Rows that can be computed in two ways. The second way is used when a node of an older release
- * does not support the first. Not thread-safe.
+ * Rows that can be computed in two ways. The second way is used when a node of 0.1.0 does not
+ * support the first. Not thread-safe.
  */
 final class SupportedRows implements RowBlocks {
   private final Opener other;

@@ -285,7 +285,7 @@ public final class LogStateMachine extends BaseStateMachine {
   public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
     if (entry != null && entry.getSerializedSize() > LogBuffers.SMALL_ENTRY_BYTES_MAX) {
       LOG.info(
-          "{}: a log entry of an earlier version is larger than its buffer, which grows: {}",
+          "{}: a log entry of version 0.1.0 is larger than its buffer, which grows: {}",
           host,
           cause.toString());
       host.largeEntry();
