@@ -7,6 +7,7 @@
   <description>A DataNode's view of its cluster: membership, the catalog, calls between nodes, and routing to the leader of a region.</description>
   <dependencies>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode-replication</artifactId></dependency>
+    <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode-replication</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>

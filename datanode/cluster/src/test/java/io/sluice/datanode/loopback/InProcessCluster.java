@@ -80,6 +80,10 @@ public final class InProcessCluster<N extends LoopbackNode> implements AutoClose
     return nodes.stream().filter(node -> node.alive).toList();
   }
 
+  public List<Integer> runningIds() {
+    return runningNodes().stream().map(node -> node.id).toList();
+  }
+
   /** Returns the data directory of a node, which need not exist yet. */
   public Path folder(int id) {
     return folder.resolve("node-" + id);

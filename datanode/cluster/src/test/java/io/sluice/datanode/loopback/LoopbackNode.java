@@ -28,6 +28,7 @@ import java.net.ConnectException;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -262,6 +263,7 @@ public abstract class LoopbackNode {
 
   private void awaitPortClosed() {
     Patience.await()
+        .pollDelay(Duration.ZERO)
         .until(
             () -> {
               try (Socket socket = new Socket("127.0.0.1", server.port())) {

@@ -1,14 +1,17 @@
 package io.sluice.datanode.loopback;
 
-import io.sluice.common.rpc.CreateRegionReq;
+import io.sluice.common.net.NodeTls;
 import io.sluice.common.rpc.DataNodeLocation;
 import io.sluice.common.rpc.Endpoint;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.internal.server.FakePipeControl;
+import io.sluice.datanode.loopback.InProcessCluster.NodeFactory;
+import io.sluice.datanode.replication.PointsFileWriter;
 import io.sluice.datanode.replication.RegionHost;
 import io.sluice.datanode.replication.RegionHostOptions;
+import io.sluice.datanode.replication.replica.FileTools;
 import io.sluice.datanode.replication.replica.RegionOptions;
 import io.sluice.datanode.routing.DiskSpace;
 import io.sluice.datanode.routing.LoggedBytes;
@@ -16,6 +19,8 @@ import io.sluice.datanode.routing.RegionRoutes;
 import io.sluice.datanode.routing.VisiblePoints;
 import io.sluice.storage.read.MergingRegionReader;
 import io.sluice.storage.read.ReadOptions;
+import io.sluice.storage.region.PeerReplicas;
+import io.sluice.storage.region.RegionMember;
 import io.sluice.storage.tsfile.read.ReadCacheOptions;
 import io.sluice.storage.tsfile.read.SealedFileReader;
 import io.sluice.storage.tsfile.write.SealOptions;
@@ -23,6 +28,7 @@ import io.sluice.storage.tsfile.write.TsFileSealer;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
 
 /** A node with real regions and a Raft server. */
 public final class RegionNode extends LoopbackNode {
@@ -30,14 +36,48 @@ public final class RegionNode extends LoopbackNode {
   public volatile RegionHost host;
 
   private final RegionOptions options;
+  private final FileTools fileTools;
+  private final NodeTls raftTls;
+  private final Function<RegionNode, PeerReplicas> peersOf;
+  private volatile RegionMember member;
 
-  private RegionNode(InProcessCluster<RegionNode> cluster, int id, RegionOptions options) {
+  private RegionNode(
+      InProcessCluster<RegionNode> cluster,
+      int id,
+      RegionOptions options,
+      FileTools fileTools,
+      NodeTls raftTls,
+      Function<RegionNode, PeerReplicas> peersOf) {
     super(cluster, id);
     this.options = options;
+    this.fileTools = fileTools;
+    this.raftTls = raftTls;
+    this.peersOf = peersOf;
   }
 
-  public static InProcessCluster.NodeFactory<RegionNode> factory(RegionOptions options) {
-    return (cluster, id) -> new RegionNode(cluster, id, options);
+  /** Creates nodes that write TsFiles and copy them through Thrift, like real ones. */
+  public static NodeFactory<RegionNode> factory(RegionOptions options) {
+    FileTools tsFiles = FileTools.writing(new TsFileSealer(SealOptions.DEFAULT));
+    return (cluster, id) ->
+        new RegionNode(cluster, id, options, tsFiles, NodeTls.OFF, node -> node.peers);
+  }
+
+  /** Creates nodes that seal with {@link PointsFileWriter} and copy through {@code peers}. */
+  public static NodeFactory<RegionNode> factory(RegionOptions options, DirectPeers peers) {
+    return factory(options, peers, FileTools.writing(new PointsFileWriter()), NodeTls.OFF);
+  }
+
+  /** Creates nodes that write with {@code fileTools} and copy through {@code peers}. */
+  public static NodeFactory<RegionNode> factory(
+      RegionOptions options, DirectPeers peers, FileTools fileTools, NodeTls raftTls) {
+    return (cluster, id) ->
+        new RegionNode(cluster, id, options, fileTools, raftTls, node -> peers.of(cluster, id));
+  }
+
+  /** Returns options with small memory limits and the given log retention. */
+  public static RegionOptions small(long keptLogBytes) {
+    return new RegionOptions(
+        64 << 20, 600_000, 50, 128 << 20, 32 << 20, 10_000, 64 << 20, keptLogBytes);
   }
 
   @Override
@@ -46,10 +86,17 @@ public final class RegionNode extends LoopbackNode {
         closing(
             RegionHost.open(
                 new RegionHostOptions(
-                    UUID.fromString(cluster.clusterId), id, folder, "127.0.0.1", 0, options),
-                new TsFileSealer(SealOptions.DEFAULT),
-                peers));
+                    UUID.fromString(cluster.clusterId),
+                    id,
+                    folder,
+                    "127.0.0.1",
+                    0,
+                    options,
+                    raftTls),
+                fileTools,
+                peersOf.apply(this)));
     host.findSharedBy(region -> catalog.index().sharedLog(region));
+    member = new RegionMember(id, "127.0.0.1", host.raftPort());
     SealedFileReader files = closing(new SealedFileReader(ReadCacheOptions.DEFAULT));
     route(
         new RegionRoutes.Local(
@@ -69,7 +116,16 @@ public final class RegionNode extends LoopbackNode {
 
   @Override
   protected void createRegion(RegionInfo region) {
-    RegionGroups.require(service.createRegion(new CreateRegionReq(region, List.of(location()))));
+    try {
+      host.create(UUID.fromString(region.getUuid()), region.getDatabase(), List.of(member));
+    } catch (StatusException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Returns the Raft address of the latest start, or null before the first. */
+  public RegionMember member() {
+    return member;
   }
 
   private Endpoint raft() {

@@ -9,6 +9,10 @@ import io.sluice.common.file.DurableFiles;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Source;
+import io.sluice.datanode.loopback.DirectPeers;
+import io.sluice.datanode.loopback.InProcessCluster;
+import io.sluice.datanode.loopback.RegionGroups;
+import io.sluice.datanode.loopback.RegionNode;
 import io.sluice.datanode.replication.catchup.LogRetention;
 import io.sluice.datanode.replication.replica.RegionOptions;
 import io.sluice.storage.point.TimeRange;
@@ -18,7 +22,6 @@ import io.sluice.storage.region.LocalRegion;
 import io.sluice.storage.region.RegionScrub;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
-import io.sluice.storage.region.SharedLogPlace;
 import io.sluice.storage.region.Writes;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.scrub.ScrubReport;
@@ -48,24 +51,27 @@ class SharedLogTest {
 
   @TempDir Path folder;
   private final UUID log = UUID.randomUUID();
-  private Replicas nodes;
+  private final DirectPeers peers = new DirectPeers();
+  private InProcessCluster<RegionNode> cluster;
+  private RegionGroups groups;
 
   @AfterEach
   void stop() {
-    if (nodes != null) {
-      nodes.close();
+    if (cluster != null) {
+      cluster.close();
     }
   }
 
   private void start(RegionOptions options, int count) throws Exception {
-    nodes = new Replicas(folder, options);
+    cluster = new InProcessCluster<>(folder, RegionNode.factory(options, peers));
+    groups = new RegionGroups(cluster);
     int[] members = new int[count];
     for (int node = 1; node <= count; node++) {
-      nodes.start(node);
+      cluster.startNode(node);
       members[node - 1] = node;
     }
     for (int node : members) {
-      nodes.host(node).createShared(log, nodes.members(members));
+      cluster.node(node).host.createShared(log, groups.members(members));
     }
   }
 
@@ -75,8 +81,8 @@ class SharedLogTest {
     for (int i = 0; i < count; i++) {
       UUID region = UUID.randomUUID();
       String database = "root.x" + i;
-      nodes.sharedLogs.put(region, new SharedLogPlace(log, database));
-      assertThat(nodes.host(nodes.awaitLogLeader(log)).use(region)).isPresent();
+      groups.placeInLog(region, log, database);
+      assertThat(cluster.node(groups.awaitLogLeader(log)).host.use(region)).isPresent();
       regions.add(region);
     }
     return regions;
@@ -86,7 +92,7 @@ class SharedLogTest {
     List<CompletableFuture<ApplyResult>> answers = new ArrayList<>();
     for (long time = from; time < to; time++) {
       for (UUID region : regions) {
-        answers.add(nodes.leading(region).propose(row(DEVICE, "s", time, time * 31)));
+        answers.add(groups.leading(region).propose(row(DEVICE, "s", time, time * 31)));
       }
     }
     for (CompletableFuture<ApplyResult> answer : answers) {
@@ -107,13 +113,13 @@ class SharedLogTest {
   }
 
   private void assertHold(List<UUID> regions, int rows) throws Exception {
-    for (int node : nodes.running().keySet()) {
+    for (int node : cluster.runningIds()) {
       for (UUID id : regions) {
         await()
-            .atMost(Replicas.PATIENCE)
+            .atMost(RegionGroups.PATIENCE)
             .untilAsserted(
                 () ->
-                    assertThat(nodes.host(node).find(id).map(SharedLogTest::timesOf))
+                    assertThat(cluster.node(node).host.find(id).map(SharedLogTest::timesOf))
                         .as("region %s on node %s", id, node)
                         .hasValue(rows));
       }
@@ -130,26 +136,26 @@ class SharedLogTest {
 
   @Test
   void whatManyRegionsAnsweredIsThereAfterARestart() throws Exception {
-    start(Replicas.small(0), 1);
+    start(RegionNode.small(0), 1);
     List<UUID> regions = begin(20);
     write(regions, 0, 50);
-    nodes.apply(regions.get(3), LocalRegion::flush);
+    groups.apply(regions.get(3), LocalRegion::flush);
     write(regions, 50, 60);
     assertHold(regions, 60);
-    nodes.stop(1);
-    nodes.start(1);
+    cluster.node(1).stop();
+    cluster.startNode(1);
     assertHold(regions, 60);
     write(regions, 60, 70);
     assertHold(regions, 70);
-    assertThat(nodes.region(1, regions.get(7)).database()).isEqualTo("root.x7");
+    assertThat(groups.replica(1, regions.get(7)).database()).isEqualTo("root.x7");
   }
 
   @Test
   void aRegionWithoutRowsIsWholeToAScrub() throws Exception {
-    start(Replicas.small(0), 1);
+    start(RegionNode.small(0), 1);
     UUID unwritten = UUID.randomUUID();
-    nodes.sharedLogs.put(unwritten, new SharedLogPlace(log, "root.empty"));
-    RegionScrub scrubs = nodes.host(1).scrubs();
+    groups.placeInLog(unwritten, log, "root.empty");
+    RegionScrub scrubs = cluster.node(1).host.scrubs();
     long scrub = scrubs.begin(List.of(unwritten, UUID.randomUUID()));
     RegionScrub.Progress progress = scrubs.await(scrub, 1_000);
     while (!progress.done()) {
@@ -160,28 +166,28 @@ class SharedLogTest {
 
   @Test
   void theLogGoesBehindTheOldestRegionThatIsNotSealed() throws Exception {
-    start(Replicas.small(0), 1);
+    start(RegionNode.small(0), 1);
     List<UUID> regions = begin(3);
     write(regions, 0, 10);
     fillLog(regions.get(0));
-    Path file = nodes.folder(1).resolve("raft").resolve(log.toString());
+    Path file = cluster.folder(1).resolve("raft").resolve(log.toString());
     // Regions 1 and 2 have rows in memory only: nothing may go.
     assertThat(LogRetention.closed(file)).anyMatch(segment -> segment.first() == 0);
-    nodes.stop(1);
-    nodes.start(1);
+    cluster.node(1).stop();
+    cluster.startNode(1);
     assertHold(regions, 10);
-    nodes.apply(regions.get(1), LocalRegion::flush);
-    nodes.apply(regions.get(2), LocalRegion::flush);
+    groups.apply(regions.get(1), LocalRegion::flush);
+    groups.apply(regions.get(2), LocalRegion::flush);
     awaitFirstFileGone(1);
-    nodes.stop(1);
-    nodes.start(1);
+    cluster.node(1).stop();
+    cluster.startNode(1);
     assertHold(regions, 10);
   }
 
   private void awaitFirstFileGone(int node) {
-    Path files = nodes.folder(node).resolve("raft").resolve(log.toString());
+    Path files = cluster.folder(node).resolve("raft").resolve(log.toString());
     await()
-        .atMost(Replicas.PATIENCE)
+        .atMost(RegionGroups.PATIENCE)
         .until(() -> LogRetention.closed(files).stream().noneMatch(one -> one.first() == 0));
   }
 
@@ -189,54 +195,54 @@ class SharedLogTest {
   private void fillLog(UUID region) throws Exception {
     for (int i = 0; i < 14; i++) {
       LogEntry wide = Writes.tablet("root.x.wide", WIDE + i * 5_000L, 5_000, 20);
-      nodes.apply(region, leader -> leader.propose(wide));
+      groups.apply(region, leader -> leader.propose(wide));
     }
-    nodes.apply(region, LocalRegion::flush);
+    groups.apply(region, LocalRegion::flush);
   }
 
   @Test
   void aRegionThatEndedIsGoneAndItsNeighboursStay() throws Exception {
-    start(Replicas.small(0), 1);
+    start(RegionNode.small(0), 1);
     List<UUID> regions = begin(3);
     write(regions, 0, 10);
     UUID gone = regions.remove(1);
-    Path its = nodes.region(1, gone).stagingFolder().getParent();
-    nodes.host(1).delete(gone);
-    assertThat(nodes.host(1).find(gone)).isEmpty();
-    await().atMost(Replicas.PATIENCE).until(() -> !Files.exists(its));
-    nodes.stop(1);
-    nodes.start(1);
+    Path its = groups.replica(1, gone).stagingFolder().getParent();
+    cluster.node(1).host.delete(gone);
+    assertThat(cluster.node(1).host.find(gone)).isEmpty();
+    await().atMost(RegionGroups.PATIENCE).until(() -> !Files.exists(its));
+    cluster.node(1).stop();
+    cluster.startNode(1);
     assertHold(regions, 10);
-    assertThat(nodes.host(1).find(gone)).isEmpty();
+    assertThat(cluster.node(1).host.find(gone)).isEmpty();
   }
 
   @Test
   void everyReplicaHasWhatWasAnsweredWhoeverLeads() throws Exception {
-    start(Replicas.small(64 << 20), 3);
+    start(RegionNode.small(64 << 20), 3);
     List<UUID> regions = begin(10);
     write(regions, 0, 20);
-    int leader = nodes.awaitLogLeader(log);
-    nodes.stop(leader);
-    int heir = nodes.awaitLogLeader(log);
+    int leader = groups.awaitLogLeader(log);
+    cluster.node(leader).stop();
+    int heir = groups.awaitLogLeader(log);
     assertThat(heir).isNotEqualTo(leader);
     write(regions, 20, 30);
-    nodes.start(leader);
+    cluster.startNode(leader);
     assertHold(regions, 30);
   }
 
   /** Ratis answers every write with "not the leader" while a transfer is in progress. */
   @Test
   void aTransferToAFollowerThatHasNotCaughtUpRejectsNoWrite() throws Exception {
-    start(Replicas.small(64 << 20), 3);
+    start(RegionNode.small(64 << 20), 3);
     List<UUID> regions = begin(1);
-    int leader = nodes.awaitLogLeader(log);
+    int leader = groups.awaitLogLeader(log);
     int behind = leader % 3 + 1;
-    nodes.stop(behind);
+    cluster.node(behind).stop();
     write(regions, 0, 1);
     CompletableFuture<Void> transfer =
         CompletableFuture.runAsync(
             () ->
-                assertThatThrownBy(() -> nodes.host(leader).transferLeader(log, behind))
+                assertThatThrownBy(() -> cluster.node(leader).host.transferLeader(log, behind))
                     .hasMessageContaining("has not caught up"));
     for (int row = 1; !transfer.isDone(); row++) {
       write(regions, row, row + 1);
@@ -246,20 +252,20 @@ class SharedLogTest {
 
   @Test
   void everyWriteIsAnsweredWhileLeadersChange() throws Exception {
-    start(Replicas.small(64 << 20), 3);
+    start(RegionNode.small(64 << 20), 3);
     List<UUID> regions = begin(4);
     CompletableFuture<Void> changes =
         CompletableFuture.runAsync(
             () -> {
               for (int i = 0; i < 10; i++) {
-                nodes.handOverLog(log, i % 3 + 1);
+                groups.handOverLog(log, i % 3 + 1);
               }
             });
     int rows = 0;
     for (; rows < 20 || !changes.isDone(); rows++) {
       LogEntry row = row(DEVICE, "s", rows, rows * 31L);
       for (UUID region : regions) {
-        nodes.apply(region, leader -> leader.propose(row));
+        groups.apply(region, leader -> leader.propose(row));
       }
     }
     changes.get();
@@ -268,109 +274,111 @@ class SharedLogTest {
 
   @Test
   void aMemberThatMissedMoreThanTheLogKeepsCopiesTheRegionsThatChanged() throws Exception {
-    start(Replicas.small(0), 3);
+    start(RegionNode.small(0), 3);
     List<UUID> regions = begin(5);
     write(regions, 0, 10);
     for (UUID region : regions) {
-      nodes.apply(region, LocalRegion::flush);
+      groups.apply(region, LocalRegion::flush);
     }
     assertHold(regions, 10);
-    int away = nodes.awaitLogLeader(log) % 3 + 1;
-    nodes.stop(away);
+    int away = groups.awaitLogLeader(log) % 3 + 1;
+    cluster.node(away).stop();
     UUID begunMeanwhile = begin(1).get(0);
     UUID endedMeanwhile = regions.remove(4);
-    nodes.host(nodes.awaitLogLeader(log)).delete(endedMeanwhile);
+    cluster.node(groups.awaitLogLeader(log)).host.delete(endedMeanwhile);
     write(regions.subList(0, 2), 10, 20);
     write(List.of(begunMeanwhile), 0, 20);
     fillLog(regions.get(0));
     for (UUID region : List.of(regions.get(1), begunMeanwhile)) {
-      nodes.apply(region, LocalRegion::flush);
+      groups.apply(region, LocalRegion::flush);
     }
-    Path file = nodes.folder(nodes.awaitLogLeader(log)).resolve("raft").resolve(log.toString());
+    Path file = cluster.folder(groups.awaitLogLeader(log)).resolve("raft").resolve(log.toString());
     await()
-        .atMost(Replicas.PATIENCE)
+        .atMost(RegionGroups.PATIENCE)
         .until(() -> LogRetention.closed(file).stream().noneMatch(one -> one.first() == 0));
-    nodes.start(away);
+    cluster.startNode(away);
     assertHold(List.of(regions.get(0), regions.get(1), begunMeanwhile), 20);
     assertHold(regions.subList(2, 4), 10);
-    assertThat(nodes.imagesCopied.get()).isPositive();
-    assertThat(nodes.host(away).find(endedMeanwhile)).isEmpty();
+    assertThat(peers.imagesCopied.get()).isPositive();
+    assertThat(cluster.node(away).host.find(endedMeanwhile)).isEmpty();
     write(regions.subList(2, 4), 10, 20);
     assertHold(regions, 20);
-    nodes.stop(away);
-    nodes.start(away);
+    cluster.node(away).stop();
+    cluster.startNode(away);
     assertHold(regions, 20);
   }
 
   /** Seen to fail when a folder without a manifest was taken for one that was never made. */
   @Test
   void aRegionThatLostItsManifestKeepsItsFilesAndIsNamed() throws Exception {
-    start(Replicas.small(0), 1);
+    start(RegionNode.small(0), 1);
     List<UUID> regions = begin(2);
     write(regions, 0, 10);
     UUID corrupt = regions.remove(0);
-    nodes.apply(corrupt, LocalRegion::flush);
-    Path its = nodes.region(1, corrupt).stagingFolder().getParent();
-    nodes.stop(1);
+    groups.apply(corrupt, LocalRegion::flush);
+    Path its = groups.replica(1, corrupt).stagingFolder().getParent();
+    cluster.node(1).stop();
     try (Stream<Path> entries = Files.list(its)) {
       for (Path entry : entries.filter(Files::isRegularFile).toList()) {
         Files.delete(entry);
       }
     }
-    nodes.start(1);
-    assertThat(nodes.host(1).failed()).containsOnlyKeys(corrupt);
-    assertThat(nodes.host(1).look(corrupt)).isEmpty();
+    cluster.startNode(1);
+    assertThat(cluster.node(1).host.failed()).containsOnlyKeys(corrupt);
+    assertThat(cluster.node(1).host.look(corrupt)).isEmpty();
     assertThat(its.resolve("files")).isNotEmptyDirectory();
     assertHold(regions, 10);
     // Who copied the others only would take this one for ended.
-    assertThatThrownBy(() -> nodes.host(1).sharing(log)).isInstanceOf(StatusException.class);
+    assertThatThrownBy(() -> cluster.node(1).host.sharing(log)).isInstanceOf(StatusException.class);
   }
 
   /** Seen to fail when what had begun was known from the folders alone: it read as empty. */
   @Test
   void aRegionWhoseFolderIsGoneIsNamed() throws Exception {
-    start(Replicas.small(0), 1);
+    start(RegionNode.small(0), 1);
     List<UUID> regions = begin(2);
     write(regions, 0, 10);
     UUID gone = regions.remove(0);
-    Path its = nodes.region(1, gone).stagingFolder().getParent();
-    nodes.apply(gone, LocalRegion::flush);
+    Path its = groups.replica(1, gone).stagingFolder().getParent();
+    groups.apply(gone, LocalRegion::flush);
     fillLog(regions.get(0));
     awaitFirstFileGone(1);
-    nodes.stop(1);
+    cluster.node(1).stop();
     DurableFiles.deleteTree(its);
-    nodes.start(1);
-    assertThat(nodes.host(1).failed()).containsOnlyKeys(gone);
-    assertThat(nodes.host(1).look(gone)).isEmpty();
+    cluster.startNode(1);
+    assertThat(cluster.node(1).host.failed()).containsOnlyKeys(gone);
+    assertThat(cluster.node(1).host.look(gone)).isEmpty();
     assertHold(regions, 10);
   }
 
   /** As the ConfigNodes do, which hear that the log's replica has failed. */
   @Test
   void aNodeThatLostARegionCopiesTheLogFromAnother() throws Exception {
-    start(Replicas.small(64 << 20), 3);
+    start(RegionNode.small(64 << 20), 3);
     List<UUID> regions = begin(3);
     write(regions, 0, 10);
-    int corrupt = nodes.awaitLogLeader(log);
+    int corrupt = groups.awaitLogLeader(log);
     for (UUID region : regions) {
-      nodes.apply(region, LocalRegion::flush);
+      groups.apply(region, LocalRegion::flush);
     }
-    Path its = nodes.region(corrupt, regions.get(0)).stagingFolder().getParent();
-    nodes.stop(corrupt);
+    Path its = groups.replica(corrupt, regions.get(0)).stagingFolder().getParent();
+    cluster.node(corrupt).stop();
     try (Stream<Path> entries = Files.list(its)) {
       for (Path entry : entries.filter(Files::isRegularFile).toList()) {
         Files.delete(entry);
       }
     }
-    nodes.start(corrupt);
-    await().atMost(Replicas.PATIENCE).until(() -> nodes.host(corrupt).failed().containsKey(log));
-    int leader = nodes.awaitLogLeader(log);
+    cluster.startNode(corrupt);
+    await()
+        .atMost(RegionGroups.PATIENCE)
+        .until(() -> cluster.node(corrupt).host.failed().containsKey(log));
+    int leader = groups.awaitLogLeader(log);
     assertThat(leader).isNotEqualTo(corrupt);
-    nodes.host(leader).changeMembers(log, nodes.members(leader, 6 - leader - corrupt));
-    nodes.host(corrupt).join(log, "");
-    nodes.host(leader).changeMembers(log, nodes.members(1, 2, 3));
+    cluster.node(leader).host.changeMembers(log, groups.members(leader, 6 - leader - corrupt));
+    cluster.node(corrupt).host.join(log, "");
+    cluster.node(leader).host.changeMembers(log, groups.members(1, 2, 3));
     assertHold(regions, 10);
-    assertThat(nodes.host(corrupt).failed()).isEmpty();
+    assertThat(cluster.node(corrupt).host.failed()).isEmpty();
   }
 
   /**
@@ -379,35 +387,37 @@ class SharedLogTest {
    */
   @Test
   void aRegionThatLacksAFileDoesNotStopItsNeighbours() throws Exception {
-    start(Replicas.small(0), 3);
+    start(RegionNode.small(0), 3);
     fillLog(begin(1).get(0));
     for (int node = 1; node <= 3; node++) {
       awaitFirstFileGone(node);
     }
     List<UUID> regions = begin(2);
-    int leader = nodes.awaitLogLeader(log);
+    int leader = groups.awaitLogLeader(log);
     int without = leader % 3 + 1;
-    nodes.mute.add(without);
-    assertThat(nodes.leading(regions.get(0)).propose(stageAtLeader(regions.get(0))).get())
+    peers.mute.add(without);
+    assertThat(groups.leading(regions.get(0)).propose(stageAtLeader(regions.get(0))).get())
         .isInstanceOf(Applied.class);
-    nodes.mute.addAll(List.of(1, 2, 3));
+    peers.mute.addAll(List.of(1, 2, 3));
     write(regions, 10, 20);
-    LocalRegion behind = nodes.region(without, regions.get(0));
-    LocalRegion neighbour = nodes.region(without, regions.get(1));
-    await().atMost(Replicas.PATIENCE).until(() -> timesOf(neighbour) == 10);
+    LocalRegion behind = groups.replica(without, regions.get(0));
+    LocalRegion neighbour = groups.replica(without, regions.get(1));
+    await().atMost(RegionGroups.PATIENCE).until(() -> timesOf(neighbour) == 10);
     assertThat(timesOf(behind)).isZero();
-    assertThat(nodes.host(without).failed()).containsOnlyKeys(behind.id());
-    nodes.mute.clear();
+    assertThat(cluster.node(without).host.failed()).containsOnlyKeys(behind.id());
+    peers.mute.clear();
     assertHold(List.of(regions.get(0)), 11);
-    await().atMost(Replicas.PATIENCE).until(() -> nodes.host(without).failed().isEmpty());
-    nodes.stop(without);
-    nodes.start(without);
+    await()
+        .atMost(RegionGroups.PATIENCE)
+        .until(() -> cluster.node(without).host.failed().isEmpty());
+    cluster.node(without).stop();
+    cluster.startNode(without);
     assertHold(List.of(regions.get(0)), 11);
   }
 
   /** The file of a changeset, staged at the leader only: one point. */
   private LogEntry.LoadFile stageAtLeader(UUID region) throws Exception {
-    Path staged = nodes.leading(region).stagingFolder().resolve("a");
+    Path staged = groups.leading(region).stagingFolder().resolve("a");
     Files.write(staged, ByteBuffer.allocate(16).putLong(5).putLong(5 * 31).array());
     return new LogEntry.LoadFile(
         new Source(new UUID(3, 3), new UUID(4, 4)),

@@ -4,6 +4,10 @@ import static io.sluice.storage.region.Writes.row;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.datanode.loopback.DirectPeers;
+import io.sluice.datanode.loopback.InProcessCluster;
+import io.sluice.datanode.loopback.RegionGroups;
+import io.sluice.datanode.loopback.RegionNode;
 import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.region.ApplyResult.Applied;
 import io.sluice.storage.region.LocalRegion;
@@ -35,63 +39,70 @@ class RepeatedWriteTest {
   @TempDir Path folder;
   private final UUID id = UUID.randomUUID();
   private final UUID writer = WriteId.newWriter();
-  private Replicas nodes;
+  private InProcessCluster<RegionNode> cluster;
+  private RegionGroups groups;
 
   @AfterEach
   void stop() {
-    nodes.close();
+    cluster.close();
   }
 
   private void start(int count) throws Exception {
     for (int node = 1; node <= count; node++) {
-      nodes.start(node);
+      cluster.startNode(node);
     }
   }
 
   private long lastDeletion() throws Exception {
-    try (RegionView view = nodes.leading(id).view()) {
+    try (RegionView view = groups.leading(id).view()) {
       return view.lastDeletion();
     }
   }
 
   private void write(long number, boolean again, LogEntry entry) throws Exception {
     WriteId write = new WriteId(writer, number, again);
-    nodes.apply(id, leader -> leader.propose(entry, write));
+    groups.apply(id, leader -> leader.propose(entry, write));
   }
 
   @Test
   void isAppliedOnceWhoeverLeads() throws Exception {
-    nodes = new Replicas(folder, Replicas.small(64 << 20));
+    cluster =
+        new InProcessCluster<>(
+            folder, RegionNode.factory(RegionNode.small(64 << 20), new DirectPeers()));
+    groups = new RegionGroups(cluster);
     start(3);
-    nodes.create(id, 1, 2, 3);
+    groups.create(id, 1, 2, 3);
     write(0, false, row(DEVICE, "s", 1, 10));
     write(1, false, DELETION);
     long deletion = lastDeletion();
     write(2, false, row(DEVICE, "s", 1, 20)); // acknowledged to somebody else
-    nodes.handOver(id, nodes.awaitLeader(id) % 3 + 1);
+    groups.handOver(id, groups.awaitLeader(id) % 3 + 1);
     write(1, true, DELETION);
     write(0, true, row(DEVICE, "s", 1, 10));
     assertThat(lastDeletion()).as("rows written since stay").isEqualTo(deletion);
-    try (RegionView view = nodes.leading(id).view()) {
+    try (RegionView view = groups.leading(id).view()) {
       assertThat(Writes.inMemory(view, DEVICE, "s")).containsEntry(1L, 20L);
     }
   }
 
   @Test
   void isRememberedOverARestartFromTheManifest() throws Exception {
-    nodes = new Replicas(folder, Replicas.small(64 << 20));
+    cluster =
+        new InProcessCluster<>(
+            folder, RegionNode.factory(RegionNode.small(64 << 20), new DirectPeers()));
+    groups = new RegionGroups(cluster);
     start(1);
-    nodes.create(id, 1);
+    groups.create(id, 1);
     write(0, false, row(DEVICE, "s", 1, 10));
     write(1, false, DELETION);
     long deletion = lastDeletion();
     write(2, false, row(DEVICE, "s", 1, 20));
-    nodes.apply(id, LocalRegion::flush);
-    nodes.stop(1);
+    groups.apply(id, LocalRegion::flush);
+    cluster.node(1).stop();
     start(1);
     write(1, true, DELETION);
     assertThat(lastDeletion()).isEqualTo(deletion);
-    assertThat(nodes.leading(id).propose(DELETION, new WriteId(writer, 3, false)).get())
+    assertThat(groups.leading(id).propose(DELETION, new WriteId(writer, 3, false)).get())
         .isInstanceOf(Applied.class);
     assertThat(lastDeletion()).as("another one").isGreaterThan(deletion);
   }

@@ -9,6 +9,10 @@ import static org.awaitility.Awaitility.await;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.file.FlippedBit;
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.loopback.DirectPeers;
+import io.sluice.datanode.loopback.InProcessCluster;
+import io.sluice.datanode.loopback.RegionGroups;
+import io.sluice.datanode.loopback.RegionNode;
 import io.sluice.storage.region.ApplyResult.Applied;
 import io.sluice.storage.region.LocalRegion;
 import io.sluice.storage.region.RegionView;
@@ -30,31 +34,35 @@ class FailedReplicaTest {
 
   @TempDir Path folder;
   private final UUID id = UUID.randomUUID();
-  private Replicas nodes;
+  private InProcessCluster<RegionNode> cluster;
+  private RegionGroups groups;
 
   @BeforeEach
-  void start() {
-    nodes = new Replicas(folder, Replicas.small(64 << 20));
+  void start() throws Exception {
+    cluster =
+        new InProcessCluster<>(
+            folder, RegionNode.factory(RegionNode.small(64 << 20), new DirectPeers()));
+    groups = new RegionGroups(cluster);
   }
 
   @AfterEach
   void stop() {
-    nodes.close();
+    cluster.close();
   }
 
   private void write(UUID region, long time) throws Exception {
-    nodes.apply(region, leader -> leader.propose(row(DEVICE, "s", time, time)));
+    groups.apply(region, leader -> leader.propose(row(DEVICE, "s", time, time)));
   }
 
   private void assertHolds(int node, UUID region, Long... times) {
-    nodes.awaitEqual(region);
-    try (RegionView view = nodes.region(node, region).view()) {
+    groups.awaitEqual(region);
+    try (RegionView view = groups.replica(node, region).view()) {
       assertThat(inMemory(view, DEVICE, "s")).containsOnlyKeys(times);
     }
   }
 
   private Path log(int node) throws Exception {
-    Path current = nodes.folder(node).resolve("raft").resolve(id.toString()).resolve("current");
+    Path current = cluster.folder(node).resolve("raft").resolve(id.toString()).resolve("current");
     try (var files = Files.list(current)) {
       return files
           .filter(file -> file.getFileName().toString().startsWith("log_"))
@@ -64,30 +72,30 @@ class FailedReplicaTest {
   }
 
   private Path regionFolder(int node) {
-    return nodes.folder(node).resolve("regions").resolve(id.toString());
+    return cluster.folder(node).resolve("regions").resolve(id.toString());
   }
 
   @Test
   void theOthersServeBesideOneWhoseLogIsCorrupt() throws Exception {
-    nodes.start(1);
+    cluster.startNode(1);
     UUID healthy = UUID.randomUUID();
-    nodes.create(id, 1);
-    nodes.create(healthy, 1);
+    groups.create(id, 1);
+    groups.create(healthy, 1);
     for (long time = 1; time <= 3; time++) {
       write(id, time);
       write(healthy, time);
     }
-    nodes.stop(1);
+    cluster.node(1).stop();
     Path log = log(1);
     FlippedBit.at(log, 60);
     byte[] corrupt = Files.readAllBytes(log);
 
-    RegionHost host = nodes.start(1);
+    RegionHost host = cluster.startNode(1).host;
 
     assertThat(host.failed()).containsOnlyKeys(id);
     assertThat(host.failed().get(id)).contains(log.getParent().getParent().toString());
     assertHolds(1, healthy, 1L, 2L, 3L);
-    assertThatThrownBy(() -> nodes.create(id, 1))
+    assertThatThrownBy(() -> groups.create(id, 1))
         .as("the only copy is not replaced by an empty one")
         .isInstanceOf(StatusException.class)
         .hasMessageContaining("has failed");
@@ -97,55 +105,55 @@ class FailedReplicaTest {
   @Test
   void oneOfThreeIsTakenInAnewAndGivenEverything() throws Exception {
     for (int node = 1; node <= 3; node++) {
-      nodes.start(node);
+      cluster.startNode(node);
     }
-    nodes.create(id, 1, 2, 3);
+    groups.create(id, 1, 2, 3);
     write(id, 1);
-    nodes.awaitEqual(id);
-    nodes.stop(3);
+    groups.awaitEqual(id);
+    cluster.node(3).stop();
     DurableFiles.deleteTree(regionFolder(3));
     write(id, 2);
 
-    RegionHost failed = nodes.start(3);
+    RegionHost failed = cluster.startNode(3).host;
     assertThat(failed.failed().get(id)).contains("has no folder in");
-    assertThatThrownBy(() -> failed.create(id, "root.x", nodes.members(1, 2, 3)))
+    assertThatThrownBy(() -> failed.create(id, "root.x", groups.members(1, 2, 3)))
         .as("it has forgotten its votes and entries")
         .isInstanceOf(StatusException.class);
 
-    int leader = nodes.awaitLeader(id);
-    nodes.host(leader).changeMembers(id, nodes.members(1, 2));
+    int leader = groups.awaitLeader(id);
+    cluster.node(leader).host.changeMembers(id, groups.members(1, 2));
     failed.join(id, "root.x");
     assertThat(failed.failed()).isEmpty();
     assertThat(failed.catchingUp(id)).isPresent();
-    assertThat(nodes.folder(3).resolve("replaced").resolve(id.toString())).isNotEmptyDirectory();
-    nodes.host(nodes.awaitLeader(id)).changeMembers(id, nodes.members(1, 2, 3));
+    assertThat(cluster.folder(3).resolve("replaced").resolve(id.toString())).isNotEmptyDirectory();
+    cluster.node(groups.awaitLeader(id)).host.changeMembers(id, groups.members(1, 2, 3));
 
-    await().atMost(Replicas.PATIENCE).until(() -> failed.catchingUp(id).isEmpty());
+    await().atMost(RegionGroups.PATIENCE).until(() -> failed.catchingUp(id).isEmpty());
     assertHolds(3, id, 1L, 2L);
     await()
-        .atMost(Replicas.PATIENCE)
-        .until(() -> !Files.exists(nodes.folder(3).resolve("replaced").resolve(id.toString())));
+        .atMost(RegionGroups.PATIENCE)
+        .until(() -> !Files.exists(cluster.folder(3).resolve("replaced").resolve(id.toString())));
   }
 
   @Test
   void oneOfTwoIsMadeAnewAsAMemberSinceTheOtherHasEverything() throws Exception {
-    nodes.start(1);
-    nodes.start(2);
-    nodes.create(id, 1, 2);
+    cluster.startNode(1);
+    cluster.startNode(2);
+    groups.create(id, 1, 2);
     write(id, 1);
-    nodes.handOver(id, 2); // so that the other must be elected
-    nodes.stop(2);
+    groups.handOver(id, 2); // so that the other must be elected
+    cluster.node(2).stop();
     Files.delete(regionFolder(2).resolve("manifest-1"));
 
-    RegionHost failed = nodes.start(2);
+    RegionHost failed = cluster.startNode(2).host;
     assertThat(failed.failed().get(id)).contains("no manifest");
-    LocalRegion again = failed.create(id, "root.x", nodes.members(1, 2));
+    LocalRegion again = failed.create(id, "root.x", groups.members(1, 2));
 
     write(id, 2);
-    await().atMost(Replicas.PATIENCE).until(() -> failed.catchingUp(id).isEmpty());
+    await().atMost(RegionGroups.PATIENCE).until(() -> failed.catchingUp(id).isEmpty());
     assertHolds(2, id, 1L, 2L);
-    assertThat(nodes.region(1, id).state().members()).hasSize(2);
+    assertThat(groups.replica(1, id).state().members()).hasSize(2);
     assertThat(again.state().running()).isTrue();
-    assertThat(nodes.leading(id).readBarrier().get()).isInstanceOf(Applied.class);
+    assertThat(groups.leading(id).readBarrier().get()).isInstanceOf(Applied.class);
   }
 }

@@ -6,6 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.loopback.DirectPeers;
+import io.sluice.datanode.loopback.InProcessCluster;
+import io.sluice.datanode.loopback.RegionGroups;
+import io.sluice.datanode.loopback.RegionNode;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
@@ -53,22 +57,25 @@ class StaleMembersTest {
 
   @Test
   void aNewTermBeginsAndTheChangeGoesThrough(@TempDir Path folder) throws Exception {
-    try (Replicas nodes = new Replicas(folder, Replicas.small(64 << 20))) {
-      nodes.start(1);
-      nodes.start(2);
-      nodes.create(id, 1);
-      nodes.awaitLeader(id);
-      nodes.host(2).join(id, "root.x");
-      leaveAChangeBehind(nodes.host(1));
+    try (var cluster =
+        new InProcessCluster<>(
+            folder, RegionNode.factory(RegionNode.small(64 << 20), new DirectPeers()))) {
+      RegionGroups groups = new RegionGroups(cluster);
+      cluster.startNode(1);
+      cluster.startNode(2);
+      groups.create(id, 1);
+      groups.awaitLeader(id);
+      cluster.node(2).host.join(id, "root.x");
+      leaveAChangeBehind(cluster.node(1).host);
 
       assertThatExceptionOfType(StatusException.class)
-          .isThrownBy(() -> nodes.host(1).changeMembers(id, nodes.members(1, 2)))
+          .isThrownBy(() -> cluster.node(1).host.changeMembers(id, groups.members(1, 2)))
           .satisfies(e -> assertThat(e.code()).isEqualTo(StatusCode.REGION_NOT_HERE));
 
       await()
-          .atMost(Replicas.PATIENCE)
+          .atMost(RegionGroups.PATIENCE)
           .ignoreExceptions()
-          .untilAsserted(() -> nodes.host(1).changeMembers(id, nodes.members(1, 2)));
+          .untilAsserted(() -> cluster.node(1).host.changeMembers(id, groups.members(1, 2)));
     }
   }
 }

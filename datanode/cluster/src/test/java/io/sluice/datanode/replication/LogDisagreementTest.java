@@ -10,12 +10,15 @@ import ch.qos.logback.core.read.ListAppender;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.raft.log.Segment;
 import io.sluice.common.sync.EpochHistory;
+import io.sluice.datanode.loopback.DirectPeers;
+import io.sluice.datanode.loopback.InProcessCluster;
+import io.sluice.datanode.loopback.RegionGroups;
+import io.sluice.datanode.loopback.RegionNode;
 import io.sluice.datanode.replication.group.LogRemedy;
 import io.sluice.datanode.replication.group.SharedRegions;
 import io.sluice.storage.region.LocalRegion;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
-import io.sluice.storage.region.SharedLogPlace;
 import io.sluice.storage.region.Writes;
 import io.sluice.storage.region.entry.LogEntry;
 import java.io.IOException;
@@ -50,7 +53,8 @@ class LogDisagreementTest {
   private final UUID log = UUID.randomUUID();
   private final UUID flushed = UUID.randomUUID();
   private final UUID unflushed = UUID.randomUUID();
-  private Replicas nodes;
+  private InProcessCluster<RegionNode> cluster;
+  private RegionGroups groups;
 
   /** Ways in which a log loses its newest entries. */
   enum Damage {
@@ -62,7 +66,7 @@ class LogDisagreementTest {
 
   @AfterEach
   void stop() {
-    nodes.close();
+    cluster.close();
   }
 
   @ParameterizedTest
@@ -73,8 +77,8 @@ class LogDisagreementTest {
     write(flushed, 1);
     backUp(raft(1));
     write(flushed, 2);
-    nodes.apply(flushed, LocalRegion::flush);
-    nodes.stop(1);
+    groups.apply(flushed, LocalRegion::flush);
+    cluster.node(1).stop();
     damage(damage);
 
     assertOffline(1, log);
@@ -90,14 +94,16 @@ class LogDisagreementTest {
 
   @Test
   void aRegionsOwnLogThatEndsBeforeItsManifestStaysOfflineUntilItIsReset() throws Exception {
-    nodes = new Replicas(folder, Replicas.small(0));
-    nodes.start(1);
-    nodes.create(log, 1);
+    cluster =
+        new InProcessCluster<>(folder, RegionNode.factory(RegionNode.small(0), new DirectPeers()));
+    groups = new RegionGroups(cluster);
+    cluster.startNode(1);
+    groups.create(log, 1);
     write(log, 1);
     backUp(raft(1));
     write(log, 2);
-    nodes.apply(log, LocalRegion::flush);
-    nodes.stop(1);
+    groups.apply(log, LocalRegion::flush);
+    cluster.node(1).stop();
     restore(raft(1));
 
     assertOffline(1, log);
@@ -113,32 +119,32 @@ class LogDisagreementTest {
   void aResetStartsANewEpochWhereEntriesWereLostAndReusesNoIndex() throws Exception {
     startSharedLog(1);
     write(unflushed, 1);
-    long kept = nodes.leading(unflushed).image().index();
-    backUp(nodes.folder(1));
+    long kept = groups.leading(unflushed).image().index();
+    backUp(cluster.folder(1));
     write(unflushed, 2);
-    long lost = nodes.leading(unflushed).image().index();
-    EpochHistory before = nodes.leading(unflushed).image().epochs();
-    nodes.stop(1);
-    restore(nodes.folder(1));
+    long lost = groups.leading(unflushed).image().index();
+    EpochHistory before = groups.leading(unflushed).image().epochs();
+    cluster.node(1).stop();
+    restore(cluster.folder(1));
 
     reset(1);
 
-    assertThat(nodes.leading(unflushed).image().epochs().agreesUpTo(before, lost)).isEqualTo(kept);
-    assertThat(nodes.leading(unflushed).durableIndex()).isGreaterThan(lost);
+    assertThat(groups.leading(unflushed).image().epochs().agreesUpTo(before, lost)).isEqualTo(kept);
+    assertThat(groups.leading(unflushed).durableIndex()).isGreaterThan(lost);
   }
 
   @Test
   void directoriesThatAreOlderThanAPurgedLogAreRejected() throws Exception {
     startSharedLog(1);
     write(unflushed, 1);
-    nodes.apply(unflushed, LocalRegion::flush);
+    groups.apply(unflushed, LocalRegion::flush);
     backUp(regionFolder(unflushed));
     backUp(logFolder(1));
     write(unflushed, 2);
-    nodes.apply(unflushed, LocalRegion::flush);
+    groups.apply(unflushed, LocalRegion::flush);
     purgeFirstSegment();
     write(flushed, 1);
-    nodes.stop(1);
+    cluster.node(1).stop();
 
     restore(regionFolder(unflushed));
     assertOffline(1, unflushed);
@@ -154,8 +160,8 @@ class LogDisagreementTest {
   void aDeletedRegionIsNotReportedAsLostAndALostRegionCanBeDeleted() throws Exception {
     startSharedLog(1);
     purgeFirstSegment();
-    nodes.host(1).delete(flushed);
-    nodes.stop(1);
+    cluster.node(1).host.delete(flushed);
+    cluster.node(1).stop();
     DurableFiles.deleteTree(regionFolder(unflushed));
     Logger logger = (Logger) LoggerFactory.getLogger(SharedRegions.class);
     ListAppender<ILoggingEvent> events = new ListAppender<>();
@@ -164,17 +170,17 @@ class LogDisagreementTest {
     logger.addAppender(events);
     try {
       DurableFiles.deleteTree(regionFolder(flushed)); // if the node has not done so yet
-      nodes.start(1);
-      await().atMost(Replicas.PATIENCE).until(() -> !errorsAbout(unflushed, events).isEmpty());
+      cluster.startNode(1);
+      await().atMost(RegionGroups.PATIENCE).until(() -> !errorsAbout(unflushed, events).isEmpty());
       assertThat(errorsAbout(flushed, events)).isEmpty();
     } finally {
       logger.detachAppender(events);
     }
-    assertThat(nodes.host(1).failed()).containsOnlyKeys(unflushed);
+    assertThat(cluster.node(1).host.failed()).containsOnlyKeys(unflushed);
 
-    nodes.host(1).delete(unflushed);
+    cluster.node(1).host.delete(unflushed);
 
-    assertThat(nodes.host(1).failed()).isEmpty();
+    assertThat(cluster.node(1).host.failed()).isEmpty();
   }
 
   @Test
@@ -186,11 +192,11 @@ class LogDisagreementTest {
       backUp(raft(node));
     }
     write(flushed, 2);
-    nodes.apply(flushed, LocalRegion::flush);
+    groups.apply(flushed, LocalRegion::flush);
     for (int node = 1; node <= 3; node++) {
       awaitDurable(node, flushed);
     }
-    nodes.close();
+    cluster.nodes.forEach(RegionNode::stop);
     for (int node = 1; node <= 3; node++) {
       restore(raft(node));
       assertOffline(node, log);
@@ -198,9 +204,9 @@ class LogDisagreementTest {
 
     reset(2);
     for (int node : List.of(1, 3)) {
-      nodes.start(node).join(log, "");
+      cluster.startNode(node).host.join(log, "");
     }
-    nodes.host(2).changeMembers(log, nodes.members(1, 2, 3));
+    cluster.node(2).host.changeMembers(log, groups.members(1, 2, 3));
 
     write(flushed, 3);
     for (int node = 1; node <= 3; node++) {
@@ -217,65 +223,67 @@ class LogDisagreementTest {
     write(flushed, 1);
     for (int node = 1; node <= 2; node++) {
       assertHolds(node, flushed, 1L);
-      backUp(nodes.folder(node));
+      backUp(cluster.folder(node));
     }
     for (long time = 2; time < 20; time++) {
       write(flushed, time);
     }
-    nodes.apply(flushed, LocalRegion::flush);
+    groups.apply(flushed, LocalRegion::flush);
     awaitDurable(3, flushed);
-    long term = nodes.region(3, flushed).state().term();
-    nodes.close();
+    long term = groups.replica(3, flushed).state().term();
+    cluster.nodes.forEach(RegionNode::stop);
     for (int node = 1; node <= 2; node++) {
-      restore(nodes.folder(node));
-      nodes.start(node);
+      restore(cluster.folder(node));
+      cluster.startNode(node);
     }
-    while (nodes.leading(flushed).state().term() <= term) {
-      nodes.handOverLog(log, 3 - nodes.awaitLogLeader(log));
+    while (groups.leading(flushed).state().term() <= term) {
+      groups.handOverLog(log, 3 - groups.awaitLogLeader(log));
     }
     write(flushed, 100);
 
-    RegionHost newer = nodes.start(3);
+    RegionHost newer = cluster.startNode(3).host;
 
-    await().atMost(Replicas.PATIENCE).until(() -> newer.failed().containsKey(log));
+    await().atMost(RegionGroups.PATIENCE).until(() -> newer.failed().containsKey(log));
     assertThat(newer.failed().get(log)).contains("different histories");
   }
 
   private void startSharedLog(int... members) throws Exception {
-    nodes = new Replicas(folder, Replicas.small(0));
+    cluster =
+        new InProcessCluster<>(folder, RegionNode.factory(RegionNode.small(0), new DirectPeers()));
+    groups = new RegionGroups(cluster);
     for (int node : members) {
-      nodes.start(node);
+      cluster.startNode(node);
     }
     for (int node : members) {
-      nodes.host(node).createShared(log, nodes.members(members));
+      cluster.node(node).host.createShared(log, groups.members(members));
     }
     for (UUID region : List.of(flushed, unflushed)) {
-      nodes.sharedLogs.put(region, new SharedLogPlace(log, "root.x"));
+      groups.placeInLog(region, log, "root.x");
       await()
           .pollInSameThread()
-          .atMost(Replicas.PATIENCE)
-          .until(() -> nodes.host(nodes.awaitLogLeader(log)).use(region).isPresent());
+          .atMost(RegionGroups.PATIENCE)
+          .until(() -> cluster.node(groups.awaitLogLeader(log)).host.use(region).isPresent());
     }
   }
 
   private void write(UUID region, long time) throws Exception {
-    nodes.apply(region, leader -> leader.propose(Writes.row(DEVICE, "s", time, time)));
+    groups.apply(region, leader -> leader.propose(Writes.row(DEVICE, "s", time, time)));
   }
 
   private void purgeFirstSegment() throws Exception {
     for (int i = 0; i < 14; i++) {
       LogEntry wide = Writes.tablet("root.x.wide", FILLER + i * 5_000L, 5_000, 20);
-      nodes.apply(flushed, leader -> leader.propose(wide));
+      groups.apply(flushed, leader -> leader.propose(wide));
     }
-    nodes.apply(flushed, LocalRegion::flush);
-    await().atMost(Replicas.PATIENCE).until(() -> Segment.of(raft(1)).get(0).first() > 0);
+    groups.apply(flushed, LocalRegion::flush);
+    await().atMost(RegionGroups.PATIENCE).until(() -> Segment.of(raft(1)).get(0).first() > 0);
   }
 
   private void awaitDurable(int node, UUID region) {
-    long index = nodes.leading(region).durableIndex();
+    long index = groups.leading(region).durableIndex();
     await()
-        .atMost(Replicas.PATIENCE)
-        .until(() -> nodes.region(node, region).durableIndex() >= index);
+        .atMost(RegionGroups.PATIENCE)
+        .until(() -> groups.replica(node, region).durableIndex() >= index);
   }
 
   private void damage(Damage damage) throws IOException {
@@ -292,35 +300,35 @@ class LogDisagreementTest {
   }
 
   /** Starts the stopped node twice: the first start must not destroy the evidence. */
-  private void assertOffline(int node, UUID id) throws IOException {
+  private void assertOffline(int node, UUID id) throws Exception {
     for (int start = 0; start < 2; start++) {
-      RegionHost host = nodes.start(node);
+      RegionHost host = cluster.startNode(node).host;
       assertThat(host.failed()).containsOnlyKeys(id);
       assertThat(host.failed().get(id)).contains(LogRemedy.resetSignal(logFolder(node)).toString());
       assertThat(host.use(id.equals(log) ? flushed : id)).isEmpty();
-      nodes.stop(node);
+      cluster.node(node).stop();
     }
   }
 
-  private void reset(int node) throws IOException {
+  private void reset(int node) throws Exception {
     Path signal = Files.createFile(LogRemedy.resetSignal(logFolder(node)));
-    assertThat(nodes.start(node).failed()).isEmpty();
+    assertThat(cluster.startNode(node).host.failed()).isEmpty();
     assertThat(signal).doesNotExist();
   }
 
-  private void restart(int node) throws IOException {
-    nodes.stop(node);
-    assertThat(nodes.start(node).failed()).isEmpty();
+  private void restart(int node) throws Exception {
+    cluster.node(node).stop();
+    assertThat(cluster.startNode(node).host.failed()).isEmpty();
   }
 
   private void assertHolds(int node, UUID region, Long... times) {
     await()
-        .atMost(Replicas.PATIENCE)
+        .atMost(RegionGroups.PATIENCE)
         .untilAsserted(() -> assertThat(times(node, region)).containsExactly(times));
   }
 
   private Set<Long> times(int node, UUID id) throws Exception {
-    LocalRegion region = nodes.host(node).find(id).orElse(null);
+    LocalRegion region = cluster.node(node).host.find(id).orElse(null);
     if (region == null) {
       return Set.of();
     }
@@ -343,11 +351,11 @@ class LogDisagreementTest {
   }
 
   private Path raft(int node) {
-    return ReplicaFolders.in(nodes.folder(node)).log(log);
+    return ReplicaFolders.in(cluster.folder(node)).log(log);
   }
 
   private Path logFolder(int node) {
-    return ReplicaFolders.in(nodes.folder(node)).folder(log);
+    return ReplicaFolders.in(cluster.folder(node)).folder(log);
   }
 
   private Path regionFolder(UUID region) {

@@ -3,8 +3,12 @@ package io.sluice.datanode.replication.catchup;
 import static io.sluice.storage.region.Writes.tablet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.net.NodeTls;
+import io.sluice.datanode.loopback.DirectPeers;
+import io.sluice.datanode.loopback.InProcessCluster;
+import io.sluice.datanode.loopback.RegionGroups;
+import io.sluice.datanode.loopback.RegionNode;
 import io.sluice.datanode.replication.PointsFileWriter;
-import io.sluice.datanode.replication.Replicas;
 import io.sluice.datanode.replication.replica.FileTools;
 import io.sluice.datanode.replication.replica.RegionOptions;
 import io.sluice.storage.region.LocalRegion;
@@ -37,19 +41,20 @@ class CatchUpMemoryTest {
 
   @TempDir Path folder;
   private final CountDownLatch written = new CountDownLatch(1);
-  private Replicas nodes;
+  private InProcessCluster<RegionNode> cluster;
+  private RegionGroups groups;
 
   @AfterEach
   void stop() {
     written.countDown();
-    nodes.close();
+    cluster.close();
   }
 
   /** The third node's disk takes nothing until {@link #written}. */
   private SealedFileWriter writer() {
     SealedFileWriter usual = new PointsFileWriter();
     return (target, devices) -> {
-      if (target.startsWith(nodes.folder(3))) {
+      if (target.startsWith(cluster.folder(3))) {
         try {
           written.await();
         } catch (InterruptedException e) {
@@ -61,7 +66,7 @@ class CatchUpMemoryTest {
   }
 
   private long memtableBytes(int node) {
-    return nodes.host(node).all().stream()
+    return cluster.node(node).host.all().stream()
         .mapToLong(region -> region.figures().memtableBytes())
         .sum();
   }
@@ -71,37 +76,40 @@ class CatchUpMemoryTest {
     RegionOptions options =
         new RegionOptions(
             64 << 20, 600_000, 50, MEMTABLE_BYTES_MAX, 32 << 20, 60_000, 64 << 20, 64 << 20);
-    nodes = new Replicas(folder, options, FileTools.writing(writer()));
-    for (int node = 1; node <= 3; node++) {
-      nodes.start(node);
-    }
+    cluster =
+        InProcessCluster.start(
+            folder,
+            3,
+            RegionNode.factory(
+                options, new DirectPeers(), FileTools.writing(writer()), NodeTls.OFF));
+    groups = new RegionGroups(cluster);
     List<UUID> regions = new ArrayList<>();
     for (int i = 0; i < REGIONS; i++) {
       regions.add(new UUID(9, i));
-      nodes.create(regions.get(i), 1, 2, 3);
+      groups.create(regions.get(i), 1, 2, 3);
     }
-    nodes.stop(3);
+    cluster.node(3).stop();
     for (int range = 0; range < RANGES; range++) {
       for (UUID id : regions) {
         LogEntry rows = tablet("root.x.d", range * 2_000L, 1_000, 1);
-        nodes.apply(id, region -> region.propose(rows));
-        nodes.apply(id, LocalRegion::flush);
+        groups.apply(id, region -> region.propose(rows));
+        groups.apply(id, LocalRegion::flush);
       }
     }
-    nodes.start(3);
+    cluster.startNode(3);
     // Each region may have let in an entry just before the limit.
     long bytesMax = MEMTABLE_BYTES_MAX * 5 / 4 + REGIONS * TABLET_BYTES;
     Awaitility.await()
         .during(Duration.ofMillis(500))
-        .atMost(Replicas.PATIENCE)
+        .atMost(RegionGroups.PATIENCE)
         .failFast(
             "the replicas that catch up hold more rows than their node has memory for",
             () -> memtableBytes(3) > bytesMax)
         .until(() -> memtableBytes(3) >= MEMTABLE_BYTES_MAX * 5 / 4);
     written.countDown();
     for (UUID id : regions) {
-      nodes.awaitEqual(id);
-      assertThat(nodes.region(3, id).durableIndex()).isPositive();
+      groups.awaitEqual(id);
+      assertThat(groups.replica(3, id).durableIndex()).isPositive();
     }
   }
 }

@@ -6,8 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.file.FlippedBit;
+import io.sluice.common.net.NodeTls;
 import io.sluice.common.status.StatusException;
-import io.sluice.datanode.replication.Replicas;
+import io.sluice.datanode.loopback.DirectPeers;
+import io.sluice.datanode.loopback.InProcessCluster;
+import io.sluice.datanode.loopback.RegionGroups;
+import io.sluice.datanode.loopback.RegionNode;
 import io.sluice.datanode.replication.replica.FileTools;
 import io.sluice.datanode.replication.replica.RegionReplica;
 import io.sluice.storage.region.DurableImage;
@@ -46,7 +50,9 @@ class ScrubGroupTest {
   private final UUID id = UUID.randomUUID();
   private final StoredPoints reader = StoredPoints.uncached();
   private final Map<String, Long> expected = new TreeMap<>();
-  private Replicas nodes;
+  private final DirectPeers peers = new DirectPeers();
+  private InProcessCluster<RegionNode> cluster;
+  private RegionGroups groups;
 
   @BeforeEach
   void start() throws Exception {
@@ -55,31 +61,31 @@ class ScrubGroupTest {
             new TsFileSealer(SealOptions.DEFAULT),
             new TsFileMerger(SealOptions.DEFAULT),
             reader.files()::forget);
-    nodes = new Replicas(folder, Replicas.small(64 << 20), tools);
-    for (int node = 1; node <= 3; node++) {
-      nodes.start(node);
-    }
+    cluster =
+        InProcessCluster.start(
+            folder, 3, RegionNode.factory(RegionNode.small(64 << 20), peers, tools, NodeTls.OFF));
+    groups = new RegionGroups(cluster);
   }
 
   @AfterEach
   void stop() {
-    nodes.close();
+    cluster.close();
     reader.close();
   }
 
   private void write(int... members) throws Exception {
-    nodes.create(id, members);
+    groups.create(id, members);
     for (int i = 0; i < FILES; i++) {
       for (int time = 0; time < 50; time++) {
         long value = 1_000L * i + time;
         LogEntry row = row(DEVICE, "s", 10 * i + time, value);
-        nodes.apply(id, leader -> leader.propose(row));
+        groups.apply(id, leader -> leader.propose(row));
         expected.put(DEVICE + ".s " + (10 * i + time), value);
       }
-      nodes.apply(id, LocalRegion::flush);
+      groups.apply(id, LocalRegion::flush);
     }
     await()
-        .atMost(Replicas.PATIENCE)
+        .atMost(RegionGroups.PATIENCE)
         .until(
             () -> {
               for (int node : members) {
@@ -95,25 +101,25 @@ class ScrubGroupTest {
   }
 
   private List<SealedFile> files(int node) {
-    try (RegionView view = nodes.region(node, id).view()) {
+    try (RegionView view = groups.replica(node, id).view()) {
       return view.files();
     }
   }
 
   private void assertHolds(int node) throws Exception {
-    assertThat(reader.of(nodes.region(node, id)::view)).as("node %s", node).isEqualTo(expected);
+    assertThat(reader.of(groups.replica(node, id)::view)).as("node %s", node).isEqualTo(expected);
   }
 
   /** By its checksum, although it was compared with it, and was whole, when it was read before. */
   private void assertReadFails(int node, SealedFile corrupt) {
-    assertThatThrownBy(() -> reader.of(nodes.region(node, id)::view))
+    assertThatThrownBy(() -> reader.of(groups.replica(node, id)::view))
         .isInstanceOf(StatusException.class)
         .hasMessageContaining(corrupt.path().toString())
         .hasMessageContaining("checksum");
   }
 
   private ScrubReport scrub(int node) throws Exception {
-    RegionScrub scrubs = nodes.host(node).scrubs();
+    RegionScrub scrubs = cluster.node(node).host.scrubs();
     long scrub = scrubs.begin(List.of(id));
     RegionScrub.Progress progress = scrubs.await(scrub, 1);
     while (!progress.done()) {
@@ -137,14 +143,14 @@ class ScrubGroupTest {
       assertThat(files(node)).hasSize(FILES);
       assertHolds(node);
       assertThat(scrub(node).corrupt()).isEmpty();
-      assertThat(nodes.host(node).scrubFigures().corrupt()).isZero();
+      assertThat(cluster.node(node).host.scrubFigures().corrupt()).isZero();
     }
     // Replicas write the same bytes: each had no more than the one file.
-    assertThat(nodes.partsCopied).hasValue(3);
-    int away = nodes.awaitLeader(id);
-    nodes.stop(away);
-    nodes.start(away);
-    nodes.awaitEqual(id);
+    assertThat(peers.partsCopied).hasValue(3);
+    int away = groups.awaitLeader(id);
+    cluster.node(away).stop();
+    cluster.startNode(away);
+    groups.awaitEqual(id);
     assertHolds(away);
     assertThat(scrub(away).corrupt()).isEmpty();
   }
@@ -186,9 +192,9 @@ class ScrubGroupTest {
     assertThat(report.corrupt().get(0).what())
         .contains(corrupt.path().toString())
         .contains("no other replica");
-    assertThat(nodes.host(1).scrubFigures().corrupt()).isEqualTo(1);
+    assertThat(cluster.node(1).host.scrubFigures().corrupt()).isEqualTo(1);
     assertReadFails(1, corrupt);
-    try (DurableImage image = nodes.region(1, id).openImage()) {
+    try (DurableImage image = groups.replica(1, id).openImage()) {
       assertThat(image.entries())
           .extracting(DurableImage.Entry::name)
           .hasSize(FILES)
@@ -202,9 +208,9 @@ class ScrubGroupTest {
     SealedFile corrupt = files(3).get(0);
     FlippedBit.in(corrupt.path());
     reader.files().forget(corrupt.path());
-    reader.files().reportDamageTo(nodes.host(3)::suspect);
+    reader.files().reportDamageTo(cluster.node(3).host::suspect);
     assertReadFails(3, corrupt);
-    await().atMost(Replicas.PATIENCE).until(() -> !Files.exists(corrupt.path()));
+    await().atMost(RegionGroups.PATIENCE).until(() -> !Files.exists(corrupt.path()));
     assertHolds(3);
   }
 
@@ -236,14 +242,14 @@ class ScrubGroupTest {
   }
 
   private Scrubber scrubber(int node, Path place, long[] nowMs, long[] restedMs) {
-    RegionReplica replica = (RegionReplica) nodes.region(node, id);
+    RegionReplica replica = (RegionReplica) groups.replica(node, id);
     CorruptFileRegister corrupt = new CorruptFileRegister();
     Scrubber scrubber =
         new Scrubber(
             () -> List.of(replica),
             region -> false,
             corrupt,
-            new FileRepair(nodes.peersOf(node), corrupt, reader.files()::forget),
+            new FileRepair(peers.of(cluster, node), corrupt, reader.files()::forget),
             reader.files()::forget,
             new ScrubCheckpoint(place),
             new Scrubber.Times(() -> nowMs[0], () -> nowMs[0], ms -> restedMs[0] += ms));

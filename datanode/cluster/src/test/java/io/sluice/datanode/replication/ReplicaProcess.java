@@ -23,8 +23,8 @@ import org.awaitility.Awaitility;
 
 /**
  * A process that is one of three members of a region, and while it leads writes rows and says which
- * were acknowledged: {@code FOLDER NODE FIRST}. Row n has time n and value 31 n. Runs until it is
- * killed, or its parent is gone. Nodes find each other by files of their ports.
+ * were acknowledged: {@code FOLDER NODE FIRST CLUSTER}. Row n has time n and value 31 n. Runs until
+ * it is killed, or its parent is gone. Nodes find each other by files of their ports.
  */
 public final class ReplicaProcess {
   static final UUID REGION = new UUID(2, 2);
@@ -37,7 +37,7 @@ public final class ReplicaProcess {
     Path folder = Path.of(args[0]);
     int node = Integer.parseInt(args[1]);
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
-    RegionHost host = open(folder, node);
+    RegionHost host = open(UUID.fromString(args[3]), folder, node);
     byte[] port = Integer.toString(host.raftPort()).getBytes(StandardCharsets.US_ASCII);
     DurableFiles.replace(folder.resolve("port-" + node), port);
     Awaitility.await()
@@ -64,12 +64,12 @@ public final class ReplicaProcess {
     Runtime.getRuntime().halt(1);
   }
 
-  static RegionHost open(Path folder, int node) throws IOException {
+  static RegionHost open(UUID cluster, Path folder, int node) throws IOException {
     RegionOptions options =
         new RegionOptions(64 << 10, 60_000, 50, 8 << 20, 8 << 20, 2_000, 8 << 20, 64 << 20);
     Path own = Files.createDirectories(folder.resolve("node-" + node));
     return RegionHost.open(
-        new RegionHostOptions(Replicas.CLUSTER, node, own, "127.0.0.1", 0, options),
+        new RegionHostOptions(cluster, node, own, "127.0.0.1", 0, options),
         new PointsFileWriter(),
         new NoPeers() {
           @Override

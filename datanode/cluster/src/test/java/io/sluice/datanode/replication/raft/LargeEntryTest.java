@@ -8,7 +8,10 @@ import io.sluice.common.file.DurableFiles;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Source;
-import io.sluice.datanode.replication.Replicas;
+import io.sluice.datanode.loopback.DirectPeers;
+import io.sluice.datanode.loopback.InProcessCluster;
+import io.sluice.datanode.loopback.RegionGroups;
+import io.sluice.datanode.loopback.RegionNode;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.region.ApplyResult;
@@ -45,28 +48,29 @@ class LargeEntryTest {
 
   @TempDir Path folder;
   private final UUID id = UUID.randomUUID();
-  private Replicas nodes;
+  private InProcessCluster<RegionNode> cluster;
+  private RegionGroups groups;
 
   @AfterEach
   void stop() {
-    if (nodes != null) {
-      nodes.close();
+    if (cluster != null) {
+      cluster.close();
     }
   }
 
   private void start(int count) throws Exception {
-    nodes = new Replicas(folder, Replicas.small(64 << 20));
-    for (int node = 1; node <= count; node++) {
-      nodes.start(node);
-    }
+    cluster =
+        InProcessCluster.start(
+            folder, count, RegionNode.factory(RegionNode.small(64 << 20), new DirectPeers()));
+    groups = new RegionGroups(cluster);
   }
 
   private void restart(int count) throws Exception {
     for (int node = 1; node <= count; node++) {
-      nodes.stop(node);
+      cluster.node(node).stop();
     }
     for (int node = 1; node <= count; node++) {
-      nodes.start(node);
+      cluster.startNode(node);
     }
   }
 
@@ -81,14 +85,14 @@ class LargeEntryTest {
 
   private void apply(Function<LocalRegion, CompletableFuture<ApplyResult>> what) {
     try {
-      nodes.apply(id, what);
+      groups.apply(id, what);
     } catch (Exception e) {
       throw new IllegalStateException(e);
     }
   }
 
   private static ApplyResult done(CompletableFuture<ApplyResult> answer) throws Exception {
-    return answer.get(Replicas.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    return answer.get(RegionGroups.PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
   private static int seriesIn(LocalRegion region) throws Exception {
@@ -101,7 +105,7 @@ class LargeEntryTest {
   @Test
   void anEntryInPartsIsAppliedWholeOnEveryReplica() throws Exception {
     start(3);
-    nodes.create(id, 1, 2, 3);
+    groups.create(id, 1, 2, 3);
     List<SeriesInfo> series = series(40_000);
     CompletableFuture<Void> large =
         CompletableFuture.runAsync(
@@ -113,98 +117,98 @@ class LargeEntryTest {
       rows++;
     }
     large.get();
-    nodes.awaitEqual(id);
+    groups.awaitEqual(id);
     for (int node = 1; node <= 3; node++) {
-      assertThat(seriesIn(nodes.region(node, id))).as("node %s", node).isEqualTo(40_001);
+      assertThat(seriesIn(groups.replica(node, id))).as("node %s", node).isEqualTo(40_001);
     }
     restart(3);
-    nodes.leading(id);
-    nodes.awaitEqual(id);
-    assertThat(seriesIn(nodes.region(2, id))).isEqualTo(40_001);
+    groups.leading(id);
+    groups.awaitEqual(id);
+    assertThat(seriesIn(groups.replica(2, id))).isEqualTo(40_001);
   }
 
   /** What comes through a pipe names every series: it was refused for ever above 4 MiB. */
   @Test
   void aFileAndADeletionOfVeryManyDevicesMoveTheirRecordOnce() throws Exception {
     start(1);
-    nodes.create(id, 1);
+    groups.create(id, 1);
     List<SeriesInfo> series = series(100_000);
-    Path staged = nodes.region(1, id).stagingFolder().resolve("piece");
+    Path staged = groups.replica(1, id).stagingFolder().resolve("piece");
     Files.write(staged, new byte[16]);
     AppliedPosition first = new AppliedPosition(1, 5, 9);
     LogEntry file =
         new LogEntry.LoadFile(
             SOURCE, null, first, "piece", 16, DurableFiles.crc32c(staged), series, TimeRange.ALL);
-    nodes.apply(id, region -> region.propose(file));
-    assertThat(nodes.region(1, id).image().appliedPositions().get(SOURCE)).isEqualTo(first);
+    groups.apply(id, region -> region.propose(file));
+    assertThat(groups.replica(1, id).image().appliedPositions().get(SOURCE)).isEqualTo(first);
     List<Deletion.Device> devices =
         series.stream().map(one -> new Deletion.Device(one.device(), List.of("s"))).toList();
     AppliedPosition second = new AppliedPosition(1, 5, 10);
     Deletion deletion = new Deletion(TimeRange.ALL, false, devices);
     LogEntry delete = new LogEntry.LoadDeletion(SOURCE, first, second, deletion);
-    nodes.apply(id, region -> region.propose(delete));
+    groups.apply(id, region -> region.propose(delete));
     restart(1);
-    assertThat(nodes.region(1, id).image().appliedPositions().get(SOURCE)).isEqualTo(second);
-    assertThat(seriesIn(nodes.region(1, id))).isEqualTo(100_000);
+    assertThat(groups.replica(1, id).image().appliedPositions().get(SOURCE)).isEqualTo(second);
+    assertThat(seriesIn(groups.replica(1, id))).isEqualTo(100_000);
   }
 
   /** The log ends behind some part but the last: nobody was answered. */
   @Test
   void aCrashBetweenPartsLeavesNothingOfTheirEntry() throws Exception {
     start(1);
-    nodes.create(id, 1);
-    nodes.apply(id, region -> region.propose(row("root.x.d", "s", 1, 1)));
+    groups.create(id, 1);
+    groups.apply(id, region -> region.propose(row("root.x.d", "s", 1, 1)));
     LogEntry large = new LogEntry.CreateSeries(series(20_000), true);
     List<byte[]> parts = EntryParts.cut(LogEntryBytes.encode(large), RatisSettings.ENTRY_BYTES_MAX);
     assertThat(parts).hasSizeGreaterThan(2);
     for (int written = 1; written < parts.size(); written++) {
-      nodes.stop(1);
+      cluster.node(1).stop();
       for (byte[] part : parts.subList(0, written)) {
-        OldLog.append(nodes.folder(1), id, part);
+        OldLog.append(cluster.folder(1), id, part);
       }
-      nodes.start(1);
-      assertThat(seriesIn(nodes.region(1, id))).isEqualTo(1);
+      cluster.startNode(1);
+      assertThat(seriesIn(groups.replica(1, id))).isEqualTo(1);
     }
-    nodes.apply(id, region -> region.propose(row("root.x.d", "s", 2, 2)));
-    nodes.apply(id, LocalRegion::flush);
-    nodes.apply(id, region -> region.propose(large));
+    groups.apply(id, region -> region.propose(row("root.x.d", "s", 2, 2)));
+    groups.apply(id, LocalRegion::flush);
+    groups.apply(id, region -> region.propose(large));
     restart(1);
-    assertThat(seriesIn(nodes.region(1, id))).isEqualTo(20_001);
+    assertThat(seriesIn(groups.replica(1, id))).isEqualTo(20_001);
   }
 
   @Test
   void aLogOfAnEarlierVersionIsReplayed() throws Exception {
     start(1);
-    nodes.create(id, 1);
-    nodes.stop(1);
-    OldLog.append(nodes.folder(1), id, tablet("root.x.d", 0, OLD_ROWS, 30));
-    nodes.start(1);
-    assertThat(nodes.region(1, id).figures().ingestedPoints()).isEqualTo(30 * OLD_ROWS);
-    nodes.apply(id, region -> region.propose(row("root.x.e", "s", 1, 1)));
+    groups.create(id, 1);
+    cluster.node(1).stop();
+    OldLog.append(cluster.folder(1), id, tablet("root.x.d", 0, OLD_ROWS, 30));
+    cluster.startNode(1);
+    assertThat(groups.replica(1, id).figures().ingestedPoints()).isEqualTo(30 * OLD_ROWS);
+    groups.apply(id, region -> region.propose(row("root.x.e", "s", 1, 1)));
   }
 
   /** Members whose logs have small buffers are sent what an earlier version wrote. */
   @Test
   void aMemberTakesTheLargeEntriesOfAnother() throws Exception {
     start(3);
-    nodes.create(id, 1, 2, 3);
-    nodes.handOver(id, 1);
-    nodes.awaitEqual(id);
+    groups.create(id, 1, 2, 3);
+    groups.handOver(id, 1);
+    groups.awaitEqual(id);
     for (int node = 3; node >= 1; node--) {
-      nodes.stop(node);
+      cluster.node(node).stop();
     }
-    OldLog.append(nodes.folder(1), id, tablet("root.x.d", 0, OLD_ROWS, 30));
+    OldLog.append(cluster.folder(1), id, tablet("root.x.d", 0, OLD_ROWS, 30));
     // Without the third, only who has the entry can lead.
-    nodes.start(1);
-    nodes.start(2);
-    nodes.leading(id);
-    nodes.start(3);
+    cluster.startNode(1);
+    cluster.startNode(2);
+    groups.leading(id);
+    cluster.startNode(3);
     Awaitility.await()
-        .atMost(Replicas.PATIENCE)
+        .atMost(RegionGroups.PATIENCE)
         .untilAsserted(
             () -> {
               for (int node = 1; node <= 3; node++) {
-                assertThat(nodes.region(node, id).figures().ingestedPoints())
+                assertThat(groups.replica(node, id).figures().ingestedPoints())
                     .as("node %s", node)
                     .isEqualTo(30 * OLD_ROWS);
               }
@@ -216,10 +220,10 @@ class LargeEntryTest {
     start(1);
     long before = directBytes();
     for (int i = 0; i < 20; i++) {
-      nodes.create(new UUID(7, i), 1);
+      groups.create(new UUID(7, i), 1);
     }
     assertThat(directBytes() - before).isLessThan(20L * 256 * 1024);
-    assertThat(nodes.host(1).replicasMax()).isGreaterThan(20);
+    assertThat(cluster.node(1).host.replicasMax()).isGreaterThan(20);
   }
 
   private static long directBytes() {

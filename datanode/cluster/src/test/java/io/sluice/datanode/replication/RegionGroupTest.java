@@ -9,6 +9,10 @@ import io.sluice.common.file.DurableFiles;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Source;
+import io.sluice.datanode.loopback.DirectPeers;
+import io.sluice.datanode.loopback.InProcessCluster;
+import io.sluice.datanode.loopback.RegionGroups;
+import io.sluice.datanode.loopback.RegionNode;
 import io.sluice.datanode.replication.catchup.LogRetention;
 import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.region.ApplyResult;
@@ -59,24 +63,26 @@ class RegionGroupTest {
 
   @TempDir Path folder;
   private final UUID id = UUID.randomUUID();
-  private Replicas nodes;
+  private final DirectPeers peers = new DirectPeers();
+  private InProcessCluster<RegionNode> cluster;
+  private RegionGroups groups;
 
   @AfterEach
   void stop() {
-    if (nodes != null) {
-      nodes.close();
+    if (cluster != null) {
+      cluster.close();
     }
   }
 
   private void startThree(long keptLogBytes) throws Exception {
-    nodes = new Replicas(folder, Replicas.small(keptLogBytes));
-    for (int node = 1; node <= 3; node++) {
-      nodes.start(node);
-    }
+    cluster =
+        InProcessCluster.start(
+            folder, 3, RegionNode.factory(RegionNode.small(keptLogBytes), peers));
+    groups = new RegionGroups(cluster);
   }
 
   private void write(long from, long to) throws Exception {
-    LocalRegion leader = nodes.leading(id);
+    LocalRegion leader = groups.leading(id);
     List<CompletableFuture<ApplyResult>> answers = new ArrayList<>();
     for (long i = from; i < to; i++) {
       answers.add(leader.propose(row(DEVICE, "s", i, i * 31)));
@@ -84,7 +90,7 @@ class RegionGroupTest {
     for (long i = from; i < to; i++) {
       if (!(answers.get((int) (i - from)).get(60, TimeUnit.SECONDS) instanceof Applied)) {
         LogEntry again = row(DEVICE, "s", i, i * 31);
-        nodes.apply(id, heir -> heir.propose(again));
+        groups.apply(id, heir -> heir.propose(again));
       }
     }
   }
@@ -102,25 +108,25 @@ class RegionGroupTest {
   }
 
   private void assertAllHold(int rows) throws Exception {
-    nodes.awaitEqual(id);
-    for (int node : nodes.running().keySet()) {
-      assertThat(points(nodes.region(node, id))).as("node %s", node).hasSize(rows);
+    groups.awaitEqual(id);
+    for (int node : cluster.runningIds()) {
+      assertThat(points(groups.replica(node, id))).as("node %s", node).hasSize(rows);
     }
   }
 
   @Test
   void whatTheLeaderAnsweredEveryReplicaHas() throws Exception {
     startThree(64 << 20);
-    nodes.create(id, 1, 2, 3);
+    groups.create(id, 1, 2, 3);
     write(0, 200);
     assertAllHold(200);
-    int leader = nodes.awaitLeader(id);
+    int leader = groups.awaitLeader(id);
     int other = leader % 3 + 1;
-    assertThat(nodes.region(other, id).leader()).hasValue(leader);
-    assertThat(nodes.region(other, id).leads()).isFalse();
-    assertThat(nodes.region(other, id).propose(row(DEVICE, "s", 1, 1)).get())
+    assertThat(groups.replica(other, id).leader()).hasValue(leader);
+    assertThat(groups.replica(other, id).leads()).isFalse();
+    assertThat(groups.replica(other, id).propose(row(DEVICE, "s", 1, 1)).get())
         .isInstanceOf(Unavailable.class);
-    assertThat(nodes.region(leader, id).state().members())
+    assertThat(groups.replica(leader, id).state().members())
         .extracting(RegionMember::nodeId)
         .containsExactlyInAnyOrder(1, 2, 3);
   }
@@ -128,13 +134,13 @@ class RegionGroupTest {
   @Test
   void aMinorityDownDoesNotStopWritesAndItsLogBringsItUp() throws Exception {
     startThree(64 << 20);
-    nodes.create(id, 1, 2, 3);
+    groups.create(id, 1, 2, 3);
     write(0, 100);
-    nodes.stop(nodes.awaitLeader(id));
+    cluster.node(groups.awaitLeader(id)).stop();
     write(100, 200);
     for (int node = 1; node <= 3; node++) {
-      if (nodes.host(node) == null) {
-        nodes.start(node);
+      if (!cluster.node(node).alive) {
+        cluster.startNode(node);
       }
     }
     assertAllHold(200);
@@ -143,36 +149,36 @@ class RegionGroupTest {
   @Test
   void withoutAMajorityNothingIsAcknowledgedNorRead() throws Exception {
     startThree(64 << 20);
-    nodes.create(id, 1, 2, 3);
+    groups.create(id, 1, 2, 3);
     write(0, 10);
-    int leader = nodes.awaitLeader(id);
+    int leader = groups.awaitLeader(id);
     for (int node = 1; node <= 3; node++) {
       if (node != leader) {
-        nodes.stop(node);
+        cluster.node(node).stop();
       }
     }
-    LocalRegion alone = nodes.region(leader, id);
+    LocalRegion alone = groups.replica(leader, id);
     // Its lease is over, and for another second it still takes itself for the leader.
     await().pollDelay(LEASE).until(() -> true);
     assertThat(alone.readBarrier().get()).isInstanceOf(Unavailable.class);
     ApplyResult result = alone.propose(row(DEVICE, "s", 99, 99)).get();
     assertThat(result).isInstanceOf(Unavailable.class);
-    await().atMost(Replicas.PATIENCE).until(() -> !alone.leads());
+    await().atMost(RegionGroups.PATIENCE).until(() -> !alone.leads());
     assertThat(alone.readBarrier().get()).isInstanceOf(Unavailable.class);
   }
 
   @Test
   void aFreshMemberCopiesWhatTheLogHasNoMore() throws Exception {
     startThree(0);
-    nodes.create(id, 1);
+    groups.create(id, 1);
     write(0, 300);
     growLog();
     awaitPurge();
-    nodes.host(2).join(id, "root.x");
-    nodes.host(1).changeMembers(id, nodes.members(1, 2));
-    assertThat(nodes.imagesCopied.get()).isPositive();
-    nodes.host(3).join(id, "root.x");
-    nodes.host(1).changeMembers(id, nodes.members(1, 2, 3));
+    cluster.node(2).host.join(id, "root.x");
+    cluster.node(1).host.changeMembers(id, groups.members(1, 2));
+    assertThat(peers.imagesCopied.get()).isPositive();
+    cluster.node(3).host.join(id, "root.x");
+    cluster.node(1).host.changeMembers(id, groups.members(1, 2, 3));
     write(300, 400);
     assertAllHold(400);
   }
@@ -181,79 +187,79 @@ class RegionGroupTest {
   private void growLog() throws Exception {
     for (int i = 0; i < 14; i++) {
       LogEntry wide = Writes.tablet("root.x.wide", WIDE + i * ROWS, (int) ROWS, 20);
-      nodes.apply(id, leader -> leader.propose(wide));
+      groups.apply(id, leader -> leader.propose(wide));
     }
-    nodes.apply(id, LocalRegion::flush);
+    groups.apply(id, LocalRegion::flush);
   }
 
   private void awaitPurge() {
-    Path log = nodes.folder(nodes.awaitLeader(id)).resolve("raft").resolve(id.toString());
+    Path log = cluster.folder(groups.awaitLeader(id)).resolve("raft").resolve(id.toString());
     await()
-        .atMost(Replicas.PATIENCE)
+        .atMost(RegionGroups.PATIENCE)
         .until(() -> LogRetention.closed(log).stream().noneMatch(one -> one.first() == 0));
   }
 
   @Test
   void aMemberThatMissedMoreThanTheLogKeepsCopiesTheImage() throws Exception {
     startThree(0);
-    nodes.create(id, 1, 2, 3);
+    groups.create(id, 1, 2, 3);
     write(0, 300);
-    int away = nodes.awaitLeader(id) % 3 + 1;
-    nodes.stop(away);
+    int away = groups.awaitLeader(id) % 3 + 1;
+    cluster.node(away).stop();
     growLog();
     awaitPurge();
-    nodes.start(away);
-    nodes.awaitEqual(id);
-    assertThat(nodes.imagesCopied.get()).isPositive();
+    cluster.startNode(away);
+    groups.awaitEqual(id);
+    assertThat(peers.imagesCopied.get()).isPositive();
     write(300, 310);
     assertAllHold(310);
-    nodes.stop(away);
-    nodes.start(away);
+    cluster.node(away).stop();
+    cluster.startNode(away);
     assertAllHold(310);
   }
 
   @Test
   void theLogStaysForALiveMemberThatIsBehind() throws Exception {
     startThree(64 << 20);
-    nodes.create(id, 1, 2, 3);
+    groups.create(id, 1, 2, 3);
     write(0, 300);
-    int away = nodes.awaitLeader(id) % 3 + 1;
-    nodes.stop(away);
+    int away = groups.awaitLeader(id) % 3 + 1;
+    cluster.node(away).stop();
     growLog();
-    nodes.start(away);
+    cluster.startNode(away);
     assertAllHold(300);
-    assertThat(nodes.imagesCopied.get()).isZero();
+    assertThat(peers.imagesCopied.get()).isZero();
   }
 
   @Test
   void theLeaderHandsOverAndIsRemoved() throws Exception {
     startThree(64 << 20);
-    nodes.create(id, 1, 2, 3);
+    groups.create(id, 1, 2, 3);
     write(0, 10);
-    int leader = nodes.awaitLeader(id);
+    int leader = groups.awaitLeader(id);
     int heir = leader % 3 + 1;
-    nodes.handOver(id, heir);
-    await().atMost(Replicas.PATIENCE).until(() -> nodes.region(heir, id).leads());
-    nodes.host(heir).changeMembers(id, nodes.members(heir, heir % 3 + 1));
-    nodes.host(leader).delete(id);
+    groups.handOver(id, heir);
+    await().atMost(RegionGroups.PATIENCE).until(() -> groups.replica(heir, id).leads());
+    cluster.node(heir).host.changeMembers(id, groups.members(heir, heir % 3 + 1));
+    cluster.node(leader).host.delete(id);
     write(10, 20);
-    assertThat(nodes.region(heir, id).readBarrier().get()).isInstanceOf(Applied.class);
-    assertThat(points(nodes.region(heir, id))).hasSize(20);
+    assertThat(groups.replica(heir, id).readBarrier().get()).isInstanceOf(Applied.class);
+    assertThat(points(groups.replica(heir, id))).hasSize(20);
   }
 
   @Test
   void aNewcomerThatCannotBeTakenInCostsNobodyItsPlace() throws Exception {
     startThree(64 << 20);
-    nodes.create(id, 1, 2);
+    groups.create(id, 1, 2);
     write(0, 10);
-    int leader = nodes.awaitLeader(id);
+    int leader = groups.awaitLeader(id);
     // Node 3 has made no replica of it: the other's may not go before it has caught up.
-    assertThatThrownBy(() -> nodes.host(leader).changeMembers(id, nodes.members(leader, 3)))
+    assertThatThrownBy(() -> cluster.node(leader).host.changeMembers(id, groups.members(leader, 3)))
         .isInstanceOf(StatusException.class);
-    assertThat(nodes.region(leader, id).state().members())
+    assertThat(groups.replica(leader, id).state().members())
         .extracting(RegionMember::nodeId)
         .containsExactlyInAnyOrder(1, 2);
-    nodes.stop(3);
+    cluster.node(3).stop();
     write(10, 20);
     assertAllHold(20);
   }
@@ -261,7 +267,7 @@ class RegionGroupTest {
   /** The file of a changeset, staged at the leader only: one point. */
   private LogEntry.LoadFile stageAtLeader(String name, AppliedPosition expect, AppliedPosition set)
       throws Exception {
-    Path staged = nodes.leading(id).stagingFolder().resolve(name);
+    Path staged = groups.leading(id).stagingFolder().resolve(name);
     ByteBuffer point = ByteBuffer.allocate(16).putLong(set.index()).putLong(set.index() * 31);
     Files.write(staged, point.array());
     return new LogEntry.LoadFile(
@@ -283,25 +289,25 @@ class RegionGroupTest {
   @Test
   void aLoadedFileIsOnAMajorityBeforeItIsProposed() throws Exception {
     startThree(64 << 20);
-    nodes.create(id, 1, 2, 3);
-    int leader = nodes.awaitLeader(id);
+    groups.create(id, 1, 2, 3);
+    int leader = groups.awaitLeader(id);
     for (int node = 1; node <= 3; node++) {
       if (node != leader) {
-        nodes.mute.add(node);
+        peers.mute.add(node);
       }
     }
     LogEntry.LoadFile first = stageAtLeader("a", null, record(5));
-    assertThat(nodes.region(leader, id).propose(first).get()).isInstanceOf(Unavailable.class);
-    assertThat(nodes.region(leader, id).image().appliedPositions().get(SOURCE)).isNull();
+    assertThat(groups.replica(leader, id).propose(first).get()).isInstanceOf(Unavailable.class);
+    assertThat(groups.replica(leader, id).image().appliedPositions().get(SOURCE)).isNull();
     int slow = leader % 3 + 1;
-    nodes.mute.clear();
-    nodes.mute.add(slow);
-    assertThat(nodes.region(leader, id).propose(first).get()).isInstanceOf(Applied.class);
-    nodes.apply(id, LocalRegion::flush);
-    nodes.mute.clear();
+    peers.mute.clear();
+    peers.mute.add(slow);
+    assertThat(groups.replica(leader, id).propose(first).get()).isInstanceOf(Applied.class);
+    groups.apply(id, LocalRegion::flush);
+    peers.mute.clear();
     assertAllHold(1);
     for (int node = 1; node <= 3; node++) {
-      assertThat(nodes.region(node, id).image().appliedPositions().get(SOURCE))
+      assertThat(groups.replica(node, id).image().appliedPositions().get(SOURCE))
           .isEqualTo(record(5));
     }
   }
@@ -309,26 +315,26 @@ class RegionGroupTest {
   @Test
   void aReplicaWithoutTheFileWaitsForItAndMayStopMeanwhile() throws Exception {
     startThree(64 << 20);
-    nodes.create(id, 1, 2, 3);
-    int leader = nodes.awaitLeader(id);
+    groups.create(id, 1, 2, 3);
+    int leader = groups.awaitLeader(id);
     int without = leader % 3 + 1;
-    nodes.mute.add(without);
-    assertThat(nodes.region(leader, id).propose(stageAtLeader("a", null, record(5))).get())
+    peers.mute.add(without);
+    assertThat(groups.replica(leader, id).propose(stageAtLeader("a", null, record(5))).get())
         .isInstanceOf(Applied.class);
     // Nobody gives the file to whoever lacks it.
-    nodes.mute.addAll(List.of(1, 2, 3));
-    nodes.stop(without);
-    nodes.start(without);
+    peers.mute.addAll(List.of(1, 2, 3));
+    cluster.node(without).stop();
+    cluster.startNode(without);
     write(10, 20);
     await()
-        .atMost(Replicas.PATIENCE)
-        .until(() -> nodes.region(without, id).state().members().size() == 3);
-    assertThat(nodes.region(without, id).image().appliedPositions().get(SOURCE)).isNull();
-    nodes.stop(without);
-    nodes.start(without);
-    nodes.mute.clear();
+        .atMost(RegionGroups.PATIENCE)
+        .until(() -> groups.replica(without, id).state().members().size() == 3);
+    assertThat(groups.replica(without, id).image().appliedPositions().get(SOURCE)).isNull();
+    cluster.node(without).stop();
+    cluster.startNode(without);
+    peers.mute.clear();
     assertAllHold(11);
-    assertThat(nodes.region(without, id).image().appliedPositions().get(SOURCE))
+    assertThat(groups.replica(without, id).image().appliedPositions().get(SOURCE))
         .isEqualTo(record(5));
   }
 
@@ -339,23 +345,23 @@ class RegionGroupTest {
   @Test
   void aReplicaThatWaitsForAFileEndsWhole() throws Exception {
     startThree(64 << 20);
-    nodes.create(id, 1, 2, 3);
-    int leader = nodes.awaitLeader(id);
+    groups.create(id, 1, 2, 3);
+    int leader = groups.awaitLeader(id);
     int without = leader % 3 + 1;
-    nodes.mute.add(without);
-    nodes.hanging.addAll(List.of(1, 2, 3));
-    nodes.region(leader, id).propose(stageAtLeader("a", null, record(5))).get();
+    peers.mute.add(without);
+    peers.hanging.addAll(List.of(1, 2, 3));
+    groups.replica(leader, id).propose(stageAtLeader("a", null, record(5))).get();
     write(10, 20);
     await()
-        .atMost(Replicas.PATIENCE)
+        .atMost(RegionGroups.PATIENCE)
         .until(() -> threads().anyMatch(name -> name.equals("waits for a file")));
-    nodes.stop(without);
+    cluster.node(without).stop();
     await()
-        .atMost(Replicas.PATIENCE)
+        .atMost(RegionGroups.PATIENCE)
         .untilAsserted(() -> assertThat(threads()).doesNotContain("raft-close"));
-    nodes.hanging.clear();
-    nodes.mute.clear();
-    nodes.start(without);
+    peers.hanging.clear();
+    peers.mute.clear();
+    cluster.startNode(without);
     assertAllHold(11);
   }
 
@@ -371,20 +377,20 @@ class RegionGroupTest {
   @Test
   void allMembersRestartedOnOtherPortsGoOn() throws Exception {
     startThree(64 << 20);
-    nodes.create(id, 1, 2, 3);
+    groups.create(id, 1, 2, 3);
     write(0, 50);
-    List<RegionMember> before = nodes.members(1, 2, 3);
+    List<RegionMember> before = groups.members(1, 2, 3);
     for (int node = 1; node <= 3; node++) {
-      nodes.stop(node);
+      cluster.node(node).stop();
     }
     for (int node = 1; node <= 3; node++) {
-      nodes.start(node);
+      cluster.startNode(node);
     }
-    assertThat(nodes.members(1, 2, 3)).doesNotContainAnyElementsOf(before);
+    assertThat(groups.members(1, 2, 3)).doesNotContainAnyElementsOf(before);
     write(50, 60);
     assertAllHold(60);
-    assertThat(nodes.leading(id).state().members())
-        .containsExactlyInAnyOrderElementsOf(nodes.members(1, 2, 3));
+    assertThat(groups.leading(id).state().members())
+        .containsExactlyInAnyOrderElementsOf(groups.members(1, 2, 3));
   }
 
   /**
@@ -394,39 +400,39 @@ class RegionGroupTest {
   @Test
   void aMemberThatRestartedBeforeThereWasALeaderStillVotes() throws Exception {
     startThree(64 << 20);
-    nodes.host(1).create(id, "root.x", nodes.members(1, 2, 3));
-    nodes.stop(1);
-    nodes.start(1);
-    nodes.host(2).create(id, "root.x", nodes.members(1, 2, 3));
+    cluster.node(1).host.create(id, "root.x", groups.members(1, 2, 3));
+    cluster.node(1).stop();
+    cluster.startNode(1);
+    cluster.node(2).host.create(id, "root.x", groups.members(1, 2, 3));
     write(0, 10);
-    assertThat(nodes.leading(id).readBarrier().get()).isInstanceOf(Applied.class);
+    assertThat(groups.leading(id).readBarrier().get()).isInstanceOf(Applied.class);
   }
 
   @Test
   void replicasHaveTheSameRangesAfterChangesOfTheLeader() throws Exception {
     startThree(64 << 20);
-    nodes.create(id, 1, 2, 3);
+    groups.create(id, 1, 2, 3);
     long row = 0;
     for (int round = 0; round < 3; round++) {
       write(row, row + 30);
-      nodes.apply(id, LocalRegion::flush);
+      groups.apply(id, LocalRegion::flush);
       write(row + 30, row + 40);
-      nodes.leading(id).propose(new LogEntry.NewLeader(1_000 + round)).get();
+      groups.leading(id).propose(new LogEntry.NewLeader(1_000 + round)).get();
       row += 40;
-      int leader = nodes.awaitLeader(id);
+      int leader = groups.awaitLeader(id);
       int heir = leader % 3 + 1;
-      nodes.awaitEqual(id);
-      nodes.handOver(id, heir);
+      groups.awaitEqual(id);
+      groups.handOver(id, heir);
     }
-    nodes.apply(id, LocalRegion::flush);
+    groups.apply(id, LocalRegion::flush);
     assertAllHold((int) row);
-    long durable = nodes.leading(id).durableIndex();
+    long durable = groups.leading(id).durableIndex();
     await()
-        .atMost(Replicas.PATIENCE)
+        .atMost(RegionGroups.PATIENCE)
         .until(
             () -> {
               for (int node = 1; node <= 3; node++) {
-                if (nodes.region(node, id).durableIndex() < durable) {
+                if (groups.replica(node, id).durableIndex() < durable) {
                   return false;
                 }
               }
@@ -438,7 +444,7 @@ class RegionGroupTest {
 
   /** What must be the same on every replica; of files all but where they are. */
   private List<Object> picture(int node) {
-    LocalRegion region = nodes.region(node, id);
+    LocalRegion region = groups.replica(node, id);
     try (RegionView view = region.view()) {
       List<Object> all = new ArrayList<>();
       for (SealedFile file : view.files()) {

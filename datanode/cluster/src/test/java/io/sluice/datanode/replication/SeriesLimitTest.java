@@ -8,6 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Source;
+import io.sluice.datanode.loopback.DirectPeers;
+import io.sluice.datanode.loopback.InProcessCluster;
+import io.sluice.datanode.loopback.RegionGroups;
+import io.sluice.datanode.loopback.RegionNode;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.TimeRange;
@@ -32,17 +36,20 @@ class SeriesLimitTest {
   private static final UUID REGION = new UUID(2, 2);
 
   @TempDir Path directory;
+  private final DirectPeers peers = new DirectPeers();
 
-  private static ApplyResult propose(Replicas nodes, LogEntry entry) {
-    return nodes.leading(REGION).propose(entry).join();
+  private static ApplyResult propose(RegionGroups groups, LogEntry entry) {
+    return groups.leading(REGION).propose(entry).join();
   }
 
   @Test
   void aFullLeaderRejectsOnlyEntriesThatAddToTheSchema() throws Exception {
-    try (Replicas nodes = new Replicas(directory, Replicas.small(1 << 20))) {
-      SchemaMemory schema = nodes.start(1).schemaMemory();
-      nodes.create(REGION, 1);
-      nodes.apply(REGION, region -> region.propose(row("root.x.d", "s", 1, 1)));
+    try (var cluster =
+        new InProcessCluster<>(directory, RegionNode.factory(RegionNode.small(1 << 20), peers))) {
+      RegionGroups groups = new RegionGroups(cluster);
+      SchemaMemory schema = cluster.startNode(1).host.schemaMemory();
+      groups.create(REGION, 1);
+      groups.apply(REGION, region -> region.propose(row("root.x.d", "s", 1, 1)));
       long usedBytes = schema.usedBytes();
       schema.setLimit(usedBytes);
       List<SeriesInfo> added = List.of(series("root.x.d", "new", TSDataType.INT64));
@@ -54,25 +61,25 @@ class SeriesLimitTest {
               new LogEntry.CreateSeries(added, false),
               new LogEntry.AlterSeries(
                   new SeriesKey("root.x.d", "s"), new PropertyChange.AddTags(Map.of("k", "v"))))) {
-        assertThat(propose(nodes, growing))
+        assertThat(propose(groups, growing))
             .isInstanceOfSatisfying(
                 ApplyResult.Refused.class,
                 refused -> assertThat(refused.code()).isEqualTo(StatusCode.SERIES_LIMIT));
       }
-      assertThat(propose(nodes, changeset(added)))
+      assertThat(propose(groups, changeset(added)))
           .as("a pipe must retry")
           .isInstanceOfSatisfying(
               ApplyResult.Unavailable.class,
               waiting -> assertThat(waiting.code()).isEqualTo(StatusCode.SERIES_LIMIT));
-      assertThat(propose(nodes, row("root.x.d", "s", 2, 2)))
+      assertThat(propose(groups, row("root.x.d", "s", 2, 2)))
           .isInstanceOf(ApplyResult.Applied.class);
       assertThat(schema.usedBytes()).isEqualTo(usedBytes);
 
       schema.setLimit(0);
-      assertThat(propose(nodes, changeset(added)))
+      assertThat(propose(groups, changeset(added)))
           .as("its file is not staged")
           .isInstanceOf(ApplyResult.Unavailable.class);
-      assertThat(propose(nodes, row("root.x.d", "new", 1, 1)))
+      assertThat(propose(groups, row("root.x.d", "new", 1, 1)))
           .isInstanceOf(ApplyResult.Applied.class);
       assertThat(schema.freeBytes())
           .as("no reservation is left")
@@ -82,30 +89,32 @@ class SeriesLimitTest {
 
   @Test
   void aFullFollowerAppliesEverythingAndMakesItsLeaderStop() throws Exception {
-    try (Replicas nodes = new Replicas(directory, Replicas.small(1 << 20))) {
-      nodes.start(1);
-      nodes.start(2);
-      nodes.create(REGION, 1, 2);
-      nodes.handOver(REGION, 1);
-      nodes.host(2).schemaMemory().setLimit(1);
-      nodes.mute.add(2);
-      nodes.apply(REGION, region -> region.propose(row("root.x.d", "s", 1, 1)));
-      nodes.mute.clear();
+    try (var cluster =
+        new InProcessCluster<>(directory, RegionNode.factory(RegionNode.small(1 << 20), peers))) {
+      RegionGroups groups = new RegionGroups(cluster);
+      cluster.startNode(1);
+      cluster.startNode(2);
+      groups.create(REGION, 1, 2);
+      groups.handOver(REGION, 1);
+      cluster.node(2).host.schemaMemory().setLimit(1);
+      peers.mute.add(2);
+      groups.apply(REGION, region -> region.propose(row("root.x.d", "s", 1, 1)));
+      peers.mute.clear();
 
       AtomicInteger device = new AtomicInteger();
       Awaitility.await()
-          .atMost(Replicas.PATIENCE)
+          .atMost(RegionGroups.PATIENCE)
           .until(
-              () -> propose(nodes, row("root.x.d" + device.incrementAndGet(), "s", 1, 1)),
+              () -> propose(groups, row("root.x.d" + device.incrementAndGet(), "s", 1, 1)),
               result ->
                   result instanceof ApplyResult.Refused refused
                       && refused.message().contains("DataNode 2 is full"));
 
-      nodes.apply(REGION, region -> region.propose(row("root.x.d", "s", 2, 2)));
-      nodes.awaitEqual(REGION);
-      assertThat(nodes.host(2).schemaMemory().usedBytes())
+      groups.apply(REGION, region -> region.propose(row("root.x.d", "s", 2, 2)));
+      groups.awaitEqual(REGION);
+      assertThat(cluster.node(2).host.schemaMemory().usedBytes())
           .isPositive()
-          .isEqualTo(nodes.host(1).schemaMemory().usedBytes());
+          .isEqualTo(cluster.node(1).host.schemaMemory().usedBytes());
     }
   }
 

@@ -5,6 +5,10 @@ import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.tls.StoreFile;
 import io.sluice.common.tls.TestAuthority;
 import io.sluice.common.tls.TlsIdentity;
+import io.sluice.datanode.loopback.DirectPeers;
+import io.sluice.datanode.loopback.InProcessCluster;
+import io.sluice.datanode.loopback.RegionGroups;
+import io.sluice.datanode.loopback.RegionNode;
 import io.sluice.datanode.replication.replica.FileTools;
 import io.sluice.datanode.replication.replica.RegionOptions;
 import io.sluice.storage.region.LocalRegion;
@@ -37,9 +41,11 @@ public final class TlsThroughput {
         TlsIdentity.load(
             StoreFile.of("keys", authority.issue("node"), TestAuthority.PASSWORD),
             StoreFile.of("trust", authority.pem(), ""));
-    try (Replicas plain = replicas(folder.resolve("plain"), NodeTls.OFF);
-        Replicas secured =
-            replicas(folder.resolve("tls"), NodeTls.of(NodeTls.Use.REQUIRED, identity))) {
+    try (var plainCluster = start(folder.resolve("plain"), NodeTls.OFF);
+        var securedCluster =
+            start(folder.resolve("tls"), NodeTls.of(NodeTls.Use.REQUIRED, identity))) {
+      RegionGroups plain = new RegionGroups(plainCluster);
+      RegionGroups secured = new RegionGroups(securedCluster);
       UUID id = UUID.randomUUID();
       plain.create(id, 1, 2, 3);
       secured.create(id, 1, 2, 3);
@@ -50,17 +56,15 @@ public final class TlsThroughput {
     }
   }
 
-  private static Replicas replicas(Path folder, NodeTls tls) throws Exception {
+  private static InProcessCluster<RegionNode> start(Path folder, NodeTls tls) throws Exception {
     FileTools files = FileTools.writing(new TsFileSealer(SealOptions.DEFAULT));
-    Replicas replicas = new Replicas(folder, RegionOptions.DEFAULT, files, tls);
-    for (int node = 1; node <= 3; node++) {
-      replicas.start(node);
-    }
-    return replicas;
+    return InProcessCluster.start(
+        folder, 3, RegionNode.factory(RegionOptions.DEFAULT, new DirectPeers(), files, tls));
   }
 
-  private static void measure(String name, Replicas replicas, UUID id, int round) throws Exception {
-    LocalRegion leader = replicas.region(replicas.awaitLeader(id), id);
+  private static void measure(String name, RegionGroups groups, UUID id, int round)
+      throws Exception {
+    LocalRegion leader = groups.leading(id);
     var process =
         (com.sun.management.OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
     long startMs = MonotonicClock.SYSTEM.nowMs();

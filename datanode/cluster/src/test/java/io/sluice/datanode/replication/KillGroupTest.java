@@ -3,6 +3,10 @@ package io.sluice.datanode.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.datanode.loopback.DirectPeers;
+import io.sluice.datanode.loopback.InProcessCluster;
+import io.sluice.datanode.loopback.RegionGroups;
+import io.sluice.datanode.loopback.RegionNode;
 import io.sluice.storage.region.LocalRegion;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
@@ -23,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,9 +43,20 @@ class KillGroupTest {
   private final Map<Integer, Process> processes = new ConcurrentHashMap<>();
   private long starts;
 
+  /** Opens the directories of the processes after they have been killed. */
+  private InProcessCluster<RegionNode> cluster;
+
+  @BeforeEach
+  void createCluster() throws Exception {
+    cluster =
+        new InProcessCluster<>(
+            folder, RegionNode.factory(RegionNode.small(64 << 20), new DirectPeers()));
+  }
+
   @AfterEach
   void killAll() {
     processes.values().forEach(Process::destroyForcibly);
+    cluster.close();
   }
 
   private void start(int node) throws IOException {
@@ -57,7 +73,8 @@ class KillGroupTest {
                 ReplicaProcess.class.getName(),
                 folder.toString(),
                 Integer.toString(node),
-                Long.toString(starts * 1_000_000))
+                Long.toString(starts * 1_000_000),
+                cluster.clusterId)
             .redirectError(ProcessBuilder.Redirect.appendTo(new File(folder.toFile(), "stderr")))
             .start();
     processes.put(node, process);
@@ -111,17 +128,16 @@ class KillGroupTest {
       kill(node);
     }
     Set<Long> must = Set.copyOf(acknowledged);
-    try (Replicas nodes = new Replicas(folder, Replicas.small(64 << 20))) {
-      for (int node = 1; node <= ReplicaProcess.NODES; node++) {
-        nodes.start(node);
-      }
-      nodes.awaitLeader(ReplicaProcess.REGION);
-      nodes.awaitEqual(ReplicaProcess.REGION);
-      for (int node = 1; node <= ReplicaProcess.NODES; node++) {
-        TreeMap<Long, Long> stored = stored(nodes.region(node, ReplicaProcess.REGION));
-        assertThat(stored.keySet()).as("node %s, seed %s", node, seed).containsAll(must);
-        assertThat(stored.entrySet()).allMatch(entry -> entry.getValue() == entry.getKey() * 31);
-      }
+    RegionGroups groups = new RegionGroups(cluster);
+    for (int node = 1; node <= ReplicaProcess.NODES; node++) {
+      cluster.startNode(node);
+    }
+    groups.awaitLeader(ReplicaProcess.REGION);
+    groups.awaitEqual(ReplicaProcess.REGION);
+    for (int node = 1; node <= ReplicaProcess.NODES; node++) {
+      TreeMap<Long, Long> stored = stored(groups.replica(node, ReplicaProcess.REGION));
+      assertThat(stored.keySet()).as("node %s, seed %s", node, seed).containsAll(must);
+      assertThat(stored.entrySet()).allMatch(entry -> entry.getValue() == entry.getKey() * 31);
     }
   }
 

@@ -4,10 +4,14 @@ import static io.sluice.storage.region.Writes.row;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.common.net.NodeTls;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Source;
-import io.sluice.datanode.replication.Replicas;
+import io.sluice.datanode.loopback.DirectPeers;
+import io.sluice.datanode.loopback.InProcessCluster;
+import io.sluice.datanode.loopback.RegionGroups;
+import io.sluice.datanode.loopback.RegionNode;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.TimeRange;
@@ -51,25 +55,30 @@ class CompactionGroupTest {
   private final StoredPoints reader = new StoredPoints();
   private final Map<String, Long> expected = new TreeMap<>();
   private volatile List<PipeFloor> pipes = List.of();
-  private Replicas nodes;
+  private final DirectPeers peers = new DirectPeers();
+  private InProcessCluster<RegionNode> cluster;
+  private RegionGroups groups;
 
   @BeforeEach
   void start() throws Exception {
     FileTools tools =
         new FileTools(WRITER, new TsFileMerger(SealOptions.DEFAULT), reader.files()::forget);
-    nodes = new Replicas(folder, Replicas.small(64 << 20), tools);
+    cluster =
+        new InProcessCluster<>(
+            folder, RegionNode.factory(RegionNode.small(64 << 20), peers, tools, NodeTls.OFF));
+    groups = new RegionGroups(cluster);
     for (int node = 1; node <= 3; node++) {
       start(node);
     }
   }
 
   private void start(int node) throws Exception {
-    nodes.start(node).mergeAsAllowedBy(region -> Optional.of(pipes));
+    cluster.startNode(node).host.mergeAsAllowedBy(region -> Optional.of(pipes));
   }
 
   @AfterEach
   void stop() {
-    nodes.close();
+    cluster.close();
     reader.close();
   }
 
@@ -80,16 +89,16 @@ class CompactionGroupTest {
       put(i / 2, -i);
       if (i % 7 == 6) {
         LogEntry deletion = deletion(i - 1);
-        nodes.apply(id, leader -> leader.propose(deletion));
+        groups.apply(id, leader -> leader.propose(deletion));
         expected.remove(DEVICE + ".s " + (i - 1));
       }
-      nodes.apply(id, LocalRegion::flush);
+      groups.apply(id, LocalRegion::flush);
     }
   }
 
   private void put(long time, long value) throws Exception {
     LogEntry row = row(DEVICE, "s", time, value);
-    nodes.apply(id, leader -> leader.propose(row));
+    groups.apply(id, leader -> leader.propose(row));
     expected.put(DEVICE + ".s " + time, value);
   }
 
@@ -99,36 +108,36 @@ class CompactionGroupTest {
   }
 
   private void awaitFewEverywhere() {
-    nodes.awaitEqual(id);
+    groups.awaitEqual(id);
     await()
-        .atMost(Replicas.PATIENCE)
+        .atMost(RegionGroups.PATIENCE)
         .until(
             () ->
-                nodes.running().keySet().stream()
-                    .allMatch(node -> nodes.region(node, id).figures().files() <= FEW_FILES));
+                cluster.runningIds().stream()
+                    .allMatch(node -> groups.replica(node, id).figures().files() <= FEW_FILES));
   }
 
   private void assertAllHold() throws Exception {
-    nodes.awaitEqual(id);
-    for (int node : nodes.running().keySet()) {
-      LocalRegion region = nodes.region(node, id);
+    groups.awaitEqual(id);
+    for (int node : cluster.runningIds()) {
+      LocalRegion region = groups.replica(node, id);
       assertThat(reader.of(region::view)).as("node %s", node).isEqualTo(expected);
     }
   }
 
   @Test
   void everyReplicaDoesWhatTheLeaderOrdersAlsoOneThatWasAway() throws Exception {
-    nodes.create(id, 1, 2, 3);
+    groups.create(id, 1, 2, 3);
     trickle(0, 40);
-    int away = nodes.awaitLeader(id) % 3 + 1;
-    nodes.stop(away);
+    int away = groups.awaitLeader(id) % 3 + 1;
+    cluster.node(away).stop();
     trickle(40, 80);
     start(away);
     trickle(80, 100);
     awaitFewEverywhere();
     assertAllHold();
-    int leader = nodes.awaitLeader(id);
-    nodes.stop(leader);
+    int leader = groups.awaitLeader(id);
+    cluster.node(leader).stop();
     trickle(100, 120);
     start(leader);
     awaitFewEverywhere();
@@ -137,13 +146,13 @@ class CompactionGroupTest {
 
   @Test
   void aNewMemberCopiesTheImageWhileFilesAreMerged() throws Exception {
-    nodes.create(id, 1);
+    groups.create(id, 1);
     trickle(0, 20);
     Thread joins = new Thread(this::takeInTheOthers);
     joins.start();
     trickle(20, 120);
     joins.join();
-    nodes.host(1).changeMembers(id, nodes.members(1, 2, 3));
+    cluster.node(1).host.changeMembers(id, groups.members(1, 2, 3));
     trickle(120, 140);
     awaitFewEverywhere();
     assertAllHold();
@@ -151,10 +160,10 @@ class CompactionGroupTest {
 
   private void takeInTheOthers() {
     try {
-      nodes.host(2).join(id, "root.x");
-      nodes.host(1).changeMembers(id, nodes.members(1, 2));
-      nodes.host(3).join(id, "root.x");
-      nodes.host(1).changeMembers(id, nodes.members(1, 2, 3));
+      cluster.node(2).host.join(id, "root.x");
+      cluster.node(1).host.changeMembers(id, groups.members(1, 2));
+      cluster.node(3).host.join(id, "root.x");
+      cluster.node(1).host.changeMembers(id, groups.members(1, 2, 3));
     } catch (Exception e) {
       throw new IllegalStateException(e);
     }
@@ -162,14 +171,14 @@ class CompactionGroupTest {
 
   @Test
   void aReplicaWhoseLoadedFileIsMergedAwayEverywhereCopiesAnImage() throws Exception {
-    nodes.create(id, 1, 2, 3);
-    int away = nodes.awaitLeader(id) % 3 + 1;
-    nodes.stop(away);
+    groups.create(id, 1, 2, 3);
+    int away = groups.awaitLeader(id) % 3 + 1;
+    cluster.node(away).stop();
     trickle(0, 3);
     AppliedPosition record = null;
     List<LogEntry.LoadFile> loads = new ArrayList<>();
     for (int changeset = 1; changeset <= 2; changeset++) {
-      LocalRegion leader = nodes.leading(id);
+      LocalRegion leader = groups.leading(id);
       LogEntry.LoadFile load = staged(leader, record, changeset);
       assertThat(leader.propose(load).get()).isInstanceOf(Applied.class);
       loads.add(load);
@@ -178,22 +187,22 @@ class CompactionGroupTest {
     // Files that another replica may ask for are merged only when there are many.
     pipes = List.of(new PipeFloor(0, 0, true));
     trickle(3, 40);
-    await().atMost(Replicas.PATIENCE).until(() -> isNowhere(loads.get(0)));
-    int copied = nodes.imagesCopied.get();
+    await().atMost(RegionGroups.PATIENCE).until(() -> isNowhere(loads.get(0)));
+    int copied = peers.imagesCopied.get();
     start(away);
     AppliedPosition last = record;
     await()
-        .atMost(Replicas.PATIENCE)
-        .until(() -> last.equals(nodes.region(away, id).image().appliedPositions().get(SOURCE)));
+        .atMost(RegionGroups.PATIENCE)
+        .until(() -> last.equals(groups.replica(away, id).image().appliedPositions().get(SOURCE)));
     assertAllHold();
-    assertThat(nodes.imagesCopied.get()).isGreaterThan(copied);
+    assertThat(peers.imagesCopied.get()).isGreaterThan(copied);
     trickle(40, 50);
     assertAllHold();
   }
 
   private boolean isNowhere(LogEntry.LoadFile load) throws Exception {
-    for (int node : nodes.running().keySet()) {
-      LocalRegion region = nodes.region(node, id);
+    for (int node : cluster.runningIds()) {
+      LocalRegion region = groups.replica(node, id);
       if (region.loadFile(load.stagedName(), load.lengthBytes(), load.crc32c()).isPresent()) {
         return false;
       }
