@@ -13,9 +13,9 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
-import io.sluice.sync.receiver.SyncReceiverOptions;
+import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import io.sluice.sync.receiver.port.LoadOutcome;
-import io.sluice.sync.sender.SyncSenderOptions;
+import io.sluice.sync.sender.config.SyncSenderOptions;
 import java.util.Date;
 import java.util.Random;
 import java.util.Timer;
@@ -161,6 +161,12 @@ class LayersTest {
 
   @Test
   void packagesHaveNoCycles() {
+    slices().matching("io.sluice.(**)").should().beFreeOfCycles().check(SLUICE);
+  }
+
+  /** Two packages must not depend on each other through their subpackages either. */
+  @Test
+  void packageTreesHaveNoCycles() {
     slices().matching("io.sluice.datanode.(*)..").should().beFreeOfCycles().check(SLUICE);
     slices()
         .matching("io.sluice.datanode.replication.(*)..")

@@ -3,7 +3,7 @@ package io.sluice.tools.fleet;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
-import io.sluice.sync.sender.FeedReport;
+import io.sluice.sync.sender.report.FeedReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.sluice.datanode;
 
 import io.sluice.storage.region.ApplyResult;
-import io.sluice.storage.region.LocalRegion;
-import io.sluice.storage.region.LocalRegions;
+import io.sluice.storage.region.replica.LocalRegion;
+import io.sluice.storage.region.replica.LocalRegions;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

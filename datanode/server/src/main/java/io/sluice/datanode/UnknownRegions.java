@@ -2,10 +2,10 @@ package io.sluice.datanode;
 
 import io.sluice.common.thread.RepeatedTask;
 import io.sluice.datanode.catalog.CatalogIndex;
-import io.sluice.storage.region.LocalRegion;
 import io.sluice.storage.region.compact.Excess;
 import io.sluice.storage.region.compact.PipeFloor;
 import io.sluice.storage.region.compact.PipeFloors;
+import io.sluice.storage.region.replica.LocalRegion;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

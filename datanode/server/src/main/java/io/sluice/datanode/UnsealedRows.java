@@ -2,7 +2,7 @@ package io.sluice.datanode;
 
 import io.sluice.datanode.replication.RegionHost;
 import io.sluice.datanode.routing.DiskSpace;
-import io.sluice.storage.region.LocalRegion;
+import io.sluice.storage.region.replica.LocalRegion;
 
 /** Tells {@link DiskSpace} how much room the files of all memtables will need. */
 record UnsealedRows(RegionHost host) implements DiskSpace.Memory {

@@ -9,7 +9,7 @@ import io.sluice.common.sync.frame.FrameDecoder;
 import io.sluice.common.sync.frame.FrameEncoder;
 import io.sluice.sim.SimWorld;
 import io.sluice.sim.sync.disk.SimDisk;
-import io.sluice.sync.receiver.SyncReceiverOptions;
+import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import io.sluice.sync.receiver.net.ReceiverConnection;
 import io.sluice.sync.receiver.net.SessionHost;
 import io.sluice.sync.receiver.port.SenderUsers;

@@ -8,7 +8,7 @@ import io.sluice.common.sync.frame.Frame;
 import io.sluice.sim.sync.Point.Place;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.TimeRange;
-import io.sluice.storage.region.LocalRegion.DeletionAt;
+import io.sluice.storage.region.DeletionAt;
 import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.RegionView.Hidden;
 import io.sluice.storage.region.entry.LogEntry;

@@ -11,7 +11,7 @@ import io.sluice.common.sync.frame.FrameEncoder;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.sim.SimWorld;
 import io.sluice.sim.sync.SendingRegion.Ready;
-import io.sluice.sync.sender.SyncSenderOptions;
+import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.core.FeedCore;
 import io.sluice.sync.sender.core.FeedEffect;
 import io.sluice.sync.sender.core.FeedEvent;

@@ -4,7 +4,7 @@
  * the memtable, the flusher writes its points as one TsFile, the manifest lists the file, and only
  * then the log behind it may be purged.
  *
- * <p>Nouns: {@link io.sluice.storage.region.LocalRegion} (a replica), {@link
+ * <p>Nouns: {@link io.sluice.storage.region.replica.LocalRegion} (a replica), {@link
  * io.sluice.storage.region.entry.LogEntry} (what its log holds), {@link
  * io.sluice.storage.region.SealedFile} (a durable range).
  *

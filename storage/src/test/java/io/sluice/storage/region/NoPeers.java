@@ -1,5 +1,6 @@
 package io.sluice.storage.region;
 
+import io.sluice.storage.region.replica.PeerReplicas;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

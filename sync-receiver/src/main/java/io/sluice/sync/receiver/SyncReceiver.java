@@ -17,6 +17,7 @@ import io.sluice.common.sync.frame.Refusal;
 import io.sluice.common.thread.DaemonThreads;
 import io.sluice.common.thread.ThreadPool;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import io.sluice.sync.receiver.net.ReceiverConnection;
 import io.sluice.sync.receiver.net.SessionHost;
 import io.sluice.sync.receiver.port.ChangesetSplitter;

@@ -4,10 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import io.sluice.sync.receiver.port.FakeTargetCluster;
-import io.sluice.sync.sender.PipeSpec;
 import io.sluice.sync.sender.SyncSender;
-import io.sluice.sync.sender.SyncSenderOptions;
+import io.sluice.sync.sender.config.PipeSpec;
+import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.port.FakeSourceRegion;
 import io.sluice.sync.sender.port.FakeSourceRegions;
 import java.nio.file.Path;

@@ -12,6 +12,7 @@ import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.FrameEncoder;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
+import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import io.sluice.sync.receiver.port.FakeTargetCluster;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -8,6 +8,7 @@ import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
+import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import io.sluice.sync.receiver.port.FakeTargetCluster;
 import java.nio.file.Path;
 import java.util.UUID;

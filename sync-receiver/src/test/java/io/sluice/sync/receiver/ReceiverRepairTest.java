@@ -10,6 +10,7 @@ import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.sync.repair.RowsPart;
+import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import io.sluice.sync.receiver.port.CorruptFiles;
 import io.sluice.sync.receiver.port.FakeTargetCluster;
 import java.io.IOException;

@@ -12,6 +12,7 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.tls.TlsIdentity;
+import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import io.sluice.sync.receiver.port.FakeTargetCluster;
 import io.sluice.sync.receiver.port.SenderUsers;
 import java.io.IOException;

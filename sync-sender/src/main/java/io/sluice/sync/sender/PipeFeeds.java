@@ -1,11 +1,13 @@
 package io.sluice.sync.sender;
 
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.sync.sender.config.PipeSpec;
 import io.sluice.sync.sender.core.FeedEvent;
 import io.sluice.sync.sender.core.Health;
 import io.sluice.sync.sender.net.CurrentTerms;
 import io.sluice.sync.sender.net.RegionFeed;
 import io.sluice.sync.sender.port.SourceRegion;
+import io.sluice.sync.sender.report.Shipped;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

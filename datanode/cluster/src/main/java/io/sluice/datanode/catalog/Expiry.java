@@ -2,7 +2,7 @@ package io.sluice.datanode.catalog;
 
 import io.sluice.common.rpc.DatabaseInfo;
 import io.sluice.common.time.TrustedTime;
-import io.sluice.storage.region.LocalRegion;
+import io.sluice.storage.region.replica.LocalRegion;
 import java.util.function.Supplier;
 
 /**

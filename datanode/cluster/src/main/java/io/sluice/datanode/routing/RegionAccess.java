@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 public interface RegionAccess {
   UUID id();
 
-  /** See {@link io.sluice.storage.region.LocalRegion#propose}. */
+  /** See {@link io.sluice.storage.region.replica.LocalRegion#propose}. */
   CompletableFuture<ApplyResult> propose(LogEntry entry);
 
   <T> T ask(RegionRequest<T> request) throws StatusException;

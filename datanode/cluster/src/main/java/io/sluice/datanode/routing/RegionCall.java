@@ -16,7 +16,7 @@ import java.util.UUID;
  * for a limited time.
  */
 public interface RegionCall {
-  /** See {@link io.sluice.storage.region.LocalRegion#propose(LogEntry, WriteId)}. */
+  /** See {@link io.sluice.storage.region.replica.LocalRegion#propose(LogEntry, WriteId)}. */
   ApplyResult propose(LogEntry entry, WriteId write) throws ElsewhereException;
 
   ApplyResult flush() throws ElsewhereException;

@@ -2,11 +2,11 @@ package io.sluice.datanode.routing;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.storage.region.DurableImage;
-import io.sluice.storage.region.LocalRegion;
-import io.sluice.storage.region.LocalRegions;
 import io.sluice.storage.region.RegionMember;
-import io.sluice.storage.region.RegionScrub;
 import io.sluice.storage.region.ReplicaState;
+import io.sluice.storage.region.replica.LocalRegion;
+import io.sluice.storage.region.replica.LocalRegions;
+import io.sluice.storage.region.replica.RegionScrub;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.sluice.datanode.routing;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import io.sluice.storage.region.RegionScrub;
+import io.sluice.storage.region.replica.RegionScrub;
 import io.sluice.storage.region.scrub.ScrubReport;
 import java.util.Collection;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.sluice.datanode.pipe;
 
-import io.sluice.storage.region.LocalRegion;
-import io.sluice.storage.region.LocalRegions;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.compact.ExpiryPlan;
 import io.sluice.storage.region.compact.FileExpiry;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.RegionImage;
+import io.sluice.storage.region.replica.LocalRegion;
+import io.sluice.storage.region.replica.LocalRegions;
 import java.util.UUID;
 
 /**

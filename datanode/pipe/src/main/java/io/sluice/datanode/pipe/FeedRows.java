@@ -3,8 +3,8 @@ package io.sluice.datanode.pipe;
 import io.sluice.common.rpc.Endpoint;
 import io.sluice.common.rpc.FeedDetails;
 import io.sluice.common.rpc.PipeHealth;
-import io.sluice.sync.sender.FeedReport;
 import io.sluice.sync.sender.core.Health;
+import io.sluice.sync.sender.report.FeedReport;
 import java.util.OptionalLong;
 
 /**

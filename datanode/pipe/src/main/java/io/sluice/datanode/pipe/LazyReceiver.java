@@ -3,7 +3,7 @@ package io.sluice.datanode.pipe;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.verify.Receiver;
 import io.sluice.datanode.verify.SwapSearch;
-import io.sluice.storage.region.LocalRegion;
+import io.sluice.storage.region.replica.LocalRegion;
 import java.util.List;
 
 /** Connects to a pipe's receiver at the first use, and at most once. Not thread-safe. */

@@ -1,12 +1,12 @@
 package io.sluice.datanode.pipe;
 
-import io.sluice.storage.region.LocalRegion;
-import io.sluice.storage.region.LocalRegions;
 import io.sluice.storage.region.compact.Excess;
 import io.sluice.storage.region.compact.PipeFloor;
 import io.sluice.storage.region.compact.PipeFloors;
 import io.sluice.storage.region.image.Quarantine;
-import io.sluice.sync.sender.Shipped;
+import io.sluice.storage.region.replica.LocalRegion;
+import io.sluice.storage.region.replica.LocalRegions;
+import io.sluice.sync.sender.report.Shipped;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;

@@ -1,8 +1,8 @@
 package io.sluice.datanode.pipe;
 
 import io.sluice.sync.receiver.SenderRules;
-import io.sluice.sync.receiver.SyncReceiverOptions;
-import io.sluice.sync.sender.SyncSenderOptions;
+import io.sluice.sync.receiver.config.SyncReceiverOptions;
+import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.port.TlsContexts;
 import java.nio.file.Path;
 import java.util.UUID;

@@ -12,7 +12,7 @@ import io.sluice.common.rpc.PipeOperation;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.status.StatusCode;
 import io.sluice.datanode.internal.server.InternalService;
-import io.sluice.storage.region.LocalRegion;
+import io.sluice.storage.region.replica.LocalRegion;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

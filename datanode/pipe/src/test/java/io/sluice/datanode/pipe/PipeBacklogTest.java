@@ -3,8 +3,8 @@ package io.sluice.datanode.pipe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.storage.region.compact.Excess;
-import io.sluice.sync.sender.Shipped;
 import io.sluice.sync.sender.port.FakeSourceRegion;
+import io.sluice.sync.sender.report.Shipped;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;

@@ -3,7 +3,7 @@ package io.sluice.datanode.replication;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.replication.group.ReplicatedLog;
 import io.sluice.datanode.replication.group.SharedRegions;
-import io.sluice.storage.region.PeerReplicas;
+import io.sluice.storage.region.replica.PeerReplicas;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;

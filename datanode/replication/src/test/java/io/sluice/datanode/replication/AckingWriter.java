@@ -2,10 +2,10 @@ package io.sluice.datanode.replication;
 
 import io.sluice.datanode.replication.replica.RegionOptions;
 import io.sluice.storage.region.ApplyResult.Applied;
-import io.sluice.storage.region.LocalRegion;
 import io.sluice.storage.region.NoPeers;
 import io.sluice.storage.region.RegionMember;
 import io.sluice.storage.region.Writes;
+import io.sluice.storage.region.replica.LocalRegion;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package io.sluice.datanode.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.storage.region.LocalRegion;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.Writes;
+import io.sluice.storage.region.replica.LocalRegion;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.InputStreamReader;

@@ -2,7 +2,7 @@ package io.sluice.storage.region.image;
 
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.Deletion;
-import io.sluice.storage.region.LocalRegion.DeletionAt;
+import io.sluice.storage.region.DeletionAt;
 import io.sluice.storage.region.RegionView.Hidden;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

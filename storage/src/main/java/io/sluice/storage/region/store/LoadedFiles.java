@@ -109,7 +109,7 @@ final class LoadedFiles {
     return whole;
   }
 
-  /** See {@link io.sluice.storage.region.LocalRegion#loadFile}. */
+  /** See {@link io.sluice.storage.region.replica.LocalRegion#loadFile}. */
   Optional<Path> find(RegionImage image, String stagedName, long lengthBytes, int crc32c)
       throws IOException {
     if (staged(new Staged(stagedName, lengthBytes, crc32c))) {

@@ -248,7 +248,7 @@ public final class RegionStore implements AutoCloseable {
   }
 
   /**
-   * See {@link io.sluice.storage.region.LocalRegion#replaceCorrupt}.
+   * See {@link io.sluice.storage.region.replica.LocalRegion#replaceCorrupt}.
    *
    * @param removed as with {@link #mergeNext}
    */
@@ -295,7 +295,7 @@ public final class RegionStore implements AutoCloseable {
     return disk.image();
   }
 
-  /** See {@link io.sluice.storage.region.LocalRegion#firstSealedAfter}. */
+  /** See {@link io.sluice.storage.region.replica.LocalRegion#firstSealedAfter}. */
   public Optional<SealedFile> firstSealedAfter(long index) {
     RegionImage now = durable();
     Optional<SealedFile> file = now.firstFileAfter(index);
@@ -306,7 +306,7 @@ public final class RegionStore implements AutoCloseable {
     return file;
   }
 
-  /** See {@link io.sluice.storage.region.LocalRegion#openImage}. */
+  /** See {@link io.sluice.storage.region.replica.LocalRegion#openImage}. */
   public DurableImage openImage() throws IOException {
     return disk.openImage();
   }
@@ -344,7 +344,7 @@ public final class RegionStore implements AutoCloseable {
     return folder;
   }
 
-  /** See {@link io.sluice.storage.region.LocalRegion#onAdvance}. */
+  /** See {@link io.sluice.storage.region.replica.LocalRegion#onAdvance}. */
   public void onAdvance(Runnable listener) {
     listeners.add(listener);
   }
@@ -357,7 +357,7 @@ public final class RegionStore implements AutoCloseable {
     return loaded.staged(load);
   }
 
-  /** See {@link io.sluice.storage.region.LocalRegion#loadFile}. */
+  /** See {@link io.sluice.storage.region.replica.LocalRegion#loadFile}. */
   public Optional<Path> loadFile(String stagedName, long lengthBytes, int crc32c)
       throws IOException {
     return loaded.find(image(), stagedName, lengthBytes, crc32c);

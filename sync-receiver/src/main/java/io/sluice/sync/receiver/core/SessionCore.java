@@ -4,7 +4,7 @@ import io.sluice.common.sync.SharedDevice;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
-import io.sluice.sync.receiver.SyncReceiverOptions;
+import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import java.util.List;
 import java.util.UUID;
 

@@ -2,7 +2,7 @@ package io.sluice.sync.receiver.net;
 
 import io.sluice.common.sync.Source;
 import io.sluice.common.time.MonotonicClock;
-import io.sluice.sync.receiver.SyncReceiverOptions;
+import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import io.sluice.sync.receiver.core.LogDivergences;
 import io.sluice.sync.receiver.port.ChangesetSplitter;
 import io.sluice.sync.receiver.port.SenderUsers;

@@ -7,7 +7,7 @@ import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
-import io.sluice.sync.receiver.SyncReceiverOptions;
+import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import io.sluice.sync.receiver.core.SessionPositions.Step;
 import io.sluice.sync.receiver.port.LoadOutcome;
 import java.util.Arrays;

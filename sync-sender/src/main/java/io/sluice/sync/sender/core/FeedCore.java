@@ -2,7 +2,7 @@ package io.sluice.sync.sender.core;
 
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.frame.Frame;
-import io.sluice.sync.sender.SyncSenderOptions;
+import io.sluice.sync.sender.config.SyncSenderOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

@@ -1,7 +1,7 @@
 package io.sluice.sync.sender.core;
 
 import io.sluice.common.sync.frame.Frame;
-import io.sluice.sync.sender.SyncSenderOptions;
+import io.sluice.sync.sender.config.SyncSenderOptions;
 import java.util.EnumMap;
 import java.util.Map;
 

@@ -2,7 +2,7 @@ package io.sluice.sync.sender.core;
 
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
-import io.sluice.sync.sender.SyncSenderOptions;
+import io.sluice.sync.sender.config.SyncSenderOptions;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 package io.sluice.sync.sender.core;
 
-import io.sluice.sync.sender.SyncSenderOptions;
+import io.sluice.sync.sender.config.SyncSenderOptions;
 
 /**
  * Measures silence and lack of progress on a feed's connection, and says when they last too long.

@@ -7,7 +7,7 @@ import io.sluice.common.sync.frame.ContentPacking;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.FrameEncoder;
 import io.sluice.common.sync.frame.FrameLimits;
-import io.sluice.sync.sender.SinkTerms;
+import io.sluice.sync.sender.config.SinkTerms;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -7,7 +7,7 @@ import io.sluice.common.credential.SaltedKey;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
-import io.sluice.sync.sender.SinkCredentials;
+import io.sluice.sync.sender.config.SinkCredentials;
 import java.security.SecureRandom;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;

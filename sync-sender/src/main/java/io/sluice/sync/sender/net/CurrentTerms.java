@@ -1,8 +1,8 @@
 package io.sluice.sync.sender.net;
 
 import io.sluice.common.sync.frame.Frame;
-import io.sluice.sync.sender.SinkCredentials;
-import io.sluice.sync.sender.SinkTerms;
+import io.sluice.sync.sender.config.SinkCredentials;
+import io.sluice.sync.sender.config.SinkTerms;
 import io.sluice.sync.sender.core.RateLimit;
 import io.sluice.sync.sender.port.TlsContexts;
 import java.util.concurrent.Executor;

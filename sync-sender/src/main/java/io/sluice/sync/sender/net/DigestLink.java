@@ -5,7 +5,7 @@ import io.netty.util.concurrent.ScheduledFuture;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.FrameEncoder;
 import io.sluice.common.time.MonotonicClock;
-import io.sluice.sync.sender.SyncSenderOptions;
+import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.core.FeedEvent;
 import java.io.IOException;
 import java.util.UUID;

@@ -1,6 +1,6 @@
 package io.sluice.sync.sender.net;
 
-import io.sluice.sync.sender.PipeSpec;
+import io.sluice.sync.sender.config.PipeSpec;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

@@ -4,7 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslHandler;
 import io.sluice.common.time.MonotonicClock;
-import io.sluice.sync.sender.PipeSpec;
+import io.sluice.sync.sender.config.PipeSpec;
 import io.sluice.sync.sender.core.FeedEffect;
 import io.sluice.sync.sender.core.FeedEvent;
 import io.sluice.sync.sender.port.ChangesetFile;

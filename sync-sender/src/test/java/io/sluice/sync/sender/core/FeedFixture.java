@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
-import io.sluice.sync.sender.SyncSenderOptions;
+import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.core.FeedEffect.OpenNext;
 import io.sluice.sync.sender.core.FeedEffect.SendHello;
 import java.util.ArrayList;

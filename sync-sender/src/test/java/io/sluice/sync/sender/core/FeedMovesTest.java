@@ -6,7 +6,7 @@ import io.sluice.common.sync.Route;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
-import io.sluice.sync.sender.SyncSenderOptions;
+import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.core.FeedEffect.Connect;
 import io.sluice.sync.sender.core.FeedEffect.Disconnect;
 import io.sluice.sync.sender.core.FeedEffect.OpenNext;

@@ -9,7 +9,7 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.FrameDecoder;
-import io.sluice.sync.sender.SinkTerms;
+import io.sluice.sync.sender.config.SinkTerms;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.sluice.sync.sender.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.sync.sender.PipeSpec;
+import io.sluice.sync.sender.config.PipeSpec;
 import io.sluice.sync.sender.net.FeedClaims.Claim;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;

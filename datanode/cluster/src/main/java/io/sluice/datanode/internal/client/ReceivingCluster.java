@@ -6,7 +6,7 @@ import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.internal.message.ReceivedPipeRows;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.routing.RegionRoutes;
-import io.sluice.storage.region.LocalRegions;
+import io.sluice.storage.region.replica.LocalRegions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;

@@ -4,7 +4,7 @@ import io.sluice.common.rpc.ScrubFinding;
 import io.sluice.common.rpc.ScrubResp;
 import io.sluice.common.rpc.ScrubbedReplica;
 import io.sluice.datanode.request.RegionMessages;
-import io.sluice.storage.region.RegionScrub;
+import io.sluice.storage.region.replica.RegionScrub;
 import io.sluice.storage.region.scrub.ScrubReport;
 import java.util.UUID;
 

@@ -6,7 +6,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.internal.message.FileChunks;
-import io.sluice.storage.region.LocalRegion;
+import io.sluice.storage.region.replica.LocalRegion;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;

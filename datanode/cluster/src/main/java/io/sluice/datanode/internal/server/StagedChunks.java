@@ -4,7 +4,7 @@ import io.sluice.common.rpc.StageChunkReq;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.routing.StagingFolder;
-import io.sluice.storage.region.LocalRegion;
+import io.sluice.storage.region.replica.LocalRegion;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Objects;

@@ -9,9 +9,10 @@ import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.ScanRequest;
 import io.sluice.storage.read.ViewPart;
 import io.sluice.storage.region.Deletion;
-import io.sluice.storage.region.LocalRegion;
+import io.sluice.storage.region.DeletionAt;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.UnsentDrop;
+import io.sluice.storage.region.replica.LocalRegion;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +41,7 @@ final class DeletionScope {
    * @param view contains the deletion
    * @param startTimeMs the pipe's start time
    */
-  Deletion of(RegionView view, LocalRegion.DeletionAt at, Baseline baseline, long startTimeMs)
+  Deletion of(RegionView view, DeletionAt at, Baseline baseline, long startTimeMs)
       throws IOException {
     Deletion deletion = at.deletion();
     // An earlier pipe may have sent other times of a deleted series.

@@ -1,8 +1,8 @@
 package io.sluice.datanode.pipe.outgoing;
 
-import io.sluice.storage.region.LocalRegion;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.image.RegionImage;
+import io.sluice.storage.region.replica.LocalRegion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

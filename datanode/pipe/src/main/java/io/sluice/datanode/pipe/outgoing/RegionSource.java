@@ -8,13 +8,14 @@ import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.RegionReader;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.Deletion;
-import io.sluice.storage.region.LocalRegion;
+import io.sluice.storage.region.DeletionAt;
 import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.Quarantine;
+import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
 import io.sluice.sync.sender.port.Backlog;
 import io.sluice.sync.sender.port.ChangesetFile;
@@ -157,10 +158,10 @@ public final class RegionSource implements SourceRegion {
       throws IOException {
     List<QuarantinedSeries> held = List.copyOf(region.image().quarantine().of(wanted.pipeNumber()));
     long rejoinAt = nextRejoin(held, index).orElse(Long.MAX_VALUE);
-    Optional<LocalRegion.DeletionAt> deletion =
+    Optional<DeletionAt> deletion =
         wanted.deletions() ? region.firstDeletionAfter(index, wanted.receiver()) : Optional.empty();
     long cutBy = cutBy(view, held, wanted);
-    long deletionAt = deletion.map(LocalRegion.DeletionAt::index).orElse(Long.MAX_VALUE);
+    long deletionAt = deletion.map(DeletionAt::index).orElse(Long.MAX_VALUE);
     Optional<Resend> resend = nextResend(wanted.pipeNumber(), index);
     long resendAt = resend.map(Resend::index).orElse(Long.MAX_VALUE);
     if (rejoinAt <= file.end() && rejoinAt < Math.min(deletionAt, resendAt)) {
@@ -201,8 +202,7 @@ public final class RegionSource implements SourceRegion {
     return held.isEmpty() ? deletion : logEnd();
   }
 
-  private ReadyRange deleting(
-      RegionView view, long start, LocalRegion.DeletionAt at, long cutBy, Wanted wanted)
+  private ReadyRange deleting(RegionView view, long start, DeletionAt at, long cutBy, Wanted wanted)
       throws IOException {
     Baseline baseline = baselines.of(wanted.pipeNumber(), region);
     Deletion deletion = deletions.of(view, at, baseline, wanted.startTimeMs());

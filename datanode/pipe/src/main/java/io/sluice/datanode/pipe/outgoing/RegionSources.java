@@ -1,8 +1,8 @@
 package io.sluice.datanode.pipe.outgoing;
 
 import io.sluice.storage.read.RegionReader;
-import io.sluice.storage.region.LocalRegion;
-import io.sluice.storage.region.LocalRegions;
+import io.sluice.storage.region.replica.LocalRegion;
+import io.sluice.storage.region.replica.LocalRegions;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
 import io.sluice.sync.sender.port.SourceRegion;
 import io.sluice.sync.sender.port.SourceRegions;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.RegionInfo;
-import io.sluice.storage.region.LocalRegion;
-import io.sluice.storage.region.LocalRegions;
+import io.sluice.storage.region.replica.LocalRegion;
+import io.sluice.storage.region.replica.LocalRegions;
 import io.sluice.sync.sender.port.SourceRegion;
 import io.sluice.sync.sender.port.SourceRegions;
 import java.lang.reflect.Proxy;

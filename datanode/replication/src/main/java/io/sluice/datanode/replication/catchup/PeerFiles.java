@@ -1,9 +1,9 @@
 package io.sluice.datanode.replication.catchup;
 
 import io.sluice.common.file.DurableFiles;
-import io.sluice.storage.region.PeerReplicas;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.RegionImage;
+import io.sluice.storage.region.replica.PeerReplicas;
 import io.sluice.storage.region.store.IncomingImage;
 import io.sluice.storage.region.store.MissingFiles;
 import java.io.IOException;

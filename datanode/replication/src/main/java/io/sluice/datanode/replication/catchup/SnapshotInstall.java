@@ -1,8 +1,8 @@
 package io.sluice.datanode.replication.catchup;
 
 import io.sluice.common.time.MonotonicClock;
-import io.sluice.storage.region.PeerReplicas;
 import io.sluice.storage.region.image.RegionImage;
+import io.sluice.storage.region.replica.PeerReplicas;
 import io.sluice.storage.region.store.IncomingImage;
 import java.io.IOException;
 import java.util.UUID;

@@ -2,8 +2,8 @@ package io.sluice.datanode.replication.group;
 
 import io.sluice.datanode.replication.log.LogWriter;
 import io.sluice.storage.region.ApplyResult;
+import io.sluice.storage.region.DeletionAt;
 import io.sluice.storage.region.DurableImage;
-import io.sluice.storage.region.LocalRegion;
 import io.sluice.storage.region.RegionFigures;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.ReplicaState;
@@ -11,6 +11,7 @@ import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.WriteId;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.RegionImage;
+import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.region.store.RegionStore;
 import java.io.IOException;
 import java.nio.file.Path;

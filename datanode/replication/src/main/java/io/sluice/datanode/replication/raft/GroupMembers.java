@@ -2,8 +2,8 @@ package io.sluice.datanode.replication.raft;
 
 import io.sluice.common.config.HostPort;
 import io.sluice.common.raft.PeerAddresses;
-import io.sluice.storage.region.PeerReplicas;
 import io.sluice.storage.region.RegionMember;
+import io.sluice.storage.region.replica.PeerReplicas;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;

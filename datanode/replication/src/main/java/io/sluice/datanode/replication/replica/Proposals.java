@@ -92,7 +92,7 @@ public final class Proposals {
     closed = true;
   }
 
-  /** See {@link io.sluice.storage.region.LocalRegion#propose}. */
+  /** See {@link io.sluice.storage.region.replica.LocalRegion#propose}. */
   CompletableFuture<ApplyResult> propose(LogEntry entry, WriteId write) {
     try {
       Unavailable no = admit(entry);
@@ -259,7 +259,7 @@ public final class Proposals {
     return writes.once(part, write.again(), () -> writer.append(entry, part));
   }
 
-  /** See {@link io.sluice.storage.region.LocalRegion#readBarrier}. */
+  /** See {@link io.sluice.storage.region.replica.LocalRegion#readBarrier}. */
   CompletableFuture<ApplyResult> readBarrier() {
     return log.readBarrier()
         .thenApply(led -> led ? new Applied(store.get().image().index()) : notHere());

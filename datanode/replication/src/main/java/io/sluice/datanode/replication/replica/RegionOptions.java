@@ -5,8 +5,8 @@ package io.sluice.datanode.replication.replica;
  *
  * @param sealBytes an open memtable of this many bytes is sealed
  * @param sealAgeMs an open memtable is sealed this long after its first row
- * @param sealSoonMs after {@link io.sluice.storage.region.LocalRegion#sealSoon}, at the latest this
- *     much later
+ * @param sealSoonMs after {@link io.sluice.storage.region.replica.LocalRegion#sealSoon}, at the
+ *     latest this much later
  * @param memtableBytesMax memtables of all regions of this node together; at this limit writers
  *     wait, then are refused
  * @param inFlightBytesMax bytes of proposed entries not yet applied, all regions together; likewise

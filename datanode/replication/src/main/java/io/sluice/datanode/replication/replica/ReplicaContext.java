@@ -2,7 +2,7 @@ package io.sluice.datanode.replication.replica;
 
 import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.time.MonotonicClock;
-import io.sluice.storage.region.PeerReplicas;
+import io.sluice.storage.region.replica.PeerReplicas;
 import io.sluice.storage.region.scrub.CorruptFileRegister;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;

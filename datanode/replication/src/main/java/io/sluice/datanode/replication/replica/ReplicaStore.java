@@ -1,7 +1,7 @@
 package io.sluice.datanode.replication.replica;
 
 import io.sluice.datanode.replication.catchup.PeerFiles;
-import io.sluice.storage.region.PeerReplicas;
+import io.sluice.storage.region.replica.PeerReplicas;
 import io.sluice.storage.region.store.IncomingImage;
 import io.sluice.storage.region.store.RegionStore;
 import java.io.IOException;

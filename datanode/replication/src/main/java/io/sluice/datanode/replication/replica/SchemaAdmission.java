@@ -2,8 +2,8 @@ package io.sluice.datanode.replication.replica;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
-import io.sluice.storage.region.PeerReplicas;
 import io.sluice.storage.region.image.SchemaGrowth;
+import io.sluice.storage.region.replica.PeerReplicas;
 import io.sluice.storage.region.store.SchemaMemory;
 import java.io.IOException;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.sluice.datanode.replication.replica;
 
-import io.sluice.storage.region.PeerReplicas;
+import io.sluice.storage.region.replica.PeerReplicas;
 import io.sluice.storage.region.store.MemoryBudget;
 import java.io.IOException;
 import java.util.OptionalInt;

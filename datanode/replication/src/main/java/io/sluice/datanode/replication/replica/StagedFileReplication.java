@@ -1,7 +1,7 @@
 package io.sluice.datanode.replication.replica;
 
-import io.sluice.storage.region.PeerReplicas;
 import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.region.replica.PeerReplicas;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;

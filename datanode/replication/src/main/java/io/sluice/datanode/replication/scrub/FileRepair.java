@@ -1,8 +1,8 @@
 package io.sluice.datanode.replication.scrub;
 
-import io.sluice.storage.region.PeerReplicas;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.image.RegionImage;
+import io.sluice.storage.region.replica.PeerReplicas;
 import io.sluice.storage.region.scrub.CorruptFileRegister;
 import io.sluice.storage.region.scrub.RepairWindow;
 import io.sluice.storage.region.store.FileReplacement;

@@ -3,7 +3,7 @@ package io.sluice.datanode.replication.scrub;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
-import io.sluice.storage.region.RegionScrub.Progress;
+import io.sluice.storage.region.replica.RegionScrub.Progress;
 import io.sluice.storage.region.scrub.ScrubReport;
 import java.util.ArrayList;
 import java.util.Collection;

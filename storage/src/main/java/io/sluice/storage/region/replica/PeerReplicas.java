@@ -1,5 +1,7 @@
-package io.sluice.storage.region;
+package io.sluice.storage.region.replica;
 
+import io.sluice.storage.region.DurableImage;
+import io.sluice.storage.region.RegionMember;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

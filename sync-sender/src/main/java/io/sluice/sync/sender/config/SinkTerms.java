@@ -1,4 +1,4 @@
-package io.sluice.sync.sender;
+package io.sluice.sync.sender.config;
 
 import io.sluice.common.sync.Compression;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.sluice.sync.sender;
+package io.sluice.sync.sender.report;
 
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.sync.sender.core.Health;

@@ -1,4 +1,4 @@
-package io.sluice.sync.sender;
+package io.sluice.sync.sender.report;
 
 import java.util.UUID;
 

@@ -1,4 +1,4 @@
-package io.sluice.sync.receiver;
+package io.sluice.sync.receiver.config;
 
 /**
  * How much a receiver takes on, and how patient it is.

@@ -1,4 +1,4 @@
-package io.sluice.sync.sender;
+package io.sluice.sync.sender.config;
 
 /**
  * Time-outs, limits and threads of a sender. Times in milliseconds.

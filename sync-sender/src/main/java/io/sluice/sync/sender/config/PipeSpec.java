@@ -1,4 +1,4 @@
-package io.sluice.sync.sender;
+package io.sluice.sync.sender.config;
 
 /**
  * What senders need to know of one pipe.

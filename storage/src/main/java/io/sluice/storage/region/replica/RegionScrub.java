@@ -1,4 +1,4 @@
-package io.sluice.storage.region;
+package io.sluice.storage.region.replica;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.storage.region.scrub.ScrubReport;

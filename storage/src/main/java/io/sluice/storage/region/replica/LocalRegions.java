@@ -1,6 +1,9 @@
-package io.sluice.storage.region;
+package io.sluice.storage.region.replica;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.storage.region.DurableImage;
+import io.sluice.storage.region.RegionMember;
+import io.sluice.storage.region.ReplicaState;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

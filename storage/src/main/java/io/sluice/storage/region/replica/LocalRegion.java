@@ -1,6 +1,13 @@
-package io.sluice.storage.region;
+package io.sluice.storage.region.replica;
 
-import io.sluice.common.sync.Route;
+import io.sluice.storage.region.ApplyResult;
+import io.sluice.storage.region.DeletionAt;
+import io.sluice.storage.region.DurableImage;
+import io.sluice.storage.region.RegionFigures;
+import io.sluice.storage.region.RegionView;
+import io.sluice.storage.region.ReplicaState;
+import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.WriteId;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.RegionImage;
 import java.io.IOException;
@@ -77,9 +84,6 @@ public interface LocalRegion extends AutoCloseable {
    * The first deletion above {@code index} that a pipe to that cluster ships, with its own index.
    */
   Optional<DeletionAt> firstDeletionAfter(long index, UUID receiver);
-
-  /** A deletion, its log index, and the clusters that it has passed. */
-  record DeletionAt(long index, Route route, Deletion deletion) {}
 
   /** End of the last durable range: everything up to it is in the manifest. */
   long durableIndex();
