@@ -5,6 +5,11 @@
   <artifactId>sluice-sql-grammar</artifactId>
   <name>Sluice sql-grammar</name>
   <dependencies>
+    <!-- For TimeRange only, which needs no library. -->
+    <dependency>
+      <groupId>io.sluice</groupId><artifactId>sluice-common</artifactId>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>org.antlr</groupId><artifactId>antlr4-runtime</artifactId></dependency>
   </dependencies>
 

@@ -13,6 +13,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
+import io.sluice.common.time.TimeRange;
 import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import io.sluice.sync.receiver.port.LoadOutcome;
 import io.sluice.sync.sender.config.SyncSenderOptions;
@@ -92,8 +93,9 @@ class LayersTest {
         .that()
         .resideInAPackage("io.sluice.sql..")
         .should()
-        .onlyDependOnClassesThat()
-        .resideInAnyPackage("io.sluice.sql..", "org.antlr..", "java..")
+        .onlyDependOnClassesThat(
+            resideInAnyPackage("io.sluice.sql..", "org.antlr..", "java..")
+                .or(belongToAnyOf(TimeRange.class)))
         .check(SLUICE);
   }
 

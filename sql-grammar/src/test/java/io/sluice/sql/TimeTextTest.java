@@ -3,10 +3,10 @@ package io.sluice.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.common.time.TimeRange;
 import io.sluice.sql.refusal.SqlException;
 import io.sluice.sql.statement.DeleteData;
 import io.sluice.sql.statement.Insert;
-import io.sluice.sql.statement.TimeBounds;
 import java.time.Instant;
 import java.time.ZoneId;
 import org.junit.jupiter.api.Test;
@@ -41,7 +41,7 @@ class TimeTextTest {
     assertThat(insertTime(text)).isEqualTo(expected.toEpochMilli());
     assertThat(insertTime("'" + text + "'")).isEqualTo(expected.toEpochMilli());
     assertThat(insertTime("\"" + text + "\"")).isEqualTo(expected.toEpochMilli());
-    assertThat(range("time >= " + text)).isEqualTo(new TimeBounds(expected.toEpochMilli(), MAX));
+    assertThat(range("time >= " + text)).isEqualTo(new TimeRange(expected.toEpochMilli(), MAX));
     assertThat(range("time >= '" + text + "'")).isEqualTo(range("time >= " + text));
   }
 
@@ -63,7 +63,7 @@ class TimeTextTest {
   void durations(String text, Instant expected) throws SqlException {
     assertThat(insertTime(text)).isEqualTo(expected.toEpochMilli());
     assertThat(range("time = " + text))
-        .isEqualTo(new TimeBounds(expected.toEpochMilli(), expected.toEpochMilli()));
+        .isEqualTo(new TimeRange(expected.toEpochMilli(), expected.toEpochMilli()));
   }
 
   @ParameterizedTest
@@ -124,7 +124,7 @@ class TimeTextTest {
           time < -9223372036854775808                  | MAX | MIN
           """)
   void conditions(String condition, String first, String last) throws SqlException {
-    assertThat(range(condition)).isEqualTo(new TimeBounds(bound(first), bound(last)));
+    assertThat(range(condition)).isEqualTo(new TimeRange(bound(first), bound(last)));
   }
 
   @ParameterizedTest
@@ -180,7 +180,7 @@ class TimeTextTest {
     return ((Insert) SqlParser.parse(sql, ZONE, NOW.toEpochMilli())).rows().get(0).timeMs();
   }
 
-  private static TimeBounds range(String condition) throws SqlException {
+  private static TimeRange range(String condition) throws SqlException {
     String sql = "delete from root.d.s where " + condition;
     return ((DeleteData) SqlParser.parse(sql, ZONE, NOW.toEpochMilli())).times();
   }

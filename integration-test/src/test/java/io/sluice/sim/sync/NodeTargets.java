@@ -1,6 +1,7 @@
 package io.sluice.sim.sync;
 
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.pipe.incoming.DeletionPart;
 import io.sluice.datanode.pipe.incoming.RoutedTarget;
 import io.sluice.datanode.pipe.incoming.TargetCalls;
@@ -8,7 +9,6 @@ import io.sluice.datanode.pipe.incoming.TsFilePart;
 import io.sluice.sim.sync.SendingRegion.Deleted;
 import io.sluice.sim.sync.disk.SimDisk;
 import io.sluice.storage.point.SeriesInfo;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.region.Deletion;
 import io.sluice.storage.tsfile.write.SealedFileWriter.Facts;
 import io.sluice.sync.receiver.port.ChangesetPart;

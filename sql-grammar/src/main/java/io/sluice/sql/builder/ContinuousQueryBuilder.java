@@ -1,5 +1,6 @@
 package io.sluice.sql.builder;
 
+import io.sluice.common.time.TimeRange;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.grammar.SqlGrammar;
 import io.sluice.sql.refusal.ParseRefusal;
@@ -7,7 +8,6 @@ import io.sluice.sql.statement.CalendarDuration;
 import io.sluice.sql.statement.ContinuousQueryStatement;
 import io.sluice.sql.statement.GroupBy;
 import io.sluice.sql.statement.Select;
-import io.sluice.sql.statement.TimeBounds;
 import io.sluice.sql.time.DurationText;
 import io.sluice.sql.time.TimeContext;
 import org.antlr.v4.runtime.Token;
@@ -81,10 +81,10 @@ final class ContinuousQueryBuilder {
 
   private static void requireTimesOfTheRun(Select query) {
     if (query.groupBy().rows() instanceof GroupBy.Windows windows
-        && !windows.times().equals(TimeBounds.ALL)) {
+        && !windows.times().equals(TimeRange.ALL)) {
       throw refused("Specifying time range in GROUP BY TIME clause is prohibited.");
     }
-    if (!query.times().equals(TimeBounds.ALL) || query.where() != null && timed(query.where())) {
+    if (!query.times().equals(TimeRange.ALL) || query.where() != null && timed(query.where())) {
       throw refused("Specifying time filters in the query body is prohibited.");
     }
   }

@@ -1,5 +1,6 @@
 package io.sluice.sql.builder;
 
+import io.sluice.common.time.TimeRange;
 import io.sluice.sql.expression.Comparison;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.expression.ExpressionText;
@@ -8,7 +9,6 @@ import io.sluice.sql.grammar.SqlGrammar;
 import io.sluice.sql.refusal.ParseRefusal;
 import io.sluice.sql.statement.CalendarDuration;
 import io.sluice.sql.statement.GroupBy;
-import io.sluice.sql.statement.TimeBounds;
 import io.sluice.sql.time.DurationText;
 import io.sluice.sql.time.TimeContext;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ final class GroupByBuilder {
 
   private final ExpressionBuilder expressions;
   private final Moments moments;
-  private final TimeBounds whereTimes;
+  private final TimeRange whereTimes;
   private final boolean rangeLater;
   private GroupBy.Rows rows;
   private final List<Integer> levels = new ArrayList<>();
@@ -32,7 +32,7 @@ final class GroupByBuilder {
    * @param whereTimes the range of windows that give none themselves
    * @param rangeLater whether windows may get their range later
    */
-  GroupByBuilder(TimeContext moment, TimeBounds whereTimes, boolean rangeLater) {
+  GroupByBuilder(TimeContext moment, TimeRange whereTimes, boolean rangeLater) {
     this.expressions = new ExpressionBuilder(moment);
     this.moments = new Moments(moment);
     this.whereTimes = whereTimes;
@@ -78,9 +78,9 @@ final class GroupByBuilder {
     SqlGrammar.TimeWindowContext window = context.timeWindow();
     if (window == null) {
       if (rangeLater) {
-        return new GroupBy.Windows(TimeBounds.ALL, length, step, false);
+        return new GroupBy.Windows(TimeRange.ALL, length, step, false);
       }
-      if (whereTimes.firstMs() == Long.MIN_VALUE || whereTimes.lastMs() == Long.MAX_VALUE) {
+      if (whereTimes.first() == Long.MIN_VALUE || whereTimes.last() == Long.MAX_VALUE) {
         throw ParseRefusal.semantic(
             "The query time range should be specified in the GROUP BY TIME clause.");
       }
@@ -92,7 +92,7 @@ final class GroupByBuilder {
       throw ParseRefusal.semantic("Start time should be smaller than endTime in GroupBy");
     }
     boolean endsIncluded = window.RBRACKET() != null;
-    TimeBounds times = endsIncluded ? new TimeBounds(from + 1, to) : new TimeBounds(from, to - 1);
+    TimeRange times = endsIncluded ? new TimeRange(from + 1, to) : new TimeRange(from, to - 1);
     return new GroupBy.Windows(times, length, step, endsIncluded);
   }
 

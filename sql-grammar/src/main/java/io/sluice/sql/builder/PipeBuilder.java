@@ -50,10 +50,10 @@ final class PipeBuilder {
     }
     Expression condition = new ExpressionBuilder(moment).of(select.condition());
     Where where = Where.of(condition);
-    if (where.rows() != null || where.times().lastMs() != Long.MAX_VALUE || !includes(condition)) {
+    if (where.rows() != null || where.times().last() != Long.MAX_VALUE || !includes(condition)) {
       throw ParseRefusal.inPipe();
     }
-    return where.times().firstMs();
+    return where.times().first();
   }
 
   /** Whether the comparison includes its own moment. */

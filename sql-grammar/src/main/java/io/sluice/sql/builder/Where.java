@@ -1,9 +1,9 @@
 package io.sluice.sql.builder;
 
+import io.sluice.common.time.TimeRange;
 import io.sluice.sql.expression.Comparison;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.expression.Literal;
-import io.sluice.sql.statement.TimeBounds;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,13 +13,13 @@ import java.util.List;
  *
  * @param rows what the rows in the range must hold besides; null for nothing
  */
-record Where(TimeBounds times, Expression rows) {
+record Where(TimeRange times, Expression rows) {
   /**
    * @param condition null for no WHERE
    */
   static Where of(Expression condition) {
     List<Expression> rest = new ArrayList<>();
-    TimeBounds times = condition == null ? TimeBounds.ALL : split(condition, rest);
+    TimeRange times = condition == null ? TimeRange.ALL : split(condition, rest);
     if (rest.isEmpty()) {
       return new Where(times, null);
     }
@@ -31,22 +31,22 @@ record Where(TimeBounds times, Expression rows) {
         || condition.parts().stream().anyMatch(Where::hasSeries);
   }
 
-  private static TimeBounds split(Expression condition, List<Expression> rest) {
+  private static TimeRange split(Expression condition, List<Expression> rest) {
     if (condition instanceof Expression.And and) {
       return and.parts().stream()
           .map(part -> split(part, rest))
-          .reduce(TimeBounds.ALL, TimeBounds::intersect);
+          .reduce(TimeRange.ALL, TimeRange::intersect);
     }
-    TimeBounds range = range(condition);
+    TimeRange range = range(condition);
     if (range == null) {
       rest.add(condition);
-      return TimeBounds.ALL;
+      return TimeRange.ALL;
     }
     return range;
   }
 
   /** Null for what is no range. */
-  private static TimeBounds range(Expression condition) {
+  private static TimeRange range(Expression condition) {
     if (condition instanceof Expression.Compare compare) {
       boolean timeFirst = compare.left() instanceof Expression.Time;
       if (timeFirst || compare.right() instanceof Expression.Time) {
@@ -62,7 +62,7 @@ record Where(TimeBounds times, Expression rows) {
         && !between.negated()) {
       Long from = moment(between.from());
       Long to = moment(between.to());
-      return from == null || to == null ? null : new TimeBounds(from, to);
+      return from == null || to == null ? null : new TimeRange(from, to);
     }
     return null;
   }
@@ -75,16 +75,16 @@ record Where(TimeBounds times, Expression rows) {
         : null;
   }
 
-  private static TimeBounds range(Comparison operator, long value) {
+  private static TimeRange range(Comparison operator, long value) {
     return switch (operator) {
-      case EQUAL -> new TimeBounds(value, value);
+      case EQUAL -> new TimeRange(value, value);
       case NOT_EQUAL -> null;
-      case GREATER_OR_EQUAL -> new TimeBounds(value, Long.MAX_VALUE);
-      case LESS_OR_EQUAL -> new TimeBounds(Long.MIN_VALUE, value);
+      case GREATER_OR_EQUAL -> new TimeRange(value, Long.MAX_VALUE);
+      case LESS_OR_EQUAL -> new TimeRange(Long.MIN_VALUE, value);
       case GREATER ->
-          value == Long.MAX_VALUE ? TimeBounds.NONE : new TimeBounds(value + 1, Long.MAX_VALUE);
+          value == Long.MAX_VALUE ? TimeRange.NONE : new TimeRange(value + 1, Long.MAX_VALUE);
       case LESS ->
-          value == Long.MIN_VALUE ? TimeBounds.NONE : new TimeBounds(Long.MIN_VALUE, value - 1);
+          value == Long.MIN_VALUE ? TimeRange.NONE : new TimeRange(Long.MIN_VALUE, value - 1);
     };
   }
 }

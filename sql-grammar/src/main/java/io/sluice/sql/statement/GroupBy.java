@@ -1,5 +1,6 @@
 package io.sluice.sql.statement;
 
+import io.sluice.common.time.TimeRange;
 import io.sluice.sql.expression.Comparison;
 import io.sluice.sql.expression.Expression;
 import java.util.List;
@@ -26,7 +27,7 @@ public record GroupBy(Rows rows, List<Integer> levels, List<String> tags) {
    *     [start, end)} and named by their start
    */
   public record Windows(
-      TimeBounds times, CalendarDuration length, CalendarDuration step, boolean endsIncluded)
+      TimeRange times, CalendarDuration length, CalendarDuration step, boolean endsIncluded)
       implements Rows {}
 
   /**

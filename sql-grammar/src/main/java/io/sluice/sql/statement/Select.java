@@ -1,5 +1,6 @@
 package io.sluice.sql.statement;
 
+import io.sluice.common.time.TimeRange;
 import io.sluice.sql.expression.Expression;
 import java.util.List;
 
@@ -21,7 +22,7 @@ public record Select(
     boolean byDevice,
     List<Column> columns,
     List<List<String>> prefixes,
-    TimeBounds times,
+    TimeRange times,
     Expression where,
     GroupBy groupBy,
     Expression having,
@@ -37,7 +38,7 @@ public record Select(
   public record Column(Expression value, String alias) {}
 
   /** The same of these times alone, which windows of time divide. */
-  public Select within(TimeBounds range) {
+  public Select within(TimeRange range) {
     GroupBy.Rows rows = groupBy.rows();
     if (rows instanceof GroupBy.Windows windows) {
       rows = new GroupBy.Windows(range, windows.length(), windows.step(), windows.endsIncluded());

@@ -1,6 +1,6 @@
 package io.sluice.storage.digest;
 
-import io.sluice.common.sync.digest.TimeSpan;
+import io.sluice.common.time.TimeRange;
 import java.util.List;
 
 /**
@@ -14,9 +14,9 @@ public record DigestAnswer(List<SpanDigest> digests, boolean complete) {
   }
 
   /** The part of the span that the answer leaves out; null when it is complete. */
-  public TimeSpan rest(TimeSpan asked) {
+  public TimeRange rest(TimeRange asked) {
     return complete
         ? null
-        : new TimeSpan(digests.get(digests.size() - 1).span().last() + 1, asked.last());
+        : new TimeRange(digests.get(digests.size() - 1).span().last() + 1, asked.last());
   }
 }

@@ -1,7 +1,7 @@
 package io.sluice.storage.digest;
 
 import io.sluice.common.sync.digest.DigestPart;
-import io.sluice.common.sync.digest.TimeSpan;
+import io.sluice.common.time.TimeRange;
 import java.util.List;
 import java.util.UUID;
 
@@ -14,7 +14,7 @@ import java.util.UUID;
  */
 public record DigestQuery(
     DigestPart part,
-    List<TimeSpan> spans,
+    List<TimeRange> spans,
     Cut cut,
     int rowsPerCut,
     UUID withoutOrigin,
@@ -64,15 +64,15 @@ public record DigestQuery(
     }
   }
 
-  public static DigestQuery asAsked(DigestPart part, List<TimeSpan> spans) {
+  public static DigestQuery asAsked(DigestPart part, List<TimeRange> spans) {
     return new DigestQuery(part, spans, Cut.AS_ASKED, 0, null, null);
   }
 
-  public static DigestQuery everyRows(DigestPart part, TimeSpan span, int rows) {
+  public static DigestQuery everyRows(DigestPart part, TimeRange span, int rows) {
     return new DigestQuery(part, List.of(span), Cut.EVERY_ROWS, rows, null, null);
   }
 
-  public static DigestQuery rows(DigestPart part, TimeSpan span) {
+  public static DigestQuery rows(DigestPart part, TimeRange span) {
     return new DigestQuery(part, List.of(span), Cut.ROWS, 0, null, null);
   }
 

@@ -3,9 +3,8 @@ package io.sluice.storage.digest;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.digest.DigestLimits;
 import io.sluice.common.sync.digest.RangeHash;
-import io.sluice.common.sync.digest.TimeSpan;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.read.RegionReader;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.ScanRequest;
@@ -67,8 +66,8 @@ public final class RegionDigests {
     };
   }
 
-  private RowBlocks scan(TimeSpan span) throws StatusException {
-    TimeRange times = new TimeRange(span.first(), span.last());
+  private RowBlocks scan(TimeRange span) throws StatusException {
+    TimeRange times = span;
     return reader.scan(view, new ScanRequest(keys, types, times, false, 0));
   }
 
@@ -76,13 +75,13 @@ public final class RegionDigests {
     return keys.isEmpty();
   }
 
-  private void add(TimeSpan span, long rows) {
+  private void add(TimeRange span, long rows) {
     ByteBuffer bytes = hash.hash();
     digests.add(new SpanDigest(span, new RangeHash(rows, bytes.getLong(), bytes.getLong())));
   }
 
   private DigestAnswer asAsked() throws StatusException {
-    for (TimeSpan span : query.spans()) {
+    for (TimeRange span : query.spans()) {
       if (points >= DigestLimits.ANSWER_POINTS) {
         return new DigestAnswer(digests, false);
       }
@@ -91,7 +90,7 @@ public final class RegionDigests {
     return new DigestAnswer(digests, true);
   }
 
-  private void whole(TimeSpan span) throws StatusException {
+  private void whole(TimeRange span) throws StatusException {
     if (nothingKnown()) {
       add(span, 0);
       return;
@@ -114,7 +113,7 @@ public final class RegionDigests {
     add(span, rows);
   }
 
-  private DigestAnswer everyRows(TimeSpan span, int rowsPerCut) throws StatusException {
+  private DigestAnswer everyRows(TimeRange span, int rowsPerCut) throws StatusException {
     long from = span.first();
     long rows = 0;
     long last = 0;
@@ -123,7 +122,7 @@ public final class RegionDigests {
         for (TsBlock block = blocks.next(); block != null; block = blocks.next()) {
           for (int row = 0; row < block.getPositionCount(); row++) {
             if (rows == rowsPerCut) {
-              add(new TimeSpan(from, last), rows);
+              add(new TimeRange(from, last), rows);
               from = last + 1;
               rows = 0;
               if (points >= DigestLimits.ANSWER_POINTS
@@ -138,11 +137,11 @@ public final class RegionDigests {
         }
       }
     }
-    add(new TimeSpan(from, span.last()), rows);
+    add(new TimeRange(from, span.last()), rows);
     return new DigestAnswer(digests, true);
   }
 
-  private DigestAnswer rows(TimeSpan span) throws StatusException {
+  private DigestAnswer rows(TimeRange span) throws StatusException {
     if (nothingKnown()) {
       return new DigestAnswer(List.of(), true);
     }
@@ -155,7 +154,8 @@ public final class RegionDigests {
           long time = block.getTimeByIndex(row);
           rowBytes.write(block, row);
           digests.add(
-              new SpanDigest(new TimeSpan(time, time), new RangeHash(1, hash.hash().getLong(), 0)));
+              new SpanDigest(
+                  new TimeRange(time, time), new RangeHash(1, hash.hash().getLong(), 0)));
         }
       }
     }

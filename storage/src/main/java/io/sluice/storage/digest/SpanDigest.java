@@ -1,7 +1,7 @@
 package io.sluice.storage.digest;
 
 import io.sluice.common.sync.digest.RangeHash;
-import io.sluice.common.sync.digest.TimeSpan;
+import io.sluice.common.time.TimeRange;
 
 /** The hash of a span's rows. */
-public record SpanDigest(TimeSpan span, RangeHash hash) {}
+public record SpanDigest(TimeRange span, RangeHash hash) {}

@@ -1,5 +1,6 @@
 package io.sluice.storage.point;
 
+import io.sluice.common.time.TimeRange;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

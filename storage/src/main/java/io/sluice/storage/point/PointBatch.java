@@ -1,5 +1,6 @@
 package io.sluice.storage.point;
 
+import io.sluice.common.time.TimeRange;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.utils.Binary;
 

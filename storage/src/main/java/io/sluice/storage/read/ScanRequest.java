@@ -1,7 +1,7 @@
 package io.sluice.storage.read;
 
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.point.TimeRange;
 import java.util.List;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;

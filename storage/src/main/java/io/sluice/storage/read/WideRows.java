@@ -2,9 +2,9 @@ package io.sluice.storage.read;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.read.series.KeyedPoints;
 import io.sluice.storage.read.series.MergedSeries;
 import io.sluice.storage.read.series.ScanOrder;

@@ -2,11 +2,11 @@ package io.sluice.storage.region;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.Route;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.TagFilter;
-import io.sluice.storage.point.TimeRange;
 import java.util.List;
 import java.util.Optional;
 

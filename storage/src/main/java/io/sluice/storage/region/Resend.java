@@ -1,6 +1,6 @@
 package io.sluice.storage.region;
 
-import io.sluice.storage.point.TimeRange;
+import io.sluice.common.time.TimeRange;
 import java.util.List;
 
 /**

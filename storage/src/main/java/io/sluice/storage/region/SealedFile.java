@@ -1,7 +1,7 @@
 package io.sluice.storage.region;
 
 import io.sluice.common.sync.Route;
-import io.sluice.storage.point.TimeRange;
+import io.sluice.common.time.TimeRange;
 import java.nio.file.Path;
 import java.util.UUID;
 

@@ -3,10 +3,10 @@ package io.sluice.storage.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.tsfile.read.ReadCacheOptions;
 import io.sluice.storage.tsfile.read.SealedFileReader;
 import io.sluice.storage.tsfile.write.SealOptions;

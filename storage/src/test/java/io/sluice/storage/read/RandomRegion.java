@@ -1,10 +1,10 @@
 package io.sluice.storage.read;
 
 import io.sluice.common.sync.Route;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.tsfile.write.RandomDevices;

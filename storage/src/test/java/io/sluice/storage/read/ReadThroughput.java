@@ -2,10 +2,10 @@ package io.sluice.storage.read;
 
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.sync.Route;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.read.series.Panes;
 import io.sluice.storage.read.series.Statistic;
 import io.sluice.storage.region.SealedFile;

@@ -3,8 +3,8 @@ package io.sluice.storage.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesInfo;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.read.series.Panes;
 import io.sluice.storage.read.series.Statistic;
 import io.sluice.storage.tsfile.read.ReadCacheOptions;

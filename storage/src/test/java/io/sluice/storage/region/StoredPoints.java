@@ -1,8 +1,8 @@
 package io.sluice.storage.region;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesInfo;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.read.MergingRegionReader;
 import io.sluice.storage.read.ReadOptions;
 import io.sluice.storage.read.RowBlocks;

@@ -9,10 +9,10 @@ import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.digest.RangeHash;
 import io.sluice.common.sync.digest.RowDigest;
 import io.sluice.common.sync.digest.RowPage;
-import io.sluice.common.sync.digest.TimeSpan;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
+import io.sluice.common.time.TimeRange;
 import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import io.sluice.sync.receiver.port.FakeTargetCluster;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Who may ask a receiver what it holds, and of what. */
 class ReceiverDigestsTest {
   private static final DigestPart PART = new DigestPart("root.a.d", List.of("s"));
-  private static final TimeSpan SPAN = new TimeSpan(3, 9);
+  private static final TimeRange SPAN = new TimeRange(3, 9);
 
   @TempDir Path folder;
   private final FakeTargetCluster cluster = new FakeTargetCluster(2);

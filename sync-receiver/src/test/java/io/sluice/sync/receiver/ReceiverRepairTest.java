@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.Source;
-import io.sluice.common.sync.digest.TimeSpan;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.sync.repair.RowsPart;
+import io.sluice.common.time.TimeRange;
 import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import io.sluice.sync.receiver.port.CorruptFiles;
 import io.sluice.sync.receiver.port.FakeTargetCluster;
@@ -38,7 +38,7 @@ class ReceiverRepairTest {
   private final Source source = new Source(UUID.randomUUID(), UUID.randomUUID());
   private final Frame.Asker asker = new Frame.Asker(source, 1, "root.a");
   private final CorruptFile corrupt =
-      new CorruptFile(UUID.randomUUID(), 7, 100, 5, new TimeSpan(0, 9));
+      new CorruptFile(UUID.randomUUID(), 7, 100, 5, new TimeRange(0, 9));
   private final List<String> brought = new CopyOnWriteArrayList<>();
   private final List<Repaired> answers = new ArrayList<>();
   private ReceiverServer server;

@@ -8,7 +8,7 @@ import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.digest.RangeHash;
 import io.sluice.common.sync.digest.RowDigest;
 import io.sluice.common.sync.digest.RowPage;
-import io.sluice.common.sync.digest.TimeSpan;
+import io.sluice.common.time.TimeRange;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -49,7 +49,7 @@ final class DigestBody {
       for (DigestSpans part : wanted.parts()) {
         write(part.part(), out);
         out.writeInt(part.spans().size());
-        for (TimeSpan span : part.spans()) {
+        for (TimeRange span : part.spans()) {
           write(span, out);
         }
       }
@@ -88,7 +88,7 @@ final class DigestBody {
     }
   }
 
-  static void write(TimeSpan span, DataOutput out) throws IOException {
+  static void write(TimeRange span, DataOutput out) throws IOException {
     out.writeLong(span.first());
     out.writeLong(span.last());
   }
@@ -135,7 +135,7 @@ final class DigestBody {
     int count = readCount(in, left);
     for (int i = 0; i < count; i++) {
       DigestPart part = readPart(in);
-      List<TimeSpan> spans = new ArrayList<>();
+      List<TimeRange> spans = new ArrayList<>();
       int wanted = readCount(in, left);
       left -= wanted;
       for (int j = 0; j < wanted; j++) {
@@ -162,13 +162,13 @@ final class DigestBody {
     return new DigestPart(device, measurements);
   }
 
-  static TimeSpan readSpan(DataInput in) throws IOException {
+  static TimeRange readSpan(DataInput in) throws IOException {
     long first = in.readLong();
     long last = in.readLong();
     if (first > last) {
       throw new IOException("times from " + first + " to " + last);
     }
-    return new TimeSpan(first, last);
+    return new TimeRange(first, last);
   }
 
   static int readCount(DataInput in, int max) throws IOException {

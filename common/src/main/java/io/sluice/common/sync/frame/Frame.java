@@ -10,10 +10,10 @@ import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.digest.RangeHash;
 import io.sluice.common.sync.digest.RowPage;
-import io.sluice.common.sync.digest.TimeSpan;
 import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.sync.repair.RowsPart;
+import io.sluice.common.time.TimeRange;
 import java.util.List;
 import java.util.UUID;
 
@@ -150,7 +150,7 @@ public sealed interface Frame {
   }
 
   /** Asks for a page of rows' hashes. Since version 2. */
-  record RowsWanted(Asker asker, DigestPart part, TimeSpan span) implements FromSender {}
+  record RowsWanted(Asker asker, DigestPart part, TimeRange span) implements FromSender {}
 
   /**
    * Asks which of the receiver's files are corrupt that hold rows of the asker's cluster alone.

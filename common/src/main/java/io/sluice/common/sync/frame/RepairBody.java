@@ -1,10 +1,10 @@
 package io.sluice.common.sync.frame;
 
 import io.sluice.common.sync.SyncBytes;
-import io.sluice.common.sync.digest.TimeSpan;
 import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.sync.repair.RowsPart;
+import io.sluice.common.time.TimeRange;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -116,7 +116,7 @@ final class RepairBody {
     long end = in.readLong();
     long lengthBytes = in.readLong();
     int crc32c = in.readInt();
-    TimeSpan times = DigestBody.readSpan(in);
+    TimeRange times = DigestBody.readSpan(in);
     return new CorruptFile(region, end, lengthBytes, crc32c, times);
   }
 

@@ -1,6 +1,6 @@
 package io.sluice.common.sync.repair;
 
-import io.sluice.common.sync.digest.TimeSpan;
+import io.sluice.common.time.TimeRange;
 import java.util.UUID;
 
 /**
@@ -13,7 +13,7 @@ import java.util.UUID;
  * @param crc32c that it had; a file that takes its place has another
  * @param times between its first row and its last
  */
-public record CorruptFile(UUID region, long end, long lengthBytes, int crc32c, TimeSpan times) {
+public record CorruptFile(UUID region, long end, long lengthBytes, int crc32c, TimeRange times) {
   /** Named in one answer; the others are named when these are repaired. */
   public static final int NAMED_MAX = 64;
 }

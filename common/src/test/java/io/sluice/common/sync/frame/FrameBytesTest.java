@@ -18,10 +18,10 @@ import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.digest.RangeHash;
 import io.sluice.common.sync.digest.RowDigest;
 import io.sluice.common.sync.digest.RowPage;
-import io.sluice.common.sync.digest.TimeSpan;
 import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.sync.repair.RowsPart;
+import io.sluice.common.time.TimeRange;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -75,13 +75,13 @@ class FrameBytesTest {
     frames.put("shared", new Frame.Shared("root.a.d", CLUSTER));
     Frame.Asker asker = new Frame.Asker(SOURCE, 3, "root.a");
     DigestPart part = new DigestPart("root.a.d", List.of("s0", "s1"));
-    TimeSpan span = new TimeSpan(-1, 1_000);
+    TimeRange span = new TimeRange(-1, 1_000);
     frames.put(
         "digests_wanted",
         new Frame.DigestsWanted(
             asker,
             List.of(
-                new DigestSpans(part, List.of(span, new TimeSpan(1_001, Long.MAX_VALUE))),
+                new DigestSpans(part, List.of(span, new TimeRange(1_001, Long.MAX_VALUE))),
                 new DigestSpans(new DigestPart("root.a.e", List.of()), List.of(span)))));
     frames.put("rows_wanted", new Frame.RowsWanted(asker, part, span));
     frames.put("digests", new Frame.Digests(List.of(new RangeHash(7, 8, 9), RangeHash.tooMany())));

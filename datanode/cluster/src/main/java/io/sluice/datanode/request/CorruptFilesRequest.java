@@ -3,8 +3,8 @@ package io.sluice.datanode.request;
 import io.sluice.common.rpc.CorruptFileInfo;
 import io.sluice.common.rpc.DataNodeService;
 import io.sluice.common.rpc.RegionCorruptFilesResp;
-import io.sluice.common.sync.digest.TimeSpan;
 import io.sluice.common.sync.repair.CorruptFile;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.replica.LocalRegion;
 import java.util.List;
@@ -27,7 +27,7 @@ public record CorruptFilesRequest(UUID origin) implements RegionRequest<List<Cor
                     file.end(),
                     file.lengthBytes(),
                     file.crc32c(),
-                    new TimeSpan(file.times().first(), file.times().last())))
+                    file.times()))
         .toList();
   }
 
@@ -49,7 +49,7 @@ public record CorruptFilesRequest(UUID origin) implements RegionRequest<List<Cor
         file.getEnd(),
         file.getLengthBytes(),
         file.getCrc32c(),
-        new TimeSpan(file.getFirstTime(), file.getLastTime()));
+        new TimeRange(file.getFirstTime(), file.getLastTime()));
   }
 
   public static RegionCorruptFilesResp toWire(List<CorruptFile> files) {

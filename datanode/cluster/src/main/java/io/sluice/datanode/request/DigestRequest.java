@@ -6,7 +6,7 @@ import io.sluice.common.rpc.RegionDigestResp;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.RangeHash;
-import io.sluice.common.sync.digest.TimeSpan;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.digest.DigestAnswer;
 import io.sluice.storage.digest.DigestQuery;
 import io.sluice.storage.digest.RegionDigests;
@@ -47,7 +47,7 @@ public record DigestRequest(DigestQuery query) implements RegionRequest<DigestAn
 
   private RegionDigestReq toWire(String region) {
     List<Long> spans = new ArrayList<>();
-    for (TimeSpan span : query.spans()) {
+    for (TimeRange span : query.spans()) {
       spans.add(span.first());
       spans.add(span.last());
     }
@@ -72,9 +72,13 @@ public record DigestRequest(DigestQuery query) implements RegionRequest<DigestAn
    * @throws IllegalArgumentException when the request is invalid
    */
   public static DigestRequest of(RegionDigestReq req) {
-    List<TimeSpan> spans = new ArrayList<>();
+    List<TimeRange> spans = new ArrayList<>();
     for (int i = 0; i + 1 < req.getSpansSize(); i += 2) {
-      spans.add(new TimeSpan(req.getSpans().get(i), req.getSpans().get(i + 1)));
+      TimeRange span = new TimeRange(req.getSpans().get(i), req.getSpans().get(i + 1));
+      if (span.empty()) {
+        throw new IllegalArgumentException("times from " + span.first() + " to " + span.last());
+      }
+      spans.add(span);
     }
     return new DigestRequest(
         new DigestQuery(
@@ -104,7 +108,7 @@ public record DigestRequest(DigestQuery query) implements RegionRequest<DigestAn
     for (int i = 0; i + LONGS_PER_DIGEST <= longs.size(); i += LONGS_PER_DIGEST) {
       digests.add(
           new SpanDigest(
-              new TimeSpan(longs.get(i), longs.get(i + 1)),
+              new TimeRange(longs.get(i), longs.get(i + 1)),
               new RangeHash(longs.get(i + 2), longs.get(i + 3), longs.get(i + 4))));
     }
     return new DigestAnswer(digests, resp.isComplete());

@@ -1,8 +1,8 @@
 package io.sluice.datanode.request;
 
 import io.sluice.common.rpc.ScanReq;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.read.ScanRequest;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,11 +4,11 @@ import static io.sluice.storage.region.Writes.row;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.loopback.DirectPeers;
 import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.loopback.RegionGroups;
 import io.sluice.datanode.loopback.RegionNode;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.region.ApplyResult.Applied;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.WriteId;

@@ -2,9 +2,9 @@ package io.sluice.datanode.routing;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.request.SeriesRequest;
 import io.sluice.storage.point.SeriesInfo;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.ScanRequest;
 import java.util.List;

@@ -5,6 +5,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.DaemonThreads;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.internal.server.ContinuousRuns;
 import io.sluice.datanode.rights.Account;
 import io.sluice.datanode.rights.StatementNeeds;
@@ -16,7 +17,6 @@ import io.sluice.sql.SqlParser;
 import io.sluice.sql.refusal.SqlException;
 import io.sluice.sql.statement.ContinuousQueryStatement;
 import io.sluice.sql.statement.SelectInto;
-import io.sluice.sql.statement.TimeBounds;
 import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.RowBlocks;
 import java.time.ZoneId;
@@ -158,7 +158,7 @@ public final class StartedRuns implements ContinuousRuns, AutoCloseable {
           ((ContinuousQueryStatement.Create)
                   SqlParser.parse(run.getStatement(), zone, run.getToMs()))
               .query();
-      TimeBounds times = new TimeBounds(run.getFromMs(), run.getToMs() - 1);
+      TimeRange times = new TimeRange(run.getFromMs(), run.getToMs() - 1);
       return new SelectInto(query.query().within(times), query.targets());
     } catch (SqlException e) {
       throw new StatusException(e.code(), e.getMessage(), e);

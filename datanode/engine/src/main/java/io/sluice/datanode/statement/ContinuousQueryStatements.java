@@ -4,13 +4,13 @@ import io.sluice.common.rpc.ContinuousQueriesResp;
 import io.sluice.common.rpc.ContinuousQueryInfo;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.sql.statement.ContinuousQueryStatement;
 import io.sluice.sql.statement.SelectInto;
-import io.sluice.sql.statement.TimeBounds;
 
 /** CREATE, DROP and SHOW CONTINUOUS QUERY. Thread-safe. */
 final class ContinuousQueryStatements {
@@ -74,7 +74,7 @@ final class ContinuousQueryStatements {
               .formatted(create.everyMs(), everyMsMin));
     }
     SelectInto query = create.query();
-    SelectInto once = new SelectInto(query.query().within(new TimeBounds(0, 0)), query.targets());
+    SelectInto once = new SelectInto(query.query().within(new TimeRange(0, 0)), query.targets());
     view.copies().rows(once, context.zone(), context.memory()).blocks().close();
   }
 }

@@ -52,7 +52,6 @@ import io.sluice.sql.statement.TaskStatement;
 import io.sluice.sql.statement.TemplateStatement;
 import io.sluice.sql.statement.TtlStatement;
 import io.sluice.sql.statement.UserStatement;
-import io.sluice.storage.point.TimeRange;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -202,9 +201,7 @@ public final class StatementExecutor {
     }
     if (statement instanceof DeleteData delete) {
       view.schema()
-          .deleteData(
-              delete.patterns().stream().map(PathPattern::of).toList(),
-              new TimeRange(delete.times().firstMs(), delete.times().lastMs()));
+          .deleteData(delete.patterns().stream().map(PathPattern::of).toList(), delete.times());
       return new StatementResult.Done();
     }
     if (statement instanceof SeriesStatement series) {

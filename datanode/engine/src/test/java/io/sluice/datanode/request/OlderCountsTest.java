@@ -3,10 +3,10 @@ package io.sluice.datanode.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.rpc.ScanReq;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.statement.FakeCluster;
 import io.sluice.datanode.statement.StatementContext;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.read.ScanRequest;
 import java.time.ZoneOffset;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.sluice.datanode.statement;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.request.QuarantineRequest;
 import io.sluice.datanode.request.QuarantinedRange;
 import io.sluice.datanode.request.RegionRequest;
@@ -11,7 +12,6 @@ import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.ScanRequest;
 import io.sluice.storage.read.SummaryScan;

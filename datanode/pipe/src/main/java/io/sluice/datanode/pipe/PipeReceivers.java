@@ -7,11 +7,11 @@ import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.digest.RangeHash;
 import io.sluice.common.sync.digest.RowPage;
-import io.sluice.common.sync.digest.TimeSpan;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.sync.repair.RowsPart;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.verify.Receiver;
 import io.sluice.datanode.verify.RowsFiles;
 import io.sluice.sync.sender.SyncSender;
@@ -72,7 +72,7 @@ final class PipeReceivers implements Receiver.Reaching {
     }
 
     @Override
-    public RowPage rows(DigestPart part, TimeSpan span) throws StatusException {
+    public RowPage rows(DigestPart part, TimeRange span) throws StatusException {
       try {
         return receiver.ask(new Frame.RowsWanted(asker, part, span), Frame.Rows.class).page();
       } catch (IOException e) {

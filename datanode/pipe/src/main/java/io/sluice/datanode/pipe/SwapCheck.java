@@ -1,12 +1,11 @@
 package io.sluice.datanode.pipe;
 
 import io.sluice.common.status.StatusException;
-import io.sluice.common.sync.digest.TimeSpan;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.verify.Receiver;
 import io.sluice.datanode.verify.SwapSearch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
@@ -184,7 +183,7 @@ final class SwapCheck {
             .filter(this::mayHaveSeveralWriters)
             .sorted()
             .toList();
-    return round.search().find(series, new TimeSpan(times.first(), times.last()), round.receiver());
+    return round.search().find(series, times, round.receiver());
   }
 
   private boolean mayHaveSeveralWriters(SeriesKey series) {

@@ -5,7 +5,7 @@ import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.digest.RangeHash;
 import io.sluice.common.sync.digest.RowDigest;
-import io.sluice.common.sync.digest.TimeSpan;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.digest.DigestAnswer;
 import io.sluice.storage.digest.DigestQuery;
 import io.sluice.storage.digest.SpanDigest;
@@ -41,7 +41,7 @@ final class Confirmation {
       return difference.part();
     }
 
-    TimeSpan span() {
+    TimeRange span() {
       return difference.span();
     }
   }
@@ -66,7 +66,8 @@ final class Confirmation {
     return confirmation;
   }
 
-  private static Map<Long, Long> rows(TimeSpan span, RowCursor.Pages pages) throws StatusException {
+  private static Map<Long, Long> rows(TimeRange span, RowCursor.Pages pages)
+      throws StatusException {
     Map<Long, Long> rows = new HashMap<>();
     RowCursor cursor = new RowCursor(span, pages);
     for (RowDigest row = cursor.row(); row != null; row = cursor.row()) {
@@ -76,10 +77,10 @@ final class Confirmation {
     return rows;
   }
 
-  private List<SpanDigest> cuts(DigestPart part, TimeSpan span) throws StatusException {
+  private List<SpanDigest> cuts(DigestPart part, TimeRange span) throws StatusException {
     List<SpanDigest> cuts = new ArrayList<>();
     int rows = Math.max(1, Math.min(CUT_ROWS, CUT_POINTS / part.measurements().size()));
-    TimeSpan left = span;
+    TimeRange left = span;
     while (left != null) {
       DigestAnswer answer = here.digest(DigestQuery.everyRows(part, left, rows));
       cuts.addAll(answer.digests());
@@ -142,7 +143,7 @@ final class Confirmation {
 
   private void cuts(Look look, DifferenceRuns runs) throws StatusException {
     for (SpanDigest cut : look.cuts()) {
-      List<TimeSpan> span = List.of(cut.span());
+      List<TimeRange> span = List.of(cut.span());
       RangeHash theirs = there.ranges(List.of(new DigestSpans(look.part(), span))).get(0);
       RangeHash ours = here.digest(DigestQuery.asAsked(look.part(), span)).digests().get(0).hash();
       if (theirs.counted() && theirs.equals(ours)) {

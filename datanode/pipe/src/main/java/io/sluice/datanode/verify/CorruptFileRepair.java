@@ -2,9 +2,9 @@ package io.sluice.datanode.verify;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import io.sluice.common.sync.digest.TimeSpan;
 import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.storage.region.Resend;
 import java.io.IOException;
@@ -68,7 +68,8 @@ public final class CorruptFileRepair {
       RegionAccess region,
       String database)
       throws StatusException {
-    TimeSpan times = new TimeSpan(Math.max(firstTimeMs, file.times().first()), file.times().last());
+    TimeRange times =
+        new TimeRange(Math.max(firstTimeMs, file.times().first()), file.times().last());
     RegionReport report = verifier.within(times, pipe, region, database);
     List<Resend.Part> parts =
         report.differences().stream()

@@ -2,7 +2,7 @@ package io.sluice.datanode.verify;
 
 import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.RowDigest;
-import io.sluice.common.sync.digest.TimeSpan;
+import io.sluice.common.time.TimeRange;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,7 +30,7 @@ final class DifferenceRuns {
   }
 
   /** Starts a span; the following calls are about its rows. */
-  void begin(DigestPart of, TimeSpan span) {
+  void begin(DigestPart of, TimeRange span) {
     if (!of.equals(part) || lookedUntil == Long.MAX_VALUE || lookedUntil + 1 != span.first()) {
       endRun();
     }
@@ -58,7 +58,7 @@ final class DifferenceRuns {
   }
 
   /** Adds rows that are all missing at the receiver. */
-  void missing(TimeSpan rows, long count) {
+  void missing(TimeRange rows, long count) {
     first = open() ? first : rows.first();
     last = rows.last();
     missing += count;
@@ -70,7 +70,7 @@ final class DifferenceRuns {
 
   void endRun() {
     if (open()) {
-      done.add(new RowDifference(part, new TimeSpan(first, last), missing, changed, extra, true));
+      done.add(new RowDifference(part, new TimeRange(first, last), missing, changed, extra, true));
       missing = 0;
       changed = 0;
       extra = 0;

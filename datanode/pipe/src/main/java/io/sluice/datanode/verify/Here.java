@@ -4,7 +4,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.RowDigest;
 import io.sluice.common.sync.digest.RowPage;
-import io.sluice.common.sync.digest.TimeSpan;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.digest.DigestAnswer;
 import io.sluice.storage.digest.DigestQuery;
 import io.sluice.storage.digest.SpanDigest;
@@ -15,12 +15,12 @@ interface Here {
   DigestAnswer digest(DigestQuery query) throws StatusException;
 
   /** A page of the span's rows, in the form the receiver uses for its own. */
-  default RowPage rows(DigestPart part, TimeSpan span) throws StatusException {
+  default RowPage rows(DigestPart part, TimeRange span) throws StatusException {
     return page(digest(DigestQuery.rows(part, span)));
   }
 
   /** Like {@link #rows}, without rows that arrived through pipes of the cluster {@code origin}. */
-  default RowPage rowsWithout(UUID origin, DigestPart part, TimeSpan span) throws StatusException {
+  default RowPage rowsWithout(UUID origin, DigestPart part, TimeRange span) throws StatusException {
     return page(digest(DigestQuery.rows(part, span).without(origin)));
   }
 

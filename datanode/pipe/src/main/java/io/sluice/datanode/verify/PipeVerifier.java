@@ -4,8 +4,8 @@ import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.digest.DigestPart;
-import io.sluice.common.sync.digest.TimeSpan;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.catalog.Expiry;
 import io.sluice.datanode.request.DeletedSeriesRequest;
 import io.sluice.datanode.request.DigestRequest;
@@ -15,7 +15,6 @@ import io.sluice.datanode.request.SeriesRequest;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.entry.LogEntry;
@@ -70,7 +69,7 @@ public final class PipeVerifier {
    */
   public RegionReport verify(VerifiedPipe pipe, RegionAccess region, String database)
       throws StatusException {
-    return within(new TimeSpan(pipe.startTimeMs(), Long.MAX_VALUE), pipe, region, database);
+    return within(new TimeRange(pipe.startTimeMs(), Long.MAX_VALUE), pipe, region, database);
   }
 
   Progress progress(Progress.Feeds feeds) {
@@ -88,7 +87,7 @@ public final class PipeVerifier {
   }
 
   /** Like {@link #verify}, limited to a time range. */
-  RegionReport within(TimeSpan times, VerifiedPipe pipe, RegionAccess region, String database)
+  RegionReport within(TimeRange times, VerifiedPipe pipe, RegionAccess region, String database)
       throws StatusException {
     Progress progress = progress(pipe.feeds());
     progress.awaitShipped(region);
@@ -115,7 +114,7 @@ public final class PipeVerifier {
         if (firstTimeMs > times.last()) {
           break; // everything has expired
         }
-        TimeSpan left = new TimeSpan(firstTimeMs, times.last());
+        TimeRange left = new TimeRange(firstTimeMs, times.last());
         RegionComparison comparison =
             new RegionComparison(
                 query -> region.ask(new DigestRequest(query)),
@@ -199,7 +198,7 @@ public final class PipeVerifier {
   }
 
   static Resend.Part part(RowDifference difference) {
-    TimeRange times = new TimeRange(difference.span().first(), difference.span().last());
+    TimeRange times = difference.span();
     return new Resend.Part(difference.part().device(), times);
   }
 

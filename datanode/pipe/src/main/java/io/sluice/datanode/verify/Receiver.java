@@ -5,10 +5,10 @@ import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.digest.RangeHash;
 import io.sluice.common.sync.digest.RowPage;
-import io.sluice.common.sync.digest.TimeSpan;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
+import io.sluice.common.time.TimeRange;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -29,7 +29,7 @@ public interface Receiver extends AutoCloseable {
   List<RangeHash> ranges(List<DigestSpans> parts) throws StatusException;
 
   /** The first page of the span's rows. */
-  RowPage rows(DigestPart part, TimeSpan span) throws StatusException;
+  RowPage rows(DigestPart part, TimeRange span) throws StatusException;
 
   /**
    * The receiver's corrupt files that hold only rows of this cluster; not all of them if there are

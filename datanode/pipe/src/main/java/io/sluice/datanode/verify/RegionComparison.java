@@ -7,7 +7,7 @@ import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.digest.RangeHash;
 import io.sluice.common.sync.digest.RowDigest;
 import io.sluice.common.sync.digest.RowPage;
-import io.sluice.common.sync.digest.TimeSpan;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.digest.DigestAnswer;
 import io.sluice.storage.digest.DigestQuery;
 import io.sluice.storage.digest.SpanDigest;
@@ -62,10 +62,10 @@ final class RegionComparison {
   }
 
   /** Adds a part. Its cuts may be sent later, together with those of the next parts. */
-  void compare(DigestPart part, TimeSpan span) throws StatusException {
+  void compare(DigestPart part, TimeRange span) throws StatusException {
     int columns = Math.max(1, part.measurements().size());
     int rowsPerCut = Math.max(CUT_ROWS_MIN, CUT_POINTS / columns);
-    TimeSpan left = span;
+    TimeRange left = span;
     while (left != null) {
       DigestAnswer answer = here.digest(DigestQuery.everyRows(part, left, rowsPerCut));
       for (SpanDigest digest : answer.digests()) {
@@ -118,7 +118,7 @@ final class RegionComparison {
     int from = 0;
     for (int i = 1; i <= cuts.size(); i++) {
       if (i == cuts.size() || cuts.get(i).part() != cuts.get(from).part()) {
-        List<TimeSpan> spans =
+        List<TimeRange> spans =
             cuts.subList(from, i).stream().map(cut -> cut.digest().span()).toList();
         parts.add(new DigestSpans(cuts.get(from).part(), spans));
         from = i;
@@ -128,7 +128,7 @@ final class RegionComparison {
   }
 
   private void narrow(Cut cut, RangeHash theirs) throws StatusException {
-    TimeSpan span = cut.digest().span();
+    TimeRange span = cut.digest().span();
     long rowsHere = cut.digest().hash().rows();
     boolean tooManyThere = !theirs.counted() || theirs.rows() > ROWS_THERE_MAX;
     if (theirs.rows() == 0) {
@@ -143,7 +143,7 @@ final class RegionComparison {
   }
 
   /** Records rows that are all missing at the receiver. */
-  private void missing(DigestPart part, TimeSpan span, long count) throws StatusException {
+  private void missing(DigestPart part, TimeRange span, long count) throws StatusException {
     List<RowDigest> first = here.rows(part, span).rows();
     if (first.isEmpty()) {
       return;
@@ -157,12 +157,12 @@ final class RegionComparison {
       last = tail.isEmpty() ? last : tail.get(tail.size() - 1).time();
     }
     found.begin(part, span);
-    found.missing(new TimeSpan(first.get(0).time(), last), count);
+    found.missing(new TimeRange(first.get(0).time(), last), count);
   }
 
   private void compareFiner(Cut cut) throws StatusException {
     int rowsPerCut = Math.toIntExact((cut.digest().hash().rows() + FINER - 1) / FINER);
-    TimeSpan left = cut.digest().span();
+    TimeRange left = cut.digest().span();
     while (left != null) {
       DigestAnswer answer = here.digest(DigestQuery.everyRows(cut.part(), left, rowsPerCut));
       left = answer.rest(left);
@@ -177,7 +177,7 @@ final class RegionComparison {
     }
   }
 
-  private void compareRows(DigestPart part, TimeSpan span) throws StatusException {
+  private void compareRows(DigestPart part, TimeRange span) throws StatusException {
     RowCursor ours = new RowCursor(span, times -> here.rows(part, times));
     RowCursor theirs = new RowCursor(span, times -> counted(there.rows(part, times)));
     found.begin(part, span);

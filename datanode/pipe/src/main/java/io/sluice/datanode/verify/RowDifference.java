@@ -2,7 +2,7 @@ package io.sluice.datanode.verify;
 
 import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.RangeHash;
-import io.sluice.common.sync.digest.TimeSpan;
+import io.sluice.common.time.TimeRange;
 
 /**
  * A run of neighbouring rows that differ between the two clusters.
@@ -14,10 +14,10 @@ import io.sluice.common.sync.digest.TimeSpan;
  * @param exact whether the rows were compared one by one; if not, the numbers are lower bounds
  */
 public record RowDifference(
-    DigestPart part, TimeSpan span, long missing, long changed, long extra, boolean exact) {
+    DigestPart part, TimeRange span, long missing, long changed, long extra, boolean exact) {
 
   /** A difference found by comparing hashes of the whole span. */
-  static RowDifference coarse(DigestPart part, TimeSpan span, long rowsHere, RangeHash there) {
+  static RowDifference coarse(DigestPart part, TimeRange span, long rowsHere, RangeHash there) {
     long missing = there.counted() ? Math.max(0, rowsHere - there.rows()) : 0;
     long extra = there.counted() ? Math.max(0, there.rows() - rowsHere) : 1;
     return new RowDifference(part, span, missing, missing + extra == 0 ? 1 : 0, extra, false);

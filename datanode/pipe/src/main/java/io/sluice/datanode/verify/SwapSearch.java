@@ -6,7 +6,7 @@ import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.digest.RangeHash;
 import io.sluice.common.sync.digest.RowDigest;
-import io.sluice.common.sync.digest.TimeSpan;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.digest.DigestQuery;
 import io.sluice.storage.digest.RegionDigests;
 import io.sluice.storage.point.SeriesKey;
@@ -53,7 +53,7 @@ public final class SwapSearch {
    * @param series ordered by key
    * @throws StatusException if either side cannot be read
    */
-  public Optional<Swap> find(List<SeriesKey> series, TimeSpan span, Connection connection)
+  public Optional<Swap> find(List<SeriesKey> series, TimeRange span, Connection connection)
       throws StatusException {
     for (DigestPart part : RegionParts.of(series)) {
       if (here.rowsWithout(receiverId, part, span).rows().isEmpty()) {
@@ -71,12 +71,12 @@ public final class SwapSearch {
 
   /** Whether a write or deletion has changed the point here since it was found. */
   public boolean hasChanged(Swap swap) throws StatusException {
-    TimeSpan time = new TimeSpan(swap.timeMs(), swap.timeMs());
+    TimeRange time = new TimeRange(swap.timeMs(), swap.timeMs());
     List<RowDigest> shown = here.rows(part(swap.series()), time).rows();
     return !shown.equals(List.of(new RowDigest(swap.timeMs(), swap.shownHash())));
   }
 
-  private Optional<Swap> find(SeriesKey series, TimeSpan span, Connection connection)
+  private Optional<Swap> find(SeriesKey series, TimeRange span, Connection connection)
       throws StatusException {
     DigestPart part = part(series);
     RowCursor sent = new RowCursor(span, times -> here.rowsWithout(receiverId, part, times));
@@ -116,7 +116,7 @@ public final class SwapSearch {
       SeriesKey series, NavigableMap<Long, Overwrite> overwrites, Receiver there)
       throws StatusException {
     DigestPart part = part(series);
-    TimeSpan span = new TimeSpan(overwrites.firstKey(), overwrites.lastKey());
+    TimeRange span = new TimeRange(overwrites.firstKey(), overwrites.lastKey());
     // An ordinary correction at the receiver leaves both ends equal, which one hash shows.
     RangeHash ours = here.digest(DigestQuery.asAsked(part, List.of(span))).digests().get(0).hash();
     RangeHash theirs = there.ranges(List.of(new DigestSpans(part, List.of(span)))).get(0);

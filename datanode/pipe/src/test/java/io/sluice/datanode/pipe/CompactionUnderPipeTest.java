@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.PipeOperation;
-import io.sluice.storage.point.TimeRange;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.replica.LocalRegion;
 import java.time.Duration;

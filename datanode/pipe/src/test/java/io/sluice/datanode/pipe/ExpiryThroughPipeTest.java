@@ -7,10 +7,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.PipeOperation;
+import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.request.QuarantinedRange;
 import io.sluice.storage.point.SeriesSpec;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.region.compact.ExpiryPlan;
 import io.sluice.storage.region.compact.PipeFloor;
 import io.sluice.storage.region.entry.LogEntry;

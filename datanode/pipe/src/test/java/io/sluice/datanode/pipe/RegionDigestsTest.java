@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.RangeHash;
-import io.sluice.common.sync.digest.TimeSpan;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.request.DigestRequest;
 import io.sluice.storage.digest.DigestAnswer;
@@ -39,7 +39,7 @@ class RegionDigestsTest {
 
   private static final DigestPart PART =
       new DigestPart("root.a.d", List.of("s0", "s1", "s2", "s3", "s4", "s5", "s6", "s7", "t"));
-  private static final TimeSpan ALL = new TimeSpan(Long.MIN_VALUE, Long.MAX_VALUE);
+  private static final TimeRange ALL = new TimeRange(Long.MIN_VALUE, Long.MAX_VALUE);
 
   @TempDir Path folder;
 
@@ -92,7 +92,7 @@ class RegionDigestsTest {
     return node.clusterRegions.regionOf("root.a.d").ask(new DigestRequest(query));
   }
 
-  private static List<RangeHash> hashes(PipeNode node, List<TimeSpan> spans) throws Exception {
+  private static List<RangeHash> hashes(PipeNode node, List<TimeRange> spans) throws Exception {
     DigestAnswer answer = digest(node, DigestQuery.asAsked(PART, spans));
     assertThat(answer.complete()).isTrue();
     return answer.digests().stream().map(SpanDigest::hash).toList();
@@ -112,7 +112,7 @@ class RegionDigestsTest {
           new LogEntry.CreateSeries(List.of(series("root.a.d", "t", TSDataType.INT64)), false),
           "root.a.d");
       DigestAnswer cuts = digest(one, DigestQuery.everyRows(PART, ALL, 37));
-      List<TimeSpan> spans = cuts.digests().stream().map(SpanDigest::span).toList();
+      List<TimeRange> spans = cuts.digests().stream().map(SpanDigest::span).toList();
       assertThat(spans.get(0).first()).isEqualTo(Long.MIN_VALUE);
       assertThat(spans.get(spans.size() - 1).last()).isEqualTo(Long.MAX_VALUE);
       assertThat(cuts.digests().stream().mapToLong(cut -> cut.hash().rows()).sum())
@@ -130,7 +130,7 @@ class RegionDigestsTest {
       PipeNode node,
       List<LogEntry.Row> rows,
       Random random,
-      List<TimeSpan> spans,
+      List<TimeRange> spans,
       List<RangeHash> whole)
       throws Exception {
     for (int i = 0; i < 20; i++) {
@@ -160,7 +160,7 @@ class RegionDigestsTest {
       DigestPart nothing = new DigestPart("root.a.x", List.of("s0"));
       assertThat(digest(one, DigestQuery.asAsked(nothing, List.of(ALL))).digests())
           .containsExactly(new SpanDigest(ALL, RangeHash.NONE));
-      TimeSpan empty = new TimeSpan(1_000, 2_000);
+      TimeRange empty = new TimeRange(1_000, 2_000);
       assertThat(hashes(one, List.of(empty))).containsExactly(RangeHash.NONE);
       assertThat(digest(one, DigestQuery.rows(nothing, ALL)).digests()).isEmpty();
     }

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.PipeOperation;
+import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.WallClock;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.region.entry.LogEntry;
 import java.time.Duration;
 import java.util.List;

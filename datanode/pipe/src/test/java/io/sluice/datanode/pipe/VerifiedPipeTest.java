@@ -12,17 +12,16 @@ import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.digest.RangeHash;
 import io.sluice.common.sync.digest.RowPage;
-import io.sluice.common.sync.digest.TimeSpan;
 import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.verify.PipeVerifier;
 import io.sluice.datanode.verify.Receiver;
 import io.sluice.datanode.verify.RegionReport;
 import io.sluice.datanode.verify.RowDifference;
 import io.sluice.datanode.verify.RowsFiles;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
@@ -307,7 +306,7 @@ class VerifiedPipeTest extends ConnectedClusters {
     }
 
     @Override
-    public RowPage rows(DigestPart part, TimeSpan span) throws StatusException {
+    public RowPage rows(DigestPart part, TimeRange span) throws StatusException {
       return real.rows(part, span);
     }
 

@@ -6,9 +6,9 @@ import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.digest.RangeHash;
 import io.sluice.common.sync.digest.RowDigest;
 import io.sluice.common.sync.digest.RowPage;
-import io.sluice.common.sync.digest.TimeSpan;
 import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.digest.DigestAnswer;
 import io.sluice.storage.digest.DigestQuery;
 import io.sluice.storage.digest.SpanDigest;
@@ -38,7 +38,7 @@ final class MapSide implements Here, Receiver {
     return devices.computeIfAbsent(name, key -> new TreeMap<>());
   }
 
-  private NavigableMap<Long, Long> within(DigestPart part, TimeSpan span) {
+  private NavigableMap<Long, Long> within(DigestPart part, TimeRange span) {
     return device(part.device()).subMap(span.first(), true, span.last(), true);
   }
 
@@ -55,7 +55,7 @@ final class MapSide implements Here, Receiver {
 
   @Override
   public DigestAnswer digest(DigestQuery query) {
-    TimeSpan span = query.spans().get(0);
+    TimeRange span = query.spans().get(0);
     NavigableMap<Long, Long> rows = new TreeMap<>(within(query.part(), span));
     if (query.withoutOrigin() != null) {
       rows.entrySet()
@@ -69,7 +69,7 @@ final class MapSide implements Here, Receiver {
           if (digests.size() == PAGE_ROWS) {
             return new DigestAnswer(digests, false);
           }
-          TimeSpan one = new TimeSpan(row.getKey(), row.getKey());
+          TimeRange one = new TimeRange(row.getKey(), row.getKey());
           digests.add(new SpanDigest(one, new RangeHash(1, row.getValue(), 0)));
         }
       }
@@ -78,7 +78,7 @@ final class MapSide implements Here, Receiver {
         NavigableMap<Long, Long> cut = new TreeMap<>();
         for (Map.Entry<Long, Long> row : rows.entrySet()) {
           if (cut.size() == query.rowsPerCut()) {
-            digests.add(new SpanDigest(new TimeSpan(from, cut.lastKey()), hash(cut)));
+            digests.add(new SpanDigest(new TimeRange(from, cut.lastKey()), hash(cut)));
             from = cut.lastKey() + 1;
             cut.clear();
             if (digests.size() == ANSWER_CUTS) {
@@ -87,7 +87,7 @@ final class MapSide implements Here, Receiver {
           }
           cut.put(row.getKey(), row.getValue());
         }
-        digests.add(new SpanDigest(new TimeSpan(from, span.last()), hash(cut)));
+        digests.add(new SpanDigest(new TimeRange(from, span.last()), hash(cut)));
       }
     }
     return new DigestAnswer(digests, true);
@@ -108,7 +108,7 @@ final class MapSide implements Here, Receiver {
     List<RangeHash> hashes = new ArrayList<>();
     int asked = 0;
     for (DigestSpans part : parts) {
-      for (TimeSpan span : part.spans()) {
+      for (TimeRange span : part.spans()) {
         asked++;
         if (hashes.size() < ANSWER_CUTS) {
           hashes.add(hash(within(part.part(), span)));
@@ -123,7 +123,7 @@ final class MapSide implements Here, Receiver {
   }
 
   @Override
-  public RowPage rows(DigestPart part, TimeSpan span) {
+  public RowPage rows(DigestPart part, TimeRange span) {
     List<RowDigest> page =
         within(part, span).entrySet().stream()
             .limit(PAGE_ROWS)

@@ -3,7 +3,7 @@ package io.sluice.datanode.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.sync.digest.DigestPart;
-import io.sluice.common.sync.digest.TimeSpan;
+import io.sluice.common.time.TimeRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * equal cut; the confirmation ignores local changes between its reads.
  */
 class RegionComparisonTest {
-  private static final TimeSpan SENT = new TimeSpan(0, Long.MAX_VALUE);
+  private static final TimeRange SENT = new TimeRange(0, Long.MAX_VALUE);
 
   private final MapSide here = new MapSide();
   private final MapSide there = new MapSide();
@@ -44,7 +44,7 @@ class RegionComparisonTest {
   }
 
   private static RowDifference one(String device, long time, int missing, int changed, int extra) {
-    TimeSpan span = new TimeSpan(time, time);
+    TimeRange span = new TimeRange(time, time);
     return new RowDifference(part(device), span, missing, changed, extra, true);
   }
 
@@ -75,7 +75,7 @@ class RegionComparisonTest {
     there.device("b").clear();
     assertThat(found())
         .containsExactly(
-            new RowDifference(part("b"), new TimeSpan(0, 2_999_990), 300_000, 0, 0, true));
+            new RowDifference(part("b"), new TimeRange(0, 2_999_990), 300_000, 0, 0, true));
     assertThat(there.rowsAsked).isZero();
   }
 
@@ -137,7 +137,7 @@ class RegionComparisonTest {
         open =
             new RowDifference(
                 part(device),
-                new TimeSpan(open == null ? time : open.span().first(), time),
+                new TimeRange(open == null ? time : open.span().first(), time),
                 missing + (open == null ? 0 : open.missing()),
                 1 - missing - extra + (open == null ? 0 : open.changed()),
                 extra + (open == null ? 0 : open.extra()),
@@ -206,7 +206,7 @@ class RegionComparisonTest {
     both("b", 30_000);
     there.device("a").clear();
     List<RowDifference> found = new ArrayList<>(found());
-    found.add(new RowDifference(part("b"), new TimeSpan(0, Long.MAX_VALUE), 0, 1, 0, false));
+    found.add(new RowDifference(part("b"), new TimeRange(0, Long.MAX_VALUE), 0, 1, 0, false));
     there.device("b").put(5L, 5L);
     List<RowDifference> confirmed =
         Confirmation.of(found, here, there).confirmed(() -> Long.MIN_VALUE);

@@ -2,6 +2,7 @@ package io.sluice.datanode.query;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.operator.RowsByTags;
 import io.sluice.datanode.query.operator.SortColumn;
 import io.sluice.datanode.query.plan.AggregateCalls;
@@ -15,7 +16,6 @@ import io.sluice.sql.expression.Expression;
 import io.sluice.sql.expression.ExpressionText;
 import io.sluice.sql.statement.GroupBy;
 import io.sluice.sql.statement.Select;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.RowBlocks;
 import java.time.ZoneId;

@@ -1,5 +1,6 @@
 package io.sluice.datanode.query;
 
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.plan.AggregateCalls;
 import io.sluice.datanode.query.plan.SelectedSeries;
 import io.sluice.datanode.result.ResultTable;
@@ -11,7 +12,6 @@ import io.sluice.sql.statement.GroupBy;
 import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.Slice;
 import io.sluice.sql.statement.SortKey;
-import io.sluice.sql.statement.TimeBounds;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -58,9 +58,9 @@ final class Explanation {
   }
 
   private String times() {
-    TimeBounds times = select.times();
-    return (times.firstMs() == Long.MIN_VALUE ? "" : ", from " + times.firstMs())
-        + (times.lastMs() == Long.MAX_VALUE ? "" : ", to " + times.lastMs());
+    TimeRange times = select.times();
+    return (times.first() == Long.MIN_VALUE ? "" : ", from " + times.first())
+        + (times.last() == Long.MAX_VALUE ? "" : ", to " + times.last());
   }
 
   private void operators(int columns) {

@@ -2,6 +2,7 @@ package io.sluice.datanode.query;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.operator.FilteredRows;
 import io.sluice.datanode.query.operator.SortColumn;
@@ -15,7 +16,6 @@ import io.sluice.sql.expression.Expression;
 import io.sluice.sql.expression.ExpressionText;
 import io.sluice.sql.statement.SortKey;
 import io.sluice.storage.point.SeriesInfo;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.read.NoRows;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.ScanRequest;

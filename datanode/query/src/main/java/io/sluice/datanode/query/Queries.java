@@ -2,6 +2,7 @@ package io.sluice.datanode.query;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.operator.SortColumn;
 import io.sluice.datanode.query.plan.ColumnOrder;
 import io.sluice.datanode.query.plan.ScanPlan;
@@ -12,7 +13,6 @@ import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.statement.Select;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.RowBlocks;
 import java.time.ZoneId;
@@ -85,7 +85,7 @@ public final class Queries {
     List<SortColumn> keys = LastPoints.order(select.orderBy());
     // There is one row per series, so further keys have no effect, and series are read in order.
     boolean bySeries = !keys.isEmpty() && keys.get(0).column() == LastPoints.SERIES;
-    TimeRange times = new TimeRange(select.times().firstMs(), select.times().lastMs());
+    TimeRange times = select.times();
     boolean descending = bySeries && keys.get(0).descending();
     StatementResult.Rows rows = last(patterns, times, select.where(), descending, memory);
     List<TSDataType> types = rows.columns().stream().map(ResultColumn::type).toList();

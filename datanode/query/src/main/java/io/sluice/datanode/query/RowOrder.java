@@ -2,6 +2,7 @@ package io.sluice.datanode.query;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.expression.InputColumn;
 import io.sluice.datanode.query.operator.LinearFilled;
@@ -17,8 +18,6 @@ import io.sluice.sql.statement.Fill;
 import io.sluice.sql.statement.GroupBy;
 import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.Slice;
-import io.sluice.sql.statement.TimeBounds;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.read.NoRows;
 import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.RowBlocks;
@@ -106,11 +105,9 @@ final class RowOrder {
    * The times that are read: those of the WHERE, and only those within windows if there are any.
    */
   static TimeRange times(Select select) {
-    TimeBounds times =
-        select.groupBy().rows() instanceof GroupBy.Windows windows
-            ? select.times().intersect(windows.times())
-            : select.times();
-    return new TimeRange(times.firstMs(), times.lastMs());
+    return select.groupBy().rows() instanceof GroupBy.Windows windows
+        ? select.times().intersect(windows.times())
+        : select.times();
   }
 
   /** The type that clients see for a column without values. */

@@ -1,7 +1,7 @@
 package io.sluice.datanode.replication;
 
 import io.sluice.common.file.DurableFiles;
-import io.sluice.storage.point.TimeRange;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.tsfile.write.SealedFileWriter;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;

@@ -1,10 +1,10 @@
 package io.sluice.storage.read.series;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.DeletedRanges;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.tsfile.read.ChunkPages;
 import io.sluice.storage.tsfile.read.ChunkSpan;
 import io.sluice.storage.tsfile.read.FileKey;

@@ -1,7 +1,7 @@
 package io.sluice.storage.read.series;
 
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.PointBatch;
-import io.sluice.storage.point.TimeRange;
 
 /**
  * The order in which rows are read. It maps time stamps to keys that always ascend, so that merging

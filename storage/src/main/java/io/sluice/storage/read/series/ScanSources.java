@@ -1,9 +1,9 @@
 package io.sluice.storage.read.series;
 
 import io.sluice.common.sync.Route;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.DeletedRanges;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.tsfile.read.FileKey;

@@ -1,8 +1,8 @@
 package io.sluice.storage.region.compact;
 
 import io.sluice.common.sync.Route;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.region.RegionView.Hidden;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.entry.LogEntry;

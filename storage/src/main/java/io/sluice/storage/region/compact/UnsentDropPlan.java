@@ -1,6 +1,6 @@
 package io.sluice.storage.region.compact;
 
-import io.sluice.storage.point.TimeRange;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.UnsentDrop;
 import io.sluice.storage.region.entry.LogEntry;

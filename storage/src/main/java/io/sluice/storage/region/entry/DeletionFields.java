@@ -1,6 +1,6 @@
 package io.sluice.storage.region.entry;
 
-import io.sluice.storage.point.TimeRange;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.Deletion;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package io.sluice.storage.region.entry;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.SeriesConflict;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesSpec;
-import io.sluice.storage.point.TimeRange;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;

@@ -1,7 +1,7 @@
 package io.sluice.storage.region.manifest;
 
 import io.sluice.common.sync.Route;
-import io.sluice.storage.point.TimeRange;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.entry.EntryFields;
 import java.io.DataOutputStream;

@@ -1,7 +1,7 @@
 package io.sluice.storage.region.store;
 
 import io.sluice.common.sync.Route;
-import io.sluice.storage.point.TimeRange;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.DurableImage;
 import io.sluice.storage.region.RegionRefusedException;

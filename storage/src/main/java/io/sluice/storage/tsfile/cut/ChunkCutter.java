@@ -1,9 +1,9 @@
 package io.sluice.storage.tsfile.cut;
 
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.DeletedRanges;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.tsfile.DeviceIds;
 import io.sluice.storage.tsfile.read.DeviceIndex;
 import io.sluice.storage.tsfile.read.OpenTsFile;

@@ -1,8 +1,8 @@
 package io.sluice.storage.tsfile.merge;
 
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.tsfile.read.FileKey;
 import io.sluice.storage.tsfile.write.SealedFileWriter;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.sluice.storage.tsfile.merge;
 
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.DeletedRanges;
 import io.sluice.storage.point.PointBatch;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.tsfile.read.ChunkFacts;
 import io.sluice.storage.tsfile.read.ChunkLayout;
 import io.sluice.storage.tsfile.read.OpenTsFile;

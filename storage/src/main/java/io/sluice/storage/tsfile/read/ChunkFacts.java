@@ -1,6 +1,6 @@
 package io.sluice.storage.tsfile.read;
 
-import io.sluice.storage.point.TimeRange;
+import io.sluice.common.time.TimeRange;
 import org.apache.tsfile.file.metadata.IChunkMetadata;
 
 /**

@@ -1,8 +1,8 @@
 package io.sluice.storage.tsfile.read;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.PointBatch;
-import io.sluice.storage.point.TimeRange;
 
 /** The pages of one chunk that hold points, by ascending time. Not thread-safe. */
 public final class ChunkPages {

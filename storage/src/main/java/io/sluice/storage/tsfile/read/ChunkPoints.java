@@ -1,8 +1,8 @@
 package io.sluice.storage.tsfile.read;
 
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.DeletedRanges;
 import io.sluice.storage.point.PointBatch;
-import io.sluice.storage.point.TimeRange;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

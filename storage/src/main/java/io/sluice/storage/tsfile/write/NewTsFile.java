@@ -1,6 +1,6 @@
 package io.sluice.storage.tsfile.write;
 
-import io.sluice.storage.point.TimeRange;
+import io.sluice.common.time.TimeRange;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileAlreadyExistsException;

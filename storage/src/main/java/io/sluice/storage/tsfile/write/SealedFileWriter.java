@@ -1,8 +1,8 @@
 package io.sluice.storage.tsfile.write;
 
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesSpec;
-import io.sluice.storage.point.TimeRange;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Iterator;

@@ -3,8 +3,8 @@ package io.sluice.storage.region.image;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.sync.Route;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.region.RegionView.Hidden;
 import java.util.ArrayList;
 import java.util.List;

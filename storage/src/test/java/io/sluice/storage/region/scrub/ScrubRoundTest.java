@@ -3,7 +3,7 @@ package io.sluice.storage.region.scrub;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.sync.Route;
-import io.sluice.storage.point.TimeRange;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.scrub.ScrubRound.Next;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.AppliedPosition;
-import io.sluice.storage.point.TimeRange;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.ApplyResult.Applied;
 import io.sluice.storage.region.DurableImage;
 import io.sluice.storage.region.SealedFile;

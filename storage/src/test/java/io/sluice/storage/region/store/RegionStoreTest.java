@@ -9,9 +9,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.sync.EpochHistory;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.ApplyResult.Applied;
 import io.sluice.storage.region.ApplyResult.Refused;

@@ -9,7 +9,7 @@ import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
-import io.sluice.storage.point.TimeRange;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.entry.LogEntry.LoadFile;

@@ -3,9 +3,9 @@ package io.sluice.storage.tsfile.cut;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.file.DurableFiles;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.tsfile.read.IndexCheck;
 import io.sluice.storage.tsfile.write.LibraryReads;
 import io.sluice.storage.tsfile.write.RandomDevices;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.file.DurableFiles;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.tsfile.merge.SealedFileMerger.CalledOffException;
 import io.sluice.storage.tsfile.merge.SealedFileMerger.Input;
 import io.sluice.storage.tsfile.read.CorruptFileException;

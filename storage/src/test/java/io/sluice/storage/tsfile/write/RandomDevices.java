@@ -1,10 +1,10 @@
 package io.sluice.storage.tsfile.write;
 
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
-import io.sluice.storage.point.TimeRange;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -4,7 +4,7 @@ import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.digest.RangeHash;
 import io.sluice.common.sync.digest.RowPage;
-import io.sluice.common.sync.digest.TimeSpan;
+import io.sluice.common.time.TimeRange;
 import java.util.List;
 
 /** What the receiving cluster holds, in hashes. Calls may block. Thread-safe. */
@@ -15,5 +15,5 @@ public interface TargetDigests {
   List<RangeHash> ranges(List<DigestSpans> parts) throws TargetUnavailableException;
 
   /** The span's first rows, {@link io.sluice.common.sync.digest.DigestLimits#PAGE_ROWS_MAX}. */
-  RowPage rows(DigestPart part, TimeSpan span) throws TargetUnavailableException;
+  RowPage rows(DigestPart part, TimeRange span) throws TargetUnavailableException;
 }

@@ -11,8 +11,8 @@ import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.digest.RangeHash;
 import io.sluice.common.sync.digest.RowDigest;
 import io.sluice.common.sync.digest.RowPage;
-import io.sluice.common.sync.digest.TimeSpan;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.time.TimeRange;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -191,7 +191,7 @@ public final class FakeTargetCluster implements TargetCluster, ChangesetSplitter
       }
 
       @Override
-      public RowPage rows(DigestPart part, TimeSpan span) {
+      public RowPage rows(DigestPart part, TimeRange span) {
         return new RowPage(
             List.of(new RowDigest(span.first(), 1), new RowDigest(span.last(), 2)), true);
       }

@@ -2,9 +2,9 @@ package io.sluice.datanode.statement.load;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.statement.schema.LegalPath;
 import io.sluice.storage.point.DeletedRanges;
-import io.sluice.storage.point.TimeRange;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

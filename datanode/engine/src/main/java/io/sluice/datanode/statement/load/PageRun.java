@@ -1,9 +1,9 @@
 package io.sluice.datanode.statement.load;
 
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.DeletedRanges;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.tsfile.read.ChunkLayout;
 import io.sluice.storage.tsfile.read.ChunkPoints;
 import io.sluice.storage.tsfile.read.OpenTsFile;

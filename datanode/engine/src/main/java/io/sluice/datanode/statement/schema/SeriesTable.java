@@ -2,6 +2,7 @@ package io.sluice.datanode.statement.schema;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.sql.statement.SeriesStatement;
@@ -9,7 +10,6 @@ import io.sluice.sql.statement.SeriesStatement.Order;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesProperties;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.ScanRequest;
 import java.util.ArrayList;

@@ -2,12 +2,12 @@ package io.sluice.datanode.query.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.datanode.statement.FakeCluster;
 import io.sluice.datanode.statement.StatementContext;
 import io.sluice.datanode.statement.StatementExecutor;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.ScanRequest;
 import java.time.ZoneOffset;

@@ -8,7 +8,7 @@ import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.digest.RangeHash;
 import io.sluice.common.sync.digest.RowDigest;
 import io.sluice.common.sync.digest.RowPage;
-import io.sluice.common.sync.digest.TimeSpan;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.request.DigestRequest;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.storage.digest.DigestAnswer;
@@ -40,7 +40,7 @@ final class CatalogDigests implements TargetDigests {
     List<RangeHash> hashes = new ArrayList<>();
     long pointsAtMost = 0;
     for (DigestSpans part : parts) {
-      List<TimeSpan> spans = unexpired(part.part(), part.spans());
+      List<TimeRange> spans = unexpired(part.part(), part.spans());
       hashes.addAll(Collections.nCopies(part.spans().size() - spans.size(), RangeHash.NONE));
       if (spans.isEmpty()) {
         continue;
@@ -63,19 +63,19 @@ final class CatalogDigests implements TargetDigests {
   }
 
   @Override
-  public RowPage rows(DigestPart part, TimeSpan span) throws TargetUnavailableException {
-    List<TimeSpan> spans = unexpired(part, List.of(span));
+  public RowPage rows(DigestPart part, TimeRange span) throws TargetUnavailableException {
+    List<TimeRange> spans = unexpired(part, List.of(span));
     Optional<DigestAnswer> answer =
         spans.isEmpty() ? Optional.empty() : ask(DigestQuery.rows(part, spans.get(0)));
     return answer.map(CatalogDigests::page).orElse(new RowPage(List.of(), true));
   }
 
   /** Removes the expired times from ascending spans, so that only leading spans can vanish. */
-  private List<TimeSpan> unexpired(DigestPart part, List<TimeSpan> spans) {
+  private List<TimeRange> unexpired(DigestPart part, List<TimeRange> spans) {
     long firstMs = regions.firstShownMs(part.device());
     return spans.stream()
         .filter(span -> span.last() >= firstMs)
-        .map(span -> new TimeSpan(Math.max(span.first(), firstMs), span.last()))
+        .map(span -> new TimeRange(Math.max(span.first(), firstMs), span.last()))
         .toList();
   }
 

@@ -1,9 +1,9 @@
 package io.sluice.datanode.pipe.outgoing;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.read.RegionReader;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.ScanRequest;

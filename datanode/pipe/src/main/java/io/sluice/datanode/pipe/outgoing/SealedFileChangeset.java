@@ -1,8 +1,8 @@
 package io.sluice.datanode.pipe.outgoing;
 
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;

@@ -3,7 +3,7 @@ package io.sluice.datanode.pipe.outgoing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sluice.storage.point.TimeRange;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.Deletion;
 import java.io.IOException;
 import java.util.Arrays;

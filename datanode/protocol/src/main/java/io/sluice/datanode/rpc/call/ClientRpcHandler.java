@@ -1,10 +1,10 @@
 package io.sluice.datanode.rpc.call;
 
 import io.sluice.common.status.StatusCode;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.rpc.call.QueryCalls.Form;
 import io.sluice.datanode.session.SessionSchema;
 import io.sluice.datanode.statement.schema.SeriesDefinitions;
-import io.sluice.storage.point.TimeRange;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -70,7 +70,7 @@ public final class RowsByTime extends RowsOver {
     long paneMs = common(stepMs, lengthMs);
     return Math.max(stepMs, lengthMs) / paneMs > PANES_MAX
         ? null
-        : new Panes(windows.times().firstMs(), paneMs);
+        : new Panes(windows.times().first(), paneMs);
   }
 
   /**
@@ -79,7 +79,7 @@ public final class RowsByTime extends RowsOver {
    */
   private static Panes ofMonths(GroupBy.Windows windows, ZoneId zone) {
     TimeWindows all = new TimeWindows(windows, zone);
-    long originMs = windows.times().firstMs();
+    long originMs = windows.times().first();
     long longestMs = 1;
     long paneMs = 0;
     for (int i = 0; all.hasNext(); i++) {
@@ -88,7 +88,7 @@ public final class RowsByTime extends RowsOver {
       }
       TimeWindow window = all.next();
       paneMs = common(paneMs, window.firstMs() - originMs);
-      if (window.lastMs() < windows.times().lastMs()) {
+      if (window.lastMs() < windows.times().last()) {
         paneMs = common(paneMs, window.lastMs() + 1 - originMs);
       }
       longestMs = Math.max(longestMs, window.lastMs() - window.firstMs());

@@ -41,8 +41,7 @@ final class TimeWindows implements Iterator<TimeWindow> {
   TimeWindows(GroupBy.Windows windows, ZoneId zone) {
     this.windows = windows;
     this.zone = zone;
-    this.originMs =
-        windows.endsIncluded() ? windows.times().firstMs() - 1 : windows.times().firstMs();
+    this.originMs = windows.endsIncluded() ? windows.times().first() - 1 : windows.times().first();
     this.next = windows.times().empty() ? null : at(0);
   }
 
@@ -52,7 +51,7 @@ final class TimeWindows implements Iterator<TimeWindow> {
   static void check(GroupBy.Windows windows) throws StatusException {
     double stepMs = (double) windows.step().months() * MONTH_MS_MIN + windows.step().millis();
     double lengthMs = (double) windows.length().months() * MONTH_MS_MAX + windows.length().millis();
-    double spanMs = (double) windows.times().lastMs() - windows.times().firstMs();
+    double spanMs = (double) windows.times().last() - windows.times().first();
     if (spanMs / stepMs > WINDOWS_MAX || Math.min(lengthMs, spanMs) / stepMs > OVERLAPPING_MAX) {
       throw new StatusException(
           StatusCode.SEMANTIC_ERROR,
@@ -68,7 +67,7 @@ final class TimeWindows implements Iterator<TimeWindow> {
         windows.step().months() == 0
             ? later(startMs, 0, windows.step(), 1, windows.length())
             : later(originMs, window, windows.step(), 1, windows.length());
-    long lastMs = windows.times().lastMs();
+    long lastMs = windows.times().last();
     if (windows.endsIncluded()) {
       return startMs >= lastMs
           ? null

@@ -1,9 +1,9 @@
 package io.sluice.datanode.query.plan;
 
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.user.UserFunctions;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.statement.GroupBy;
-import io.sluice.storage.point.TimeRange;
 import java.time.ZoneId;
 import java.util.List;
 

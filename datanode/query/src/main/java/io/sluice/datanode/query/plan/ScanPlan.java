@@ -1,10 +1,10 @@
 package io.sluice.datanode.query.plan;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.read.MergedRows;
 import io.sluice.storage.read.NoRows;
 import io.sluice.storage.read.ReadOptions;

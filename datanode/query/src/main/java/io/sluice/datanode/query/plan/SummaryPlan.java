@@ -1,12 +1,12 @@
 package io.sluice.datanode.query.plan;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.aggregate.StatisticAggregate;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.expression.InputColumn;
 import io.sluice.datanode.query.operator.Groups;
 import io.sluice.sql.expression.Expression;
-import io.sluice.storage.point.TimeRange;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.series.Panes;
 import io.sluice.storage.read.series.Statistic;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Source;
-import io.sluice.storage.point.TimeRange;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.NoPeers;
 import io.sluice.storage.region.entry.LogEntry.LoadFile;
 import java.io.IOException;

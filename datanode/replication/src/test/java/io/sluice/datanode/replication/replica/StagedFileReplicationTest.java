@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Source;
-import io.sluice.storage.point.TimeRange;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.NoPeers;
 import io.sluice.storage.region.entry.LogEntry;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.sluice.storage.point;
+package io.sluice.common.time;
 
 /**
  * Time stamps from {@code first} to {@code last}, both inclusive (Long.MAX_VALUE is a legal time
@@ -6,6 +6,7 @@ package io.sluice.storage.point;
  */
 public record TimeRange(long first, long last) {
   public static final TimeRange ALL = new TimeRange(Long.MIN_VALUE, Long.MAX_VALUE);
+  public static final TimeRange NONE = new TimeRange(Long.MAX_VALUE, Long.MIN_VALUE);
 
   public boolean empty() {
     return first > last;
