@@ -1,6 +1,7 @@
 package io.sluice.confignode;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.common.config.HostPort;
 import io.sluice.common.credential.Verifier;
 import io.sluice.common.net.InternalServer;
 import io.sluice.common.node.NodeConfiguration;
@@ -10,7 +11,6 @@ import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.confignode.NodeFolder.NodeIdentity;
 import io.sluice.confignode.core.command.NodeCommand;
-import io.sluice.confignode.core.metadata.Address;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.core.statement.MilestoneListener;
@@ -180,7 +180,7 @@ public final class ConfigNode implements AutoCloseable {
 
   private boolean foundsCluster() {
     return options.seeds().isEmpty()
-        || options.seeds().get(0).equals(new Address(options.host(), server.port()));
+        || options.seeds().get(0).equals(new HostPort(options.host(), server.port()));
   }
 
   /** The port of the options, else the one kept, else a free one; checked to be free. */
@@ -214,7 +214,7 @@ public final class ConfigNode implements AutoCloseable {
 
   private ConfigNodeMember member(int id, int raftPort) {
     return new ConfigNodeMember(
-        id, new Address(options.host(), server.port()), new Address(options.host(), raftPort));
+        id, new HostPort(options.host(), server.port()), new HostPort(options.host(), raftPort));
   }
 
   private Leading startGroup(NodeFolder folder, int raftPort) throws IOException {
@@ -327,8 +327,8 @@ public final class ConfigNode implements AutoCloseable {
   }
 
   /** Where the Thrift service listens. */
-  public Address internal() {
-    return new Address(options.host(), server.port());
+  public HostPort internal() {
+    return new HostPort(options.host(), server.port());
   }
 
   public int nodeId() {

@@ -1,7 +1,7 @@
 package io.sluice.confignode;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.net.NodeTls;
-import io.sluice.confignode.core.metadata.Address;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -27,7 +27,7 @@ public record ConfigNodeOptions(
     String host,
     int internalPort,
     int raftPort,
-    List<Address> seeds,
+    List<HostPort> seeds,
     int seriesSlotNum,
     int dataReplicationFactor,
     double diskSpaceWarningThreshold,
@@ -54,7 +54,7 @@ public record ConfigNodeOptions(
         NodeTls.OFF);
   }
 
-  public ConfigNodeOptions withSeeds(List<Address> newSeeds) {
+  public ConfigNodeOptions withSeeds(List<HostPort> newSeeds) {
     return new ConfigNodeOptions(
         folder,
         clusterName,

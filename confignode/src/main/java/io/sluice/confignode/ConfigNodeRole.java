@@ -1,6 +1,5 @@
 package io.sluice.confignode;
 
-import io.sluice.common.config.HostPort;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.file.FileTrouble;
@@ -14,7 +13,6 @@ import io.sluice.common.node.NodeRole;
 import io.sluice.common.node.NodeStartException;
 import io.sluice.common.node.Reconfiguration;
 import io.sluice.confignode.ConfigNodeOptions.Tuning;
-import io.sluice.confignode.core.metadata.Address;
 import java.io.IOException;
 import java.util.List;
 
@@ -72,7 +70,7 @@ public final class ConfigNodeRole implements NodeRole {
         settings.get(Parameters.CN_INTERNAL_ADDRESS),
         settings.get(Parameters.CN_INTERNAL_PORT),
         settings.get(Parameters.CN_CONSENSUS_PORT),
-        addresses(settings.get(Parameters.CN_TARGETS)),
+        settings.get(Parameters.CN_TARGETS),
         settings.get(Parameters.SERIES_SLOT_NUM),
         settings.get(Parameters.DATA_REPLICATION_FACTOR),
         settings.get(Parameters.DISK_FREE_MIN),
@@ -80,10 +78,6 @@ public final class ConfigNodeRole implements NodeRole {
             settings.get(Parameters.HEARTBEAT_INTERVAL_MS),
             settings.get(Parameters.UNKNOWN_AFTER_MS)),
         tls);
-  }
-
-  private static List<Address> addresses(List<HostPort> endpoints) {
-    return endpoints.stream().map(each -> new Address(each.host(), each.port())).toList();
   }
 
   private record Running(ConfigNode node, MetricsEndpoint metrics, ClusterCertificates certificates)

@@ -1,5 +1,6 @@
 package io.sluice.confignode;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.net.InternalClients;
 import io.sluice.common.net.NodeTls;
@@ -10,7 +11,6 @@ import io.sluice.common.rpc.RegisterConfigNodeReq;
 import io.sluice.common.rpc.RegisterConfigNodeResp;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.time.MonotonicClock;
-import io.sluice.confignode.core.metadata.Address;
 import io.sluice.confignode.thrift.ImageConverter;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -48,7 +48,7 @@ final class Joining implements AutoCloseable {
    * @throws IOException in one readable line: nobody led in time
    */
   Joined register(
-      List<Address> nodes,
+      List<HostPort> nodes,
       String clusterName,
       ConfigNodeLocation self,
       UUID clusterId,

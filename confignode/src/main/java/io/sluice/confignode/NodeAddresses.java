@@ -1,7 +1,7 @@
 package io.sluice.confignode;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.time.MonotonicClock;
-import io.sluice.confignode.core.metadata.Address;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.raft.MetadataGroup;
 import io.sluice.confignode.thrift.ImageConverter;
@@ -83,7 +83,7 @@ final class NodeAddresses {
 
   /** False when no leader heard it. */
   private boolean told(Joining joining) throws RegistrationRefusedException, InterruptedException {
-    Set<Address> nodes = new LinkedHashSet<>();
+    Set<HostPort> nodes = new LinkedHashSet<>();
     nodes.add(self.internal());
     group.image().nodes().configNodes().values().forEach(node -> nodes.add(node.internal()));
     nodes.addAll(options.seeds());

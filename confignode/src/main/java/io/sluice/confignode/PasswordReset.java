@@ -1,5 +1,6 @@
 package io.sluice.confignode;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.credential.Verifier;
 import io.sluice.common.net.InternalClients;
 import io.sluice.common.net.NodeTls;
@@ -8,7 +9,6 @@ import io.sluice.common.rpc.Status;
 import io.sluice.common.rpc.UserInfo;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.thread.DaemonThreads;
-import io.sluice.confignode.core.metadata.Address;
 import io.sluice.confignode.core.metadata.User;
 import io.sluice.confignode.thrift.ImageConverter;
 import io.sluice.confignode.thrift.UserConverter;
@@ -29,7 +29,7 @@ final class PasswordReset implements AutoCloseable {
 
   private final PasswordResetFile file;
   private final UserInfo root;
-  private final Address self;
+  private final HostPort self;
   private final InternalClients<ConfigNodeService.Client> clients;
   private final Thread thread;
 
@@ -38,7 +38,7 @@ final class PasswordReset implements AutoCloseable {
    *
    * @param self this ConfigNode, which leads or names the leader
    */
-  PasswordReset(PasswordResetFile file, Verifier verifier, Address self, NodeTls tls) {
+  PasswordReset(PasswordResetFile file, Verifier verifier, HostPort self, NodeTls tls) {
     this.file = file;
     this.root = UserConverter.credentials(new User(User.ROOT, verifier));
     this.self = self;

@@ -3,8 +3,8 @@ package io.sluice.confignode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.rpc.PipeSinkInfo;
-import io.sluice.confignode.core.metadata.Address;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -70,7 +70,7 @@ class ConfigNodeKillTest {
       start();
       int round = kill;
       int after = 20 + random.nextInt(200);
-      try (TestClient client = new TestClient(new Address("127.0.0.1", port))) {
+      try (TestClient client = new TestClient(new HostPort("127.0.0.1", port))) {
         check(client, answered, seed);
         int count = answered.size() + after;
         Thread killer = new Thread(() -> killWhen(answered, count));
@@ -81,7 +81,7 @@ class ConfigNodeKillTest {
       assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
     }
     start();
-    try (TestClient client = new TestClient(new Address("127.0.0.1", port))) {
+    try (TestClient client = new TestClient(new HostPort("127.0.0.1", port))) {
       check(client, answered, seed);
     }
   }

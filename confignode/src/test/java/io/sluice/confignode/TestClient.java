@@ -1,5 +1,6 @@
 package io.sluice.confignode;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.net.InternalClients;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.rpc.ConfigNodeService;
@@ -10,7 +11,6 @@ import io.sluice.common.rpc.RegisterDataNodeReq;
 import io.sluice.common.rpc.RegisterDataNodeResp;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
-import io.sluice.confignode.core.metadata.Address;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.apache.thrift.TException;
@@ -23,11 +23,11 @@ final class TestClient implements AutoCloseable {
       new InternalClients<>(new ConfigNodeService.Client.Factory(), NodeTls.OFF, 5_000, 60_000);
   private volatile Endpoint node;
 
-  TestClient(Address node) {
+  TestClient(HostPort node) {
     ask(node);
   }
 
-  void ask(Address other) {
+  void ask(HostPort other) {
     node = new Endpoint(other.host(), other.port());
   }
 
@@ -40,7 +40,7 @@ final class TestClient implements AutoCloseable {
    * on a busy machine it may at any time.
    */
   Status atLeader(
-      Supplier<Address> leader, InternalClients.Call<ConfigNodeService.Client, Status> call)
+      Supplier<HostPort> leader, InternalClients.Call<ConfigNodeService.Client, Status> call)
       throws TException {
     long startNs = System.nanoTime();
     Status answer;
@@ -73,7 +73,7 @@ final class TestClient implements AutoCloseable {
    * By whoever leads. One that was deposed meanwhile may not know the outcome: it is asked for
    * again, and a sink that is there by then was made.
    */
-  Status createSink(String name, Supplier<Address> leader) throws TException {
+  Status createSink(String name, Supplier<HostPort> leader) throws TException {
     Status answer = atLeader(leader, c -> c.createPipeSink(sink(name)));
     if (answer.getCode() != StatusCode.INTERNAL_ERROR) {
       return answer;

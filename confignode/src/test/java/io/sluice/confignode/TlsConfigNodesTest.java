@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.common.config.HostPort;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.tls.StoreFile;
 import io.sluice.common.tls.TestAuthority;
 import io.sluice.common.tls.TlsIdentity;
-import io.sluice.confignode.core.metadata.Address;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -57,7 +57,7 @@ class TlsConfigNodesTest {
   }
 
   private ConfigNode start(String name, NodeTls tls) throws Exception {
-    List<Address> seeds = nodes.stream().map(ConfigNode::internal).toList();
+    List<HostPort> seeds = nodes.stream().map(ConfigNode::internal).toList();
     ConfigNode node =
         new ConfigNode(
             new ConfigNodeOptions(

@@ -1,12 +1,12 @@
 package io.sluice.failover;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.common.config.HostPort;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.confignode.ConfigNode;
 import io.sluice.confignode.ConfigNodeOptions;
-import io.sluice.confignode.core.metadata.Address;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
@@ -42,9 +42,9 @@ final class KilledConfigNode {
   public static void main(String[] arguments) throws Exception {
     Set<String> armed = ConcurrentHashMap.newKeySet();
     armed.addAll(List.of(System.getProperty(ARMED, "").split(",")));
-    List<Address> seeds =
+    List<HostPort> seeds =
         List.of(arguments).subList(2, arguments.length).stream()
-            .map(port -> new Address("127.0.0.1", Integer.parseInt(port)))
+            .map(port -> new HostPort("127.0.0.1", Integer.parseInt(port)))
             .toList();
     ConfigNode node =
         new ConfigNode(

@@ -1,12 +1,12 @@
 package io.sluice.failover;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.status.StatusException;
 import io.sluice.confignode.core.command.Command;
 import io.sluice.confignode.core.command.NodeCommand;
 import io.sluice.confignode.core.command.PipeCommand;
 import io.sluice.confignode.core.command.PipeRequest;
 import io.sluice.confignode.core.command.PipeSinkCommand;
-import io.sluice.confignode.core.metadata.Address;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.core.metadata.DataNodeMember;
@@ -101,11 +101,11 @@ final class Steps {
 
   private static ClusterImage ready(Operation operation) {
     Steps steps = new Steps(ClusterImage.EMPTY, false);
-    Address any = new Address("h", 1);
+    HostPort any = new HostPort("h", 1);
     steps.decide(
         new NodeCommand.FoundCluster(new UUID(1, 1), "edge", 1, new ConfigNodeMember(0, any, any)));
     for (int node : NODES) {
-      Address own = new Address("h", 10 + node);
+      HostPort own = new HostPort("h", 10 + node);
       steps.decide(
           new NodeCommand.RegisterDataNode(
               "edge", Optional.empty(), new DataNodeMember(NodeCommand.NO_ID, own, own, own)));

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
@@ -246,6 +247,7 @@ class LayersTest {
                 .or(
                     belongToAnyOf(
                         Frame.class,
+                        HostPort.class,
                         Refusal.class,
                         Opening.class,
                         LoadOutcome.class,

@@ -1,5 +1,6 @@
 package io.sluice.sim;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.rpc.PipeInfo;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
@@ -8,7 +9,6 @@ import io.sluice.confignode.core.command.NodeCommand;
 import io.sluice.confignode.core.command.PipeCommand;
 import io.sluice.confignode.core.command.PipeRequest;
 import io.sluice.confignode.core.command.PipeSinkCommand;
-import io.sluice.confignode.core.metadata.Address;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.core.metadata.DataNodeMember;
@@ -76,7 +76,7 @@ final class SimCluster {
             new UUID(1, 1),
             "edge",
             16,
-            new ConfigNodeMember(0, new Address("c", 1), new Address("c", 2))));
+            new ConfigNodeMember(0, new HostPort("c", 1), new HostPort("c", 2))));
     for (int i = 0; i < 3; i++) {
       join();
     }
@@ -103,9 +103,9 @@ final class SimCluster {
             Optional.empty(),
             new DataNodeMember(
                 NodeCommand.NO_ID,
-                new Address("d", port),
-                new Address("d", 100 + port),
-                new Address("d", 200 + port))));
+                new HostPort("d", port),
+                new HostPort("d", 100 + port),
+                new HostPort("d", 200 + port))));
     SimDataNode node = new SimDataNode(id, world, nodeFlaw);
     dataNodes.put(id, node);
     if (world.random.nextBoolean()) {

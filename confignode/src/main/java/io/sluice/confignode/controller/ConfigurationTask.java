@@ -1,5 +1,6 @@
 package io.sluice.confignode.controller;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.net.InternalClients;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.rpc.ConfigNodeService;
@@ -9,7 +10,6 @@ import io.sluice.common.rpc.Status;
 import io.sluice.common.rpc.VariablesResp;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import io.sluice.confignode.core.metadata.Address;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.core.metadata.DataNodeMember;
@@ -65,7 +65,7 @@ public final class ConfigurationTask implements AutoCloseable {
 
   /** One node to ask, and as what it stands in messages. */
   private record Node(
-      String kind, int id, Address internal, Ask<Status> load, Ask<VariablesResp> running) {
+      String kind, int id, HostPort internal, Ask<Status> load, Ask<VariablesResp> running) {
     String text(String cause) {
       return NodeFailure.text(kind, id, internal, cause);
     }

@@ -1,5 +1,6 @@
 package io.sluice.confignode.controller;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.net.InternalClients;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.rpc.ConfigNodeService;
@@ -9,7 +10,6 @@ import io.sluice.common.rpc.IdentityResp;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.WallClock;
-import io.sluice.confignode.core.metadata.Address;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.core.metadata.DataNodeMember;
@@ -106,7 +106,7 @@ public final class DuplicateNodeCheck implements AutoCloseable {
     }
   }
 
-  private static StatusException duplicate(String kind, int id, Address known, Address claimed) {
+  private static StatusException duplicate(String kind, int id, HostPort known, HostPort claimed) {
     return new StatusException(
         StatusCode.ILLEGAL_PARAMETER,
         kind

@@ -1,8 +1,8 @@
 package io.sluice.confignode.controller;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.status.StatusException;
 import io.sluice.confignode.core.command.RemovalCommand;
-import io.sluice.confignode.core.metadata.Address;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.raft.MetadataGroup;
@@ -72,9 +72,9 @@ final class MemberKeeper {
 
   private void changeOne(ClusterImage image)
       throws IOException, StatusException, NotLeadingException, InterruptedException {
-    Map<Integer, Address> members = group.members().voting();
+    Map<Integer, HostPort> members = group.members().voting();
     Map<Integer, ConfigNodeMember> recorded = image.nodes().configNodes();
-    Map<Integer, Address> wanted = new TreeMap<>(members);
+    Map<Integer, HostPort> wanted = new TreeMap<>(members);
     wanted.replaceAll((id, raft) -> recorded.containsKey(id) ? recorded.get(id).raft() : raft);
     for (int id : image.nodes().removing()) {
       if (recorded.containsKey(id)) {
@@ -97,7 +97,7 @@ final class MemberKeeper {
     }
   }
 
-  private void letGo(int id, Map<Integer, Address> members)
+  private void letGo(int id, Map<Integer, HostPort> members)
       throws IOException, StatusException, NotLeadingException, InterruptedException {
     if (id == self) {
       giveLeadAway();

@@ -1,11 +1,11 @@
 package io.sluice.confignode.controller;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.rpc.HeartbeatResp;
 import io.sluice.common.rpc.NodeStatus;
 import io.sluice.common.rpc.PipeReport;
 import io.sluice.common.rpc.ReplicaState;
 import io.sluice.common.time.MonotonicClock;
-import io.sluice.confignode.core.metadata.Address;
 import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.core.region.ReplicaSeen;
 import io.sluice.confignode.thrift.ImageConverter;
@@ -97,7 +97,7 @@ public final class NodeHealth {
     Map<UUID, ReplicaSeen> replicas = new HashMap<>();
     if (answer.isSetReplicas()) {
       for (ReplicaState state : answer.getReplicas()) {
-        SortedMap<Integer, Address> members = new TreeMap<>();
+        SortedMap<Integer, HostPort> members = new TreeMap<>();
         state
             .getMembers()
             .forEach(peer -> members.put(peer.getNode(), ImageConverter.address(peer.getRaft())));

@@ -1,6 +1,6 @@
 package io.sluice.confignode.format;
 
-import io.sluice.confignode.core.metadata.Address;
+import io.sluice.common.config.HostPort;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.core.metadata.DataNodeMember;
 import io.sluice.confignode.core.metadata.Database;
@@ -171,13 +171,13 @@ final class FieldBytes {
         in.readLong());
   }
 
-  private static void write(DataOutput out, Address address) throws IOException {
+  private static void write(DataOutput out, HostPort address) throws IOException {
     writeText(out, address.host());
     out.writeInt(address.port());
   }
 
-  private static Address readAddress(DataInput in) throws IOException {
-    return new Address(readText(in), in.readInt());
+  private static HostPort readAddress(DataInput in) throws IOException {
+    return new HostPort(readText(in), in.readInt());
   }
 
   static void writeInts(DataOutput out, Collection<Integer> values) throws IOException {

@@ -104,7 +104,7 @@ public final class MetadataGroup implements AutoCloseable {
         ? Optional.empty()
         : Optional.ofNullable(
                 running.machine().image().nodes().configNodes().get(MetadataMembers.nodeId(peer)))
-            .map(node -> new HostPort(node.raft().host(), node.raft().port()));
+            .map(node -> node.raft());
   }
 
   private Member newMember() throws IOException {

@@ -1,7 +1,7 @@
 package io.sluice.confignode.raft;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.raft.LeadershipTransfer;
-import io.sluice.confignode.core.metadata.Address;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -65,13 +65,13 @@ public final class MetadataMembers {
   }
 
   /** Node ids and Raft addresses of the voting members. */
-  public Map<Integer, Address> voting() throws IOException {
-    Map<Integer, Address> voting = new HashMap<>();
+  public Map<Integer, HostPort> voting() throws IOException {
+    Map<Integer, HostPort> voting = new HashMap<>();
     for (RaftPeer peer : currentPeers()) {
       int colon = peer.getAddress().lastIndexOf(':');
       voting.put(
           nodeId(peer.getId()),
-          new Address(
+          new HostPort(
               peer.getAddress().substring(0, colon),
               Integer.parseInt(peer.getAddress().substring(colon + 1))));
     }
@@ -95,9 +95,9 @@ public final class MetadataMembers {
    *
    * @throws IOException when it did not happen (yet): to be tried again
    */
-  public void change(Map<Integer, Address> wanted, long timeoutMs)
+  public void change(Map<Integer, HostPort> wanted, long timeoutMs)
       throws IOException, InterruptedException {
-    Map<Integer, Address> present = voting();
+    Map<Integer, HostPort> present = voting();
     if (present.equals(wanted)) {
       return;
     }
@@ -108,11 +108,11 @@ public final class MetadataMembers {
       priority = 1 - Math.min(priority, 1);
     }
     List<RaftPeer> peers = new ArrayList<>();
-    for (Map.Entry<Integer, Address> each : wanted.entrySet()) {
+    for (Map.Entry<Integer, HostPort> each : wanted.entrySet()) {
       peers.add(
           RaftPeer.newBuilder()
               .setId(peerId(each.getKey()))
-              .setAddress(each.getValue().toString())
+              .setAddress(each.getValue().host() + ":" + each.getValue().port())
               .setPriority(priority)
               .build());
     }

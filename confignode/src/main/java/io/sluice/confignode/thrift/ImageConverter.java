@@ -1,5 +1,6 @@
 package io.sluice.confignode.thrift;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.rpc.ConfigNodeLocation;
 import io.sluice.common.rpc.DataNodeLocation;
 import io.sluice.common.rpc.Endpoint;
@@ -10,7 +11,6 @@ import io.sluice.common.rpc.PipeOperationReq;
 import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.rpc.PipeTable;
 import io.sluice.common.rpc.RegionInfo;
-import io.sluice.confignode.core.metadata.Address;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.core.metadata.DataNodeMember;
@@ -23,12 +23,12 @@ import java.util.List;
 public final class ImageConverter {
   private ImageConverter() {}
 
-  public static Endpoint endpoint(Address address) {
+  public static Endpoint endpoint(HostPort address) {
     return new Endpoint(address.host(), address.port());
   }
 
-  public static Address address(Endpoint endpoint) {
-    return new Address(endpoint.getHost(), endpoint.getPort());
+  public static HostPort address(Endpoint endpoint) {
+    return new HostPort(endpoint.getHost(), endpoint.getPort());
   }
 
   /** Empty text until the cluster is founded. */

@@ -1,11 +1,14 @@
 package io.sluice.confignode.core;
 
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.sluice.common.config.HostPort;
 import org.junit.jupiter.api.Test;
 
 class CoreArchitectureTest {
@@ -21,22 +24,23 @@ class CoreArchitectureTest {
         .that()
         .resideInAPackage("io.sluice.confignode.core..")
         .should()
-        .onlyDependOnClassesThat()
-        .resideInAnyPackage(
-            "io.sluice.confignode.core..",
-            "io.sluice.common.collect",
-            "io.sluice.common.status..",
-            "io.sluice.common.credential..",
-            "io.sluice.common.path..",
-            "io.sluice.common.rights..",
-            "io.sluice.common.sync",
-            "java.lang",
-            "java.lang.invoke",
-            "java.lang.runtime",
-            "java.nio.charset",
-            "java.util",
-            "java.util.function",
-            "java.util.stream")
+        .onlyDependOnClassesThat(
+            resideInAnyPackage(
+                    "io.sluice.confignode.core..",
+                    "io.sluice.common.collect",
+                    "io.sluice.common.status..",
+                    "io.sluice.common.credential..",
+                    "io.sluice.common.path..",
+                    "io.sluice.common.rights..",
+                    "io.sluice.common.sync",
+                    "java.lang",
+                    "java.lang.invoke",
+                    "java.lang.runtime",
+                    "java.nio.charset",
+                    "java.util",
+                    "java.util.function",
+                    "java.util.stream")
+                .or(belongToAnyOf(HostPort.class)))
         .check(CONFIG_NODE);
   }
 

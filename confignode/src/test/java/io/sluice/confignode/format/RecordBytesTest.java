@@ -3,6 +3,7 @@ package io.sluice.confignode.format;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.credential.PasswordKey;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.credential.Verifier;
@@ -10,7 +11,6 @@ import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.rights.Grants;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.sync.Compression;
-import io.sluice.confignode.core.metadata.Address;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.core.metadata.ContinuousQuery;
@@ -53,13 +53,13 @@ class RecordBytesTest {
       List.of(
           new MetadataRecord.ClusterFounded(new Identity(ID, "edge", 10_000, 1_700_000_000_000L)),
           new MetadataRecord.ConfigNodeSet(
-              new ConfigNodeMember(0, new Address("127.0.0.1", 10710), new Address("cn", 10720))),
+              new ConfigNodeMember(0, new HostPort("127.0.0.1", 10710), new HostPort("cn", 10720))),
           new MetadataRecord.DataNodeSet(
               new DataNodeMember(
                   1,
-                  new Address("127.0.0.1", 6667),
-                  new Address("127.0.0.1", 10730),
-                  new Address("127.0.0.1", 10760))),
+                  new HostPort("127.0.0.1", 6667),
+                  new HostPort("127.0.0.1", 10730),
+                  new HostPort("127.0.0.1", 10760))),
           new MetadataRecord.DatabaseSet(
               new Database("root.温度", 2, 1, List.of(0, 1), 1_700_000_000_001L)),
           new MetadataRecord.DatabaseGone("root.b"),

@@ -1,6 +1,6 @@
 package io.sluice.sim.sync;
 
-import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.config.HostPort;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.pipe.incoming.DeletionPart;
 import io.sluice.datanode.pipe.incoming.RoutedTarget;
@@ -54,7 +54,7 @@ final class NodeTargets implements TargetCluster, ChangesetSplitter {
   }
 
   @Override
-  public List<Frame.Address> clientAddresses() {
+  public List<HostPort> clientAddresses() {
     return cluster.nodes.stream().map(one -> one.address).toList();
   }
 

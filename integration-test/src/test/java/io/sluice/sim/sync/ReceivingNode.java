@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
+import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.FrameDecoder;
 import io.sluice.common.sync.frame.FrameEncoder;
@@ -24,7 +25,7 @@ import java.util.concurrent.Executor;
 final class ReceivingNode {
   private static final long DOWN_MS_MAX = 6_000;
 
-  final Frame.Address address;
+  final HostPort address;
   final SimDisk disk;
   private final SimCloud cluster;
   private final SimWorld<SyncFault> world;
@@ -42,7 +43,7 @@ final class ReceivingNode {
   ReceivingNode(SimCloud cluster, int number) {
     this.cluster = cluster;
     this.world = cluster.world;
-    this.address = new Frame.Address("cloud-" + number, 6667);
+    this.address = new HostPort("cloud-" + number, 6667);
     this.disk = new SimDisk(this::effect);
     // Sometimes there is hardly any space for staged files.
     long stagingBytesMax = world.random.nextInt(4) == 0 ? 600 : 1 << 20;

@@ -1,8 +1,8 @@
 package io.sluice.sim.sync;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import io.sluice.common.sync.frame.Frame;
 import io.sluice.sim.SimWorld;
 import io.sluice.sim.sync.Point.Place;
 import io.sluice.sim.sync.ReceivingRegion.Scheme;
@@ -88,7 +88,7 @@ final class SimCloud {
     }
   }
 
-  ReceivingNode node(Frame.Address address) {
+  ReceivingNode node(HostPort address) {
     return nodes.stream().filter(one -> one.address.equals(address)).findFirst().orElseThrow();
   }
 

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.FrameDecoder;
@@ -26,7 +27,7 @@ import java.util.Optional;
 final class SimFeed {
   private static final long TICK_MS = 100;
   private static final long IDLE_MS_MAX = 1_000;
-  private static final Frame.Address SINK = new Frame.Address("cloud-0", 6667);
+  private static final HostPort SINK = new HostPort("cloud-0", 6667);
 
   final FeedCore core;
   final long pipeNumber;
@@ -130,7 +131,7 @@ final class SimFeed {
     }
   }
 
-  private void probe(Frame.Address address) {
+  private void probe(HostPort address) {
     ReceivingNode node = edge.cloud.node(address);
     world.after(
         world.between(1, 200),

@@ -3,7 +3,7 @@ package io.sluice.sync.receiver;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.config.HostPort;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.receiver.port.FakeTargetCluster;
 import io.sluice.sync.sender.SyncSender;
@@ -62,7 +62,7 @@ class SeveralReceiversTest {
 
   @BeforeEach
   void startNodes() throws Exception {
-    List<Frame.Address> named = new ArrayList<>();
+    List<HostPort> named = new ArrayList<>();
     for (int i = 0; i < NODES; i++) {
       nodes.add(node(i));
       int node = i;
@@ -83,8 +83,8 @@ class SeveralReceiversTest {
     return server;
   }
 
-  private static Frame.Address address(CuttingProxy way) {
-    return new Frame.Address("127.0.0.1", way.port());
+  private static HostPort address(CuttingProxy way) {
+    return new HostPort("127.0.0.1", way.port());
   }
 
   @AfterEach
@@ -134,8 +134,8 @@ class SeveralReceiversTest {
     assertThat(cluster.timesApplied().values()).containsOnly(1);
   }
 
-  private static Set<Frame.Address> inUse(SyncSender sender) {
-    Set<Frame.Address> inUse = new HashSet<>();
+  private static Set<HostPort> inUse(SyncSender sender) {
+    Set<HostPort> inUse = new HashSet<>();
     for (FeedReport report : sender.reports()) {
       inUse.add(report.receiver());
     }
@@ -207,9 +207,7 @@ class SeveralReceiversTest {
       nobody = gone.port();
     }
     cluster.nameNodes(
-        List.of(
-            new Frame.Address("127.0.0.1", foreign.port()),
-            new Frame.Address("127.0.0.1", nobody)));
+        List.of(new HostPort("127.0.0.1", foreign.port()), new HostPort("127.0.0.1", nobody)));
     SyncSender sender = start(6);
     writeToAll();
     awaitEqual(PATIENCE);

@@ -1,6 +1,6 @@
 package io.sluice.sync.sender;
 
-import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.config.HostPort;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.sender.net.RegionFeed;
 import io.sluice.sync.sender.port.SourceRegion;
@@ -131,7 +131,7 @@ final class DropNotices {
   }
 
   /** Sinks whose receivers have not confirmed a drop. */
-  Set<Frame.Address> sinks() {
+  Set<HostPort> sinks() {
     return dropped.values().stream()
         .filter(one -> !one.pipe.all().isEmpty())
         .map(one -> one.pipe.sink())

@@ -1,6 +1,6 @@
 package io.sluice.sync.sender;
 
-import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.config.HostPort;
 import io.sluice.sync.sender.config.PipeSpec;
 import io.sluice.sync.sender.core.FeedEvent;
 import io.sluice.sync.sender.core.Health;
@@ -41,8 +41,8 @@ final class PipeFeeds {
     return terms;
   }
 
-  Frame.Address sink() {
-    return new Frame.Address(spec.host(), spec.port());
+  HostPort sink() {
+    return new HostPort(spec.host(), spec.port());
   }
 
   Collection<RegionFeed> all() {

@@ -4,7 +4,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.config.HostPort;
 import io.sluice.common.thread.DaemonThreads;
 import io.sluice.common.thread.ThreadPool;
 import io.sluice.common.time.MonotonicClock;
@@ -257,7 +257,7 @@ public final class SyncSender implements AutoCloseable {
    * @param alsoAt where feeds of other nodes reach the receiver: this one may have none
    * @throws IOException saying why there is none
    */
-  public ReceiverQuestions compare(long pipeNumber, Supplier<List<Frame.Address>> alsoAt)
+  public ReceiverQuestions compare(long pipeNumber, Supplier<List<HostPort>> alsoAt)
       throws IOException {
     PipeFeeds pipe;
     synchronized (this) {
@@ -266,10 +266,10 @@ public final class SyncSender implements AutoCloseable {
     if (pipe == null) {
       throw new IOException("this DataNode does not know the pipe yet");
     }
-    Frame.Address sink = pipe.sink();
+    HostPort sink = pipe.sink();
     return ReceiverQuestions.open(
         () -> {
-          Set<Frame.Address> all = new LinkedHashSet<>(receivers.addresses(sink));
+          Set<HostPort> all = new LinkedHashSet<>(receivers.addresses(sink));
           all.addAll(alsoAt.get());
           return List.copyOf(all);
         },
@@ -338,8 +338,8 @@ public final class SyncSender implements AutoCloseable {
   }
 
   /** Sinks of all pipes, including dropped ones whose receivers have not confirmed that. */
-  private Set<Frame.Address> sinksInUse() {
-    Set<Frame.Address> sinks = new HashSet<>(dropNotices.sinks());
+  private Set<HostPort> sinksInUse() {
+    Set<HostPort> sinks = new HashSet<>(dropNotices.sinks());
     pipes.values().forEach(pipe -> sinks.add(pipe.sink()));
     return sinks;
   }

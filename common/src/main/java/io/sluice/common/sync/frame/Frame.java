@@ -1,5 +1,6 @@
 package io.sluice.common.sync.frame;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.EpochHistory;
@@ -186,14 +187,12 @@ public sealed interface Frame {
    *     copied
    * @param receivers client addresses of the receiver's DataNodes
    */
-  record Welcome(long session, long start, boolean diverged, List<Address> receivers)
+  record Welcome(long session, long start, boolean diverged, List<HostPort> receivers)
       implements FromReceiver {
     public Welcome {
       receivers = List.copyOf(receivers);
     }
   }
-
-  record Address(String host, int port) {}
 
   /** The receiver holds the first {@code offset} bytes: go on from there. */
   record FileAccept(long end, long offset) implements FromReceiver {}

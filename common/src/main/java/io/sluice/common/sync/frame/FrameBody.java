@@ -1,5 +1,6 @@
 package io.sluice.common.sync.frame;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.credential.Challenge;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.credential.Verifier;
@@ -174,7 +175,7 @@ final class FrameBody {
       out.writeLong(welcome.start());
       out.writeBoolean(welcome.diverged());
       out.writeInt(welcome.receivers().size());
-      for (Frame.Address address : welcome.receivers()) {
+      for (HostPort address : welcome.receivers()) {
         out.writeUTF(address.host());
         out.writeInt(address.port());
       }
@@ -371,10 +372,10 @@ final class FrameBody {
     if (count < 0 || count > RECEIVERS_MAX) {
       throw new IOException(count + " receivers");
     }
-    List<Frame.Address> receivers = new ArrayList<>();
+    List<HostPort> receivers = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       String host = in.readUTF();
-      receivers.add(new Frame.Address(host, in.readInt()));
+      receivers.add(new HostPort(host, in.readInt()));
     }
     return new Frame.Welcome(session, start, diverged, receivers);
   }

@@ -7,6 +7,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.sluice.common.config.HostPort;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.EpochHistory;
@@ -54,8 +55,7 @@ class FrameBytesTest {
     frames.put("ping", new Frame.Ping(42));
     frames.put("notice", new Frame.Notice(SOURCE, 3, "root.a", Frame.Notice.What.DROP));
     frames.put("greeting", new Frame.Greeting(1, CLUSTER));
-    frames.put(
-        "welcome", new Frame.Welcome(7, 5, true, List.of(new Frame.Address("127.0.0.1", 6667))));
+    frames.put("welcome", new Frame.Welcome(7, 5, true, List.of(new HostPort("127.0.0.1", 6667))));
     frames.put("file_accept", new Frame.FileAccept(9, 4096));
     frames.put("applied", new Frame.Applied(12));
     frames.put("pong", new Frame.Pong(42));

@@ -1,5 +1,7 @@
 package io.sluice.confignode.core.metadata;
 
+import io.sluice.common.config.HostPort;
+
 /**
  * A registered ConfigNode.
  *
@@ -7,4 +9,4 @@ package io.sluice.confignode.core.metadata;
  * @param internal where its Thrift service listens
  * @param raft where its Raft server listens
  */
-public record ConfigNodeMember(int id, Address internal, Address raft) {}
+public record ConfigNodeMember(int id, HostPort internal, HostPort raft) {}

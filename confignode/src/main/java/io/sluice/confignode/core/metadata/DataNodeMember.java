@@ -1,5 +1,7 @@
 package io.sluice.confignode.core.metadata;
 
+import io.sluice.common.config.HostPort;
+
 /**
  * A registered DataNode.
  *
@@ -8,4 +10,4 @@ package io.sluice.confignode.core.metadata;
  * @param internal where its internal Thrift service listens
  * @param regionRaft where the Raft server of its regions listens
  */
-public record DataNodeMember(int id, Address client, Address internal, Address regionRaft) {}
+public record DataNodeMember(int id, HostPort client, HostPort internal, HostPort regionRaft) {}

@@ -1,8 +1,8 @@
 package io.sluice.confignode.core.region;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.confignode.core.command.Placement;
 import io.sluice.confignode.core.command.RegionCommand;
-import io.sluice.confignode.core.metadata.Address;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.NodesImage;
 import io.sluice.confignode.core.metadata.Region;
@@ -176,9 +176,9 @@ public final class RegionSteps {
     if (restoring.isPresent()) {
       return restoring.get();
     }
-    SortedMap<Integer, Address> recorded = new TreeMap<>();
+    SortedMap<Integer, HostPort> recorded = new TreeMap<>();
     region.replicas().forEach(id -> recorded.put(id, nodes.dataNodes().get(id).regionRaft()));
-    SortedMap<Integer, Address> members = leader.get().members();
+    SortedMap<Integer, HostPort> members = leader.get().members();
     if (members.size() > 0 && !members.keySet().equals(recorded.keySet())) {
       return new Action.Wait(
           "DataNodes "

@@ -1,6 +1,6 @@
 package io.sluice.confignode.core.region;
 
-import io.sluice.confignode.core.metadata.Address;
+import io.sluice.common.config.HostPort;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -24,7 +24,7 @@ public record ReplicaSeen(
     boolean leads,
     long term,
     boolean running,
-    SortedMap<Integer, Address> members,
+    SortedMap<Integer, HostPort> members,
     long appliedIndex,
     String failure) {
   public ReplicaSeen {
@@ -37,7 +37,7 @@ public record ReplicaSeen(
       boolean leads,
       long term,
       boolean running,
-      SortedMap<Integer, Address> members,
+      SortedMap<Integer, HostPort> members,
       long appliedIndex) {
     this(dataNode, leads, term, running, members, appliedIndex, null);
   }

@@ -1,6 +1,6 @@
 package io.sluice.confignode.core.statement;
 
-import io.sluice.confignode.core.metadata.Address;
+import io.sluice.common.config.HostPort;
 import io.sluice.confignode.core.metadata.DataNodeMember;
 import java.util.Collection;
 import java.util.stream.Collectors;
@@ -16,7 +16,7 @@ public record NodeFailure(DataNodeMember node, String cause) {
   }
 
   /** The same of a node of either kind. */
-  public static String text(String kind, int id, Address internal, String cause) {
+  public static String text(String kind, int id, HostPort internal, String cause) {
     return cause
         + " on "
         + kind

@@ -3,8 +3,8 @@ package io.sluice.confignode.core.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.status.StatusException;
-import io.sluice.confignode.core.metadata.Address;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.DataNodeMember;
 import io.sluice.confignode.core.metadata.Identity;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class CheckedRegistrationTest {
   private static final DataNodeMember NODE =
-      new DataNodeMember(1, new Address("h", 1), new Address("h", 2), new Address("h", 3));
+      new DataNodeMember(1, new HostPort("h", 1), new HostPort("h", 2), new HostPort("h", 3));
   private static final Pipe PIPE = new Pipe(1, "p", "s", 0, 0, false, Pipe.Status.RUNNING, 4);
   private static final ClusterImage IMAGE =
       ClusterImage.EMPTY.replay(

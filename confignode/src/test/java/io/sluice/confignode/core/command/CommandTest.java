@@ -19,9 +19,9 @@ import static io.sluice.confignode.core.command.PipeStages.WITH_SINK;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.Compression;
-import io.sluice.confignode.core.metadata.Address;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.core.metadata.Database;
@@ -47,7 +47,7 @@ class CommandTest {
             new NodeCommand.RegisterConfigNode(
                 "edge",
                 Optional.empty(),
-                new ConfigNodeMember(-1, new Address("h", 1), new Address("h", 2)),
+                new ConfigNodeMember(-1, new HostPort("h", 1), new HostPort("h", 2)),
                 List.of(0)));
     assertThat(image.nodes().configNodes()).containsOnlyKeys(0, 3);
   }
@@ -59,7 +59,7 @@ class CommandTest {
         new NodeCommand.RegisterConfigNode(
             "edge",
             Optional.empty(),
-            new ConfigNodeMember(-1, new Address("h", 1), new Address("h", 2)),
+            new ConfigNodeMember(-1, new HostPort("h", 1), new HostPort("h", 2)),
             List.of(0));
     assertThat(after(CLUSTER, joining, joining).nodes().configNodes()).containsOnlyKeys(0, 3);
   }
@@ -70,7 +70,7 @@ class CommandTest {
         new NodeCommand.RegisterConfigNode(
             "edge",
             Optional.empty(),
-            new ConfigNodeMember(-1, new Address("127.0.0.1", 10710), new Address("h", 10720)),
+            new ConfigNodeMember(-1, new HostPort("127.0.0.1", 10710), new HostPort("h", 10720)),
             List.of(0));
     assertThat(catchThrowableOfType(StatusException.class, () -> joining.decide(CLUSTER, NOW_MS)))
         .hasMessageContaining("ConfigNode 0 is registered with these addresses already");

@@ -2,9 +2,9 @@ package io.sluice.confignode.core.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.status.StatusException;
-import io.sluice.confignode.core.metadata.Address;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.core.metadata.ContinuousQuery;
@@ -364,7 +364,7 @@ class ImageSimulationTest {
         ? new NodeCommand.RegisterConfigNode(
             "edge",
             Optional.empty(),
-            new ConfigNodeMember(-1, new Address("h", step), new Address("h", 100 + step)),
+            new ConfigNodeMember(-1, new HostPort("h", step), new HostPort("h", 100 + step)),
             List.of(0))
         : new NodeCommand.RegisterDataNode(
             "edge", image.identity().map(Identity::clusterId), Images.dataNode(id, step));

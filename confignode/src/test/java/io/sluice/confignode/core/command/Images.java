@@ -1,9 +1,9 @@
 package io.sluice.confignode.core.command;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.credential.Verifier;
 import io.sluice.common.status.StatusException;
-import io.sluice.confignode.core.metadata.Address;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.core.metadata.DataNodeMember;
@@ -47,7 +47,8 @@ public final class Images {
                 CLUSTER,
                 "edge",
                 10_000,
-                new ConfigNodeMember(0, new Address("127.0.0.1", 10710), new Address("h", 10720))));
+                new ConfigNodeMember(
+                    0, new HostPort("127.0.0.1", 10710), new HostPort("h", 10720))));
     for (int i = 0; i < dataNodes; i++) {
       image = after(image, join("edge", i));
     }
@@ -62,9 +63,9 @@ public final class Images {
   public static DataNodeMember dataNode(int id, int portStep) {
     return new DataNodeMember(
         id,
-        new Address("127.0.0.1", 6667 + portStep),
-        new Address("127.0.0.1", 10730 + portStep),
-        new Address("127.0.0.1", 10760 + portStep));
+        new HostPort("127.0.0.1", 6667 + portStep),
+        new HostPort("127.0.0.1", 10730 + portStep),
+        new HostPort("127.0.0.1", 10760 + portStep));
   }
 
   public static PipeSinkCommand.CreatePipeSink sink(String name) {

@@ -8,7 +8,7 @@ import static io.sluice.confignode.core.command.Images.running;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sluice.confignode.core.metadata.Address;
+import io.sluice.common.config.HostPort;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.core.metadata.Region;
@@ -307,7 +307,7 @@ class RegionCommandTest {
               new NodeCommand.RegisterConfigNode(
                   "edge",
                   java.util.Optional.empty(),
-                  new ConfigNodeMember(-1, new Address("c", i), new Address("c", 100 + i)),
+                  new ConfigNodeMember(-1, new HostPort("c", i), new HostPort("c", 100 + i)),
                   List.of(0)));
     }
     refused(

@@ -2,12 +2,12 @@ package io.sluice.confignode.core.region;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.status.StatusException;
 import io.sluice.confignode.core.command.Command;
 import io.sluice.confignode.core.command.Images;
 import io.sluice.confignode.core.command.RegionCommand;
 import io.sluice.confignode.core.command.RemovalCommand;
-import io.sluice.confignode.core.metadata.Address;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.DataNodeMember;
 import io.sluice.confignode.core.metadata.Region;
@@ -239,14 +239,14 @@ class RegionChangeSimulationTest {
         if (group.failed.contains(node) && !down.contains(node)) {
           seen.add(new ReplicaSeen(node, false, 0, false, new TreeMap<>(), 0, "corrupt"));
         } else if (!down.contains(node)) {
-          TreeMap<Integer, Address> members = new TreeMap<>();
+          TreeMap<Integer, HostPort> members = new TreeMap<>();
           group.members.forEach(
               id ->
                   members.put(
                       id,
                       Optional.ofNullable(image.nodes().dataNodes().get(id))
                           .map(DataNodeMember::regionRaft)
-                          .orElse(new Address("gone", id))));
+                          .orElse(new HostPort("gone", id))));
           String failure = group.empty.contains(node) ? "being copied" : null;
           boolean leads = group.leader == node;
           seen.add(new ReplicaSeen(node, leads, group.term, true, members, 100, failure));

@@ -6,10 +6,10 @@ import static io.sluice.confignode.core.command.Images.made;
 import static io.sluice.confignode.core.command.Images.replicated;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.confignode.core.command.Images;
 import io.sluice.confignode.core.command.RegionCommand;
 import io.sluice.confignode.core.command.RemovalCommand;
-import io.sluice.confignode.core.metadata.Address;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.core.metadata.RegionChange;
@@ -38,7 +38,7 @@ class RegionStepsTest {
 
   /** With the members at the addresses recorded. */
   private static ReplicaSeen seen(int node, boolean leads, boolean running, long applied) {
-    TreeMap<Integer, Address> members = new TreeMap<>();
+    TreeMap<Integer, HostPort> members = new TreeMap<>();
     REGION
         .replicas()
         .forEach(id -> members.put(id, IMAGE.nodes().dataNodes().get(id).regionRaft()));
@@ -92,8 +92,8 @@ class RegionStepsTest {
     replicas.add(seen(FIRST, true, true, 10));
     assertThat(RegionSteps.atRest(IMAGE.nodes(), REGION, replicas, ALL))
         .isEqualTo(new Action.Rest());
-    TreeMap<Integer, Address> before = new TreeMap<>(replicas.get(0).members());
-    before.put(THIRD, new Address("127.0.0.1", 1));
+    TreeMap<Integer, HostPort> before = new TreeMap<>(replicas.get(0).members());
+    before.put(THIRD, new HostPort("127.0.0.1", 1));
     replicas.set(0, new ReplicaSeen(FIRST, true, 3, true, before, 10));
     assertThat(RegionSteps.atRest(IMAGE.nodes(), REGION, replicas, ALL))
         .isEqualTo(new Action.ChangeMembers(FIRST, new TreeSet<>(REGION.replicas())));
@@ -111,7 +111,7 @@ class RegionStepsTest {
     assertThat(atRest(ALL, leader, other, failed(THIRD)))
         .isEqualTo(new Action.ChangeMembers(FIRST, both));
 
-    TreeMap<Integer, Address> rest = new TreeMap<>(leader.members());
+    TreeMap<Integer, HostPort> rest = new TreeMap<>(leader.members());
     rest.remove(THIRD);
     ReplicaSeen ofTwo = new ReplicaSeen(FIRST, true, 3, true, rest, 11);
     assertThat(atRest(ALL, ofTwo, other, failed(THIRD))).isEqualTo(new Action.Create(THIRD));

@@ -3,8 +3,8 @@ package io.sluice.datanode.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.status.StatusException;
-import io.sluice.common.sync.frame.Frame;
 import io.sluice.datanode.statement.FakeRegionAccess;
 import io.sluice.storage.region.entry.LogEntry;
 import java.util.Optional;
@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class ProgressTest {
-  private static final Frame.Address RECEIVER = new Frame.Address("receiver", 1);
+  private static final HostPort RECEIVER = new HostPort("receiver", 1);
 
   private final FakeRegionAccess region = new FakeRegionAccess();
   private final AtomicInteger asked = new AtomicInteger();

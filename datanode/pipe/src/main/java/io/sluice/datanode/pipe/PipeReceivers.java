@@ -1,5 +1,6 @@
 package io.sluice.datanode.pipe;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.Source;
@@ -36,7 +37,7 @@ final class PipeReceivers implements Receiver.Reaching {
 
   @Override
   public Receiver reach(
-      long pipeNumber, UUID region, String database, Supplier<List<Frame.Address>> alsoAt)
+      long pipeNumber, UUID region, String database, Supplier<List<HostPort>> alsoAt)
       throws StatusException {
     Frame.Asker asker = new Frame.Asker(new Source(clusterId, region), pipeNumber, database);
     try {

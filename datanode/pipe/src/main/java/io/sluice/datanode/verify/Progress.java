@@ -1,8 +1,8 @@
 package io.sluice.datanode.verify;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.storage.region.ApplyResult;
@@ -37,7 +37,7 @@ public final class Progress {
    * @param receiver the address connected to, or last tried
    * @param health the feed's error; empty if there is none
    */
-  public record Feed(long position, Frame.Address receiver, String health) {}
+  public record Feed(long position, HostPort receiver, String health) {}
 
   Progress(Feeds feeds, MonotonicClock clock) {
     this.feeds = feeds;
@@ -49,7 +49,7 @@ public final class Progress {
   }
 
   /** The receiver's address that the region's feed uses now; empty if unknown. */
-  List<Frame.Address> receivers(UUID region) {
+  List<HostPort> receivers(UUID region) {
     try {
       return feeds.of(region).map(Feed::receiver).stream().toList();
     } catch (StatusException e) {

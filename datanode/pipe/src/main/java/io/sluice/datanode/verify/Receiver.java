@@ -1,11 +1,11 @@
 package io.sluice.datanode.verify;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.digest.RangeHash;
 import io.sluice.common.sync.digest.RowPage;
-import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.time.TimeRange;
@@ -59,8 +59,7 @@ public interface Receiver extends AutoCloseable {
      * @param alsoAt further addresses to try: the ones the region's feed uses at the time
      * @throws StatusException if the receiver cannot be reached or cannot compare
      */
-    Receiver reach(
-        long pipeNumber, UUID region, String database, Supplier<List<Frame.Address>> alsoAt)
+    Receiver reach(long pipeNumber, UUID region, String database, Supplier<List<HostPort>> alsoAt)
         throws StatusException;
   }
 }

@@ -3,13 +3,13 @@ package io.sluice.datanode.pipe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.rpc.DatabaseInfo;
 import io.sluice.common.rpc.PipeInfo;
 import io.sluice.common.rpc.PipeOperation;
 import io.sluice.common.rpc.PipeSinkInfo;
 import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.status.StatusException;
-import io.sluice.common.sync.frame.Frame;
 import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.datanode.verify.Progress;
@@ -122,7 +122,7 @@ abstract class ConnectedClusters {
             feed ->
                 new Progress.Feed(
                     feed.getPosition(),
-                    new Frame.Address("127.0.0.1", cloud.clientPort()),
+                    new HostPort("127.0.0.1", cloud.clientPort()),
                     feed.getCause()))
         .findFirst();
   }

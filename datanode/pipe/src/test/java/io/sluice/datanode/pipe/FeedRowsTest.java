@@ -2,10 +2,10 @@ package io.sluice.datanode.pipe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.rpc.Endpoint;
 import io.sluice.common.rpc.FeedDetails;
 import io.sluice.common.rpc.PipeHealth;
-import io.sluice.common.sync.frame.Frame;
 import io.sluice.sync.sender.core.Health;
 import io.sluice.sync.sender.core.Trouble;
 import io.sluice.sync.sender.port.Backlog;
@@ -28,7 +28,7 @@ class FeedRowsTest {
                 new UUID(1, 1),
                 "root.a",
                 Health.NORMAL,
-                new Frame.Address("10.0.0.1", 6667),
+                new HostPort("10.0.0.1", 6667),
                 true,
                 position,
                 last,

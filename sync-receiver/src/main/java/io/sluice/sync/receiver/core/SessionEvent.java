@@ -1,5 +1,6 @@
 package io.sluice.sync.receiver.core;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.SharedDevice;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.sync.frame.Frame;
@@ -25,7 +26,7 @@ public sealed interface SessionEvent {
       SessionPositions positions,
       SourceCheckpoint checkpoint,
       boolean diverged,
-      List<Frame.Address> receivers)
+      List<HostPort> receivers)
       implements SessionEvent {}
 
   /** What was wanted cannot be, or the sender may not go on: the session ends with these words. */

@@ -1,6 +1,6 @@
 package io.sluice.sync.receiver.port;
 
-import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.config.HostPort;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -11,7 +11,7 @@ public interface TargetCluster {
   UUID clusterId();
 
   /** Client addresses of the DataNodes, for senders that lose this one. */
-  List<Frame.Address> clientAddresses();
+  List<HostPort> clientAddresses();
 
   /**
    * The database that takes the rows of a sender's database {@code name}: an equal or ancestor one,

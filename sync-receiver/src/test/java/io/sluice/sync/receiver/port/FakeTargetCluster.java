@@ -1,5 +1,6 @@
 package io.sluice.sync.receiver.port;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
@@ -11,7 +12,6 @@ import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.digest.RangeHash;
 import io.sluice.common.sync.digest.RowDigest;
 import io.sluice.common.sync.digest.RowPage;
-import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.time.TimeRange;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +41,7 @@ public final class FakeTargetCluster implements TargetCluster, ChangesetSplitter
   private String conflictDevice;
   private volatile CorruptFiles corrupt;
   private String impossibleDatabase;
-  private List<Frame.Address> clientAddresses = List.of();
+  private List<HostPort> clientAddresses = List.of();
   private volatile Runnable beforeSplits = () -> {};
 
   /** Runs before each answer about ranges. */
@@ -86,7 +86,7 @@ public final class FakeTargetCluster implements TargetCluster, ChangesetSplitter
   }
 
   /** What receivers tell senders. */
-  public synchronized void nameNodes(List<Frame.Address> addresses) {
+  public synchronized void nameNodes(List<HostPort> addresses) {
     clientAddresses = List.copyOf(addresses);
   }
 
@@ -142,7 +142,7 @@ public final class FakeTargetCluster implements TargetCluster, ChangesetSplitter
   }
 
   @Override
-  public synchronized List<Frame.Address> clientAddresses() {
+  public synchronized List<HostPort> clientAddresses() {
     return clientAddresses;
   }
 

@@ -1,6 +1,6 @@
 package io.sluice.sync.sender.core;
 
-import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.config.HostPort;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -28,32 +28,32 @@ final class Addresses {
   private static final long ASIDE_MS_MAX = 60_000;
 
   private final UUID region;
-  private final Frame.Address sink;
+  private final HostPort sink;
 
   /**
    * The receiver's addresses without duplicates, the preferred one first; the sink may be among
    * them.
    */
-  private List<Frame.Address> named = List.of();
+  private List<HostPort> named = List.of();
 
-  private final Set<Frame.Address> worked = new HashSet<>();
-  private final Map<Frame.Address, Aside> aside = new HashMap<>();
-  private Frame.Address current;
+  private final Set<HostPort> worked = new HashSet<>();
+  private final Map<HostPort, Aside> aside = new HashMap<>();
+  private HostPort current;
 
   private record Aside(int failures, long sinceMs, long untilMs) {}
 
-  Addresses(UUID region, Frame.Address sink) {
+  Addresses(UUID region, HostPort sink) {
     this.region = region;
     this.sink = sink;
     this.current = sink;
   }
 
-  Frame.Address sink() {
+  HostPort sink() {
     return sink;
   }
 
   /** The address in use, or tried last. */
-  Frame.Address current() {
+  HostPort current() {
     return current;
   }
 
@@ -63,18 +63,18 @@ final class Addresses {
   }
 
   /** Replaces the named addresses, whose order does not matter. */
-  void learn(List<Frame.Address> receivers) {
+  void learn(List<HostPort> receivers) {
     named =
         receivers.stream()
             .distinct()
             .limit(NAMED_MAX)
-            .sorted(Comparator.comparingLong(this::weight).thenComparing(Frame.Address::toString))
+            .sorted(Comparator.comparingLong(this::weight).thenComparing(HostPort::toString))
             .toList();
     worked.removeIf(address -> !known(address));
     aside.keySet().removeIf(address -> !known(address));
   }
 
-  private boolean known(Frame.Address address) {
+  private boolean known(HostPort address) {
     return address.equals(sink) || address.equals(current) || named.contains(address);
   }
 
@@ -82,7 +82,7 @@ final class Addresses {
    * The rendezvous hash: the lowest wins. Evenly spread over regions for each address, by the
    * mixing function of SplitMix64.
    */
-  private long weight(Frame.Address address) {
+  private long weight(HostPort address) {
     long hash =
         region.getMostSignificantBits() ^ Long.rotateLeft(region.getLeastSignificantBits(), 32);
     hash = mixed(hash ^ mixed(address.host().hashCode())) + address.port();
@@ -97,7 +97,7 @@ final class Addresses {
   }
 
   /** Chooses the address to connect to now, which becomes the current one. */
-  Frame.Address choose(long nowMs) {
+  HostPort choose(long nowMs) {
     current =
         first(nowMs, named.stream().filter(worked::contains).toList())
             .or(() -> first(nowMs, List.of(sink)))
@@ -106,17 +106,17 @@ final class Addresses {
     return current;
   }
 
-  private Optional<Frame.Address> first(long nowMs, List<Frame.Address> candidates) {
+  private Optional<HostPort> first(long nowMs, List<HostPort> candidates) {
     return candidates.stream().filter(address -> !isAside(address, nowMs)).findFirst();
   }
 
-  private boolean isAside(Frame.Address address, long nowMs) {
+  private boolean isAside(HostPort address, long nowMs) {
     Aside since = aside.get(address);
     return since != null && nowMs < since.untilMs();
   }
 
-  private Frame.Address longestAside() {
-    List<Frame.Address> candidates = new ArrayList<>(List.of(sink));
+  private HostPort longestAside() {
+    List<HostPort> candidates = new ArrayList<>(List.of(sink));
     named.stream().filter(worked::contains).forEach(candidates::add);
     return candidates.stream()
         .min(Comparator.comparingLong(address -> aside.get(address).sinceMs()))
@@ -129,7 +129,7 @@ final class Addresses {
    *
    * @return for how many milliseconds
    */
-  long leaveAside(Frame.Address address, long nowMs) {
+  long leaveAside(HostPort address, long nowMs) {
     Aside before = aside.get(address);
     int failures = before == null ? 0 : before.failures();
     long waitMs = Math.min(ASIDE_MS_MAX, ASIDE_MS_FIRST << Math.min(failures, 10));
@@ -138,17 +138,17 @@ final class Addresses {
   }
 
   /** Whether it failed when it was tried last. */
-  boolean failedLast(Frame.Address address) {
+  boolean failedLast(HostPort address) {
     return aside.containsKey(address);
   }
 
   /** A node of the receiver answers at this address. */
-  void answers(Frame.Address address) {
+  void answers(HostPort address) {
     worked.add(address);
   }
 
   /** The node at this address takes data, so its former failures no longer count. */
-  void takesData(Frame.Address address) {
+  void takesData(HostPort address) {
     worked.add(address);
     aside.remove(address);
   }
@@ -157,7 +157,7 @@ final class Addresses {
    * A better address than the current one, which may not answer; empty when the current one is the
    * best. A receiver of one node keeps the address at which it was found.
    */
-  Optional<Frame.Address> better(long nowMs) {
+  Optional<HostPort> better(long nowMs) {
     if (named.size() < 2) {
       return Optional.empty();
     }
@@ -166,7 +166,7 @@ final class Addresses {
   }
 
   /** The next connection goes there. */
-  void moveTo(Frame.Address address) {
+  void moveTo(HostPort address) {
     current = address;
   }
 }

@@ -1,5 +1,6 @@
 package io.sluice.sync.sender.core;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.sync.sender.config.SyncSenderOptions;
@@ -42,7 +43,7 @@ public final class FeedCore {
   /**
    * @param region decides which of the receiver's DataNodes the feed prefers
    */
-  public FeedCore(SyncSenderOptions options, UUID region, Frame.Address sink) {
+  public FeedCore(SyncSenderOptions options, UUID region, HostPort sink) {
     this.options = options;
     this.health = new FeedHealth(options);
     this.watchdog = new Watchdog(options);

@@ -1,5 +1,6 @@
 package io.sluice.sync.sender.core;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.frame.Frame;
 import java.util.List;
@@ -8,7 +9,7 @@ import java.util.UUID;
 /** What a feed tells its host to do. */
 public sealed interface FeedEffect {
   /** Connect; answered by Connected or Lost. */
-  record Connect(Frame.Address address) implements FeedEffect {}
+  record Connect(HostPort address) implements FeedEffect {}
 
   /** Close the connection and all open files; not answered. */
   record Disconnect() implements FeedEffect {}
@@ -17,10 +18,10 @@ public sealed interface FeedEffect {
    * Find out, over a separate connection, who answers at an address; answered by Probed. Disconnect
    * ends it too.
    */
-  record Probe(Frame.Address address) implements FeedEffect {}
+  record Probe(HostPort address) implements FeedEffect {}
 
   /** The receiver named its nodes; other feeds of the same sink can use the addresses. */
-  record Learned(UUID clusterId, List<Frame.Address> receivers) implements FeedEffect {}
+  record Learned(UUID clusterId, List<HostPort> receivers) implements FeedEffect {}
 
   /** Send HELLO with the region's epoch history and log end as they are now. */
   record SendHello() implements FeedEffect {}

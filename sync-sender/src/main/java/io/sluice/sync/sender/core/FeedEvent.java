@@ -1,5 +1,6 @@
 package io.sluice.sync.sender.core;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.frame.Frame;
 import java.util.List;
@@ -39,7 +40,7 @@ public sealed interface FeedEvent {
   /**
    * Another feed of the same sink knows the receiver's nodes; comes at most once, at the beginning.
    */
-  record Learned(UUID clusterId, List<Frame.Address> receivers) implements FeedEvent {}
+  record Learned(UUID clusterId, List<HostPort> receivers) implements FeedEvent {}
 
   /**
    * Answer to {@link FeedEffect.Probe}.
@@ -47,7 +48,7 @@ public sealed interface FeedEvent {
    * @param clusterId of the node that answers there; null when none does, or it refuses
    * @param text why not
    */
-  record Probed(Frame.Address address, UUID clusterId, String text) implements FeedEvent {}
+  record Probed(HostPort address, UUID clusterId, String text) implements FeedEvent {}
 
   /**
    * A range is ready to ship.

@@ -1,5 +1,6 @@
 package io.sluice.sync.sender.core;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
 import io.sluice.sync.sender.config.SyncSenderOptions;
@@ -72,7 +73,7 @@ final class FeedLink {
     connectTo(receivers.current(), nowMs);
   }
 
-  private void connectTo(Frame.Address address, long nowMs) {
+  private void connectTo(HostPort address, long nowMs) {
     enter(FeedPhase.CONNECTING, nowMs);
     effects.add(new FeedEffect.Connect(address));
   }

@@ -1,6 +1,6 @@
 package io.sluice.sync.sender.core;
 
-import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.config.HostPort;
 import java.util.Map;
 
 /**
@@ -22,7 +22,7 @@ import java.util.Map;
  */
 public record FeedState(
     Health health,
-    Frame.Address receiver,
+    HostPort receiver,
     boolean connected,
     long position,
     long begunTo,

@@ -1,6 +1,6 @@
 package io.sluice.sync.sender.core;
 
-import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.config.HostPort;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -19,20 +19,20 @@ final class Receivers {
   private UUID clusterId;
 
   /** The address being probed; null for none. */
-  private Frame.Address probing;
+  private HostPort probing;
 
   /**
    * A better address that has answered; null for none. The feed moves there once nothing is under
    * way.
    */
-  private Frame.Address goal;
+  private HostPort goal;
 
-  Receivers(UUID region, Frame.Address sink, List<FeedEffect> effects) {
+  Receivers(UUID region, HostPort sink, List<FeedEffect> effects) {
     this.addresses = new Addresses(region, sink);
     this.effects = effects;
   }
 
-  Frame.Address current() {
+  HostPort current() {
     return addresses.current();
   }
 
@@ -40,7 +40,7 @@ final class Receivers {
     return text(addresses.current());
   }
 
-  private static String text(Frame.Address address) {
+  private static String text(HostPort address) {
     return address.host() + ":" + address.port();
   }
 
@@ -54,9 +54,9 @@ final class Receivers {
   }
 
   /** The address to connect to now. */
-  Frame.Address choose(long nowMs) {
-    Frame.Address before = addresses.current();
-    Frame.Address chosen = addresses.choose(nowMs);
+  HostPort choose(long nowMs) {
+    HostPort before = addresses.current();
+    HostPort chosen = addresses.choose(nowMs);
     if (!chosen.equals(before)) {
       log(false, "going on through " + text(chosen) + " instead of " + text(before));
     }
@@ -65,14 +65,14 @@ final class Receivers {
 
   /** For a log line: empty when the next try goes to the same address. */
   String nextText(long nowMs) {
-    Frame.Address before = addresses.current();
-    Frame.Address next = addresses.choose(nowMs);
+    HostPort before = addresses.current();
+    HostPort next = addresses.choose(nowMs);
     addresses.moveTo(before);
     return next.equals(before) ? "" : " through " + text(next);
   }
 
   /** Another feed has learned the receiver's nodes. */
-  void heardOf(UUID cluster, List<Frame.Address> receivers) {
+  void heardOf(UUID cluster, List<HostPort> receivers) {
     if (clusterId == null) {
       clusterId = cluster;
       addresses.learn(receivers);
@@ -93,7 +93,7 @@ final class Receivers {
   }
 
   /** The receiver names its nodes. */
-  void named(List<Frame.Address> receivers) {
+  void named(List<HostPort> receivers) {
     addresses.answers(addresses.current());
     addresses.learn(receivers);
     effects.add(new FeedEffect.Learned(clusterId, receivers));
@@ -112,7 +112,7 @@ final class Receivers {
   /** Probes a better address if there is one and no probe is under way. */
   void lookForBetter(long nowMs) {
     if (probing == null && goal == null) {
-      Optional<Frame.Address> better = addresses.better(nowMs);
+      Optional<HostPort> better = addresses.better(nowMs);
       if (better.isPresent()) {
         probing = better.get();
         effects.add(new FeedEffect.Probe(probing));
@@ -124,7 +124,7 @@ final class Receivers {
     if (!probed.address().equals(probing)) {
       return;
     }
-    Frame.Address address = probing;
+    HostPort address = probing;
     probing = null;
     if (clusterId != null && clusterId.equals(probed.clusterId())) {
       addresses.answers(address);

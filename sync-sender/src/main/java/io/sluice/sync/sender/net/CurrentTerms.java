@@ -1,6 +1,6 @@
 package io.sluice.sync.sender.net;
 
-import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.config.HostPort;
 import io.sluice.sync.sender.config.SinkCredentials;
 import io.sluice.sync.sender.config.SinkTerms;
 import io.sluice.sync.sender.core.RateLimit;
@@ -47,7 +47,7 @@ public final class CurrentTerms {
   }
 
   /** For a new connection to {@code address}; null when it is plain. */
-  TlsOpening tls(Frame.Address address, int timeoutMs) {
+  TlsOpening tls(HostPort address, int timeoutMs) {
     return terms
         .trustStore()
         .map(trustStore -> new TlsOpening(contexts, trustStore, address, timeoutMs, handshakes))

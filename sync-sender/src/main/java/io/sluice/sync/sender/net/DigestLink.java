@@ -2,6 +2,7 @@ package io.sluice.sync.sender.net;
 
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
+import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.FrameEncoder;
 import io.sluice.common.time.MonotonicClock;
@@ -31,7 +32,7 @@ public final class DigestLink implements AutoCloseable {
   private static final long BUSY_PAUSE_MS = 200;
 
   private final EventLoop loop;
-  private final Frame.Address address;
+  private final HostPort address;
   private final SyncSenderOptions options;
   private final MonotonicClock clock;
   private final FeedConnection connection;
@@ -49,7 +50,7 @@ public final class DigestLink implements AutoCloseable {
   private long exchangedBytes;
 
   private DigestLink(
-      EventLoop loop, Frame.Address address, SyncSenderOptions options, MonotonicClock clock) {
+      EventLoop loop, HostPort address, SyncSenderOptions options, MonotonicClock clock) {
     this.loop = loop;
     this.address = address;
     this.options = options;
@@ -65,7 +66,7 @@ public final class DigestLink implements AutoCloseable {
    */
   public static DigestLink open(
       EventLoop loop,
-      Frame.Address address,
+      HostPort address,
       CurrentTerms terms,
       SyncSenderOptions options,
       MonotonicClock clock)

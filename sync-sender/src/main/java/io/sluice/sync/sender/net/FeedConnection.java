@@ -12,6 +12,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.DecoderException;
 import io.netty.util.ReferenceCountUtil;
+import io.sluice.common.config.HostPort;
 import io.sluice.common.net.NetworkBuffers;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.FrameDecoder;
@@ -43,7 +44,7 @@ final class FeedConnection {
    */
   void connect(
       EventLoop loop,
-      Frame.Address address,
+      HostPort address,
       int timeoutMs,
       TlsOpening tls,
       CredentialsExchange exchange) {

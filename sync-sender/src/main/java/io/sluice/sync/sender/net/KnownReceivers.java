@@ -1,6 +1,6 @@
 package io.sluice.sync.sender.net;
 
-import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.config.HostPort;
 import io.sluice.sync.sender.core.FeedEvent;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -19,7 +19,7 @@ import java.util.concurrent.Executor;
 public final class KnownReceivers {
   private static final int SINKS_MAX = 10_000;
 
-  private final Map<Frame.Address, FeedEvent.Learned> bySink = new ConcurrentHashMap<>();
+  private final Map<HostPort, FeedEvent.Learned> bySink = new ConcurrentHashMap<>();
   private final Executor writer;
 
   /** Null: nothing is kept over a restart. */
@@ -39,7 +39,7 @@ public final class KnownReceivers {
     file = kept;
   }
 
-  void learned(Frame.Address sink, UUID clusterId, List<Frame.Address> receivers) {
+  void learned(HostPort sink, UUID clusterId, List<HostPort> receivers) {
     if (bySink.size() >= SINKS_MAX) {
       // What is forgotten is learned again at the next handshake.
       bySink.clear();
@@ -54,7 +54,7 @@ public final class KnownReceivers {
   }
 
   /** Sinks that no pipe has any more are forgotten. */
-  public void keepOnly(Collection<Frame.Address> sinks) {
+  public void keepOnly(Collection<HostPort> sinks) {
     if (bySink.keySet().retainAll(sinks)) {
       save();
     }
@@ -71,8 +71,8 @@ public final class KnownReceivers {
   }
 
   /** The sink's own address, then those known behind it. */
-  public List<Frame.Address> addresses(Frame.Address sink) {
-    Set<Frame.Address> all = new LinkedHashSet<>(List.of(sink));
+  public List<HostPort> addresses(HostPort sink) {
+    Set<HostPort> all = new LinkedHashSet<>(List.of(sink));
     FeedEvent.Learned known = behind(sink);
     if (known != null) {
       all.addAll(known.receivers());
@@ -81,7 +81,7 @@ public final class KnownReceivers {
   }
 
   /** Null when nothing is known. */
-  FeedEvent.Learned behind(Frame.Address sink) {
+  FeedEvent.Learned behind(HostPort sink) {
     return bySink.get(sink);
   }
 }

@@ -2,6 +2,7 @@ package io.sluice.sync.sender.net;
 
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
+import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.sync.sender.core.FeedEvent;
 import java.util.UUID;
@@ -13,13 +14,13 @@ import java.util.function.Consumer;
  * after {@link #close}. Runs on one event loop.
  */
 final class Probe {
-  private final Frame.Address address;
+  private final HostPort address;
   private final Consumer<FeedEvent.Probed> answer;
   private final FeedConnection connection;
   private ScheduledFuture<?> deadline;
   private boolean done;
 
-  Probe(EventLoop loop, Frame.Address address, Consumer<FeedEvent.Probed> answer) {
+  Probe(EventLoop loop, HostPort address, Consumer<FeedEvent.Probed> answer) {
     this.address = address;
     this.answer = answer;
     this.connection = new FeedConnection(event -> loop.execute(() -> heard(event)));

@@ -1,5 +1,6 @@
 package io.sluice.sync.sender.net;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.time.MonotonicClock;
 import java.io.IOException;
@@ -20,7 +21,7 @@ public final class ReceiverQuestions implements AutoCloseable {
 
   private static final long PAUSE_MS = 250;
 
-  private final Supplier<List<Frame.Address>> addresses;
+  private final Supplier<List<HostPort>> addresses;
   private final Opening opening;
   private final MonotonicClock clock;
   private final UUID receiver;
@@ -29,7 +30,7 @@ public final class ReceiverQuestions implements AutoCloseable {
   private DigestLink link;
 
   /** In use, or tried last. */
-  private Frame.Address address;
+  private HostPort address;
 
   /** Of links that are no more. */
   private long exchangedBefore;
@@ -39,11 +40,11 @@ public final class ReceiverQuestions implements AutoCloseable {
     /**
      * @throws IOException saying why there is none
      */
-    DigestLink open(Frame.Address address) throws IOException;
+    DigestLink open(HostPort address) throws IOException;
   }
 
   private ReceiverQuestions(
-      Supplier<List<Frame.Address>> addresses, Opening opening, MonotonicClock clock)
+      Supplier<List<HostPort>> addresses, Opening opening, MonotonicClock clock)
       throws IOException {
     this.addresses = addresses;
     this.opening = opening;
@@ -59,19 +60,19 @@ public final class ReceiverQuestions implements AutoCloseable {
    * @throws IOException saying why none is of use: unreachable, or refused
    */
   public static ReceiverQuestions open(
-      Supplier<List<Frame.Address>> addresses, Opening opening, MonotonicClock clock)
+      Supplier<List<HostPort>> addresses, Opening opening, MonotonicClock clock)
       throws IOException {
     return new ReceiverQuestions(addresses, opening, clock);
   }
 
   /** The address that failed last comes last. */
   private DigestLink connect() throws IOException {
-    List<Frame.Address> order = new ArrayList<>(addresses.get());
+    List<HostPort> order = new ArrayList<>(addresses.get());
     if (order.remove(address)) {
       order.add(address);
     }
     IOException first = null;
-    for (Frame.Address each : order) {
+    for (HostPort each : order) {
       try {
         address = each;
         return opening.open(each);

@@ -3,7 +3,6 @@ package io.sluice.sync.sender.net;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.file.ChecksummedText;
 import io.sluice.common.file.DurableFiles;
-import io.sluice.common.sync.frame.Frame;
 import io.sluice.sync.sender.core.FeedEvent;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,8 +34,8 @@ final class ReceiversFile {
     this.file = file;
   }
 
-  Map<Frame.Address, FeedEvent.Learned> read() {
-    Map<Frame.Address, FeedEvent.Learned> bySink = new HashMap<>();
+  Map<HostPort, FeedEvent.Learned> read() {
+    Map<HostPort, FeedEvent.Learned> bySink = new HashMap<>();
     if (!Files.exists(file)) {
       return bySink;
     }
@@ -51,9 +50,10 @@ final class ReceiversFile {
       }
       for (String line : lines.subList(1, lines.size())) {
         List<String> words = List.of(line.split(" "));
-        List<Frame.Address> receivers = words.stream().skip(2).map(ReceiversFile::address).toList();
+        List<HostPort> receivers = words.stream().skip(2).map(HostPort::parse).toList();
         bySink.put(
-            address(words.get(0)), new FeedEvent.Learned(UUID.fromString(words.get(1)), receivers));
+            HostPort.parse(words.get(0)),
+            new FeedEvent.Learned(UUID.fromString(words.get(1)), receivers));
       }
       return bySink;
     } catch (IOException | RuntimeException e) {
@@ -62,17 +62,8 @@ final class ReceiversFile {
     }
   }
 
-  private static Frame.Address address(String text) {
-    HostPort address = HostPort.parse(text);
-    return new Frame.Address(address.host(), address.port());
-  }
-
-  private static String text(Frame.Address address) {
-    return new HostPort(address.host(), address.port()).toString();
-  }
-
   /** On disk on return, if that is possible. */
-  void write(Map<Frame.Address, FeedEvent.Learned> bySink) {
+  void write(Map<HostPort, FeedEvent.Learned> bySink) {
     StringBuilder body = new StringBuilder(VERSION_LINE).append('\n');
     bySink.entrySet().stream()
         .limit(SINKS_MAX)
@@ -81,8 +72,10 @@ final class ReceiversFile {
               Stream<String> receivers =
                   entry.getValue().receivers().stream()
                       .limit(RECEIVERS_MAX)
-                      .map(ReceiversFile::text);
-              body.append(text(entry.getKey())).append(' ').append(entry.getValue().clusterId());
+                      .map(HostPort::toString);
+              body.append(String.valueOf(entry.getKey()))
+                  .append(' ')
+                  .append(entry.getValue().clusterId());
               receivers.forEach(receiver -> body.append(' ').append(receiver));
               body.append('\n');
             });

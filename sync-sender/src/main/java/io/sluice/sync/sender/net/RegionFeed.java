@@ -2,6 +2,7 @@ package io.sluice.sync.sender.net;
 
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
+import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.frame.Frame;
@@ -43,7 +44,7 @@ public final class RegionFeed {
   private final SourceRegion region;
   private final FeedClaims claims;
   private final KnownReceivers receivers;
-  private final Frame.Address sink;
+  private final HostPort sink;
   private final EventLoop loop;
   private final Executor openers;
   private final MonotonicClock clock;
@@ -96,7 +97,7 @@ public final class RegionFeed {
     this.region = region;
     this.claims = claims;
     this.receivers = receivers;
-    this.sink = new Frame.Address(pipe.host(), pipe.port());
+    this.sink = new HostPort(pipe.host(), pipe.port());
     this.loop = loop;
     this.openers = openers;
     this.clock = clock;
@@ -155,7 +156,7 @@ public final class RegionFeed {
     }
   }
 
-  public Frame.Address sink() {
+  public HostPort sink() {
     return sink;
   }
 
@@ -299,7 +300,7 @@ public final class RegionFeed {
     return new Source(clusterId, region.id());
   }
 
-  private void connect(Frame.Address address) {
+  private void connect(HostPort address) {
     // Events are queued, not handled at once: they may come while effects are being carried out.
     FeedConnection[] made = new FeedConnection[1];
     made[0] = new FeedConnection(event -> loop.execute(() -> fromConnection(made[0], event)));
@@ -309,7 +310,7 @@ public final class RegionFeed {
         loop, address, timeoutMs, terms.tls(address, timeoutMs), terms.credentials());
   }
 
-  private void probe(Frame.Address address) {
+  private void probe(HostPort address) {
     // The answer is queued: it may come while effects are being carried out.
     probe = new Probe(loop, address, this::post);
     int timeoutMs = (int) options.connectMsMax();

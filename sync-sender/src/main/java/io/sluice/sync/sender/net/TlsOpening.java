@@ -5,8 +5,8 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.sluice.common.config.HostPort;
 import io.sluice.common.config.SettingsException;
-import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.tls.TlsFailure;
 import io.sluice.sync.sender.port.TlsContexts;
 import java.io.IOException;
@@ -20,7 +20,7 @@ import java.util.concurrent.RejectedExecutionException;
 final class TlsOpening extends ChannelInboundHandlerAdapter {
   private final TlsContexts contexts;
   private final String trustStore;
-  private final Frame.Address address;
+  private final HostPort address;
   private final int timeoutMs;
   private final Executor slow;
 
@@ -31,11 +31,7 @@ final class TlsOpening extends ChannelInboundHandlerAdapter {
    * @param slow reads files
    */
   TlsOpening(
-      TlsContexts contexts,
-      String trustStore,
-      Frame.Address address,
-      int timeoutMs,
-      Executor slow) {
+      TlsContexts contexts, String trustStore, HostPort address, int timeoutMs, Executor slow) {
     this.contexts = contexts;
     this.trustStore = trustStore;
     this.address = address;

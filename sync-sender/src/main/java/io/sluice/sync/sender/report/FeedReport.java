@@ -1,6 +1,6 @@
 package io.sluice.sync.sender.report;
 
-import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.config.HostPort;
 import io.sluice.sync.sender.core.Health;
 import io.sluice.sync.sender.core.Trouble;
 import io.sluice.sync.sender.port.Backlog;
@@ -31,7 +31,7 @@ public record FeedReport(
     UUID region,
     String database,
     Health health,
-    Frame.Address receiver,
+    HostPort receiver,
     boolean connected,
     long position,
     long lastDataIndex,

@@ -2,7 +2,7 @@ package io.sluice.sync.sender.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.config.HostPort;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -17,15 +17,15 @@ import org.junit.jupiter.api.Test;
  * tried or what never worked tried when all are aside.
  */
 class AddressesTest {
-  private static final Frame.Address SINK = new Frame.Address("sink", 6667);
-  private static final Frame.Address ONE = new Frame.Address("10.0.0.1", 6667);
-  private static final Frame.Address TWO = new Frame.Address("10.0.0.2", 6667);
-  private static final Frame.Address THREE = new Frame.Address("10.0.0.3", 6667);
-  private static final List<Frame.Address> ALL = List.of(ONE, TWO, THREE);
+  private static final HostPort SINK = new HostPort("sink", 6667);
+  private static final HostPort ONE = new HostPort("10.0.0.1", 6667);
+  private static final HostPort TWO = new HostPort("10.0.0.2", 6667);
+  private static final HostPort THREE = new HostPort("10.0.0.3", 6667);
+  private static final List<HostPort> ALL = List.of(ONE, TWO, THREE);
 
   private final Addresses addresses = new Addresses(new UUID(3, 4), SINK);
 
-  private static Frame.Address placeOf(UUID region, List<Frame.Address> named) {
+  private static HostPort placeOf(UUID region, List<HostPort> named) {
     Addresses of = new Addresses(region, SINK);
     of.learn(named);
     return of.better(0).orElseThrow();
@@ -34,12 +34,12 @@ class AddressesTest {
   @Test
   void regionsAreSpreadEvenlyInWhateverOrderNodesAreNamed() {
     Random random = new Random(1);
-    Map<Frame.Address, Integer> feeds = new HashMap<>();
+    Map<HostPort, Integer> feeds = new HashMap<>();
     for (int i = 0; i < 3_000; i++) {
       UUID region = new UUID(random.nextLong(), random.nextLong());
-      List<Frame.Address> shuffled = new ArrayList<>(ALL);
+      List<HostPort> shuffled = new ArrayList<>(ALL);
       Collections.shuffle(shuffled, random);
-      Frame.Address place = placeOf(region, ALL);
+      HostPort place = placeOf(region, ALL);
       assertThat(placeOf(region, shuffled)).isEqualTo(place);
       feeds.merge(place, 1, Integer::sum);
     }
@@ -48,11 +48,11 @@ class AddressesTest {
 
   @Test
   void consecutiveUuidsOnNeighbouringPortsAreSpreadToo() {
-    List<Frame.Address> ports = new ArrayList<>();
+    List<HostPort> ports = new ArrayList<>();
     for (int port = 6667; port < 6670; port++) {
-      ports.add(new Frame.Address("127.0.0.1", port));
+      ports.add(new HostPort("127.0.0.1", port));
     }
-    Map<Frame.Address, Integer> feeds = new HashMap<>();
+    Map<HostPort, Integer> feeds = new HashMap<>();
     for (int i = 0; i < 3_000; i++) {
       feeds.merge(placeOf(new UUID(0, i), ports), 1, Integer::sum);
     }
@@ -64,8 +64,8 @@ class AddressesTest {
     Random random = new Random(2);
     for (int i = 0; i < 1_000; i++) {
       UUID region = new UUID(random.nextLong(), random.nextLong());
-      Frame.Address before = placeOf(region, List.of(ONE, TWO));
-      Frame.Address after = placeOf(region, ALL);
+      HostPort before = placeOf(region, List.of(ONE, TWO));
+      HostPort after = placeOf(region, ALL);
       assertThat(after).isIn(before, THREE);
     }
   }
@@ -74,7 +74,7 @@ class AddressesTest {
   void theSinkIsUsedUntilANamedAddressHasAnswered() {
     addresses.learn(ALL);
     assertThat(addresses.choose(0)).isEqualTo(SINK);
-    Frame.Address better = addresses.better(0).orElseThrow();
+    HostPort better = addresses.better(0).orElseThrow();
     addresses.answers(better);
     assertThat(addresses.choose(0)).isEqualTo(better);
     assertThat(addresses.better(0)).isEmpty();
@@ -83,20 +83,20 @@ class AddressesTest {
   @Test
   void whenTheOneInUseFailsTheNextIsTakenAndTheSinkBeforeWhatNeverAnswered() {
     addresses.learn(ALL);
-    Frame.Address first = addresses.better(0).orElseThrow();
+    HostPort first = addresses.better(0).orElseThrow();
     addresses.answers(first);
     addresses.choose(0);
     addresses.leaveAside(first, 0);
     assertThat(addresses.choose(0)).isEqualTo(SINK);
     addresses.leaveAside(SINK, 0);
-    Frame.Address second = addresses.choose(0);
+    HostPort second = addresses.choose(0);
     assertThat(second).isIn(ALL).isNotEqualTo(first);
   }
 
   @Test
   void whatIsAsideIsTriedAgainLaterAndLessOftenEachTime() {
     addresses.learn(ALL);
-    Frame.Address first = addresses.better(0).orElseThrow();
+    HostPort first = addresses.better(0).orElseThrow();
     assertThat(addresses.leaveAside(first, 0)).isEqualTo(5_000);
     assertThat(addresses.better(4_999)).isNotEqualTo(java.util.Optional.of(first));
     assertThat(addresses.better(5_000)).contains(first);
@@ -115,12 +115,12 @@ class AddressesTest {
     addresses.learn(ALL);
     addresses.answers(ONE);
     long now = 0;
-    for (Frame.Address address : List.of(TWO, THREE, ONE, SINK)) {
+    for (HostPort address : List.of(TWO, THREE, ONE, SINK)) {
       addresses.leaveAside(address, now++);
     }
-    List<Frame.Address> tried = new ArrayList<>();
+    List<HostPort> tried = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
-      Frame.Address chosen = addresses.choose(now);
+      HostPort chosen = addresses.choose(now);
       tried.add(chosen);
       addresses.leaveAside(chosen, now++);
     }

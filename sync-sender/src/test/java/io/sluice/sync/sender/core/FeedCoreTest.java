@@ -3,6 +3,7 @@ package io.sluice.sync.sender.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.frame.Frame;
@@ -125,7 +126,7 @@ class FeedCoreTest extends FeedFixture {
     on(new FeedEvent.Stop());
     assertThat(on(new FeedEvent.Drop())).isEmpty();
     assertThat(hear(new Frame.NoticeDone(1)))
-        .containsExactly(new Disconnect(), new Connect(new Frame.Address("sink", 6667)));
+        .containsExactly(new Disconnect(), new Connect(new HostPort("sink", 6667)));
     on(new FeedEvent.Connected());
     assertThat(hear(new Frame.Greeting(Opening.VERSION, RECEIVER)))
         .containsExactly(new SendNotice(Frame.Notice.What.DROP));

@@ -2,6 +2,7 @@ package io.sluice.sync.sender.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
@@ -18,7 +19,7 @@ abstract class FeedFixture {
       new SyncSenderOptions(2, 100, 1_000, 500, 3_000, 5_000, 20_000, 2, 1, 1, 60_000);
   static final UUID RECEIVER = new UUID(7, 7);
 
-  final FeedCore core = new FeedCore(OPTIONS, new UUID(1, 2), new Frame.Address("sink", 6667));
+  final FeedCore core = new FeedCore(OPTIONS, new UUID(1, 2), new HostPort("sink", 6667));
   private final List<FeedEffect> seen = new ArrayList<>();
   long nowMs = 1_000;
 

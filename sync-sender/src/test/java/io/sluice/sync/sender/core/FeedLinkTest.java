@@ -2,6 +2,7 @@ package io.sluice.sync.sender.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
@@ -34,8 +35,7 @@ class FeedLinkTest extends FeedFixture {
     }
     assertThat(delays).containsExactly(100L, 200L, 400L, 800L, 1_000L, 1_000L);
     nowMs += 1_000;
-    assertThat(on(new FeedEvent.Tick()))
-        .containsExactly(new Connect(new Frame.Address("sink", 6667)));
+    assertThat(on(new FeedEvent.Tick())).containsExactly(new Connect(new HostPort("sink", 6667)));
     connect();
     assertThat(hear(new Frame.Welcome(100, 0, false, List.of())))
         .as("from the receiver's word, not from memory")
@@ -149,7 +149,7 @@ class FeedLinkTest extends FeedFixture {
     nowMs += 100_000;
     assertThat(on(new FeedEvent.Tick())).isEmpty();
     assertThat(on(new FeedEvent.Advanced()))
-        .containsExactly(new Connect(new Frame.Address("sink", 6667)));
+        .containsExactly(new Connect(new HostPort("sink", 6667)));
     assertThat(core.caughtUp()).isFalse();
     connect();
   }

@@ -2,6 +2,7 @@ package io.sluice.sync.sender.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
@@ -26,9 +27,9 @@ class FeedMovesTest {
   private static final SyncSenderOptions OPTIONS =
       new SyncSenderOptions(2, 100, 1_000, 500, 3_000, 5_000, 20_000, 2, 1, 1, 60_000);
   private static final UUID RECEIVER = new UUID(7, 7);
-  private static final Frame.Address SINK = new Frame.Address("sink", 6667);
-  private static final List<Frame.Address> NAMED =
-      List.of(new Frame.Address("a", 1), new Frame.Address("b", 2), new Frame.Address("c", 3));
+  private static final HostPort SINK = new HostPort("sink", 6667);
+  private static final List<HostPort> NAMED =
+      List.of(new HostPort("a", 1), new HostPort("b", 2), new HostPort("c", 3));
 
   private final FeedCore core = new FeedCore(OPTIONS, new UUID(1, 2), SINK);
   private final List<String> logged = new ArrayList<>();
@@ -63,7 +64,7 @@ class FeedMovesTest {
     return hear(new Frame.Welcome(99, start, false, NAMED));
   }
 
-  private Frame.Address tickUntilConnect() {
+  private HostPort tickUntilConnect() {
     for (int i = 0; i < 1_000; i++) {
       nowMs += 50;
       for (FeedEffect effect : on(new FeedEvent.Tick())) {
@@ -76,9 +77,9 @@ class FeedMovesTest {
   }
 
   /** Feeds at the region's place, where the feed moved when it had looked. */
-  private Frame.Address feedAtPlace() {
+  private HostPort feedAtPlace() {
     on(new FeedEvent.Run());
-    Frame.Address place = only(welcome(), Probe.class).address();
+    HostPort place = only(welcome(), Probe.class).address();
     assertThat(only(on(new FeedEvent.Probed(place, RECEIVER, "")), Connect.class).address())
         .isEqualTo(place);
     welcome();
@@ -88,7 +89,7 @@ class FeedMovesTest {
 
   @Test
   void aFeedLooksAtItsPlaceAndMovesThereOnceItAnswers() {
-    Frame.Address place = feedAtPlace();
+    HostPort place = feedAtPlace();
     assertThat(place).isIn(NAMED);
     assertThat(logged)
         .anyMatch(line -> line.startsWith("moving from sink:6667 to " + place.host()));
@@ -101,7 +102,7 @@ class FeedMovesTest {
   void whatIsUnderWayIsFinishedBeforeItMovesAndNothingNewIsBegun() {
     on(new FeedEvent.Run());
     List<FeedEffect> begun = welcome();
-    Frame.Address place = only(begun, Probe.class).address();
+    HostPort place = only(begun, Probe.class).address();
     OpenNext open = only(begun, OpenNext.class);
     open =
         only(
@@ -155,9 +156,9 @@ class FeedMovesTest {
 
   @Test
   void aSilentReceiverIsLeftForAnotherWithinSecondsAndTheFeedComesBackCalmly() {
-    Frame.Address place = feedAtPlace();
+    HostPort place = feedAtPlace();
     long fromMs = nowMs;
-    Frame.Address next = tickUntilConnect();
+    HostPort next = tickUntilConnect();
     assertThat(next).isNotEqualTo(place);
     assertThat(nowMs - fromMs).isBetween(5_000L, 5_300L);
     List<FeedEffect> effects = welcome();
@@ -193,7 +194,7 @@ class FeedMovesTest {
 
   @Test
   void aReceiverThatWasCutIsTriedOnceMoreAndThenLeft() {
-    Frame.Address place = feedAtPlace();
+    HostPort place = feedAtPlace();
     on(new FeedEvent.Lost("cut"));
     assertThat(tickUntilConnect()).isEqualTo(place);
     on(new FeedEvent.Lost("refused"));
@@ -202,9 +203,9 @@ class FeedMovesTest {
 
   @Test
   void aReceiverThatStopsOrCannotReachItsTargetsIsLeftForAnother() {
-    Frame.Address place = feedAtPlace();
+    HostPort place = feedAtPlace();
     hear(new Frame.Refused(Refusal.STOPPING, "stopping"));
-    Frame.Address second = tickUntilConnect();
+    HostPort second = tickUntilConnect();
     assertThat(second).isNotEqualTo(place);
     welcome();
     hear(new Frame.Refused(Refusal.UNAVAILABLE, "no leader"));
@@ -214,10 +215,10 @@ class FeedMovesTest {
   @Test
   void withTheSinkDeadTheOthersAreTriedOneAfterTheOtherWithoutGrowingDelays() {
     on(new FeedEvent.Run());
-    Frame.Address place = only(welcome(), Probe.class).address();
+    HostPort place = only(welcome(), Probe.class).address();
     on(new FeedEvent.Lost("cut"));
     long fromMs = nowMs;
-    List<Frame.Address> tried = new ArrayList<>();
+    List<HostPort> tried = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
       tried.add(tickUntilConnect());
       on(new FeedEvent.Lost("refused"));
@@ -233,7 +234,7 @@ class FeedMovesTest {
     on(new FeedEvent.Learned(RECEIVER, NAMED));
     on(new FeedEvent.Run());
     on(new FeedEvent.Lost("refused"));
-    Frame.Address next = tickUntilConnect();
+    HostPort next = tickUntilConnect();
     assertThat(next).isIn(NAMED);
     welcome();
     assertThat(core.health()).isEqualTo(Health.NORMAL);
@@ -244,7 +245,7 @@ class FeedMovesTest {
     on(new FeedEvent.Learned(RECEIVER, NAMED));
     on(new FeedEvent.Run());
     on(new FeedEvent.Lost("refused"));
-    Frame.Address next = tickUntilConnect();
+    HostPort next = tickUntilConnect();
     on(new FeedEvent.Connected());
     List<FeedEffect> effects = hear(new Frame.Greeting(Opening.VERSION, new UUID(8, 8)));
     assertThat(effects).hasAtLeastOneElementOfType(Disconnect.class);

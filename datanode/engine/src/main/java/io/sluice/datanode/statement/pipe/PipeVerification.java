@@ -1,5 +1,6 @@
 package io.sluice.datanode.statement.pipe;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.rpc.FeedDetails;
 import io.sluice.common.rpc.PipeDetail;
 import io.sluice.common.rpc.PipeDetailsResp;
@@ -8,7 +9,6 @@ import io.sluice.common.rpc.PipeInfo;
 import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.time.ShownTime;
 import io.sluice.datanode.result.ResultTable;
@@ -171,7 +171,7 @@ public final class PipeVerification {
   private static Progress.Feed feed(FeedDetails feed) {
     return new Progress.Feed(
         feed.getPosition(),
-        new Frame.Address(feed.getReceiver().getHost(), feed.getReceiver().getPort()),
+        new HostPort(feed.getReceiver().getHost(), feed.getReceiver().getPort()),
         feed.getHealth() == PipeHealth.NORMAL ? "" : feed.getCause());
   }
 

@@ -1,5 +1,6 @@
 package io.sluice.datanode.pipe.incoming;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.CreateDatabaseReq;
@@ -8,7 +9,6 @@ import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.routing.ClusterRegions;
@@ -63,14 +63,14 @@ public final class CatalogTargets implements TargetCluster {
   }
 
   @Override
-  public List<Frame.Address> clientAddresses() {
+  public List<HostPort> clientAddresses() {
     return named(regions.catalog().getDataNodes());
   }
 
-  static List<Frame.Address> named(List<DataNodeLocation> nodes) {
+  static List<HostPort> named(List<DataNodeLocation> nodes) {
     return nodes.stream()
         .filter(node -> !WILDCARDS.contains(node.getClient().getHost()))
-        .map(node -> new Frame.Address(node.getClient().getHost(), node.getClient().getPort()))
+        .map(node -> new HostPort(node.getClient().getHost(), node.getClient().getPort()))
         .toList();
   }
 

@@ -2,9 +2,9 @@ package io.sluice.datanode.pipe.incoming;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.rpc.DataNodeLocation;
 import io.sluice.common.rpc.Endpoint;
-import io.sluice.common.sync.frame.Frame;
 import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.pipe.PipeNode;
 import io.sluice.datanode.routing.ClusterRegions;
@@ -90,7 +90,7 @@ class CatalogTargetsTest extends TargetContract {
         Stream.of("0.0.0.0", "10.0.0.7", "::")
             .map(host -> new DataNodeLocation().setClient(new Endpoint(host, 6667)))
             .toList();
-    assertThat(CatalogTargets.named(nodes)).containsExactly(new Frame.Address("10.0.0.7", 6667));
+    assertThat(CatalogTargets.named(nodes)).containsExactly(new HostPort("10.0.0.7", 6667));
   }
 
   /** Senders of new databases would take all threads from those whose databases are there. */
