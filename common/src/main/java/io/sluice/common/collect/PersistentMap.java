@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /**
  * An immutable map in the order of its keys. A changed map shares all but a few nodes with the map
@@ -72,6 +73,30 @@ public final class PersistentMap<K extends Comparable<K>, V> extends AbstractMap
       }
       return new Entries<>(open);
     };
+  }
+
+  /** Visits the entries whose keys are in {@code [from, to)}, in key order. */
+  public void forEachIn(K from, K to, BiConsumer<? super K, ? super V> visitor) {
+    for (Map.Entry<K, V> entry : from(from)) {
+      if (entry.getKey().compareTo(to) >= 0) {
+        return;
+      }
+      visitor.accept(entry.getKey(), entry.getValue());
+    }
+  }
+
+  /** Visits all entries in key order, without allocating an object for each. */
+  @Override
+  public void forEach(BiConsumer<? super K, ? super V> visitor) {
+    visit(root, visitor);
+  }
+
+  private static <K, V> void visit(Node<K, V> node, BiConsumer<? super K, ? super V> visitor) {
+    if (node != null) {
+      visit(node.left(), visitor);
+      visitor.accept(node.key(), node.value());
+      visit(node.right(), visitor);
+    }
   }
 
   /** The changes that turn {@code before} into this map; values are compared by equals. */

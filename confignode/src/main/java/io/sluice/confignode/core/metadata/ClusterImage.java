@@ -1,11 +1,10 @@
 package io.sluice.confignode.core.metadata;
 
+import io.sluice.common.collect.PersistentMap;
 import io.sluice.common.feature.FeatureLevels;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 
 /**
  * All that is known of the cluster, as of one point of the metadata log. Immutable; made only by
@@ -27,8 +26,8 @@ public record ClusterImage(
     PipesImage pipes,
     UsersImage users,
     TemplatesImage templates,
-    SortedMap<String, ContinuousQuery> continuousQueries,
-    SortedMap<String, String> functions,
+    PersistentMap<String, ContinuousQuery> continuousQueries,
+    PersistentMap<String, String> functions,
     int featureLevel,
     long catalogVersion,
     long revision) {
@@ -41,8 +40,8 @@ public record ClusterImage(
           PipesImage.EMPTY,
           UsersImage.EMPTY,
           TemplatesImage.EMPTY,
-          Collections.emptySortedMap(),
-          Collections.emptySortedMap(),
+          PersistentMap.empty(),
+          PersistentMap.empty(),
           FeatureLevels.OF_0_1_0,
           0,
           0);
@@ -159,13 +158,13 @@ public record ClusterImage(
     return next.image();
   }
 
-  ClusterImage withContinuousQueries(SortedMap<String, ContinuousQuery> changed) {
+  ClusterImage withContinuousQueries(PersistentMap<String, ContinuousQuery> changed) {
     Draft next = new Draft();
     next.continuousQueries = changed;
     return next.image();
   }
 
-  ClusterImage withFunctions(SortedMap<String, String> changed) {
+  ClusterImage withFunctions(PersistentMap<String, String> changed) {
     Draft next = new Draft();
     next.functions = changed;
     next.catalogVersion++;
@@ -188,9 +187,9 @@ public record ClusterImage(
     private PipesImage pipes = ClusterImage.this.pipes;
     private UsersImage users = ClusterImage.this.users;
     private TemplatesImage templates = ClusterImage.this.templates;
-    private SortedMap<String, ContinuousQuery> continuousQueries =
+    private PersistentMap<String, ContinuousQuery> continuousQueries =
         ClusterImage.this.continuousQueries;
-    private SortedMap<String, String> functions = ClusterImage.this.functions;
+    private PersistentMap<String, String> functions = ClusterImage.this.functions;
     private int featureLevel = ClusterImage.this.featureLevel;
     private long catalogVersion = ClusterImage.this.catalogVersion;
     private long revision = ClusterImage.this.revision;

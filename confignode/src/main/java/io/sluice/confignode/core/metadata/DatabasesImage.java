@@ -4,7 +4,6 @@ import io.sluice.common.collect.PersistentMap;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -19,9 +18,9 @@ import java.util.TreeSet;
 public record DatabasesImage(
     PersistentMap<String, Database> databases,
     PersistentMap<Integer, Region> regions,
-    SortedMap<Integer, RegionChange> changes,
+    PersistentMap<Integer, RegionChange> changes,
     SortedSet<StaleReplica> stale,
-    SortedMap<Integer, PendingDrop> pendingDrops,
+    PersistentMap<Integer, PendingDrop> pendingDrops,
     int nextRegionId,
     long nextGeneration) {
   /** A shared log may have thousands of regions. */
@@ -31,9 +30,9 @@ public record DatabasesImage(
       new DatabasesImage(
           PersistentMap.empty(),
           PersistentMap.empty(),
-          Collections.emptySortedMap(),
+          PersistentMap.empty(),
           Collections.emptySortedSet(),
-          Collections.emptySortedMap(),
+          PersistentMap.empty(),
           0,
           1);
 
@@ -162,28 +161,27 @@ public record DatabasesImage(
         }
       }
     }
-    return withRegions(removed, nextRegionId)
-        .withChanges(SortedMaps.with(changes, change.regionId(), change));
+    return withRegions(removed, nextRegionId).withChanges(changes.with(change.regionId(), change));
   }
 
   DatabasesImage withoutChange(int regionId) {
-    return withChanges(SortedMaps.without(changes, regionId));
+    return withChanges(changes.without(regionId));
   }
 
-  private DatabasesImage withChanges(SortedMap<Integer, RegionChange> changed) {
+  private DatabasesImage withChanges(PersistentMap<Integer, RegionChange> changed) {
     return new DatabasesImage(
         databases, regions, changed, stale, pendingDrops, nextRegionId, nextGeneration);
   }
 
   DatabasesImage with(PendingDrop pendingDrop) {
-    return withPendingDrops(SortedMaps.with(pendingDrops, pendingDrop.regionId(), pendingDrop));
+    return withPendingDrops(pendingDrops.with(pendingDrop.regionId(), pendingDrop));
   }
 
   DatabasesImage withoutPendingDrop(int regionId) {
-    return withPendingDrops(SortedMaps.without(pendingDrops, regionId));
+    return withPendingDrops(pendingDrops.without(regionId));
   }
 
-  private DatabasesImage withPendingDrops(SortedMap<Integer, PendingDrop> changed) {
+  private DatabasesImage withPendingDrops(PersistentMap<Integer, PendingDrop> changed) {
     return new DatabasesImage(
         databases, regions, changes, stale, changed, nextRegionId, nextGeneration);
   }

@@ -267,15 +267,14 @@ public sealed interface MetadataRecord {
   record ContinuousQuerySet(ContinuousQuery query) implements MetadataRecord {
     @Override
     public ClusterImage replayOn(ClusterImage image) {
-      return image.withContinuousQueries(
-          SortedMaps.with(image.continuousQueries(), query.name(), query));
+      return image.withContinuousQueries(image.continuousQueries().with(query.name(), query));
     }
   }
 
   record ContinuousQueryGone(String name) implements MetadataRecord {
     @Override
     public ClusterImage replayOn(ClusterImage image) {
-      return image.withContinuousQueries(SortedMaps.without(image.continuousQueries(), name));
+      return image.withContinuousQueries(image.continuousQueries().without(name));
     }
   }
 
@@ -292,14 +291,14 @@ public sealed interface MetadataRecord {
   record FunctionSet(String name, String className) implements MetadataRecord {
     @Override
     public ClusterImage replayOn(ClusterImage image) {
-      return image.withFunctions(SortedMaps.with(image.functions(), name, className));
+      return image.withFunctions(image.functions().with(name, className));
     }
   }
 
   record FunctionGone(String name) implements MetadataRecord {
     @Override
     public ClusterImage replayOn(ClusterImage image) {
-      return image.withFunctions(SortedMaps.without(image.functions(), name));
+      return image.withFunctions(image.functions().without(name));
     }
   }
 

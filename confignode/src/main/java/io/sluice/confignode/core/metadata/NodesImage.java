@@ -1,8 +1,8 @@
 package io.sluice.confignode.core.metadata;
 
+import io.sluice.common.collect.PersistentMap;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -15,22 +15,22 @@ import java.util.TreeSet;
  * @param nextId above every id ever given, of either kind
  */
 public record NodesImage(
-    SortedMap<Integer, ConfigNodeMember> configNodes,
-    SortedMap<Integer, DataNodeMember> dataNodes,
+    PersistentMap<Integer, ConfigNodeMember> configNodes,
+    PersistentMap<Integer, DataNodeMember> dataNodes,
     SortedSet<Integer> removing,
     SortedSet<Integer> silent,
     int nextId) {
   static final NodesImage EMPTY =
       new NodesImage(
-          Collections.emptySortedMap(),
-          Collections.emptySortedMap(),
+          PersistentMap.empty(),
+          PersistentMap.empty(),
           Collections.emptySortedSet(),
           Collections.emptySortedSet(),
           0);
 
   NodesImage with(ConfigNodeMember node) {
     return new NodesImage(
-        SortedMaps.with(configNodes, node.id(), node),
+        configNodes.with(node.id(), node),
         dataNodes,
         removing,
         silent,
@@ -40,7 +40,7 @@ public record NodesImage(
   NodesImage with(DataNodeMember node) {
     return new NodesImage(
         configNodes,
-        SortedMaps.with(dataNodes, node.id(), node),
+        dataNodes.with(node.id(), node),
         removing,
         silent,
         Math.max(nextId, node.id() + 1));
@@ -82,8 +82,8 @@ public record NodesImage(
 
   NodesImage without(int id) {
     return new NodesImage(
-        SortedMaps.without(configNodes, id),
-        SortedMaps.without(dataNodes, id),
+        configNodes.without(id),
+        dataNodes.without(id),
         without(removing, id),
         without(silent, id),
         nextId);

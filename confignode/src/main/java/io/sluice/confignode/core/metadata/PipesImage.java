@@ -1,11 +1,10 @@
 package io.sluice.confignode.core.metadata;
 
-import java.util.Collections;
+import io.sluice.common.collect.PersistentMap;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.stream.Collectors;
 
 /**
@@ -15,20 +14,14 @@ import java.util.stream.Collectors;
  *     have been told something that was not kept
  */
 public record PipesImage(
-    SortedMap<String, PipeSink> sinks,
-    SortedMap<Long, Pipe> pipes,
-    SortedMap<Long, PipeProcedure> procedures,
+    PersistentMap<String, PipeSink> sinks,
+    PersistentMap<Long, Pipe> pipes,
+    PersistentMap<Long, PipeProcedure> procedures,
     long version,
     long nextPipeNumber,
     long nextProcedureId) {
   static final PipesImage EMPTY =
-      new PipesImage(
-          Collections.emptySortedMap(),
-          Collections.emptySortedMap(),
-          Collections.emptySortedMap(),
-          0,
-          1,
-          1);
+      new PipesImage(PersistentMap.empty(), PersistentMap.empty(), PersistentMap.empty(), 0, 1, 1);
 
   public Optional<Pipe> pipe(String name) {
     return pipes.values().stream().filter(pipe -> pipe.name().equals(name)).findFirst();
@@ -56,21 +49,21 @@ public record PipesImage(
   }
 
   PipesImage with(PipeSink sink) {
-    return withSinks(SortedMaps.with(sinks, sink.name(), sink));
+    return withSinks(sinks.with(sink.name(), sink));
   }
 
   PipesImage withoutSink(String name) {
-    return withSinks(SortedMaps.without(sinks, name));
+    return withSinks(sinks.without(name));
   }
 
-  private PipesImage withSinks(SortedMap<String, PipeSink> newSinks) {
+  private PipesImage withSinks(PersistentMap<String, PipeSink> newSinks) {
     return new PipesImage(newSinks, pipes, procedures, version, nextPipeNumber, nextProcedureId);
   }
 
   PipesImage with(Pipe pipe) {
     return new PipesImage(
         sinks,
-        SortedMaps.with(pipes, pipe.number(), pipe),
+        pipes.with(pipe.number(), pipe),
         procedures,
         Math.max(version, pipe.changedAt()),
         Math.max(nextPipeNumber, pipe.number() + 1),
@@ -80,7 +73,7 @@ public record PipesImage(
   PipesImage withoutPipe(long number, long atVersion) {
     return new PipesImage(
         sinks,
-        SortedMaps.without(pipes, number),
+        pipes.without(number),
         procedures,
         Math.max(version, atVersion),
         nextPipeNumber,
@@ -91,7 +84,7 @@ public record PipesImage(
     return new PipesImage(
         sinks,
         pipes,
-        SortedMaps.with(procedures, procedure.id(), procedure),
+        procedures.with(procedure.id(), procedure),
         version,
         nextPipeNumber,
         Math.max(nextProcedureId, procedure.id() + 1));
@@ -99,7 +92,7 @@ public record PipesImage(
 
   PipesImage withoutProcedure(long id) {
     return new PipesImage(
-        sinks, pipes, SortedMaps.without(procedures, id), version, nextPipeNumber, nextProcedureId);
+        sinks, pipes, procedures.without(id), version, nextPipeNumber, nextProcedureId);
   }
 
   PipesImage withCounters(long tableVersion, long pipeNumber, long procedureId) {

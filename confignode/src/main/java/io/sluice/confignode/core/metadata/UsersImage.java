@@ -1,8 +1,7 @@
 package io.sluice.confignode.core.metadata;
 
+import io.sluice.common.collect.PersistentMap;
 import io.sluice.common.rights.Grants;
-import java.util.Collections;
-import java.util.SortedMap;
 
 /**
  * Who may log in, and what each may do. Immutable.
@@ -12,13 +11,12 @@ import java.util.SortedMap;
  * @param roles what each may do, by name
  */
 public record UsersImage(
-    SortedMap<String, User> users,
-    SortedMap<String, UserRights> rights,
-    SortedMap<String, Grants> roles) {
+    PersistentMap<String, User> users,
+    PersistentMap<String, UserRights> rights,
+    PersistentMap<String, Grants> roles) {
 
   public static final UsersImage EMPTY =
-      new UsersImage(
-          Collections.emptySortedMap(), Collections.emptySortedMap(), Collections.emptySortedMap());
+      new UsersImage(PersistentMap.empty(), PersistentMap.empty(), PersistentMap.empty());
 
   public UserRights rightsOf(String user) {
     return rights.getOrDefault(user, UserRights.OF_EARLIER_USERS);
@@ -26,29 +24,29 @@ public record UsersImage(
 
   /** What the user may do stays as it is. */
   UsersImage with(User user) {
-    return new UsersImage(SortedMaps.with(users, user.name(), user), rights, roles);
+    return new UsersImage(users.with(user.name(), user), rights, roles);
   }
 
   UsersImage withoutUser(String name) {
-    return new UsersImage(SortedMaps.without(users, name), SortedMaps.without(rights, name), roles);
+    return new UsersImage(users.without(name), rights.without(name), roles);
   }
 
   UsersImage with(String user, UserRights changed) {
-    return new UsersImage(users, SortedMaps.with(rights, user, changed), roles);
+    return new UsersImage(users, rights.with(user, changed), roles);
   }
 
   UsersImage withRole(String name, Grants grants) {
-    return new UsersImage(users, rights, SortedMaps.with(roles, name, grants));
+    return new UsersImage(users, rights, roles.with(name, grants));
   }
 
   UsersImage withoutRole(String name) {
-    SortedMap<String, UserRights> without = rights;
+    PersistentMap<String, UserRights> without = rights;
     for (String user : rights.keySet()) {
       UserRights now = rights.get(user);
       if (now.roles().contains(name)) {
-        without = SortedMaps.with(without, user, now.withoutRole(name));
+        without = without.with(user, now.withoutRole(name));
       }
     }
-    return new UsersImage(users, without, SortedMaps.without(roles, name));
+    return new UsersImage(users, without, roles.without(name));
   }
 }

@@ -1,5 +1,6 @@
 package io.sluice.storage.region.image;
 
+import io.sluice.common.collect.PersistentMap;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.EpochHistory;
@@ -47,7 +48,7 @@ public record RegionImage(
     long term,
     long index,
     long lastDataIndex,
-    SortedImage<String, DeviceSchema> schema,
+    PersistentMap<String, DeviceSchema> schema,
     long schemaBytes,
     TagIndex tags,
     Tombstones hidden,
@@ -76,7 +77,7 @@ public record RegionImage(
           0,
           NOTHING,
           0,
-          SortedImage.empty(),
+          PersistentMap.empty(),
           0,
           TagIndex.EMPTY,
           Tombstones.NONE,
@@ -338,7 +339,7 @@ public record RegionImage(
     private long term;
     private long index;
     private long lastDataIndex;
-    private SortedImage<String, DeviceSchema> schema;
+    private PersistentMap<String, DeviceSchema> schema;
     private long schemaBytes;
     private TagIndex tags;
     private Tombstones hidden;

@@ -1,5 +1,6 @@
 package io.sluice.storage.region.image;
 
+import io.sluice.common.collect.PersistentMap;
 import io.sluice.common.status.StatusCode;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.ApplyResult.Refused;
@@ -17,7 +18,7 @@ import org.apache.tsfile.file.metadata.enums.TSEncoding;
  * entry itself. The schema does not change until {@link #changes} are replayed.
  */
 public final class SchemaDraft {
-  private final SortedImage<String, DeviceSchema> schema;
+  private final PersistentMap<String, DeviceSchema> schema;
   private final UUID origin;
   private final Map<String, NewDeviceSeries> added = new LinkedHashMap<>();
 
@@ -34,7 +35,7 @@ public final class SchemaDraft {
   /**
    * @param origin the cluster whose pipe brings the entry, {@link DeviceSchema#HERE} for a client
    */
-  public SchemaDraft(SortedImage<String, DeviceSchema> schema, UUID origin) {
+  public SchemaDraft(PersistentMap<String, DeviceSchema> schema, UUID origin) {
     this.schema = schema;
     this.origin = origin;
   }

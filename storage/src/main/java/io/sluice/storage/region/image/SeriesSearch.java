@@ -1,5 +1,6 @@
 package io.sluice.storage.region.image;
 
+import io.sluice.common.collect.PersistentMap;
 import io.sluice.common.path.PathPattern;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesSpec;
@@ -34,7 +35,7 @@ final class SeriesSearch {
 
   /** Series whose path matches any pattern, ordered by key. */
   static List<SeriesInfo> matching(
-      SortedImage<String, DeviceSchema> schema, List<PathPattern> patterns) {
+      PersistentMap<String, DeviceSchema> schema, List<PathPattern> patterns) {
     List<SeriesInfo> found = new ArrayList<>();
     forEachPossible(
         schema,
@@ -52,7 +53,7 @@ final class SeriesSearch {
 
   /** Visits, once and in order, each device that may have a series that matches. */
   static void forEachPossible(
-      SortedImage<String, DeviceSchema> schema,
+      PersistentMap<String, DeviceSchema> schema,
       List<PathPattern> patterns,
       BiConsumer<String, DeviceSchema> visitor) {
     List<Names> ranges =

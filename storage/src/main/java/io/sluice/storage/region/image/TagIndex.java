@@ -1,5 +1,6 @@
 package io.sluice.storage.region.image;
 
+import io.sluice.common.collect.PersistentMap;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.TagFilter;
 import java.util.ArrayList;
@@ -10,11 +11,11 @@ import java.util.Set;
 
 /** An index of a region's series by their tags. Immutable; derived from the schema. */
 public final class TagIndex {
-  public static final TagIndex EMPTY = new TagIndex(SortedImage.empty());
+  public static final TagIndex EMPTY = new TagIndex(PersistentMap.empty());
 
-  private final SortedImage<Tagged, SeriesKey> series;
+  private final PersistentMap<Tagged, SeriesKey> series;
 
-  private TagIndex(SortedImage<Tagged, SeriesKey> series) {
+  private TagIndex(PersistentMap<Tagged, SeriesKey> series) {
     this.series = series;
   }
 
@@ -59,7 +60,7 @@ public final class TagIndex {
   TagIndex replaced(String device, DeviceProperties before, DeviceProperties now) {
     Set<String> measurements = new HashSet<>(before.series().keySet());
     measurements.addAll(now.series().keySet());
-    SortedImage<Tagged, SeriesKey> all = series;
+    PersistentMap<Tagged, SeriesKey> all = series;
     for (String measurement : measurements) {
       Map<String, String> old = before.of(measurement).tags();
       Map<String, String> tags = now.of(measurement).tags();

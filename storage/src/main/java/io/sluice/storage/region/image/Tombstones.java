@@ -1,5 +1,6 @@
 package io.sluice.storage.region.image;
 
+import io.sluice.common.collect.PersistentMap;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.RegionView.Hidden;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import java.util.function.BiConsumer;
  * neighboring devices with the same measurements share their names. Immutable.
  */
 public final class Tombstones {
-  static final Tombstones NONE = new Tombstones(SortedImage.empty(), List.of(), 0);
+  static final Tombstones NONE = new Tombstones(PersistentMap.empty(), List.of(), 0);
 
   /** A device's entry and its lists, without their elements. */
   private static final int DEVICE_BYTES = 160;
@@ -31,7 +32,7 @@ public final class Tombstones {
 
   private static final int REFERENCE_BYTES = 4;
 
-  private final SortedImage<String, Device> devices;
+  private final PersistentMap<String, Device> devices;
 
   /** The measurements of the device that was changed last. */
   private final List<String> lastNames;
@@ -55,7 +56,8 @@ public final class Tombstones {
     }
   }
 
-  private Tombstones(SortedImage<String, Device> devices, List<String> lastNames, long heapBytes) {
+  private Tombstones(
+      PersistentMap<String, Device> devices, List<String> lastNames, long heapBytes) {
     this.devices = devices;
     this.lastNames = lastNames;
     this.heapBytes = heapBytes;

@@ -1,5 +1,6 @@
 package io.sluice.storage.region.store;
 
+import io.sluice.common.collect.PersistentMap;
 import io.sluice.common.status.StatusCode;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
@@ -8,7 +9,6 @@ import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.entry.LogEntry.InsertRows;
 import io.sluice.storage.region.entry.LogEntry.Row;
 import io.sluice.storage.region.image.DeviceSchema;
-import io.sluice.storage.region.image.SortedImage;
 import io.sluice.storage.region.memtable.MalformedTabletException;
 import io.sluice.storage.region.memtable.WrittenPoints;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ record AliasedWrite(List<WrittenPoints> points, Refused refusal) {
    * @param points the points of {@code entry}, with the names that it uses
    */
   static AliasedWrite of(
-      LogEntry entry, List<WrittenPoints> points, SortedImage<String, DeviceSchema> schema)
+      LogEntry entry, List<WrittenPoints> points, PersistentMap<String, DeviceSchema> schema)
       throws MalformedTabletException {
     List<WrittenPoints> renamed = null;
     DeviceSchema device = null;
@@ -63,7 +63,7 @@ record AliasedWrite(List<WrittenPoints> points, Refused refusal) {
    * Decodes rows again with the series' own names: if they use both names of a series in turn,
    * their order must be kept.
    */
-  private static AliasedWrite ofRows(InsertRows insert, SortedImage<String, DeviceSchema> schema)
+  private static AliasedWrite ofRows(InsertRows insert, PersistentMap<String, DeviceSchema> schema)
       throws MalformedTabletException {
     List<Row> rows = new ArrayList<>(insert.rows().size());
     for (Row row : insert.rows()) {

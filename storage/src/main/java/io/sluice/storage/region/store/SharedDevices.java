@@ -1,9 +1,9 @@
 package io.sluice.storage.region.store;
 
 import io.sluice.common.collect.LastUsed;
+import io.sluice.common.collect.PersistentMap;
 import io.sluice.common.sync.SharedDevice;
 import io.sluice.storage.region.image.DeviceSchema;
-import io.sluice.storage.region.image.SortedImage;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
@@ -31,7 +31,7 @@ final class SharedDevices {
    * @param schema with or without the changes of this changeset
    */
   SharedDevice brought(
-      UUID cluster, Collection<String> devices, SortedImage<String, DeviceSchema> schema) {
+      UUID cluster, Collection<String> devices, PersistentMap<String, DeviceSchema> schema) {
     SharedDevice first = null;
     for (String device : devices) {
       UUID other = other(cluster, schema.get(device));

@@ -2,6 +2,7 @@ package io.sluice.storage.region.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.collect.PersistentMap;
 import io.sluice.common.path.PathPattern;
 import io.sluice.storage.point.SeriesSpec;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ class SeriesSearchTest {
 
   private static final List<String> PARTS = List.of("a", "a*", "*", "**", "b", "`a.b`", "`*`");
 
-  private static SortedImage<String, DeviceSchema> schema(Set<String> devices) {
+  private static PersistentMap<String, DeviceSchema> schema(Set<String> devices) {
     List<SeriesSpec> specs =
         Stream.of("a", "b")
             .map(
@@ -30,7 +31,7 @@ class SeriesSearchTest {
                     new SeriesSpec(
                         name, TSDataType.INT64, TSEncoding.PLAIN, CompressionType.UNCOMPRESSED))
             .toList();
-    SortedImage<String, DeviceSchema> schema = SortedImage.empty();
+    PersistentMap<String, DeviceSchema> schema = PersistentMap.empty();
     for (String device : devices) {
       schema = schema.with(device, DeviceSchema.of(device, false, specs));
     }
