@@ -158,6 +158,9 @@ public final class Decider implements AutoCloseable {
       } else if (!group.isCurrent()) {
         // Without a log entry, nothing else shows that the decisions rest on the latest image.
         outcome = MetadataProposals.Outcome.LOST;
+      } else if (group.image().revision() != base.revision()) {
+        // The check also succeeds on a member that has become a follower and caught up since.
+        outcome = MetadataProposals.Outcome.PASSED_OVER;
       }
       switch (outcome) {
         case TOOK_EFFECT -> {

@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.raft.log.CorruptLogException;
 import io.sluice.common.raft.log.Segment;
+import io.sluice.common.time.WallClock;
+import io.sluice.confignode.core.command.PipeSinkCommand;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.PipeSink;
 import io.sluice.confignode.format.Proposal;
@@ -80,6 +82,28 @@ class MetadataGroupTest {
     try (MetadataGroup again = started()) {
       assertThat(again.image().pipes().sinks()).containsOnlyKeys("a");
       assertThat(again.leadingTerm().getAsLong()).isGreaterThan(1);
+    }
+  }
+
+  /** This happens to a deposed leader, which catches up while it confirms its image. */
+  @Test
+  void aRefusalIsDecidedAgainIfTheImageWasOutdated() throws Exception {
+    try (MetadataGroup group = started();
+        Decider other = new Decider(group, WallClock.SYSTEM, 5_000)) {
+      other.start();
+      // A decider reads the clock after it has taken the image.
+      WallClock createsSink =
+          () -> {
+            if (group.image().pipes().sinks().isEmpty()) {
+              other.submit(new PipeSinkCommand.CreatePipeSink("a", "IoTDB", "h", 1)).join();
+            }
+            return 0;
+          };
+      try (Decider decider = new Decider(group, createsSink, 5_000)) {
+        decider.start();
+        Decider.Decided dropped = decider.submit(new PipeSinkCommand.DropPipeSink("a")).get();
+        assertThat(dropped.image().pipes().sinks()).isEmpty();
+      }
     }
   }
 
