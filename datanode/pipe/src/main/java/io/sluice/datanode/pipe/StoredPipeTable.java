@@ -7,6 +7,7 @@ import io.sluice.datanode.pipe.core.KnownPipe;
 import io.sluice.datanode.pipe.core.KnownPipes;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,10 +61,22 @@ public final class StoredPipeTable {
           dropped.add(order.pipe().what());
         }
       }
-      file.write(PipeConverter.table(taken.get().table()));
+      file.write(PipeConverter.table(withoutNewPipes(taken.get().table())));
     } catch (IOException e) {
       LOG.warn(
           "Cannot write the pipe table; resuming from the old copy: {}", FileTrouble.textOf(e));
     }
+  }
+
+  /**
+   * A new pipe needs a baseline, which cannot be recorded before the regions are open. The copy
+   * therefore keeps its version, and the ConfigNode sends the table after the first heartbeat.
+   */
+  private KnownPipes<PipeInfo> withoutNewPipes(KnownPipes<PipeInfo> table) {
+    List<KnownPipe<PipeInfo>> old =
+        table.pipes().values().stream()
+            .filter(pipe -> known.pipes().containsKey(pipe.number()))
+            .toList();
+    return old.size() == table.pipes().size() ? table : KnownPipes.of(known.version(), old);
   }
 }

@@ -25,14 +25,20 @@ class StoredPipeTableTest {
   }
 
   @Test
-  void aMissingCopyIsWritten() throws IOException {
-    StoredPipeTable stored = new StoredPipeTable(folder);
-    assertThat(stored.highestVersion()).isEqualTo(-1);
-    PipeTable current = new PipeTable(3, List.of(pipe(1, PipeStatus.RUNNING, 3)));
+  void aMissingCopyHasNoVersion() throws IOException {
+    assertThat(new StoredPipeTable(folder).highestVersion()).isEqualTo(-1);
+  }
 
-    stored.update(current);
+  /** A baseline is recorded only for a pipe that is new to the running node. */
+  @Test
+  void aNewPipeIsLeftToTheTableThatFollowsTheFirstHeartbeat() throws IOException {
+    file().write(new PipeTable(4, List.of(pipe(1, PipeStatus.RUNNING, 2))));
+    PipeInfo stopped = pipe(1, PipeStatus.STOP, 6);
 
-    assertThat(file().read()).contains(current);
+    new StoredPipeTable(folder)
+        .update(new PipeTable(8, List.of(stopped, pipe(2, PipeStatus.RUNNING, 8))));
+
+    assertThat(file().read()).contains(new PipeTable(4, List.of(stopped)));
   }
 
   @Test
