@@ -31,7 +31,7 @@ final class LogConsistency {
   private long lastIndex = RegionImage.NOTHING;
   private long lastTerm;
 
-  private LogConsistency(Path log) {
+  LogConsistency(Path log) {
     this.log = log;
   }
 
@@ -59,7 +59,7 @@ final class LogConsistency {
     }
   }
 
-  private void add(long term, long index) {
+  void add(long term, long index) {
     if (term != lastTerm) {
       terms.put(index, term);
     }
@@ -67,18 +67,20 @@ final class LogConsistency {
     lastIndex = index;
   }
 
-  private void requireEntry(long term, long index, Path manifestDirectory) throws IOException {
+  void requireEntry(long term, long index, Path manifestDirectory) throws IOException {
     boolean logEndsEarlier = lastIndex < index;
+    // After a replica has copied a manifest from the leader, its log has yet to catch up. It may
+    // still end with entries of an earlier term that were never committed.
+    boolean copied = IncomingImage.installedIndex(manifestDirectory).equals(OptionalLong.of(index));
     Map.Entry<Long, Long> run = terms.floorEntry(index);
-    if (run != null && (logEndsEarlier ? run.getValue() > term : run.getValue() != term)) {
+    if (run != null
+        && ((logEndsEarlier || copied) ? run.getValue() > term : run.getValue() != term)) {
       throw new RegionRefusedException(
           ("The Raft log in %s has entries of term %d where the manifest in %s has term %d (entry"
                   + " %d). They belong to different histories of the log.")
               .formatted(log, run.getValue(), manifestDirectory, term, index));
     }
-    // After a replica has copied a manifest from the leader, its log has yet to catch up.
-    if (logEndsEarlier
-        && !IncomingImage.installedIndex(manifestDirectory).equals(OptionalLong.of(index))) {
+    if (logEndsEarlier && !copied) {
       throw new RegionRefusedException(
           ("The Raft log in %s ends at entry %d, but the manifest in %s is at entry %d. The log is"
                   + " older than the manifest, or its end was lost.")
