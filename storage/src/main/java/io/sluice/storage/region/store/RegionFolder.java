@@ -29,7 +29,7 @@ public record RegionFolder(Path root) {
   /** The names that this class gives to files in {@link #files}, also while they are written. */
   private static final Pattern OWN_FILE =
       Pattern.compile(
-          "\\d{20}(\\.loaded|\\.merged-\\d+-\\d+|\\.repaired-\\d+)?\\.tsfile(\\.unfinished)?");
+          "\\d{20}(\\.loaded|\\.merged-\\d+-\\d+|\\.repaired-\\d+)?\\.tsfile((\\.index)?\\.unfinished)?");
 
   public Path files() {
     return root.resolve(FILES);
