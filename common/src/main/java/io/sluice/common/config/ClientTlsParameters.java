@@ -12,52 +12,50 @@ public final class ClientTlsParameters {
           "key_store_path",
           Parameter.text("a PKCS12 or JKS file with one private key"),
           "",
-          "The certificate that this node shows to those who connect with TLS, and to the receivers"
-              + " of its pipes. LOAD CONFIGURATION reads the file again. A relative path is below"
-              + " the launcher's --home.");
+          "The private key and certificate that this node presents to TLS clients and"
+              + " to the receivers of its pipes. LOAD CONFIGURATION reads the file again.");
   public static final Parameter<String> KEY_STORE_PASSWORD =
-      reloaded("key_store_pwd", Parameter.secretText(), "", "Password of key_store_path.");
+      reloaded("key_store_pwd", Parameter.secretText(), "", "The password of key_store_path.");
   public static final Parameter<String> TRUST_STORE_PATH =
       reloaded(
           "trust_store_path",
           Parameter.text("a PKCS12, JKS or PEM file"),
           "",
-          "Certificates of the authorities that this node believes. Empty: those that the JDK"
-              + " ships.");
+          "The certificate authorities that this node trusts. If empty, it trusts"
+              + " those of the JDK.");
   public static final Parameter<String> TRUST_STORE_PASSWORD =
       reloaded(
           "trust_store_pwd",
           Parameter.secretText(),
           "",
-          "Password of trust_store_path; unused for PEM.");
+          "The password of trust_store_path. A PEM file needs none.");
   public static final Parameter<Boolean> CLIENT_TLS =
       reloaded(
           "enable_thrift_ssl",
           Parameter.flag(),
           "false",
-          "Whether SQL clients and senders connect to the client port with TLS. Needs"
-              + " key_store_path. The next two say who may go on without.");
+          "Whether the client port requires TLS from SQL clients and senders. It needs"
+              + " key_store_path. The next two parameters allow exceptions.");
   public static final Parameter<Boolean> PLAIN_CLIENTS =
       reloaded(
           "thrift_ssl_accept_plain_clients",
           Parameter.flag(),
           "false",
-          "With enable_thrift_ssl=true: whether SQL clients may connect without TLS all the same.");
+          "With enable_thrift_ssl=true, whether SQL clients may still connect without" + " TLS.");
   public static final Parameter<Boolean> PLAIN_SENDERS =
       reloaded(
           "thrift_ssl_accept_plain_senders",
           Parameter.flag(),
           "false",
-          "With enable_thrift_ssl=true: whether other clusters' senders may connect without TLS all"
-              + " the same.");
+          "With enable_thrift_ssl=true, whether senders may still connect without TLS.");
   public static final Parameter<String> SYNC_SUBJECTS =
       reloaded(
           "sync_certificate_white_list",
           Parameter.text("common names, separated by commas; * stands for any characters"),
           "",
-          "Receiver: whose certificates may send, such as edge-1, edge-2 or site-*, besides being"
-              + " on ip_white_list. Holds at once, also for senders that are connected. Empty: none"
-              + " is asked for.");
+          "At a receiver, the common names of the certificates that senders must"
+              + " present, such as edge-1 or site-*. A change also applies to connected"
+              + " senders. If the list is empty, senders need no certificate.");
 
   static final List<Parameter<?>> ALL =
       List.of(

@@ -12,29 +12,37 @@ public final class NodeTlsParameters {
           "enable_internal_ssl",
           Parameter.oneOf("false", "optional", "preferred", "true"),
           "false",
-          "Whether nodes speak TLS to each other, and take nobody else for a node. optional: this"
-              + " node takes TLS and plain connections, and makes plain ones. preferred: it takes"
-              + " both, and makes TLS ones. A running cluster goes from false to true through both,"
-              + " all nodes one step at a time: docs/tls.md.");
+          "Whether the nodes of the cluster use mutual TLS. optional: this node"
+              + " accepts TLS and plain connections, and opens plain ones. preferred: it"
+              + " accepts both, and opens TLS connections. To change a running cluster from"
+              + " false to true, take all nodes through both steps; see docs/tls.md.");
   public static final Parameter<String> KEY_STORE =
       atRestart(
           "internal_key_store_path",
           Parameter.text("a PKCS12 or JKS file"),
           "",
-          "This node's private key and its certificate, by which the others know it. The file is"
-              + " read again by LOAD CONFIGURATION. A relative path is below the home folder.");
+          "The private key and certificate that this node presents to the other nodes."
+              + " LOAD CONFIGURATION reads the file again.");
   public static final Parameter<String> KEY_STORE_PASSWORD =
-      atRestart("internal_key_store_pwd", Parameter.secretText(), "", "Its password.");
+      atRestart(
+          "internal_key_store_pwd",
+          Parameter.secretText(),
+          "",
+          "The password of internal_key_store_path.");
   public static final Parameter<String> TRUST_STORE =
       atRestart(
           "internal_trust_store_path",
           Parameter.text("a PKCS12, JKS or PEM file"),
           "",
-          "The certificate of the cluster's authority, read again as the above. Whoever has a"
-              + " certificate of that authority is a node: it must sign for nobody else.");
+          "The certificate authority of the cluster. Anyone who has a certificate from"
+              + " it is accepted as a node, so use it for nothing else. LOAD CONFIGURATION"
+              + " reads the file again.");
   public static final Parameter<String> TRUST_STORE_PASSWORD =
       atRestart(
-          "internal_trust_store_pwd", Parameter.secretText(), "", "Its password. PEM has none.");
+          "internal_trust_store_pwd",
+          Parameter.secretText(),
+          "",
+          "The password of internal_trust_store_path. A PEM file needs none.");
 
   static final List<Parameter<?>> ALL =
       List.of(

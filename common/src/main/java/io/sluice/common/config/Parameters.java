@@ -27,7 +27,7 @@ public final class Parameters {
           Parameter.requiredText("any name"),
           "defaultCluster",
           AT_RESTART,
-          "Name of the cluster. A node only joins a cluster of the same name.");
+          "The name of the cluster. A node joins only a cluster that has the same" + " name.");
   public static final Parameter<Integer> DATA_REPLICATION_FACTOR =
       listed(
           "data_replication_factor",
@@ -35,8 +35,9 @@ public final class Parameters {
           Parameter.integer(1, 3),
           "1",
           AT_RESTART,
-          "Replicas of each region of databases created without DATA_REPLICATION_FACTOR. 3 goes on"
-              + " with one DataNode down; 2 survives no loss.");
+          "The number of replicas of each region, for databases that are created"
+              + " without DATA_REPLICATION_FACTOR. With 3, a region stays available while"
+              + " one DataNode is down. With 2, it needs both DataNodes.");
   public static final Parameter<Integer> SERIES_SLOT_NUM =
       listed(
           "series_slot_num",
@@ -44,8 +45,8 @@ public final class Parameters {
           Parameter.integer(1, 1_000_000),
           "10000",
           AT_RESTART,
-          "Slots over which the devices of a database are spread. Fixed when the cluster starts for"
-              + " the first time.");
+          "The number of hash slots that assign devices to regions. It cannot be"
+              + " changed after the first start of the cluster.");
   public static final Parameter<Integer> HEARTBEAT_INTERVAL_MS =
       listed(
           "heartbeat_interval_in_ms",
@@ -53,8 +54,8 @@ public final class Parameters {
           Parameter.integer(50, 60_000),
           "1000",
           AT_RESTART,
-          "How often the leading ConfigNode asks every DataNode whether it is there, in"
-              + " milliseconds.");
+          "The interval between heartbeats from the leading ConfigNode to each node,"
+              + " in milliseconds.");
   public static final Parameter<Integer> UNKNOWN_AFTER_MS =
       listed(
           "unknown_node_threshold_in_ms",
@@ -62,7 +63,8 @@ public final class Parameters {
           Parameter.integer(200, 3_600_000),
           "20000",
           AT_RESTART,
-          "After this time without an answer a node's status is Unknown, in milliseconds.");
+          "A node that has not answered a heartbeat for this many milliseconds gets"
+              + " the status Unknown.");
   public static final Parameter<Integer> SYNC_RETRIES_MAX =
       listed(
           "max_number_of_sync_file_retry",
@@ -70,8 +72,8 @@ public final class Parameters {
           Parameter.integer(0, Integer.MAX_VALUE),
           "5",
           AT_LOAD_CONFIGURATION,
-          "Sender: after this many failures in a row a pipe's message turns from WARN to ERROR. It"
-              + " goes on trying.");
+          "At a sender, the number of consecutive failures after which a pipe shows"
+              + " ERROR instead of WARN. The pipe continues to retry.");
   public static final Parameter<String> IP_WHITE_LIST =
       listed(
           "ip_white_list",
@@ -79,8 +81,9 @@ public final class Parameters {
           Parameter.text("IPv4 or IPv6 segments, separated by commas"),
           "127.0.0.1/32",
           AT_LOAD_CONFIGURATION,
-          "Receiver: addresses senders may come from, as network segments such as 192.168.0.0/16."
-              + " Empty: no sender may come. SQL clients are not concerned.");
+          "At a receiver, the networks from which senders may connect, such as"
+              + " 192.168.0.0/16. If the list is empty, no sender is accepted. It does not"
+              + " apply to SQL clients.");
   public static final Parameter<Boolean> SYNC_REQUIRE_CREDENTIALS =
       listed(
           "sync_require_credentials",
@@ -88,8 +91,9 @@ public final class Parameters {
           Parameter.flag(),
           "false",
           AT_LOAD_CONFIGURATION,
-          "Receiver: whether senders must show a user's password, besides being on the white list."
-              + " Holds at once, also for senders that are connected.");
+          "At a receiver, whether senders must authenticate with a user and password,"
+              + " in addition to matching ip_white_list. A change also applies to connected"
+              + " senders.");
   public static final Parameter<Boolean> NEW_USERS_HAVE_ALL_PRIVILEGES =
       listed(
           new Parameter<>(
@@ -99,9 +103,9 @@ public final class Parameters {
               "true",
               "false",
               AT_LOAD_CONFIGURATION,
-              "Whether a user that is created may do everything at once but manage users and roles."
-                  + " false: nothing before GRANT, as IoTDB has it. Without this line: true, as in"
-                  + " version 0.1.0."));
+              "If true, a new user has all privileges except those for managing users and"
+                  + " roles. If false, a new user has no privileges until they are granted. If"
+                  + " this line is missing, the value is true, as in version 0.1.0."));
   public static final Parameter<Long> MEMTABLE_BYTES =
       listed(
           "memtable_size_threshold",
@@ -109,7 +113,8 @@ public final class Parameters {
           Parameter.longInteger(1 << 20, 1L << 40),
           "67108864",
           AT_RESTART,
-          "A region's memtable is sealed and written to a TsFile when it holds this many bytes.");
+          "A region writes its rows from memory to a TsFile when they occupy this many"
+              + " bytes.");
   public static final Parameter<Long> MEMTABLE_AGE_MS =
       listed(
           "memtable_age_threshold_in_ms",
@@ -117,7 +122,8 @@ public final class Parameters {
           Parameter.longInteger(1_000, Long.MAX_VALUE),
           "3600000",
           AT_RESTART,
-          "A memtable is sealed at this age at the latest, in milliseconds.");
+          "A region writes its rows from memory to a TsFile after at most this many"
+              + " milliseconds.");
   public static final Parameter<Integer> PIPE_SEAL_DELAY_MS =
       listed(
           "pipe_seal_delay_in_ms",
@@ -125,8 +131,9 @@ public final class Parameters {
           Parameter.integer(10, 60_000),
           "500",
           AT_RESTART,
-          "While a running pipe waits for rows, they are sealed this long after the first of them,"
-              + " in milliseconds.");
+          "While a pipe is running, new rows are written to a TsFile and sent after"
+              + " this many milliseconds. A longer delay increases the lag and reduces the"
+              + " traffic.");
   public static final Parameter<Double> DISK_FREE_MIN =
       listed(
           "disk_space_warning_threshold",
@@ -134,7 +141,8 @@ public final class Parameters {
           Parameter.fraction(0, 1),
           "0.05",
           AT_RESTART,
-          "A DataNode whose disk has a smaller share free than this becomes ReadOnly.");
+          "A DataNode becomes ReadOnly when the free fraction of its disk falls below"
+              + " this value.");
   public static final Parameter<Boolean> TIMES_CHECKED =
       listed(
           "timestamp_precision_check_enabled",
@@ -142,8 +150,8 @@ public final class Parameters {
           Parameter.flag(),
           "true",
           AT_RESTART,
-          "Whether writes with time stamps that are too large for milliseconds (after the year"
-              + " 2286) are refused: they are micro- or nanoseconds.");
+          "Whether to reject timestamps after the year 2286, which are probably"
+              + " microseconds or nanoseconds instead of milliseconds.");
   public static final Parameter<Integer> CONTINUOUS_QUERY_EVERY_MS_MIN =
       listed(
           "continuous_query_min_every_interval_in_ms",
@@ -151,7 +159,7 @@ public final class Parameters {
           Parameter.integer(1, Integer.MAX_VALUE),
           "1000",
           AT_RESTART,
-          "The shortest time between two runs of a continuous query, in milliseconds.");
+          "The shortest interval that a continuous query may have, in milliseconds.");
   public static final Parameter<String> WILDCARD_COLUMN_ORDER =
       listed(
           "wildcard_column_order",
@@ -170,11 +178,16 @@ public final class Parameters {
           Parameter.requiredText(ADDRESS),
           "127.0.0.1",
           AT_RESTART,
-          "Address on which this ConfigNode listens for the other nodes, and by which they reach"
-              + " it.");
+          "The address on which this ConfigNode listens and at which the other nodes"
+              + " reach it.");
   public static final Parameter<Integer> CN_INTERNAL_PORT =
       listed(
-          "cn_internal_port", CONFIGNODE, port(), "10710", AT_RESTART, "Port for the other nodes.");
+          "cn_internal_port",
+          CONFIGNODE,
+          port(),
+          "10710",
+          AT_RESTART,
+          "The port for requests from other nodes.");
   public static final Parameter<Integer> CN_CONSENSUS_PORT =
       listed(
           "cn_consensus_port",
@@ -182,7 +195,7 @@ public final class Parameters {
           port(),
           "10720",
           AT_RESTART,
-          "Port for the Raft log between ConfigNodes.");
+          "The port for Raft traffic between ConfigNodes.");
   public static final Parameter<List<HostPort>> CN_TARGETS =
       listed(
           "cn_target_config_node_list",
@@ -190,17 +203,16 @@ public final class Parameters {
           Parameter.endpoints(),
           "127.0.0.1:10710",
           AT_RESTART,
-          "ConfigNode to join, by its cn_internal_address and cn_internal_port. The first"
-              + " ConfigNode names itself.");
+          "The cn_internal_address and cn_internal_port of a ConfigNode to join. The"
+              + " first ConfigNode of a cluster names itself.");
   public static final Parameter<String> CN_SYSTEM_DIR =
       listed(
           "cn_system_dir",
           CONFIGNODE,
-          Parameter.requiredText("a folder"),
+          Parameter.requiredText("a directory"),
           "data/confignode/system",
           AT_RESTART,
-          "Who this node is, and the Raft log of the cluster's metadata. A relative folder is below"
-              + " the launcher's --home.");
+          "The directory for the identity of this node and for all metadata of the" + " cluster.");
   public static final Parameter<Integer> CN_METRICS_PORT =
       listed(
           "cn_metric_prometheus_reporter_port",
@@ -208,7 +220,7 @@ public final class Parameters {
           Parameter.integer(0, 65_535),
           "9091",
           AT_RESTART,
-          "Port of the Prometheus endpoint, /metrics. 0 switches it off.");
+          "The port of the Prometheus endpoint /metrics. 0 disables it.");
 
   // ------------------------------------------------------------------ iotdb-datanode.properties
 
@@ -219,9 +231,11 @@ public final class Parameters {
           Parameter.requiredText(ADDRESS),
           "127.0.0.1",
           AT_RESTART,
-          "Address for clients and for senders of other clusters.");
+          "The address on which this DataNode listens for clients and for the senders"
+              + " of other clusters.");
   public static final Parameter<Integer> DN_RPC_PORT =
-      listed("dn_rpc_port", DATANODE, port(), "6667", AT_RESTART, "Port for clients and senders.");
+      listed(
+          "dn_rpc_port", DATANODE, port(), "6667", AT_RESTART, "The port for clients and senders.");
   public static final Parameter<String> DN_INTERNAL_ADDRESS =
       listed(
           "dn_internal_address",
@@ -229,11 +243,16 @@ public final class Parameters {
           Parameter.requiredText(ADDRESS),
           "127.0.0.1",
           AT_RESTART,
-          "Address on which this DataNode listens for the other nodes, and by which they reach"
-              + " it.");
+          "The address on which this DataNode listens for other nodes and at which"
+              + " they reach it.");
   public static final Parameter<Integer> DN_INTERNAL_PORT =
       listed(
-          "dn_internal_port", DATANODE, port(), "10730", AT_RESTART, "Port for the other nodes.");
+          "dn_internal_port",
+          DATANODE,
+          port(),
+          "10730",
+          AT_RESTART,
+          "The port for requests from other nodes.");
   public static final Parameter<Integer> DN_CONSENSUS_PORT =
       listed(
           "dn_data_region_consensus_port",
@@ -241,7 +260,7 @@ public final class Parameters {
           port(),
           "10760",
           AT_RESTART,
-          "Port for the Raft logs of the regions.");
+          "The port for Raft traffic between DataNodes.");
   public static final Parameter<List<HostPort>> DN_TARGETS =
       listed(
           "dn_target_config_node_list",
@@ -249,40 +268,43 @@ public final class Parameters {
           Parameter.endpoints(),
           "127.0.0.1:10710",
           AT_RESTART,
-          "ConfigNodes of the cluster to join; one that answers is enough.");
+          "The ConfigNodes of the cluster to join. One that is reachable is enough.");
   public static final Parameter<String> DN_SYSTEM_DIR =
       listed(
           "dn_system_dir",
           DATANODE,
-          Parameter.requiredText("a folder"),
+          Parameter.requiredText("a directory"),
           "data/datanode/system",
           AT_RESTART,
-          "The identity of this node, the known ConfigNodes and the trusted time. A relative directory is below the launcher's --home.");
+          "The directory for the identity of this node.");
   public static final Parameter<String> DN_DATA_DIR =
       listed(
           "dn_data_dirs",
           DATANODE,
-          Parameter.requiredText("one folder"),
+          Parameter.requiredText("one directory"),
           "data/datanode/data",
           AT_RESTART,
-          "Raft logs (the write-ahead log), manifests and TsFiles of the regions.");
+          "The directory for the Raft logs (the write-ahead logs), manifests and"
+              + " TsFiles of the regions.");
   public static final Parameter<String> DN_SYNC_DIR =
       listed(
           "dn_sync_dir",
           DATANODE,
-          Parameter.requiredText("a folder"),
+          Parameter.requiredText("a directory"),
           "data/datanode/sync",
           AT_RESTART,
-          "The pipe table of this node and the files that pipes are transferring. Must be on the file system of dn_data_dirs.");
+          "The directory for this node's copy of the pipe table and for files in"
+              + " transfer. It must be on the same file system as dn_data_dirs.");
   public static final Parameter<String> DN_FUNCTION_DIR =
       listed(
           "udf_lib_dir",
           DATANODE,
-          Parameter.requiredText("a folder"),
+          Parameter.requiredText("a directory"),
           "ext/udf",
           AT_RESTART,
-          "Jars with the classes that CREATE FUNCTION names. Their code runs inside the DataNode"
-              + " and may do all that it may: only administrators should be able to write there.");
+          "The directory for the jars of user-defined functions. Their code runs"
+              + " inside the DataNode without a sandbox, so only administrators should have"
+              + " write access.");
   public static final Parameter<Integer> DN_CLIENTS_MAX =
       listed(
           "dn_rpc_max_concurrent_client_num",
@@ -290,8 +312,9 @@ public final class Parameters {
           Parameter.integer(1, 65_535),
           "65535",
           AT_RESTART,
-          "Clients logged in at once; one more is refused with a line that says so. Connections"
-              + " take half of the open files that the process may have (ulimit -Hn) at most.");
+          "The maximum number of client sessions. Further logins are rejected."
+              + " Connections also never use more than half of the process's limit of open"
+              + " files (ulimit -Hn).");
   public static final Parameter<Integer> DN_SENDERS_MAX =
       listed(
           "dn_sync_max_concurrent_sender_num",
@@ -299,8 +322,8 @@ public final class Parameters {
           Parameter.integer(1, 65_535),
           "10000",
           AT_RESTART,
-          "Receiver: connections of other clusters' senders at once, besides the clients'. Further"
-              + " senders are told, and come again.");
+          "At a receiver, the maximum number of connections from senders. Further"
+              + " senders are rejected and retry later.");
   public static final Parameter<Integer> DN_FRAME_BYTES_MAX =
       listed(
           "dn_thrift_max_frame_size",
@@ -308,7 +331,7 @@ public final class Parameters {
           Parameter.integer(1 << 20, 512 << 20),
           "67108864",
           AT_RESTART,
-          "Largest request of a client, in bytes.");
+          "The maximum size of a client request, in bytes.");
   public static final Parameter<Long> DN_STAGING_BYTES_MAX =
       listed(
           "dn_sync_staging_bytes_max",
@@ -316,7 +339,8 @@ public final class Parameters {
           Parameter.longInteger(1 << 20, Long.MAX_VALUE),
           "10737418240",
           AT_RESTART,
-          "Receiver: bytes of files on their way in, at most. Senders wait beyond it.");
+          "At a receiver, the maximum total size of files in transfer, in bytes. At"
+              + " the limit, senders wait.");
   public static final Parameter<Long> DN_SYNC_BACKLOG_BYTES_MAX =
       listed(
           "sync_backlog_bytes_max",
@@ -324,8 +348,9 @@ public final class Parameters {
           Parameter.longInteger(0, Long.MAX_VALUE),
           "0",
           AT_LOAD_CONFIGURATION,
-          "Sender: how much a pipe may have to send of the files of this DataNode, in bytes. 0: as"
-              + " much as the disk has room for. sync_backlog_policy says what happens then.");
+          "At a sender, the maximum size of the files on this DataNode that a pipe has"
+              + " not sent, in bytes. 0 means that only the disk limits it. At the limit,"
+              + " sync_backlog_policy applies.");
   public static final Parameter<String> DN_SYNC_BACKLOG_POLICY =
       listed(
           "sync_backlog_policy",
@@ -333,9 +358,10 @@ public final class Parameters {
           Parameter.oneOf("refuse_writes", DROP_OLDEST),
           "refuse_writes",
           AT_LOAD_CONFIGURATION,
-          "Sender: refuse_writes answers 600 until the pipe has sent some. drop_oldest deletes the"
-              + " oldest files of what pipes ship instead, sent or not; SHOW PIPE p QUARANTINE says"
-              + " what went unsent.");
+          "What a sender does when the backlog is at its limit. refuse_writes rejects"
+              + " writes with status 600 until the pipe has made progress. drop_oldest"
+              + " deletes the oldest files, even if they have not been sent; SHOW PIPE p"
+              + " QUARANTINE lists what was lost.");
   public static final Parameter<Long> DN_SCRUB_INTERVAL_MS =
       listed(
           "dn_scrub_interval_in_ms",
@@ -343,8 +369,8 @@ public final class Parameters {
           Parameter.longInteger(0, Long.MAX_VALUE),
           "604800000",
           AT_LOAD_CONFIGURATION,
-          "Every byte of the sealed files is compared with its checksum once in this time, in"
-              + " milliseconds. 0: only when SCRUB asks for it.");
+          "The checksum of every TsFile is verified once in this many milliseconds."
+              + " With 0, only the SCRUB statement verifies files.");
   public static final Parameter<Long> DN_SCRUB_BYTES_PER_SECOND =
       listed(
           "dn_scrub_bytes_per_second",
@@ -352,8 +378,8 @@ public final class Parameters {
           Parameter.longInteger(0, 1L << 40),
           "8388608",
           AT_LOAD_CONFIGURATION,
-          "No faster than this, in bytes per second, unless SCRUB asks. 0: as fast as the disk"
-              + " is.");
+          "The maximum read rate of this periodic verification, in bytes per second. 0"
+              + " means no limit.");
   public static final Parameter<Long> DN_CHUNK_CACHE_BYTES =
       listed(
           "dn_chunk_cache_bytes",
@@ -361,7 +387,7 @@ public final class Parameters {
           Parameter.longInteger(0, 1L << 40),
           "67108864",
           AT_RESTART,
-          "Memory for chunks of TsFiles read lately, in bytes.");
+          "The size of the cache for recently read chunks of TsFiles, in bytes.");
   public static final Parameter<Long> DN_WRITE_BYTES_MAX =
       listed(
           "dn_write_memory_bytes_max",
@@ -369,8 +395,9 @@ public final class Parameters {
           Parameter.longInteger(1 << 20, 1L << 40),
           "268435456",
           AT_RESTART,
-          "Memtables of all regions may hold this many bytes; beyond it writers are slowed, then"
-              + " refused (606).");
+          "The memory for rows that are not yet in a TsFile, for all regions together,"
+              + " in bytes. At the limit, writes are delayed and then rejected with status"
+              + " 606.");
   public static final Parameter<Long> DN_SCHEMA_BYTES_MAX =
       listed(
           "dn_schema_memory_bytes_max",
@@ -387,8 +414,9 @@ public final class Parameters {
           Parameter.longInteger(0, 1L << 40),
           "0",
           AT_RESTART,
-          "Memory that queries may take together, in bytes. Wide ones wait for each other; one that"
-              + " needs more is refused (301). 0: a quarter of the heap.");
+          "The memory for all queries together, in bytes. Queries wait until memory is"
+              + " free, and a query that needs more than this fails with status 301. 0 means"
+              + " a quarter of the heap.");
   public static final Parameter<Long> DN_CLOCK_STEADY_MS =
       listed(
           "dn_clock_steady_time_in_ms",
@@ -396,9 +424,9 @@ public final class Parameters {
           Parameter.longInteger(0, Long.MAX_VALUE),
           "3600000",
           AT_RESTART,
-          "The system clock must have run without a step for this time, since the start too, before"
-              + " points expire by it, in milliseconds. Longer than it takes to correct a wrong"
-              + " clock.");
+          "Expired files are deleted only after the system clock has run without a"
+              + " jump for this many milliseconds since the node started. Choose more than"
+              + " the time that it takes to correct a wrong clock.");
   public static final Parameter<Integer> DN_METRICS_PORT =
       listed(
           "dn_metric_prometheus_reporter_port",
@@ -406,7 +434,7 @@ public final class Parameters {
           Parameter.integer(0, 65_535),
           "9092",
           AT_RESTART,
-          "Port of the Prometheus endpoint, /metrics. 0 switches it off.");
+          "The port of the Prometheus endpoint /metrics. 0 disables it.");
 
   /** All of them, in the order of the files. Immutable. */
   public static final List<Parameter<?>> ALL =

@@ -40,11 +40,11 @@ class ConfFilesTest {
   private static String render(Parameter.ConfFile file) {
     StringBuilder text = new StringBuilder();
     text.append(
-        "# Sluice configuration. Values are the defaults, unless something else is said; relative"
-            + " folders are\n");
+        "# Sluice configuration. The values are the defaults, unless a comment says otherwise."
+            + " Relative paths are\n");
     text.append(
-        "# below the home folder given at start. SLUICE_<key> in the environment overrides a"
-            + " value.\n");
+        "# resolved against the node's home directory. The environment variable SLUICE_<key>"
+            + " overrides a value.\n");
     for (Parameter<?> parameter : Parameters.ALL) {
       if (parameter.file() == file) {
         text.append("\n");
