@@ -37,12 +37,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Many regions in one log, on one node and on three. */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
+@Tag("slow")
 class SharedLogTest {
   private static final String DEVICE = "root.x.d";
 
@@ -413,6 +415,31 @@ class SharedLogTest {
     cluster.node(without).stop();
     cluster.startNode(without);
     assertHold(List.of(regions.get(0)), 11);
+  }
+
+  @Test
+  void theOnlyMemberWithAFileIsNotRemovedUntilTheLeaderHasFetchedIt() throws Exception {
+    start(RegionNode.small(0), 1);
+    List<UUID> regions = begin(1);
+    UUID region = regions.get(0);
+    assertThat(groups.leading(region).propose(stageAtLeader(region)).get())
+        .isInstanceOf(Applied.class);
+    peers.mute.addAll(List.of(1, 2));
+    cluster.startNode(2).host.join(log, "");
+    cluster.node(1).host.changeMembers(log, groups.members(1, 2));
+    groups.handOverLog(log, 2);
+
+    assertThatThrownBy(() -> cluster.node(2).host.changeMembers(log, groups.members(2)))
+        .isInstanceOf(StatusException.class)
+        .hasMessageContaining(region.toString());
+
+    peers.mute.clear();
+    await()
+        .atMost(RegionGroups.PATIENCE)
+        .ignoreException(StatusException.class)
+        .untilAsserted(() -> cluster.node(2).host.changeMembers(log, groups.members(2)));
+    cluster.node(1).stop();
+    assertHold(regions, 1);
   }
 
   /** The file of a changeset, staged at the leader only: one point. */

@@ -312,7 +312,7 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
 
   @Override
   public void changeMembers(UUID id, List<RegionMember> members) throws StatusException {
-    led(id);
+    led(id).checkRemoval(members);
     changes.to(id, members);
   }
 

@@ -1,6 +1,8 @@
 package io.sluice.datanode.replication.group;
 
 import io.sluice.common.file.DurableFiles;
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.status.StatusException;
 import io.sluice.datanode.replication.catchup.LogRetention;
 import io.sluice.datanode.replication.catchup.PinnedSnapshot;
 import io.sluice.datanode.replication.catchup.SnapshotInstall;
@@ -19,6 +21,7 @@ import io.sluice.datanode.replication.replica.ReplicaContext;
 import io.sluice.datanode.replication.replica.ReplicaStore;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.DurableImage;
+import io.sluice.storage.region.RegionMember;
 import io.sluice.storage.region.ReplicaState;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.replica.PeerReplicas;
@@ -342,6 +345,26 @@ public final class ReplicatedLog implements LogStateMachine.Host, RegionLog {
     return seen.running()
         && raft.members().takesPart(id)
         && manifest().image().term() == seen.term();
+  }
+
+  /**
+   * Rejects the removal of another member while a region here is behind the log. Such a region may
+   * still have to fetch received files, and that member may have the only copy.
+   *
+   * @param remaining the members after the change
+   */
+  public void checkRemoval(List<RegionMember> remaining) throws StatusException {
+    List<UUID> behind = sharing().map(SharedRegions::behind).orElse(List.of());
+    List<Integer> staying = remaining.stream().map(RegionMember::nodeId).toList();
+    if (!behind.isEmpty() && !staying.containsAll(others())) {
+      throw new StatusException(
+          StatusCode.EXECUTE_ERROR,
+          "Cannot remove a replica of log "
+              + id
+              + " yet, because its leader is still copying data of regions "
+              + behind
+              + " from the other replicas. The removal continues when they have caught up.");
+    }
   }
 
   // ---------------------------------------------------------------- the log's length

@@ -103,6 +103,14 @@ public final class SharedRegions implements LogRegions {
     return Set.copyOf(failed.keySet());
   }
 
+  /** Returns the regions that have yet to apply entries which the log has passed. */
+  List<UUID> behind() {
+    return members.values().stream()
+        .filter(SharedRegion::behind)
+        .map(member -> member.replica().id())
+        .toList();
+  }
+
   /** Why regions take no part: they could not be opened, or are behind. */
   public Map<UUID, String> failed() {
     Map<UUID, String> all = new HashMap<>(failed);
