@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The arguments that {@code ./sluice cli} passes to {@link Cli}, and what other users of the
  * machine see of them.
  */
+@Tag("slow")
 class LauncherTest {
   private static final int SECONDS_MAX = 60;
 

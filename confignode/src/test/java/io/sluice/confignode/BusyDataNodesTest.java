@@ -14,10 +14,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** DataNodes that answer heartbeats, and take long for all that is to be done with regions. */
+@Tag("slow")
 class BusyDataNodesTest {
   private static final int NODES = 7;
   private static final int DATABASES = 14;

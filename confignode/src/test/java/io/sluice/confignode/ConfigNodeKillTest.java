@@ -17,10 +17,12 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.apache.thrift.TException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** kill -9 of a ConfigNode in the middle of statements: what was answered is there again. */
+@Tag("slow")
 class ConfigNodeKillTest {
   private static final int KILLS = 3;
 

@@ -30,10 +30,12 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.thrift.TException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One ConfigNode with real Ratis and real Thrift, DataNodes that are fakes behind real Thrift. */
+@Tag("slow")
 class ConfigNodeTest {
   @TempDir Path folder;
 

@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.apache.thrift.TException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@link #aCopyOfALivingConfigNodesFolderIsRefused}; Raft not told of a new address, or keeping the
  * first one it heard, {@link #aFollowerThatMovedIsFollowed}.
  */
+@Tag("slow")
 class ConfigNodesComeAndGoTest {
   private static final Duration LONG = Duration.ofSeconds(60);
 

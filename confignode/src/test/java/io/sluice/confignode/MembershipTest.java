@@ -20,10 +20,12 @@ import java.util.List;
 import org.apache.thrift.TException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replicas that move and DataNodes that leave: one real ConfigNode, fakes behind real Thrift. */
+@Tag("slow")
 class MembershipTest {
   @TempDir Path folder;
   private final FakeReplicas groups = new FakeReplicas();

@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** DROP DATABASE while there are pipes, over a DataNode that is a fake behind real Thrift. */
+@Tag("slow")
 class PendingDropTest {
   @TempDir Path folder;
   private ConfigNode node;

@@ -8,9 +8,11 @@ import io.sluice.common.rpc.Status;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Pipe statements while DataNodes refuse, hang, are away or come back; exact texts. */
+@Tag("slow")
 class PipeStatementFaultsTest extends PipeCluster {
   @Test
   void aRefusedConnectionFailsTheStatementAndUndoesIt() throws Exception {

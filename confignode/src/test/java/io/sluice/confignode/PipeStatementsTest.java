@@ -19,9 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Pipe statements over two DataNodes that are fakes behind real Thrift; exact texts. */
+@Tag("slow")
 class PipeStatementsTest extends PipeCluster {
   @Test
   void aPipesLifeReachesEveryDataNode() throws Exception {

@@ -18,10 +18,12 @@ import java.util.stream.Collectors;
 import org.apache.thrift.TException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Databases whose regions share Raft logs, as DataNodes and clients see them. */
+@Tag("slow")
 class SharedLogsTest {
   @TempDir Path folder;
 

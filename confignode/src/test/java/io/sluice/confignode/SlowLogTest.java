@@ -6,10 +6,12 @@ import static org.awaitility.Awaitility.await;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A log that is slower than anybody cares to wait for. */
+@Tag("slow")
 class SlowLogTest {
   private static final ConfigNodeOptions.Tuning IMPATIENT =
       new ConfigNodeOptions.Tuning(50, 1_500, 1_000, 1, 300, 600, 30_000, 50, 16 << 10);

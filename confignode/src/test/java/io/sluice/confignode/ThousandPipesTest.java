@@ -16,10 +16,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Many pipes and sinks, and many that come and go, through real statements and one DataNode. */
+@Tag("slow")
 class ThousandPipesTest {
   private static final int MANY = 1_000;
   private static final int CLIENTS = 8;

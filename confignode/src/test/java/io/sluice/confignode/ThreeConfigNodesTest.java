@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three ConfigNodes in one JVM: joining, redirecting, losing and regaining members. */
+@Tag("slow")
 class ThreeConfigNodesTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 

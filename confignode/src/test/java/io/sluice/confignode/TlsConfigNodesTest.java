@@ -21,10 +21,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** ConfigNodes that know each other by certificates, their Raft group included. */
+@Tag("slow")
 class TlsConfigNodesTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 

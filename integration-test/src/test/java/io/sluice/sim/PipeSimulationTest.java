@@ -8,6 +8,7 @@ import io.sluice.confignode.core.statement.PipeEffect.Outcome;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -42,6 +43,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * <p>A seed that fails prints itself; {@code -Dsluice.sim.seed=N} runs it alone and prints what
  * happens. {@code mvn verify -Pfuzz -Dseeds=N} runs that many.
  */
+@Tag("slow")
 class PipeSimulationTest {
   private static final int HISTORIES = Integer.getInteger("seeds", 2_000);
   private static final Long ONE = Long.getLong("sluice.sim.seed");

@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +25,7 @@ import org.slf4j.LoggerFactory;
  * <p>A seed that fails prints itself; {@code -Dsluice.sync.seed=N} runs it alone and prints what
  * happens. {@code mvn verify -Pfuzz -Dseeds=N} runs that many, from {@code -Dfirst.seed=M} on.
  */
+@Tag("slow")
 class SyncSimulationTest {
   private static final long SEEDS = Long.getLong("seeds", 6_200);
   private static final long FIRST = Long.getLong("first.seed", 1);

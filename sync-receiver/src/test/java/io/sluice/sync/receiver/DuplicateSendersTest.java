@@ -14,10 +14,12 @@ import java.time.Duration;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two senders made from one image: a receiver tells them apart by their logs. */
+@Tag("slow")
 class DuplicateSendersTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final EpochHistory FIRST = EpochHistory.EMPTY.with(1, 77);

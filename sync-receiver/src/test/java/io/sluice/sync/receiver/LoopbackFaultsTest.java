@@ -22,9 +22,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Connections, disks, nodes and loads that fail on the way; nothing is lost or doubled. */
+@Tag("slow")
 class LoopbackFaultsTest extends LoopbackPair {
   @Test
   void everyPointArrivesOnceHoweverConnectionsAreCut() throws Exception {

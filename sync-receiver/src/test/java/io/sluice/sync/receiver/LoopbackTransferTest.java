@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.Test;
  *   <li>no deduplication by the targets' records: {@code core.HandshakeTest}
  * </ul>
  */
+@Tag("slow")
 class LoopbackTransferTest extends LoopbackPair {
   @Test
   void historyAndNewRowsArriveOnceAndTheCheckpointFollows() throws Exception {

@@ -21,10 +21,12 @@ import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who may ask a receiver what it holds, and of what. */
+@Tag("slow")
 class ReceiverDigestsTest {
   private static final DigestPart PART = new DigestPart("root.a.d", List.of("s"));
   private static final TimeRange SPAN = new TimeRange(3, 9);

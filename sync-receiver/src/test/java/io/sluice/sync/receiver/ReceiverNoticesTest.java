@@ -15,10 +15,12 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a receiver forgets when it hears that a pipe was dropped. */
+@Tag("slow")
 class ReceiverNoticesTest {
   private static final long PIPE = 7;
   private static final byte[] FIRST_HALF = "first half, ".getBytes();

@@ -25,12 +25,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a receiver does with senders that are wrong, broken or not senders at all. */
+@Tag("slow")
 class ReceiverRefusalsTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final EpochHistory EPOCH_HISTORY = EpochHistory.EMPTY.with(1, 77);

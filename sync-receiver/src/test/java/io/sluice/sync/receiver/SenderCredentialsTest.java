@@ -36,10 +36,12 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Senders that name a user, and receivers that ask for one. */
+@Tag("slow")
 class SenderCredentialsTest {
   private static final SyncSenderOptions FAST =
       new SyncSenderOptions(2, 5, 50, 200, 5_000, 5_000, 10_000, 4, 1, 1, 60_000);

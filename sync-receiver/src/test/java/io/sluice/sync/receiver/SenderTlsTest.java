@@ -24,12 +24,14 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Pipes over TLS, and what is wrong with certificates in words at the sender. */
+@Tag("slow")
 class SenderTlsTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final SyncSenderOptions FAST =

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>The bugs of a sender among several nodes were put into its core one by one, and seen to fail
  * in the sender's {@code FeedMovesTest} and {@code AddressesTest}; not here.
  */
+@Tag("slow")
 class SeveralReceiversTest {
   private static final int NODES = 3;
   private static final SyncSenderOptions FAST =

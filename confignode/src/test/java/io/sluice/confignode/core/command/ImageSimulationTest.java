@@ -34,6 +34,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Random commands, decided and replayed: the same records give the same image, through bytes too,
  * and what holds of an image holds of every image. A seed is one history.
  */
+@Tag("slow")
 class ImageSimulationTest {
   private static final int COMMANDS = 120;
   private static final int HISTORIES = 750;

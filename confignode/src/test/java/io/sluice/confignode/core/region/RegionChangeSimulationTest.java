@@ -25,6 +25,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * <p>Bugs put back and seen here: the old replica let go with the adding of the new one, the adding
  * passed over, the leader told to remove itself.
  */
+@Tag("slow")
 class RegionChangeSimulationTest {
   private static final int HISTORIES = 500;
   private static final int STEPS = 200;

@@ -23,12 +23,14 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replicas that cannot be opened: what goes on without them, and how they are made anew. */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
+@Tag("slow")
 class FailedReplicaTest {
   private static final String DEVICE = "root.x.d1";
 

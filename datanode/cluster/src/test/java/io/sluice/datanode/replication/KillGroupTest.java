@@ -28,11 +28,13 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Processes that are a region's members are killed (SIGKILL): what any acknowledged stays. */
+@Tag("slow")
 class KillGroupTest {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
   private static final int KILLS = 3;

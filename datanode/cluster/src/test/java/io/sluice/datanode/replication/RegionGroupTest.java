@@ -37,6 +37,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
  * others whether it leads still, {@link #withoutAMajorityNothingIsAcknowledgedNorRead}.
  */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
+@Tag("slow")
 class RegionGroupTest {
   private static final String DEVICE = "root.x.d";
 

@@ -20,6 +20,7 @@ import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.server.RaftServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * moved replicas between nodes that died: every change failed for as long as it led, for hours if
  * nobody died. Without the new term in {@code RaftGroupServer.setMembers} the test here failed.
  */
+@Tag("slow")
 class StaleMembersTest {
   private final UUID id = UUID.randomUUID();
 

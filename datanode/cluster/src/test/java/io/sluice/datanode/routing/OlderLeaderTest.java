@@ -15,10 +15,12 @@ import io.sluice.storage.region.entry.PropertyChange;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Like a leader of 0.1.0, a fake region does not check the feature level. */
+@Tag("slow")
 class OlderLeaderTest {
   @TempDir Path folder;
 

@@ -32,12 +32,14 @@ import org.apache.tsfile.enums.TSDataType;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real regions with three replicas, accessed through every node. */
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
+@Tag("slow")
 class ReplicatedRegionTest {
   private static final String DEVICE = "root.v.d0";
   private static final Duration LONG = Duration.ofSeconds(60);

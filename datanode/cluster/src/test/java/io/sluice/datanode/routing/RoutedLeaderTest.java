@@ -38,12 +38,14 @@ import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A region with three replicas; the second node leads, and the first one sends calls. */
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
+@Tag("slow")
 class RoutedLeaderTest {
   private static final LogEntry ROWS = new LogEntry.InsertRows(List.of());
 

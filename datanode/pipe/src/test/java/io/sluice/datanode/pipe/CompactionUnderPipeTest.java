@@ -11,6 +11,7 @@ import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.replica.LocalRegion;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Simulates twelve hours of slow writing, with a seal every two minutes, through a real pipe and
  * without waiting.
  */
+@Tag("slow")
 class CompactionUnderPipeTest extends ConnectedClusters {
   private static final int SEALS = 12 * 30;
   private static final int FILES_MAX = 64;

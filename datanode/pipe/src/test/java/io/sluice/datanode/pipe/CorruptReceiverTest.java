@@ -32,9 +32,11 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.tsfile.enums.TSDataType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A bit flips in files of a receiver that has one replica; its sender has the rows still. */
+@Tag("slow")
 class CorruptReceiverTest extends ConnectedClusters {
 
   CorruptReceiverTest() {

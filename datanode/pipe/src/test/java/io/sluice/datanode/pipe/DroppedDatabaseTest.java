@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * DROP DATABASE on the edge, with real regions and pipes. The tests execute the ConfigNode's steps
  * themselves.
  */
+@Tag("slow")
 class DroppedDatabaseTest extends ConnectedClusters {
   private static final String DEVICE = "root.vehicle.d";
 

@@ -17,9 +17,11 @@ import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.replica.LocalRegion;
 import java.util.List;
 import org.apache.tsfile.enums.TSDataType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A database with a TTL at the sender's end, none at the receiver's. */
+@Tag("slow")
 class ExpiryThroughPipeTest extends ConnectedClusters {
   private static final long HOUR_MS = 3_600_000;
   private static final String DATABASE = "root.vehicle";

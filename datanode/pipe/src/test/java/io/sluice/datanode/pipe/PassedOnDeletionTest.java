@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Deletions forwarded from cluster to cluster: in a chain A to B to C, both ways between A and B,
  * and in a ring of three.
  */
+@Tag("slow")
 class PassedOnDeletionTest {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 

@@ -28,9 +28,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.utils.Binary;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two clusters of one DataNode each: real regions, real TsFiles, a real pipe between them. */
+@Tag("slow")
 class PipeServiceTest extends ConnectedClusters {
 
   PipeServiceTest() {

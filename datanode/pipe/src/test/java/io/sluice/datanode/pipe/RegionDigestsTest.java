@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.Random;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.utils.Binary;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Equal rows, written in whatever order and batches, have equal hashes. */
+@Tag("slow")
 class RegionDigestsTest {
   private static final List<TSDataType> TYPES =
       List.of(

@@ -31,9 +31,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** VERIFY PIPE between two clusters of one DataNode each, over a real connection. */
+@Tag("slow")
 class VerifiedPipeTest extends ConnectedClusters {
 
   VerifiedPipeTest() {

@@ -26,10 +26,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.apache.tsfile.enums.TSDataType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Entries at which a replica of 0.1.0 would stop stay out of the log at feature level 1. */
+@Tag("slow")
 class GatedEntriesTest {
   private static final ClusterFeatures LEVEL_1 =
       new ClusterFeatures(FeatureLevels.OF_0_1_0, List.of());

@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * A process that hosts a region is killed (SIGKILL) at random moments: what it acknowledged stays.
  */
+@Tag("slow")
 class RegionKillTest {
   private static final int KILLS = 5;
   private static final int ROWS_MAX = 4_000;

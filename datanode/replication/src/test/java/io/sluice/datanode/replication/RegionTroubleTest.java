@@ -33,10 +33,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Flushes that fail, and folders a crash has left half removed. */
+@Tag("slow")
 class RegionTroubleTest {
   private static final UUID CLUSTER = new UUID(1, 2);
   private static final String DEVICE = "root.x.d1";

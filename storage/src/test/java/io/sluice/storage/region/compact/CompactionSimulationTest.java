@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * many there are, and how often a byte is rewritten. Fails with a rule that only considers the
  * number of files.
  */
+@Tag("slow")
 class CompactionSimulationTest {
   private static final long MB = 1 << 20;
   private static final int MINUTES_A_DAY = 24 * 60;

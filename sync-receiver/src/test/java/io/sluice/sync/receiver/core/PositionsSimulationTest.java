@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.TestFactory;
  * passing a changeset one target of which has not answered. What only shows with another start time
  * (a new pipe number that keeps the old position or records) is in {@link HandshakeTest}.
  */
+@Tag("slow")
 class PositionsSimulationTest {
   private static final long SEEDS = Long.getLong("seeds", 3_000);
 

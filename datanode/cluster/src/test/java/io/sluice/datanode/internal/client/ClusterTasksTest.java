@@ -14,10 +14,12 @@ import org.apache.tsfile.read.common.block.TsBlock;
 import org.apache.tsfile.read.common.block.TsBlockBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two DataNodes: what runs on one is seen, read and stopped through the other. */
+@Tag("slow")
 class ClusterTasksTest {
   @TempDir Path folder;
   private InProcessCluster<FakeRegionsNode> cluster;

@@ -13,10 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two nodes over loopback, each with a region of its own; what they look at is fake. */
+@Tag("slow")
 class ScrubbedClusterTest {
   @TempDir Path folder;
   private InProcessCluster<FakeRegionsNode> cluster;

@@ -33,6 +33,7 @@ import java.util.concurrent.CountDownLatch;
 import org.apache.thrift.TException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Two nodes over loopback: {@code here} copies from {@code there}. Bug put back and seen here: a
  * file that was copied not compared with its checksum.
  */
+@Tag("slow")
 class ThriftPeersTest {
   private static final int LARGE_BYTES = (3 << 20) + 17;
 

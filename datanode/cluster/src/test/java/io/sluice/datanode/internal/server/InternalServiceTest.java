@@ -49,9 +49,11 @@ import org.apache.thrift.TException;
 import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class InternalServiceTest {
   @TempDir Path folder;
   private InProcessCluster<FakeRegionsNode> cluster;

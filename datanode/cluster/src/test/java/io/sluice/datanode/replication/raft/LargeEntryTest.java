@@ -36,10 +36,12 @@ import java.util.stream.IntStream;
 import org.apache.tsfile.enums.TSDataType;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Entries larger than the buffer of a log, and those that an earlier version wrote whole. */
+@Tag("slow")
 class LargeEntryTest {
   private static final Source SOURCE = new Source(new UUID(3, 3), new UUID(4, 4));
 

@@ -36,12 +36,14 @@ import java.util.concurrent.TimeUnit;
 import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three replicas whose leader orders that files become fewer. */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
+@Tag("slow")
 class CompactionGroupTest {
   private static final String DEVICE = "root.x.d";
   private static final Source SOURCE = new Source(new UUID(3, 3), new UUID(4, 4));

@@ -36,12 +36,14 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A bit flips in sealed files of three replicas, or of one that is alone. */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
+@Tag("slow")
 class ScrubGroupTest {
   private static final String DEVICE = "root.x.d";
   private static final int FILES = 4;

@@ -29,10 +29,12 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Fails with this bug: a new leader's log end below the Seal of the former one's range. */
+@Tag("slow")
 class RegionSourceTest extends SourceRegionContract {
   private static final String DEVICE = "root.a.d";
 

@@ -36,11 +36,13 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Twelve hours of a trickle, a seal every two minutes, as fast as it goes. */
+@Tag("slow")
 class CompactionTest {
   private static final int SEALS = 12 * 30;
   private static final int FILES_MAX = 64;

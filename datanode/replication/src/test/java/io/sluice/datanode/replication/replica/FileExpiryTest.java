@@ -30,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * stopped: it would pass over them. Bugs put back and seen here: a file that waits for the pipe;
  * one that goes while it is read.
  */
+@Tag("slow")
 class FileExpiryTest {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 
