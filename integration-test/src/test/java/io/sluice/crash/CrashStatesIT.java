@@ -129,6 +129,22 @@ class CrashStatesIT {
     run(STATES, LANES, seed -> CrashState.of(seed, List.of(edge, cloud)));
   }
 
+  @Test
+  void aNodeIgnoresAndKeepsStrayFilesInAllItsDirectories() throws Exception {
+    int end = recording.events().size();
+    for (Machine machine : List.of(edge, cloud)) {
+      Path home = folder.resolve("strays-" + machine.name());
+      machine.disk().writeAsItWas(end, home);
+      List<Path> strays = StrayFiles.plantBelow(home.resolve("data"));
+      try (EmbeddedNode node = EmbeddedNode.start(home, PORTS.take(EmbeddedNode.PORT_COUNT))) {
+        new CrashState(machine, 0, end, RecordedDisk.NameOrder.JOURNALED)
+            .assertPromisesKept(CrashState.visible(node));
+        assertThat(node.fault()).isNull();
+      }
+      assertThat(strays).filteredOn(Files::notExists).isEmpty();
+    }
+  }
+
   /** The receiver must still have everything that the sender regards as received. */
   @Test
   void aPipeGoesOnFromEveryStateUntilBothEndsAreEqual() throws Exception {

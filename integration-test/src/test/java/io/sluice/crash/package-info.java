@@ -8,6 +8,6 @@
  * disk states from these events, cut at any of them and without some of the changes that no fsync
  * covered. {@link io.sluice.crash.CrashState} starts a node on such a state and compares what it
  * shows with the acknowledgements; {@link io.sluice.crash.CrashedPair} checks that the pipe
- * continues.
+ * continues. {@link io.sluice.crash.LastWriteIT} restarts a node after each kind and size of write.
  */
 package io.sluice.crash;

@@ -1,0 +1,39 @@
+package io.sluice.crash;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Adds to a data directory what operators, editors and file systems leave there. */
+final class StrayFiles {
+  private StrayFiles() {}
+
+  /**
+   * Puts a file and a directory into every directory, and a backup beside every file and directory.
+   *
+   * @return the new files, except those in staging directories, which only hold temporary files
+   */
+  static List<Path> plantBelow(Path top) throws IOException {
+    List<Path> existing;
+    try (Stream<Path> paths = Files.walk(top)) {
+      existing = paths.toList();
+    }
+    List<Path> planted = new ArrayList<>();
+    for (Path path : existing) {
+      Path backup = path.resolveSibling(path.getFileName() + ".bak");
+      if (Files.isDirectory(path)) {
+        planted.add(Files.writeString(path.resolve("notes.txt"), "notes"));
+        for (Path directory : List.of(backup, path.resolve("lost+found"))) {
+          planted.add(Files.writeString(Files.createDirectory(directory).resolve("1"), "content"));
+        }
+      } else {
+        planted.add(Files.copy(path, backup));
+      }
+    }
+    planted.removeIf(path -> path.getParent().endsWith("staging"));
+    return planted;
+  }
+}
