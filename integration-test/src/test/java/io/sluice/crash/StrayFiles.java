@@ -14,7 +14,8 @@ final class StrayFiles {
   /**
    * Puts a file and a directory into every directory, and a backup beside every file and directory.
    *
-   * @return the new files, except those in staging directories, which only hold temporary files
+   * @return the files that must exist after a start: all new ones except those in staging
+   *     directories, which only hold temporary files
    */
   static List<Path> plantBelow(Path top) throws IOException {
     List<Path> existing;
@@ -34,6 +35,12 @@ final class StrayFiles {
       }
     }
     planted.removeIf(path -> path.getParent().endsWith("staging"));
+    // Ratis would read a copy of an open segment, so the node renames it.
+    planted.replaceAll(
+        path ->
+            path.getFileName().toString().startsWith("log_inprogress_")
+                ? path.resolveSibling("ignored-" + path.getFileName())
+                : path);
     return planted;
   }
 }

@@ -4,6 +4,7 @@ import io.sluice.common.file.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -72,12 +73,30 @@ public final class LogRecovery {
    * @throws IOException if the log could not be made durable; it must not be opened then
    */
   public static boolean recover(Path groupFolder, long durableIndex) throws IOException {
+    renameFalseSegments(Segment.folder(groupFolder));
     LogRecovery recovery = new LogRecovery(groupFolder, durableIndex, SYSTEM);
     boolean useful = recovery.run();
     if (useful) {
       recovery.requireBeginning();
     }
     return useful;
+  }
+
+  /** Ratis would read a copy such as {@code log_inprogress_5.bak} as a second open segment. */
+  private static void renameFalseSegments(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return;
+    }
+    try (DirectoryStream<Path> copies = Files.newDirectoryStream(folder, "log_inprogress_*.*")) {
+      for (Path copy : copies) {
+        Path target = copy;
+        while (Files.exists(target)) {
+          target = target.resolveSibling("ignored-" + target.getFileName());
+        }
+        Files.move(copy, target);
+        LOG.warn("Renamed {} to {} because it is not part of the log", copy, target.getFileName());
+      }
+    }
   }
 
   /**
