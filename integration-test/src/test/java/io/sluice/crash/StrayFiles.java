@@ -5,17 +5,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Adds to a data directory what operators, editors and file systems leave there. */
 final class StrayFiles {
+  /** Directories for temporary files, which a node empties when it starts. */
+  private static final Pattern TEMPORARY = Pattern.compile("/(staging|sync/parts|sync/outgoing)/");
+
   private StrayFiles() {}
 
   /**
    * Puts a file and a directory into every directory, and a backup beside every file and directory.
    *
-   * @return the files that must exist after a start: all new ones except those in staging
-   *     directories, which only hold temporary files
+   * @return the files that must exist after a start
    */
   static List<Path> plantBelow(Path top) throws IOException {
     List<Path> existing;
@@ -34,7 +37,7 @@ final class StrayFiles {
         planted.add(Files.copy(path, backup));
       }
     }
-    planted.removeIf(path -> path.getParent().endsWith("staging"));
+    planted.removeIf(path -> TEMPORARY.matcher(top.relativize(path).toString()).find());
     // Ratis would read a copy of an open segment, so the node renames it.
     planted.replaceAll(
         path ->
