@@ -8,7 +8,9 @@ import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.PipeOperation;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.WallClock;
+import io.sluice.storage.region.UnsentDrop;
 import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.region.replica.LocalRegion;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -112,6 +114,31 @@ class ReplacedPipeTest extends ConnectedClusters {
     write("s", false, 20, 2L);
 
     awaitAtCloud("s 20");
+  }
+
+  @Test
+  void repeatedDeletionSparesLaterPointsThatWereDroppedToFreeSpace() throws Exception {
+    run(1);
+    write("s", false, 1, 1L);
+    deleteSeries("s");
+    write("s", false, 100, 2L);
+    edge.flush();
+    awaitAtCloud("s 100");
+    LocalRegion region = edge.regions().get(0);
+    UnsentDrop drop =
+        new UnsentDrop(List.of(1L), 0, region.durableIndex(), 0, 0, 0, new TimeRange(1, 0));
+    edge.write(new LogEntry.DropUnsent(drop), DEVICE);
+    // The files that remain start before the dropped point.
+    write("s", false, 5, 3L);
+    edge.flush();
+    awaitAtCloud("s 5", "s 100");
+    await().atMost(PATIENCE).until(() -> region.image().files().size() == 1);
+    operate(PipeOperation.DROP, 1);
+
+    run(2);
+    write("s", false, 200, 4L);
+
+    awaitAtCloud("s 5", "s 100", "s 200");
   }
 
   /** The cloud keeps its history longer than the edge does. */

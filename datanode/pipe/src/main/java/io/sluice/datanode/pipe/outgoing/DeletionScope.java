@@ -11,7 +11,6 @@ import io.sluice.storage.read.ViewPart;
 import io.sluice.storage.region.Deletion;
 import io.sluice.storage.region.DeletionAt;
 import io.sluice.storage.region.RegionView;
-import io.sluice.storage.region.UnsentDrop;
 import io.sluice.storage.region.replica.LocalRegion;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -49,8 +48,12 @@ final class DeletionScope {
     List<SeriesInfo> existing =
         at.index() < baseline.lastDataIndex() ? existingSeries(view, deletion) : List.of();
     if (!existing.isEmpty()) {
+      if (hasDroppedFiles(at.index(), baseline)) {
+        // The timestamps of their points are unknown, so no range is safe to delete.
+        return new Deletion(
+            new TimeRange(Long.MAX_VALUE, Long.MIN_VALUE), false, deletion.devices());
+      }
       firstMs = Math.max(firstMs, baseline.firstUnexpiredMs());
-      firstMs = Math.max(firstMs, firstAfterDroppedFiles(view, at.index(), baseline));
       firstMs = firstAfterUnselectedPoints(view, existing, baseline, firstMs, startTimeMs);
     }
     return new Deletion(
@@ -69,25 +72,10 @@ final class DeletionScope {
     return existing;
   }
 
-  /**
-   * If files written after the deletion were removed to free space, returns the first timestamp of
-   * the files that follow them. Otherwise returns Long.MIN_VALUE.
-   */
-  private long firstAfterDroppedFiles(RegionView view, long deletionIndex, Baseline baseline) {
-    long droppedTo =
-        region.image().unsentDrops().stream()
-            .filter(drop -> drop.after() < baseline.index())
-            .mapToLong(UnsentDrop::last)
-            .max()
-            .orElse(0);
-    if (droppedTo <= deletionIndex) {
-      return Long.MIN_VALUE;
-    }
-    return view.files().stream()
-        .filter(file -> file.end() > droppedTo)
-        .mapToLong(file -> file.times().first())
-        .min()
-        .orElse(Long.MAX_VALUE);
+  /** Returns whether files of the history that follow the deletion were removed to free space. */
+  private boolean hasDroppedFiles(long deletionIndex, Baseline baseline) {
+    return region.image().unsentDrops().stream()
+        .anyMatch(drop -> drop.after() < baseline.index() && drop.last() > deletionIndex);
   }
 
   /** Raises {@code firstMs} above the history's points that precede the pipe's start time. */
