@@ -91,7 +91,7 @@ final class RejectedWrites {
 
   private Counter register(int code) {
     return Counter.builder("sluice.writes.rejected")
-        .description("Rows, tablets and INSERT statements that were answered with an error")
+        .description("Rows, tablets and statements that write and were answered with an error")
         .tag("code", Integer.toString(code))
         .register(registry);
   }

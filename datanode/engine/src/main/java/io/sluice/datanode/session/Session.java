@@ -9,12 +9,16 @@ import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.rights.Account;
 import io.sluice.datanode.rights.Need;
 import io.sluice.datanode.statement.StatementContext;
+import io.sluice.datanode.statement.StatementExecutor;
 import io.sluice.datanode.statement.UserView;
 import io.sluice.datanode.statement.schema.LegalPath;
 import io.sluice.datanode.write.WriteOutcome;
+import io.sluice.sql.statement.SelectInto;
+import io.sluice.sql.statement.Statement;
 import io.sluice.storage.read.QueryMemory;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,9 +40,10 @@ public final class Session implements AutoCloseable {
 
   private static final int TOO_MANY_QUERIES = 717;
 
-  /** Matches an INSERT up to its column list, even if the statement cannot be parsed. */
-  private static final Pattern INSERT =
-      Pattern.compile("[\\s\\h]*+(insert\\b[^(]{0,200})", Pattern.CASE_INSENSITIVE);
+  /** Matches an INSERT up to its column list, or a LOAD of files, even if it cannot be parsed. */
+  private static final Pattern WRITE =
+      Pattern.compile(
+          "[\\s\\h]*+(insert\\b[^(]{0,200}|load[\\s\\h]*+['\"].{0,200})", Pattern.CASE_INSENSITIVE);
 
   private final Account account;
   private final Sessions.Services services;
@@ -106,12 +111,27 @@ public final class Session implements AutoCloseable {
   public Result execute(String sql, long timeoutMs) throws StatusException {
     try {
       return run(
-          () -> sql,
-          timeoutMs,
-          memory ->
-              services.statements().execute(sql, new StatementContext(account, zone, memory)));
+          () -> sql, timeoutMs, memory -> plan(sql, new StatementContext(account, zone, memory)));
     } catch (StatusException e) {
-      recordIfInsert(sql, WriteOutcome.refused(e));
+      recordIfWrite(sql, WriteOutcome.refused(e));
+      throw e;
+    }
+  }
+
+  private StatementResult plan(String sql, StatementContext context) throws StatusException {
+    StatementExecutor executor = services.statements();
+    Statement statement = executor.parse(sql, context);
+    if (!(statement instanceof SelectInto)) {
+      return executor.execute(statement, context);
+    }
+    Consumer<StatusException> onFailure =
+        cause -> rejections.record("SELECT INTO", 1, WriteOutcome.refused(cause));
+    try {
+      StatementResult.Rows rows = (StatementResult.Rows) executor.execute(statement, context);
+      return new StatementResult.Rows(
+          rows.columns(), rows.withTime(), new WatchedBlocks(rows.blocks(), onFailure));
+    } catch (StatusException e) {
+      onFailure.accept(e);
       throw e;
     }
   }
@@ -128,20 +148,20 @@ public final class Session implements AutoCloseable {
       outcomes =
           services.statements().executeBatch(sqls, new StatementContext(account, zone, memory));
     } catch (StatusException e) {
-      sqls.forEach(sql -> recordIfInsert(sql, WriteOutcome.refused(e)));
+      sqls.forEach(sql -> recordIfWrite(sql, WriteOutcome.refused(e)));
       throw e;
     }
     for (int i = 0; i < sqls.size(); i++) {
-      recordIfInsert(sqls.get(i), outcomes.get(i));
+      recordIfWrite(sqls.get(i), outcomes.get(i));
     }
     return outcomes;
   }
 
-  private void recordIfInsert(String sql, WriteOutcome outcome) {
+  private void recordIfWrite(String sql, WriteOutcome outcome) {
     if (!outcome.done() && sql != null) {
-      Matcher insert = INSERT.matcher(sql);
-      if (insert.lookingAt()) {
-        rejections.record(insert.group(1), 1, outcome);
+      Matcher write = WRITE.matcher(sql);
+      if (write.lookingAt()) {
+        rejections.record(write.group(1), 1, outcome);
       }
     }
   }

@@ -178,7 +178,8 @@ public final class StatementExecutor {
     return execute(parse(sql, context), context);
   }
 
-  private StatementResult execute(Statement statement, StatementContext context)
+  /** Executes a statement that {@link #parse} has returned. */
+  public StatementResult execute(Statement statement, StatementContext context)
       throws StatusException {
     if (statement instanceof UserStatement.SetPassword
         || statement instanceof ContinuousQueryStatement.Create) {
@@ -296,7 +297,8 @@ public final class StatementExecutor {
     }
   }
 
-  private Statement parse(String sql, StatementContext context) throws StatusException {
+  /** Parses a statement in the session's time zone. */
+  public Statement parse(String sql, StatementContext context) throws StatusException {
     if (sql == null) {
       throw new StatusException(StatusCode.SQL_PARSE_ERROR, "there is no statement");
     }

@@ -90,6 +90,27 @@ class RejectedWritesTest extends SessionFixture {
   }
 
   @Test
+  void loadAndSelectIntoAreCountedButQueriesAreNot() throws StatusException {
+    execute(root, "INSERT INTO root.db.d(time, s) VALUES (1, 1)");
+    String copy = "SELECT s INTO root.db.copy(s) FROM root.db.d";
+    execute(root, "CREATE USER ann 'secret'");
+    cluster.grant("ann", "root.other.**", Privilege.READ_TIMESERIES);
+    Session ann = logIn("ann", "secret");
+
+    assertFails(803, () -> execute(ann, copy));
+    assertFails(803, () -> execute(ann, "LOAD '/import'"));
+    ann.executeBatch(List.of("load \"/import\""));
+    assertFails(803, () -> execute(ann, "LOAD CONFIGURATION"));
+    assertFails(803, () -> execute(ann, "SELECT s FROM root.db.d"));
+    assertThat(rejected(803)).isEqualTo(3);
+
+    Cursor copying = (Cursor) execute(root, copy);
+    cluster.databases.get("root.db").forEach(region -> region.schemaFull = true);
+    assertFails(StatusCode.SERIES_LIMIT, () -> read(copying, 1));
+    assertThat(rejected(StatusCode.SERIES_LIMIT)).isEqualTo(1);
+  }
+
+  @Test
   void aRequestThatIsRejectedAsAWholeCountsAllItsRows() throws StatusException {
     Session ann = createAnn();
     cluster.grant("ann", "root.other.**", Privilege.INSERT_TIMESERIES);
