@@ -138,18 +138,16 @@ public final class Cli implements Callable<Integer> {
   @Option(
       names = "-e",
       paramLabel = "STATEMENTS",
-      description = "Run these statements, separated by ;, and leave.")
+      description = "Run these statements, separated by ;, and exit.")
   private String statements;
 
   @Option(
       names = {"-f", "--file"},
       paramLabel = "FILE",
-      description = "Run the statements of this file and leave.")
+      description = "Run the statements in this file and exit.")
   private Path script;
 
-  @Option(
-      names = "--keep-going",
-      description = "Go on with the next statement of a script after one that failed.")
+  @Option(names = "--keep-going", description = "Continue a script after a statement fails.")
   private boolean keepGoing;
 
   @Option(
@@ -194,7 +192,11 @@ public final class Cli implements Callable<Integer> {
   /** Runs the arguments; returns the exit status. */
   static int run(Console console, String... arguments) {
     if (Stream.of(arguments).anyMatch(argument -> argument.indexOf(NOT_DECODED) >= 0)) {
-      console.err().println("Msg: the locale cannot hold the arguments: set LC_ALL=C.UTF-8");
+      console
+          .err()
+          .println(
+              "Msg: the arguments contain characters that the locale cannot represent:"
+                  + " set LC_ALL=C.UTF-8");
       console.err().flush();
       return ExitStatus.FAILED;
     }
@@ -226,14 +228,14 @@ public final class Cli implements Callable<Integer> {
         .err()
         .println(
             "Msg: %s; %s%s --help lists the options"
-                .formatted(e.getMessage(), statement ? "SQL stands behind -e; " : "", command));
+                .formatted(e.getMessage(), statement ? "pass SQL with -e; " : "", command));
     return CommandLine.ExitCode.USAGE;
   }
 
   @Override
   public Integer call() throws IOException {
     if (statements != null && script != null) {
-      throw new ParameterException(spec.commandLine(), "-e and -f exclude each other");
+      throw new ParameterException(spec.commandLine(), "-e and -f cannot be used together");
     }
     if (statements != null) {
       return runScript(new StringReader(statements), null);
@@ -255,7 +257,8 @@ public final class Cli implements Callable<Integer> {
       console
           .err()
           .println(
-              "Msg: %s is not in UTF-8: save it so; statements before that place may have run"
+              ("Msg: %s is not in UTF-8. Convert it to UTF-8. Statements before the"
+                      + " invalid bytes may have run.")
                   .formatted(name));
     } catch (IOException e) {
       console.err().println("Msg: cannot read " + name + ": " + FileReason.of(e));
@@ -277,7 +280,8 @@ public final class Cli implements Callable<Integer> {
       throw new ParameterException(spec.commandLine(), "the port must be 1 to 65535, not " + port);
     }
     if (useSsl != (trustStore != null)) {
-      throw new ParameterException(spec.commandLine(), "-usessl and -ts FILE go together");
+      throw new ParameterException(
+          spec.commandLine(), "-usessl and -ts FILE must be used together");
     }
     TrustStore trust = useSsl ? new TrustStore(trustStore, trustStorePassword) : null;
     ZoneId zone = timeZone == null ? ZoneId.systemDefault() : zoneOf(timeZone);

@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     description = {
       "Write the rows of a query as CSV, with the types in the header.",
-      "The import takes the file back without another option."
+      "The import command reads the file without further options."
     })
 final class ExportCommand implements Callable<Integer> {
   private static final Set<String> OWN_OUTPUT =
@@ -43,15 +43,15 @@ final class ExportCommand implements Callable<Integer> {
   @ParentCommand private Cli cli;
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "QUERY", description = "One statement that gives rows.")
+  @Parameters(paramLabel = "QUERY", description = "One statement that returns rows.")
   private String query;
 
   @Option(
       names = "--to",
       paramLabel = "FILE",
       description = {
-        "The file to make (default: standard output). A file that is there is replaced when the"
-            + " new one is whole; a pipe or device is written into."
+        "The output file (default: standard output). An existing file is replaced"
+            + " when the export is complete; a pipe or device is written directly."
       })
   private Path target;
 
@@ -64,7 +64,7 @@ final class ExportCommand implements Callable<Integer> {
 
   @Option(
       names = "--spreadsheet",
-      description = "For spreadsheets: texts such as =1+1 stay texts there and after an import.")
+      description = "For spreadsheets: values such as =1+1 remain text there and after an import.")
   private boolean forSpreadsheets;
 
   @Override
@@ -74,7 +74,7 @@ final class ExportCommand implements Callable<Integer> {
     try (ServerConnection connection = ServerConnection.open(address)) {
       Answer answer = connection.execute(statement, address.zone());
       if (!(answer instanceof Answer.Rows withRows)) {
-        return failed("the statement was executed, but it gives no rows to export");
+        return failed("the statement was executed, but it returns no rows to export");
       }
       try (ResultRows rows = withRows.rows();
           ExportTarget to = toStandardOutput() ? standardOutput() : ExportTarget.file(target)) {

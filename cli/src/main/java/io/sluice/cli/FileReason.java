@@ -18,7 +18,7 @@ final class FileReason {
       return file.getReason();
     }
     if (file instanceof NoSuchFileException) {
-      return "there is no such file or folder";
+      return "there is no such file or directory";
     }
     return file instanceof AccessDeniedException
         ? "permission denied"

@@ -46,8 +46,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Import a CSV file. Its lines hold a time and values (timestamp,value,...), with or without"
           + " a header; or Time,root.db.device.s1,...; or Time,Device,s1,...; or Tag,Time,Value.",
-      "What cannot be read is reported with its line and left out. The exit status is 0 only when"
-          + " everything is in."
+      "Unreadable input is reported with its line number and skipped. The exit"
+          + " status is 0 only if everything was imported."
     })
 final class ImportCommand implements Callable<Integer> {
   private static final int BATCH_ROWS_MAX = 100_000;
@@ -63,28 +63,30 @@ final class ImportCommand implements Callable<Integer> {
   @Option(
       names = "--into",
       paramLabel = "DEVICE",
-      description = "Device of a file that names none, such as root.db.device.")
+      description = "Target device, such as root.db.device, if the file names none.")
   private String into;
 
   @Option(
       names = "--zone",
       paramLabel = "ZONE",
-      description = "Zone of times without one (default: UTC); local is the prompt's.")
+      description =
+          "Time zone of times that have none (default: UTC); local is the session's zone.")
   private String zone;
 
   @Option(
       names = "--time-format",
       paramLabel = "PATTERN",
-      description = "How times are written, such as 'dd.MM.yyyy HH:mm' (default: found out).")
+      description = "Time format, such as 'dd.MM.yyyy HH:mm' (default: detected).")
   private String timeFormat;
 
   @Option(
       names = "--time-unit",
       paramLabel = "UNIT",
-      description = "Times are numbers of s, ms, us, ns or days (default: by their size).")
+      description =
+          "Unit of numeric times: s, ms, us, ns or days (default: detected from their" + " size).")
   private String timeUnit;
 
-  @Option(names = "--aligned", description = "Make new devices aligned.")
+  @Option(names = "--aligned", description = "Create new devices as aligned.")
   private boolean aligned;
 
   @Option(
@@ -96,32 +98,35 @@ final class ImportCommand implements Callable<Integer> {
   @Option(
       names = "--null",
       paramLabel = "TEXT",
-      description = "A text that stands for no value, besides the empty one.")
+      description = "Text that means null, in addition to an empty field.")
   private String nullText;
 
   @Option(
       names = "--separator",
       paramLabel = "CHAR",
-      description = "Between fields (default: found out).")
+      description = "Field separator (default: detected).")
   private Character separator;
 
   @Option(
       names = "--escapes",
       arity = "1",
       paramLabel = "true|false",
-      description = "A backslash escapes, as IoTDB's export-data writes (default: found out).")
+      description =
+          "Treat a backslash as an escape, as IoTDB's export-data does (default: detected).")
   private Boolean escapes;
 
   @Option(
       names = "--decimal",
       paramLabel = "MARK",
-      description = "Before the fraction of numbers: . or , (default: found out).")
+      description = "Decimal separator: . or , (default: detected).")
   private Character decimal;
 
   @Option(
       names = "--encoding",
       paramLabel = "NAME",
-      description = "Of the file, such as windows-1252 (default: UTF-8 or by its mark).")
+      description =
+          "File encoding, such as windows-1252 (default: UTF-8, or as the byte-order"
+              + " mark says).")
   private String encoding;
 
   @Option(
@@ -139,19 +144,20 @@ final class ImportCommand implements Callable<Integer> {
   @Option(
       names = "--skip",
       paramLabel = "COLUMN",
-      description = "A column to leave out, by title or number. May be repeated.")
+      description = "A column to skip, by title or number. May be repeated.")
   private List<String> skip = new ArrayList<>();
 
   @Option(
       names = "--last-wins",
-      description = "Lines that replace earlier ones of the same time are expected: no error.")
+      description =
+          "Do not report an error when a line replaces an earlier one with the same time.")
   private boolean lastWins;
 
   @Option(
       names = "--batch",
       paramLabel = "ROWS",
       defaultValue = "1000",
-      description = "Rows sent together (default: 1000).")
+      description = "Rows per request (default: 1000).")
   private int batchRows;
 
   @Override
@@ -181,14 +187,14 @@ final class ImportCommand implements Callable<Integer> {
       return failed(progress, "cannot read " + file + ": " + FileReason.of(e));
     } catch (ImportStoppedException e) {
       failed(progress, e.getMessage());
-      err.println("The import stopped there and some rows are not in: import the file again.");
+      err.println("The import stopped, and some rows were not imported. Import the file again.");
       return ExitStatus.FAILED;
     }
   }
 
   private String whyNoFile() {
     if (Files.isDirectory(file)) {
-      return "a folder, not a file";
+      return "a directory, not a file";
     }
     return Files.exists(file) ? "not a file that can be read twice" : "no such file";
   }
@@ -243,7 +249,7 @@ final class ImportCommand implements Callable<Integer> {
 
   private TimeReading timeReading(TimeText times) {
     if (timeFormat != null && timeUnit != null) {
-      throw wrong("--time-format and --time-unit exclude each other");
+      throw wrong("--time-format and --time-unit cannot be used together");
     }
     try {
       if (timeFormat != null) {

@@ -233,7 +233,7 @@ class CliTest {
 
     assertThat(console.err())
         .isEqualTo(
-            "Msg: Unmatched argument at index 2: 'show pipes'; SQL stands behind -e;"
+            "Msg: Unmatched argument at index 2: 'show pipes'; pass SQL with -e;"
                 + " sluice cli --help lists the options\n");
   }
 
@@ -267,7 +267,8 @@ class CliTest {
 
     assertThat(console.err())
         .isEqualTo(
-            "Msg: %s is not in UTF-8: save it so; statements before that place may have run\n"
+            ("Msg: %s is not in UTF-8. Convert it to UTF-8. Statements before the invalid"
+                    + " bytes may have run.\n")
                 .formatted(script));
     assertThat(server.statements()).isEmpty();
   }

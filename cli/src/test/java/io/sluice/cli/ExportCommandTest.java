@@ -262,7 +262,7 @@ class ExportCommandTest {
             """
             Msg: 700: line 1:0 what?
             Msg: the rows have no time: use --layout time
-            Msg: the statement was executed, but it gives no rows to export
+            Msg: the statement was executed, but it returns no rows to export
             """);
   }
 
@@ -337,7 +337,7 @@ class ExportCommandTest {
 
     assertThat(console.run(exportOf("q", "--to", file.resolve("x.csv").toString()))).isEqualTo(1);
 
-    assertThat(console.err()).endsWith("x.csv: there is no such file or folder\n");
+    assertThat(console.err()).endsWith("x.csv: there is no such file or directory\n");
   }
 
   @Test

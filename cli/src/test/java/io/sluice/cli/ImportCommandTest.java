@@ -229,8 +229,8 @@ class ImportCommandTest extends ImportFixture {
     assertThat(run("Time,Device,s\n1,root.a.d1,5\n2,root.a.d2,6\n", "--batch", "1")).isEqualTo(1);
 
     assertThat(console.err())
-        .startsWith("Msg: 500: no leader\nThe import stopped there")
-        .contains("import the file again");
+        .startsWith("Msg: 500: no leader\nThe import stopped,")
+        .contains("Import the file again");
   }
 
   @Test
@@ -252,7 +252,7 @@ class ImportCommandTest extends ImportFixture {
     assertThat(run("1,2\n", "--into", "root.a.b", "--type", "zzz=TEXT")).isEqualTo(1);
     assertThat(console.err()).endsWith("Msg: no column zzz in the file\n");
     assertThat(console.run("import", folder.toString(), "--into", "root.a.b")).isEqualTo(1);
-    assertThat(console.err()).contains("Msg: a folder, not a file: ");
+    assertThat(console.err()).contains("Msg: a directory, not a file: ");
     assertThat(run("1,2\n", "--into", "root.a.b", "--zone", "Nowhere")).isEqualTo(2);
     assertThat(run("1,2\n", "--into", "root.a.b", "--batch", "0")).isEqualTo(2);
   }

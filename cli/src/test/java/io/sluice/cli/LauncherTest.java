@@ -122,10 +122,10 @@ class LauncherTest {
 
   @Test
   void aMistypedFolderIsNamedAndNotMade() throws Exception {
-    assertThat(run(1, "start --conf typo")).isEqualTo("sluice: there is no folder typo");
+    assertThat(run(1, "start --conf typo")).isEqualTo("sluice: there is no directory typo");
     // No failure: scripts stop and ask for what may never have been there.
     for (String command : List.of("status --home typo", "stop --home=typo")) {
-      assertThat(run(0, command)).isEqualTo("sluice: there is no folder typo");
+      assertThat(run(0, command)).isEqualTo("sluice: there is no directory typo");
     }
     assertThat(folder.resolve("typo")).doesNotExist();
   }
@@ -143,7 +143,7 @@ class LauncherTest {
   void aFolderThatCannotBeMadeIsNamed() throws Exception {
     Files.createFile(folder.resolve("file"));
     assertThat(run(1, "start standalone --home file"))
-        .isEqualTo("sluice: there is no folder file, and it cannot be made");
+        .isEqualTo("sluice: there is no directory file, and it cannot be created");
   }
 
   @Test

@@ -168,13 +168,13 @@ public final class ConfigNode implements AutoCloseable {
   private void checkName(Optional<NodeIdentity> known) throws IOException {
     if (known.isPresent() && !known.get().clusterName().equals(options.clusterName())) {
       throw new IOException(
-          "folder "
+          "directory "
               + options.folder()
               + " belongs to cluster "
               + known.get().clusterName()
               + ", but cluster_name is "
               + options.clusterName()
-              + ": set cluster_name back, or choose another folder");
+              + ". Restore the previous cluster_name, or choose another directory.");
     }
   }
 

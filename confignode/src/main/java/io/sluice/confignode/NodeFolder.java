@@ -44,7 +44,9 @@ final class NodeFolder implements AutoCloseable {
     if (!locked(lockFile)) {
       lockFile.close();
       throw new IOException(
-          "folder " + folder + " is used by another process: stop it, or choose another folder");
+          "directory "
+              + folder
+              + " is used by another process. Stop that process, or choose another directory.");
     }
   }
 
@@ -114,15 +116,16 @@ final class NodeFolder implements AutoCloseable {
                 () ->
                     new IOException(
                         file
-                            + " is damaged: restore it from a backup, or start with an empty"
-                            + " folder"));
+                            + " is damaged. Restore it from a backup, or start with an empty"
+                            + " directory."));
     Map<String, String> fields = new HashMap<>();
     for (String line : body.split("\n")) {
       int equals = line.indexOf('=');
       fields.put(line.substring(0, equals), line.substring(equals + 1));
     }
     if (!VERSION.equals(fields.get("version"))) {
-      throw new IOException(file + " is of another release: version " + fields.get("version"));
+      throw new IOException(
+          file + " was written by another release: version " + fields.get("version"));
     }
     return Optional.of(
         new NodeIdentity(
@@ -135,7 +138,7 @@ final class NodeFolder implements AutoCloseable {
   /** Durable when it returns. */
   void write(NodeIdentity identity) throws IOException {
     if (identity.clusterName().indexOf('\n') >= 0) {
-      throw new IOException("cluster_name is more than one line");
+      throw new IOException("cluster_name must not contain a line break");
     }
     String fields =
         String.join(

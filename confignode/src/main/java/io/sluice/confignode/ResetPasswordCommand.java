@@ -49,7 +49,7 @@ public final class ResetPasswordCommand {
   static void request(Path directory, String password) throws IOException {
     if (password.isEmpty() || password.length() > PasswordKey.PASSWORD_CHARS_MAX) {
       throw new IOException(
-          "a password has 1 to " + PasswordKey.PASSWORD_CHARS_MAX + " characters");
+          "a password must have 1 to " + PasswordKey.PASSWORD_CHARS_MAX + " characters");
     }
     if (!NodeFolder.hasIdentity(directory)) {
       throw new IOException(

@@ -213,9 +213,9 @@ class ConfigNodesComeAndGoTest {
         .startsWith(
             "ConfigNode "
                 + follower.nodeId()
-                + " runs at "
+                + " is already running at "
                 + follower.internal()
-                + ", the process at "
+                + ". The process at "
                 + copy.internal());
     end(copy);
     createSink("one");

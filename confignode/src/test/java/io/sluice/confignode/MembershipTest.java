@@ -128,7 +128,7 @@ class MembershipTest {
                 c.createDatabase(
                     new CreateDatabaseReq("root.a", false).setDataReplicationFactor(2)));
     assertThat(status.getCode()).isEqualTo(200);
-    assertThat(status.getMessage()).startsWith("data_replication_factor 2 survives no loss");
+    assertThat(status.getMessage()).startsWith("data_replication_factor 2 tolerates no failure");
   }
 
   @Test
@@ -247,18 +247,18 @@ class MembershipTest {
     assertThat(refused.getCode()).isEqualTo(303);
     assertThat(refused.getMessage())
         .isEqualTo(
-            "DataNode 1 runs at 127.0.0.1:"
+            "DataNode 1 is already running at 127.0.0.1:"
                 + original.port()
-                + ", the process at 127.0.0.1:"
+                + ". The process at 127.0.0.1:"
                 + copy.port()
-                + " was started with a copy of its folder: stop one of them. A new node needs an"
-                + " empty folder");
+                + " was started with a copy of its directory. Stop one of them. A new node needs"
+                + " an empty directory.");
     assertThat(client.register(original, "edge").getStatus().getCode()).isEqualTo(200);
 
     original.kill();
     assertThat(client.register(copy, "edge").getStatus().getCode()).isEqualTo(200);
     original.comeBack();
     assertThat(client.register(original, "edge").getStatus().getMessage())
-        .startsWith("DataNode 1 runs at 127.0.0.1:" + copy.port());
+        .startsWith("DataNode 1 is already running at 127.0.0.1:" + copy.port());
   }
 }

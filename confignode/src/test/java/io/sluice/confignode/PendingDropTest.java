@@ -88,7 +88,9 @@ class PendingDropTest {
     ok(client.call(c -> c.startPipe("p")));
     assertThat(details())
         .extracting(PipeDetail::getMessage)
-        .anyMatch(text -> text.equals("it waits until region 0 of the dropped root.a is sent"));
+        .anyMatch(
+            text ->
+                text.equals("waiting until region 0 of the dropped database root.a has been sent"));
 
     one.passed = List.of(1L);
     await().untilAsserted(() -> assertThat(one.regions).hasSize(1).doesNotContain(region));

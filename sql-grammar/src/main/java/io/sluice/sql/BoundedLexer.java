@@ -34,7 +34,7 @@ final class BoundedLexer extends SqlLexer {
   public Token nextToken() {
     Token token = products.parted(super.nextToken());
     if (token.getType() == LPAREN && ++depth > DEPTH_MAX) {
-      throw refusal(token, "more than " + DEPTH_MAX + " parentheses inside each other");
+      throw refusal(token, "parentheses are nested more than " + DEPTH_MAX + " levels deep");
     }
     if (++treeTokens > TREE_TOKENS_MAX) {
       throw refusal(token, "more than " + TREE_TOKENS_MAX + " words in one statement or row");

@@ -81,7 +81,7 @@ class BoundsTest {
     parse("select s from root where " + inside);
     assertThatThrownBy(() -> parse("select s from root where (" + inside + ")"))
         .isInstanceOf(SqlException.class)
-        .hasMessageContaining("line 1:89 more than 64 parentheses inside each other");
+        .hasMessageContaining("line 1:89 parentheses are nested more than 64 levels deep");
   }
 
   @Test

@@ -29,9 +29,9 @@ public final class TextFile {
   private enum Binary {
     ZIP("an Excel workbook or a zip archive: save the sheet as CSV, or unpack it", 'P', 'K', 3, 4),
     OLE("an old Excel workbook: save the sheet as CSV", 0xd0, 0xcf, 0x11, 0xe0),
-    BZIP2("packed by bzip2: unpack it", 'B', 'Z', 'h'),
-    ZSTD("packed by zstd: unpack it", 0x28, 0xb5, 0x2f, 0xfd),
-    XZ("packed by xz: unpack it", 0xfd, '7', 'z', 'X', 'Z'),
+    BZIP2("compressed with bzip2: decompress it first", 'B', 'Z', 'h'),
+    ZSTD("compressed with zstd: decompress it first", 0x28, 0xb5, 0x2f, 0xfd),
+    XZ("compressed with xz: decompress it first", 0xfd, '7', 'z', 'X', 'Z'),
     PARQUET("a Parquet file: convert it to CSV", 'P', 'A', 'R', '1'),
     TSFILE("a TsFile, not a CSV", 'T', 's', 'F', 'i', 'l', 'e'),
     PDF("a PDF, not a CSV", '%', 'P', 'D', 'F');

@@ -61,7 +61,7 @@ record DeviceColumns(List<String> measurements, List<TSDataType> types, Map<Stri
 
   private static SeriesPath series(String name) throws BadColumnsException {
     return SeriesPath.parse(name)
-        .orElseThrow(() -> new BadColumnsException(name + " is no series: use --layout time"));
+        .orElseThrow(() -> new BadColumnsException(name + " is not a series: use --layout time"));
   }
 
   private static int[] none(int size) {

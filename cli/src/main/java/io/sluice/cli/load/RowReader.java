@@ -115,7 +115,7 @@ final class RowReader {
     Target target = targets.get(place);
     if (target == null) {
       if (targets.size() >= TARGETS_MAX) {
-        throw new BadLayoutException("more than " + TARGETS_MAX + " devices: part the file");
+        throw new BadLayoutException("more than " + TARGETS_MAX + " devices: split the file");
       }
       DevicePlan plan =
           DevicePlan.of(place, layout, look, catalog.device(place.device()), options.aligned());

@@ -58,13 +58,13 @@ public record TrustStore(Path path, String password) {
     }
     String what = "TLS failed";
     if (cause instanceof EOFException) {
-      what = "it ended the TLS handshake; perhaps it takes plain connections only";
+      what = "it ended the TLS handshake; it may accept only plain connections";
     } else if (cause instanceof CertificateExpiredException) {
       what = "the server's certificate has expired";
     } else if (cause instanceof CertificateNotYetValidException) {
       what = "the server's certificate is not valid yet";
     } else if (cause instanceof CertPathBuilderException) {
-      what = "the server's certificate is of no authority in " + path;
+      what = "the server's certificate is not signed by an authority in " + path;
     } else if (cause instanceof CertificateException) {
       what = "the server's certificate is for another host";
     }

@@ -53,9 +53,9 @@ final class PropertiesFile {
     } catch (IllegalArgumentException e) {
       throw new IOException(path + " is not a properties file: " + e.getMessage(), e);
     } catch (CharacterCodingException e) {
-      throw new IOException(path + " is not in UTF-8: save it so", e);
+      throw new IOException(path + " is not in UTF-8. Convert it to UTF-8.", e);
     } catch (AccessDeniedException e) {
-      throw new IOException(path + " may not be read by this process", e);
+      throw new IOException(path + " is not readable by this process. Check its permissions.", e);
     }
     return values;
   }

@@ -100,7 +100,7 @@ public final class Settings {
                   .formatted(parameter.key(), earlier, path));
         } else if (parameter.file() != file) {
           warnings.add(
-              "%s in %s belongs in %s; used all the same"
+              "%s in %s belongs in %s; the value is used anyway"
                   .formatted(parameter.key(), path, parameter.file().fileName()));
         }
       }
@@ -111,7 +111,9 @@ public final class Settings {
             Stream.of(Parameter.ConfFile.values()).map(Parameter.ConfFile::fileName))
         .noneMatch(name -> Files.exists(folder.resolve(name)))) {
       warnings.add(
-          "no configuration file is in " + folder + ": only the environment and defaults count");
+          "no configuration file is in "
+              + folder
+              + ": only the environment and the defaults apply");
     }
     return texts;
   }

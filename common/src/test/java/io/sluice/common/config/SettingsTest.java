@@ -57,7 +57,7 @@ class SettingsTest {
     Files.writeString(file, "key_store_pwd=Schl\u00fcssel\n", StandardCharsets.ISO_8859_1);
     assertThatThrownBy(() -> Settings.read(folder, folder, Map.of()))
         .isInstanceOf(IOException.class)
-        .hasMessage(file + " is not in UTF-8: save it so");
+        .hasMessage(file + " is not in UTF-8. Convert it to UTF-8.");
   }
 
   @ParameterizedTest

@@ -112,12 +112,12 @@ public final class DuplicateNodeCheck implements AutoCloseable {
         kind
             + " "
             + id
-            + " runs at "
+            + " is already running at "
             + known
-            + ", the process at "
+            + ". The process at "
             + claimed
-            + " was started with a copy of its folder: stop one of them. A new node needs an empty"
-            + " folder");
+            + " was started with a copy of its directory. Stop one of them. A new node"
+            + " needs an empty directory.");
   }
 
   @Override

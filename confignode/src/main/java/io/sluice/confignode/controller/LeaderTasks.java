@@ -358,7 +358,10 @@ public final class LeaderTasks implements AutoCloseable {
     } catch (IOException e) {
       throw new StatusException(
           StatusCode.EXECUTE_ERROR,
-          "ConfigNode " + id + " leads and could not give the lead away: " + e.getMessage(),
+          "ConfigNode "
+              + id
+              + " is the leader and could not transfer leadership: "
+              + e.getMessage(),
           e);
     }
     decide(new RemovalCommand.RemoveConfigNode(id, alive));

@@ -121,7 +121,7 @@ final class MemberKeeper {
             .filter(each -> !group.image().nodes().removing().contains(each.getKey()))
             .min(Comparator.comparingLong(Map.Entry::getValue));
     if (heir.isEmpty()) {
-      throw new IOException("no other ConfigNode can take the lead");
+      throw new IOException("no other ConfigNode can become the leader");
     }
     group.members().transferLeadership(heir.get().getKey());
   }

@@ -250,7 +250,7 @@ public final class NodeHealth {
   String stateOf(Region log, int node) {
     Answer last = answers.get(node);
     if (last == null) {
-      return ", which has not been heard";
+      return ", which has not answered";
     }
     long silenceMs = clock.nowMs() - last.atMs();
     if (silenceMs >= FRESH_MS) {
@@ -263,6 +263,6 @@ public final class NodeHealth {
     if (replica.failed()) {
       return ", where it has failed: " + replica.failure();
     }
-    return replica.running() ? ", which does not lead it" : ", where its Raft server has ended";
+    return replica.running() ? ", which is not its leader" : ", where its Raft server has ended";
   }
 }

@@ -238,7 +238,7 @@ final class PipeController implements AutoCloseable {
       callers.execute(() -> told(tell, call(tell)));
     } catch (RejectedExecutionException e) {
       LOG.debug("DataNode {} is not called", tell.node().id(), e);
-      told(tell, Optional.of("Too many calls under way"));
+      told(tell, Optional.of("Too many calls are in progress. Try again."));
     }
   }
 

@@ -34,7 +34,8 @@ public final class PipeHealthCheck {
   static final long UNLED_MS_MAX = 5_000;
 
   /** Of a region whose database is dropped. */
-  static final String DROPPED = "its database was dropped: what is left is sent, then it goes";
+  static final String DROPPED =
+      "its database was dropped: the region is deleted after its data is sent";
 
   /** Regions named in one pipe's cause. */
   private static final int NAMED_MAX = 5;
@@ -141,7 +142,7 @@ public final class PipeHealthCheck {
         + region.id()
         + " of "
         + region.database()
-        + " has no leader that is heard"
+        + " has no reachable leader"
         + led.map(last -> ", for " + last.agoMs() / 1_000 + " s").orElse("")
         + ": it is on "
         + String.join(", ", holders);
@@ -252,11 +253,11 @@ public final class PipeHealthCheck {
         .findFirst()
         .map(
             pendingDrop ->
-                "it waits until region "
+                "waiting until region "
                     + pendingDrop.id()
-                    + " of the dropped "
+                    + " of the dropped database "
                     + pendingDrop.database()
-                    + " is sent")
-        .orElse("its feed is about to begin");
+                    + " has been sent")
+        .orElse("sending is about to start");
   }
 }

@@ -74,7 +74,11 @@ final class Removals {
         decisions.decide(change);
         LOG.info("a DataNode is emptied: {}", text(change));
       } catch (StatusException e) {
-        trouble("a DataNode cannot be emptied now: " + text(change) + ": " + e.getMessage());
+        trouble(
+            "cannot move the regions off the DataNode now: "
+                + text(change)
+                + ": "
+                + e.getMessage());
       }
     }
   }
@@ -110,7 +114,7 @@ final class Removals {
       health.forget(id);
       LOG.info("DataNode {} is out of the cluster", id);
     } catch (StatusException e) {
-      trouble("DataNode " + id + " is not out of the cluster yet: " + e.getMessage());
+      trouble("DataNode " + id + " has not been removed yet: " + e.getMessage());
     } catch (NotLeadingException e) {
       LOG.debug("DataNode {} is left to the next leader", id, e);
     } catch (InterruptedException e) {

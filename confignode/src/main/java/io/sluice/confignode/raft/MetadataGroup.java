@@ -150,7 +150,7 @@ public final class MetadataGroup implements AutoCloseable {
               + options.folder()
               + " cannot be used ("
               + root.getMessage()
-              + "): bring this node's folders back from a backup",
+              + "). Restore this node's directories from a backup.",
           e);
     }
   }

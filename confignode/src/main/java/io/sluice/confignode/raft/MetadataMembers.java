@@ -133,7 +133,7 @@ public final class MetadataMembers {
     RaftClientReply reply = LeadershipTransfer.run(division(), peerId(toNode));
     if (!reply.isSuccess()) {
       throw new IOException(
-          "ConfigNode " + toNode + " did not take the lead", reply.getException());
+          "ConfigNode " + toNode + " did not become the leader", reply.getException());
     }
   }
 

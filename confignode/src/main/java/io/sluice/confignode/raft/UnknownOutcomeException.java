@@ -9,7 +9,7 @@ public final class UnknownOutcomeException extends Exception {
     super(
         "it is not known whether the statement took effect, because "
             + why
-            + ": look with SHOW, then run it again if needed",
+            + ". Check with a SHOW statement, and run it again if needed.",
         cause);
   }
 

@@ -58,8 +58,9 @@ public final class ConfigNodeHandler extends RightsCalls {
 
   /** Said to who asks for two replicas. */
   private static final String TWO_REPLICAS =
-      "data_replication_factor 2 survives no loss: a region goes on only with both of its replicas."
-          + " Use 3 to go on with one DataNode down, or 1";
+      "data_replication_factor 2 tolerates no failure, because a region needs"
+          + " both of its replicas. Use 3 to tolerate the failure of one DataNode, or"
+          + " use 1.";
 
   /**
    * Which process this is.

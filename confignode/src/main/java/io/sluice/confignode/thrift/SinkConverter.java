@@ -60,7 +60,7 @@ public final class SinkConverter {
       return Optional.empty();
     }
     if (!change.isSetPasswordKey()) {
-      throw new IllegalArgumentException("a user without password");
+      throw new IllegalArgumentException("A user requires a password");
     }
     return Optional.of(
         new SinkOptions.Login(

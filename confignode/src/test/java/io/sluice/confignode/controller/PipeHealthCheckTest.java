@@ -129,7 +129,7 @@ class PipeHealthCheckTest {
   void aNewConfigNodeLeaderSaysItAtOnceOfAnOldRegion() {
     answersWell(1);
     assertThat(said().getHealth()).isEqualTo(PipeHealth.WARN);
-    assertThat(said().getCause()).contains("which has not been heard");
+    assertThat(said().getCause()).contains("which has not answered");
   }
 
   @Test
@@ -167,7 +167,7 @@ class PipeHealthCheckTest {
         List.of(regions.get(0).id()),
         new PipeReport(PIPE, PipeHealth.ERROR, "REFUSED: white list"));
     assertThat(said().getHealth()).isEqualTo(PipeHealth.ERROR);
-    assertThat(said().getCause()).contains("white list").contains("has no leader");
+    assertThat(said().getCause()).contains("white list").contains("has no reachable leader");
     assertThat(said(Pipe.Status.STOP)).isEqualTo(new PipeReport(PIPE, PipeHealth.NORMAL, ""));
   }
 }

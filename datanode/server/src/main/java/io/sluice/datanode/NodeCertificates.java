@@ -69,7 +69,7 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
     }
     if (identity.subject() == null) {
       throw new SettingsException(
-          "enable_thrift_ssl=true needs a certificate: key_store_path", null);
+          "enable_thrift_ssl=true requires a certificate. Set key_store_path.", null);
     }
     identity.listening(); // Done now, since the first connection would do it on an event loop.
     return new PortSecurity(identity, settings.get(ClientTlsParameters.PLAIN_CLIENTS));

@@ -58,7 +58,7 @@ class NodeCertificatesTest {
   @Test
   void aStartWithoutAUsableStoreIsRefusedByName() throws Exception {
     assertThatThrownBy(() -> NodeCertificates.open(settings(TLS)))
-        .hasMessage("enable_thrift_ssl=true needs a certificate: key_store_path");
+        .hasMessage("enable_thrift_ssl=true requires a certificate. Set key_store_path.");
     Files.write(own, new byte[0]);
     assertThatThrownBy(() -> NodeCertificates.open(settings(TLS, STORE)))
         .hasMessage("key_store_path: " + own + " is empty");

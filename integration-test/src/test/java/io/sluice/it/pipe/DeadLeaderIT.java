@@ -96,7 +96,7 @@ class DeadLeaderIT {
         assertThat(details.value(row, "Message")).as("%s", row).isEqualTo("WARN");
         assertThat(details.value(row, "Cause"))
             .contains("DataNode " + replica.node())
-            .contains("no leader that is heard");
+            .contains("no reachable leader");
       }
 
       dead.start();

@@ -144,8 +144,9 @@ class EncryptedPipeIT {
     Path strange = TestAuthority.create(CLUSTERS.folder(), "stranger").trustStore();
     assertThat(cli("-usessl", "true", "-ts", strange.toString()))
         .startsWith("1")
-        .contains("no connection to 127.0.0.1", "of no authority in", "certification path");
-    assertThat(cli()).startsWith("1").contains("takes clients with TLS only");
+        .contains(
+            "no connection to 127.0.0.1", "not signed by an authority in", "certification path");
+    assertThat(cli()).startsWith("1").contains("accepts only TLS clients");
   }
 
   @Test

@@ -72,7 +72,7 @@ class IdentityTest {
       health = edge.current() == null ? Health.NORMAL : edge.current().core.health();
     }
     assertThat(health.level()).isEqualTo(Health.Level.WARN);
-    assertThat(health.cause()).contains("parted");
+    assertThat(health.cause()).contains("diverged");
     settle();
     write(edge, 30);
     settle();

@@ -36,7 +36,7 @@ final class ExpressionBuilder {
     Expression expression = condition(context);
     if (deeper(expression, DEPTH_MAX)) {
       throw ParseRefusal.notSupported(
-          context, "An expression has more than " + DEPTH_MAX + " operators inside each other");
+          context, "An expression is nested more than " + DEPTH_MAX + " operators deep");
     }
     return expression;
   }
@@ -225,8 +225,8 @@ final class ExpressionBuilder {
     throw ParseRefusal.notSupported(
         constant,
         constant.DURATION() != null
-            ? "A duration can only be added to a moment: " + ParseRefusal.textOf(constant)
-            : "A blob cannot stand in an expression");
+            ? "A duration can only be added to a timestamp: " + ParseRefusal.textOf(constant)
+            : "A BLOB literal cannot be used in an expression");
   }
 
   /** {@code CASE x WHEN 1 ...} is {@code CASE WHEN x = 1 ...}. */

@@ -50,7 +50,7 @@ final class GroupByBuilder {
       }
     }
     if (!levels.isEmpty() && !tags.isEmpty()) {
-      throw ParseRefusal.semantic("GROUP BY takes LEVEL or TAGS, not both");
+      throw ParseRefusal.semantic("GROUP BY accepts LEVEL or TAGS, not both");
     }
     return new GroupBy(rows, List.copyOf(levels), List.copyOf(tags));
   }
@@ -137,13 +137,13 @@ final class GroupByBuilder {
       String name = path.nodes().get(0);
       return name.startsWith("`") ? Words.unquoted(name) : name;
     }
-    throw ParseRefusal.semantic("Not the key of a tag: " + ParseRefusal.textOf(context));
+    throw ParseRefusal.semantic("Invalid tag key: " + ParseRefusal.textOf(context));
   }
 
   private static GroupBy.Session session(List<SqlGrammar.ConditionContext> given) {
     CalendarDuration gap = DurationText.span(given.get(0).getText());
     if (given.size() > 1 || gap.months() > 0 || gap.millis() <= 0) {
-      throw ParseRefusal.semantic("GROUP BY SESSION takes one duration, such as 10m");
+      throw ParseRefusal.semantic("GROUP BY SESSION requires one duration, such as 10m");
     }
     return new GroupBy.Session(gap.millis());
   }
@@ -188,7 +188,7 @@ final class GroupByBuilder {
       for (Expression option : given.subList(1, given.size())) {
         if (!take(option)) {
           throw ParseRefusal.semantic(
-              "Not an option of GROUP BY: " + ParseRefusal.shown(ExpressionText.of(option)));
+              "Invalid GROUP BY option: " + ParseRefusal.shown(ExpressionText.of(option)));
         }
       }
     }

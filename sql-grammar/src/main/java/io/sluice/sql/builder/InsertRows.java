@@ -100,7 +100,7 @@ public final class InsertRows {
       return moment.requireDate(date.value());
     }
     throw ParseRefusal.semantic(
-        ParseRefusal.textOf(context) + " is no time stamp: a whole number, a date or now() is");
+        ParseRefusal.textOf(context) + " is not a timestamp. Use an integer, a date or now().");
   }
 
   private Literal literal(LiteralContext context) {

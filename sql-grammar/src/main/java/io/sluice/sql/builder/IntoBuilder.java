@@ -32,7 +32,7 @@ final class IntoBuilder {
     List<String> measurements = new ArrayList<>();
     for (SqlGrammar.IdentifierContext identifier : target.identifier()) {
       if (InsertRows.isTime(identifier)) {
-        throw ParseRefusal.semantic("SELECT INTO: time is no measurement");
+        throw ParseRefusal.semantic("SELECT INTO: time cannot be a target measurement");
       }
       measurements.add(Words.node(identifier));
     }

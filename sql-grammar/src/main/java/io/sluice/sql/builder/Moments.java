@@ -38,7 +38,7 @@ final class Moments {
         && !(constant.value() instanceof Literal.Number)) {
       throw ParseRefusal.notSupported(
           clause,
-          "Only comparisons of time with a moment can stand in WHERE: "
+          "This WHERE clause can only compare time with a timestamp: "
               + ParseRefusal.textOf(clause));
     }
     return operand;
@@ -49,7 +49,7 @@ final class Moments {
     OptionalLong moment = of(start);
     if (moment.isEmpty()) {
       throw ParseRefusal.notSupported(
-          clause, "A duration can only be added to a moment: " + ParseRefusal.textOf(clause));
+          clause, "A duration can only be added to a timestamp: " + ParseRefusal.textOf(clause));
     }
     long shifted = context.shift(moment.getAsLong(), back, duration);
     return new Expression.Constant(new Literal.Time(shifted, Long.toString(shifted)));

@@ -18,7 +18,7 @@ final class PropertyWords {
     }
     String name = Words.word(alias);
     if (name.isEmpty()) {
-      throw ParseRefusal.semantic("An alias has at least one letter");
+      throw ParseRefusal.semantic("An alias must not be empty");
     }
     return Words.node(name);
   }

@@ -81,7 +81,7 @@ final class SelectBuilder {
     boolean seriesCut = seriesLimit != 0 || seriesOffset != 0;
     if (byDevice || having != null || fill != null || groupBy != GroupBy.NOTHING || seriesCut) {
       throw ParseRefusal.notSupported(
-          select, "LAST goes with WHERE, ORDER BY, LIMIT and OFFSET only");
+          select, "SELECT LAST can be combined only with WHERE, ORDER BY, LIMIT and OFFSET");
     }
   }
 
@@ -157,7 +157,7 @@ final class SelectBuilder {
       case "previous" -> new Fill.Previous();
       case "linear" -> new Fill.Linear();
       default ->
-          throw ParseRefusal.notSupported(context, "FILL takes PREVIOUS, LINEAR or a constant");
+          throw ParseRefusal.notSupported(context, "FILL requires PREVIOUS, LINEAR or a constant");
     };
   }
 
@@ -165,7 +165,7 @@ final class SelectBuilder {
     String nulls = context.NULLS() == null ? "last" : context.identifier().getText();
     boolean first = nulls.equalsIgnoreCase("first");
     if (!first && !nulls.equalsIgnoreCase("last")) {
-      throw ParseRefusal.notSupported(context, "NULLS stand FIRST or LAST");
+      throw ParseRefusal.notSupported(context, "NULLS must be followed by FIRST or LAST");
     }
     return new SortKey(expressions.of(context.condition()), context.DESC() != null, first);
   }

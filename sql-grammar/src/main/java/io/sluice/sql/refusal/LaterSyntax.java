@@ -12,16 +12,17 @@ public final class LaterSyntax {
       Map.of(
           begin(
               "create pipe (if not exists )?\\S+ with (source|extractor|processor|sink|connector)"),
-          "A pipe leads to a PIPESINK here: CREATE PIPESINK s AS IoTDB (host='cloud.example.com',"
-              + " port=6667); CREATE PIPE p TO s; START PIPE p",
+          "In Sluice, a pipe requires a PIPESINK. Example: CREATE PIPESINK s AS IoTDB"
+              + " (host='cloud.example.com', port=6667); CREATE PIPE p TO s; START PIPE p",
           // Only the first "on" is tried: no later one fits better, and there may be thousands.
           begin("(grant|revoke) (?>[a-z_, ]+? on) .* (to|from) (user|role)"),
-          "Rights are given here by GRANT USER u PRIVILEGES READ_TIMESERIES ON root.a.**, and taken"
-              + " by REVOKE, for a ROLE too; docs/security.md lists the privileges",
+          "In Sluice, use the form GRANT USER u PRIVILEGES READ_TIMESERIES ON"
+              + " root.a.**, or the same with REVOKE or ROLE. See docs/security.md for the"
+              + " privileges.",
           begin("(create( or replace)?|alter|drop|delete|show|count) views?"),
-          "There are no views here",
+          "Sluice does not support views",
           begin("explain analyze"),
-          "EXPLAIN is without ANALYZE here");
+          "Sluice does not support EXPLAIN ANALYZE. Use EXPLAIN.");
 
   private LaterSyntax() {}
 

@@ -45,7 +45,8 @@ public final class DurationText {
     } catch (ArithmeticException | NumberFormatException outOfRange) {
       throw ParseRefusal.semantic("Duration " + ParseRefusal.shown(duration) + " is out of range");
     }
-    throw ParseRefusal.semantic(ParseRefusal.shown(duration) + " is no duration, such as 1h30m");
+    throw ParseRefusal.semantic(
+        ParseRefusal.shown(duration) + " is not a valid duration, such as 1h30m");
   }
 
   /** {@code timeMs} plus the duration, or minus it when {@code back}; refuses an overflow. */

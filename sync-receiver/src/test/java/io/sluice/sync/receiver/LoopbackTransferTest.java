@@ -311,7 +311,7 @@ class LoopbackTransferTest extends LoopbackPair {
     sender.start(pipe(1, server.port()));
     sender.rest(true);
     assertThat(sender.health(1).level()).isEqualTo(Health.Level.WARN);
-    assertThat(sender.health(1).cause()).contains("senders rest");
+    assertThat(sender.health(1).cause()).contains("sending is paused");
     sender.rest(false);
     await().atMost(PATIENCE).until(() -> sender.health(1).equals(Health.NORMAL));
   }

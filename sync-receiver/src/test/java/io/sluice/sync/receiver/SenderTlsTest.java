@@ -210,7 +210,7 @@ class SenderTlsTest {
     write();
     server.identity = identity(authority.issue("cloud", -20, 10, LOCAL));
     runWithTls();
-    awaitError("no TLS with 127.0.0.1:", "the certificate of CN=cloud expired at ");
+    awaitError("cannot establish TLS with 127.0.0.1:", "the certificate of CN=cloud expired at ");
     server.identity = identity(authority.issue("cloud", "dns:cloud.plant"));
     awaitError("the certificate of CN=cloud is for cloud.plant, not for the host 127.0.0.1");
     server.identity = identity(TestAuthority.create(certificates, "foreign").issue("cloud", LOCAL));

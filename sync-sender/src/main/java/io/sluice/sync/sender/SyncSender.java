@@ -53,7 +53,7 @@ public final class SyncSender implements AutoCloseable {
   private static final Health RESTING =
       new Health(
           Health.Level.WARN,
-          "senders rest: no ConfigNode has confirmed the pipe table for too long");
+          "sending is paused: no ConfigNode has confirmed the pipe table for too long");
 
   private final SourceRegions regions;
   private final TlsContexts contexts;

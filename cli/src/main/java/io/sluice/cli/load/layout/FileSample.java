@@ -86,7 +86,7 @@ public final class FileSample {
     try {
       LinePaths.Place place = paths.of(fields);
       if (!bySeries.containsKey(place) && bySeries.size() >= SERIES_MAX) {
-        throw new BadLayoutException("more than " + SERIES_MAX + " series: part the file");
+        throw new BadLayoutException("more than " + SERIES_MAX + " series: split the file");
       }
       bySeries.computeIfAbsent(place, p -> new ColumnTypes()).see(line, text);
     } catch (BadValueException e) {

@@ -67,7 +67,7 @@ public final class LayoutSearch {
     Set<String> seen = new HashSet<>();
     for (CsvLayout.Column column : layout.columns()) {
       if (!seen.add(column.device() + "." + column.measurement())) {
-        throw new BadLayoutException("column " + column.title() + " is there twice");
+        throw new BadLayoutException("column " + column.title() + " appears twice");
       }
     }
     return layout;
@@ -309,11 +309,11 @@ public final class LayoutSearch {
 
   private void requireDevice(boolean inFile) throws BadLayoutException {
     if (options.into() != null && inFile) {
-      throw new BadLayoutException("the file names its own devices: leave --into out");
+      throw new BadLayoutException("the file names its own devices: omit --into");
     }
     if (options.into() == null && !inFile) {
       throw new BadLayoutException(
-          "the file names no device: say where it goes, such as --into root.db.device");
+          "the file names no device: specify one, such as --into root.db.device");
     }
   }
 }

@@ -145,8 +145,8 @@ class LayoutSearchTest {
   @Test
   void refusesWhatItCannotPlace() {
     assertThatThrownBy(() -> of("timestamp,value", null)).hasMessageContaining("--into");
-    assertThatThrownBy(() -> of("Time,root.a.b", "root.c")).hasMessageContaining("--into out");
-    assertThatThrownBy(() -> of("Time,Device,s", "root.c")).hasMessageContaining("--into out");
+    assertThatThrownBy(() -> of("Time,root.a.b", "root.c")).hasMessageContaining("omit --into");
+    assertThatThrownBy(() -> of("Time,Device,s", "root.c")).hasMessageContaining("omit --into");
     assertThatThrownBy(() -> of("timestamp,a,a", "root.c")).hasMessageContaining("twice");
     assertThatThrownBy(() -> of("timestamp", "root.c")).hasMessageContaining("at least one");
     assertThatThrownBy(() -> of("Time,root.count(*).x", null)).hasMessageContaining("not a series");

@@ -38,12 +38,12 @@ public sealed interface ContinuousQueryCommand extends Command {
       if (image.continuousQueries().size() >= QUERIES_MAX) {
         throw new StatusException(
             StatusCode.EXECUTE_ERROR,
-            "there are " + QUERIES_MAX + " continuous queries already, which is the most");
+            "The limit of " + QUERIES_MAX + " continuous queries is reached. Drop one first.");
       }
       if (query.statement().length() > STATEMENT_CHARS_MAX) {
         throw new StatusException(
             StatusCode.EXECUTE_ERROR,
-            "a continuous query has at most " + STATEMENT_CHARS_MAX + " characters");
+            "A continuous query must not be longer than " + STATEMENT_CHARS_MAX + " characters");
       }
       ContinuousQuery created =
           new ContinuousQuery(

@@ -94,7 +94,9 @@ public sealed interface DatabaseCommand extends Command {
       if (dataNodes.isEmpty()) {
         throw new StatusException(
             StatusCode.EXECUTE_ERROR,
-            "no DataNode is Running: database " + name + " would have no place for its data");
+            "Cannot create database "
+                + name
+                + " because no DataNode is Running. Start a DataNode first.");
       }
       return records(image, nowMs);
     }

@@ -33,7 +33,7 @@ public sealed interface FunctionCommand extends Command {
       if (image.functions().size() >= FUNCTIONS_MAX) {
         throw new StatusException(
             StatusCode.EXECUTE_ERROR,
-            "there are " + FUNCTIONS_MAX + " functions already, which is the most");
+            "The limit of " + FUNCTIONS_MAX + " functions is reached. Drop one first.");
       }
       return List.of(new MetadataRecord.FunctionSet(name, className));
     }

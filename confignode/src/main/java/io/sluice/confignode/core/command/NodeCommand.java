@@ -139,16 +139,18 @@ public sealed interface NodeCommand extends Command {
   private static void checkCluster(ClusterImage image, String name, Optional<UUID> id)
       throws StatusException {
     Identity cluster =
-        image.identity().orElseThrow(() -> refused("the cluster is not founded yet, try again"));
+        image
+            .identity()
+            .orElseThrow(() -> refused("The cluster is not initialized yet. Try again."));
     if (id.isPresent() && !id.get().equals(cluster.clusterId())) {
       throw refused(
-          "this node's data folder belongs to cluster "
+          "This node's data directory belongs to cluster "
               + id.get()
-              + ", the ConfigNode it asked to cluster "
+              + ", but the ConfigNode belongs to cluster "
               + cluster.clusterId()
               + " ("
               + cluster.clusterName()
-              + "): start it with another data folder or other seed ConfigNodes");
+              + "). Start the node with another data directory or other seed ConfigNodes.");
     }
     if (!name.equals(cluster.clusterName())) {
       throw refused(
@@ -156,8 +158,8 @@ public sealed interface NodeCommand extends Command {
               + name
               + " on this node and "
               + cluster.clusterName()
-              + " in the cluster it wants to join: make them equal, or name other seed"
-              + " ConfigNodes");
+              + " in the cluster it wants to join. Use the same name, or specify other seed"
+              + " ConfigNodes.");
     }
   }
 
@@ -166,7 +168,8 @@ public sealed interface NodeCommand extends Command {
         ? kind
             + " "
             + id
-            + " was removed from this cluster: to let it join anew, start it with an empty folder"
+            + " was removed from this cluster. To add it as a new node, start it with an"
+            + " empty directory."
         : kind
             + " "
             + id
@@ -179,9 +182,9 @@ public sealed interface NodeCommand extends Command {
     return kind
         + " "
         + id
-        + " is registered with these addresses already ("
+        + " is already registered with these addresses ("
         + addresses
-        + "): start it with its own data folder, or choose other ports";
+        + "). Start that node with its own data directory, or choose other ports.";
   }
 
   private static StatusException refused(String text) {

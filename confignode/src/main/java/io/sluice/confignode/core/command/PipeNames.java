@@ -20,7 +20,12 @@ final class PipeNames {
     if (bytes == 0 || bytes > BYTES_MAX) {
       throw new StatusException(
           code,
-          "the name of a " + kind + " has 1 to " + BYTES_MAX + " bytes, this one has " + bytes);
+          "the name of a "
+              + kind
+              + " must have 1 to "
+              + BYTES_MAX
+              + " bytes, but this one has "
+              + bytes);
     }
   }
 

@@ -191,10 +191,10 @@ public sealed interface RegionCommand extends Command {
       throw refused("DataNode " + node + " holds a replica of region " + regionId + " already");
     }
     if (image.nodes().removing().contains(node)) {
-      throw refused("DataNode " + node + " is being removed: it can be given no replica");
+      throw refused("DataNode " + node + " is being removed and cannot receive a replica");
     }
     if (!nodes.running().contains(node)) {
-      throw refused("DataNode " + node + " is not Running: it can be given no replica now");
+      throw refused("DataNode " + node + " is not Running and cannot receive a replica");
     }
     if (!nodes.placesFor(log).contains(node)) {
       throw refused(
@@ -240,15 +240,19 @@ public sealed interface RegionCommand extends Command {
             .toList();
     if (!unmade.isEmpty()) {
       throw refused(
-          "region " + regionId + " is still being made on DataNodes " + unmade + ": try again");
+          "region "
+              + regionId
+              + " is still being created on DataNodes "
+              + unmade
+              + ". Try again later.");
     }
     if (!log.majority(nodes.up())) {
       throw refused(
           "region "
               + regionId
-              + " has no majority of its replicas (DataNodes "
+              + " has no quorum: too few of its replicas (DataNodes "
               + log.replicas()
-              + ") on DataNodes that answer: bring them back first");
+              + ") are reachable. Start the missing DataNodes first.");
     }
   }
 

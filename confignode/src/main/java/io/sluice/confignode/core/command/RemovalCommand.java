@@ -59,8 +59,8 @@ public sealed interface RemovalCommand extends Command {
                 + id
                 + " cannot be removed: "
                 + image.databases().regionsIn(lost)
-                + " have no majority of their replicas on DataNodes that answer, their data could"
-                + " be lost. Bring the silent DataNodes back first");
+                + " have no quorum of reachable replicas, so their data could be lost. Start"
+                + " the unreachable DataNodes first.");
       }
     }
 
@@ -92,9 +92,9 @@ public sealed interface RemovalCommand extends Command {
                 + image.databases().regionsIn(homeless)
                 + " need "
                 + needed
-                + " other Running DataNodes to keep their number of replicas, "
+                + " other Running DataNodes to keep their number of replicas, but the cluster has "
                 + others.size()
-                + " are there. Add a DataNode first");
+                + ". Add a DataNode first.");
       }
     }
 
@@ -168,11 +168,11 @@ public sealed interface RemovalCommand extends Command {
         throw refused(
             "ConfigNode "
                 + id
-                + " cannot be removed: of the others "
+                + " cannot be removed: the remaining ConfigNodes "
                 + staying
-                + " only "
+                + " would have no quorum with only "
                 + living
-                + " answer, which is no majority. Bring them back or remove the dead ones first");
+                + " reachable. Start or remove the unreachable ones first.");
       }
       return List.of(new MetadataRecord.NodeRemoving(id));
     }

@@ -189,7 +189,7 @@ public sealed interface RightsCommand extends Command {
   private static void requireRoom(int count, int max, String what) throws StatusException {
     if (count > max) {
       throw new StatusException(
-          StatusCode.EXECUTE_ERROR, "there can be %d %s and no more".formatted(max, what));
+          StatusCode.EXECUTE_ERROR, "Cannot exceed the limit of %d %s".formatted(max, what));
     }
   }
 }

@@ -36,7 +36,7 @@ public sealed interface TemplateCommand extends Command {
         throw refused("Duplicated template name: " + template.name());
       }
       if (image.templates().templates().size() >= TEMPLATES_MAX) {
-        throw refused("there are " + TEMPLATES_MAX + " templates already, which is the most");
+        throw refused("The limit of " + TEMPLATES_MAX + " templates is reached. Drop one first.");
       }
       requireSize(template);
       return List.of(new MetadataRecord.TemplateSet(template));
@@ -95,7 +95,10 @@ public sealed interface TemplateCommand extends Command {
             "Database is not set for current seriesPath: [%s]".formatted(path));
       }
       if (image.templates().paths().size() >= PATHS_MAX) {
-        throw refused("templates are set on " + PATHS_MAX + " paths already, which is the most");
+        throw refused(
+            "Templates are already set on the maximum of "
+                + PATHS_MAX
+                + " paths. Unset one first.");
       }
       return List.of(placed(image, path, name));
     }
@@ -144,7 +147,7 @@ public sealed interface TemplateCommand extends Command {
   private static void requireSize(Template template) throws StatusException {
     if (template.measurements().size() > MEASUREMENTS_MAX) {
       throw refused(
-          "template %s would have more measurements than the %d that are possible"
+          "Template %s would exceed the limit of %d measurements"
               .formatted(template.name(), MEASUREMENTS_MAX));
     }
   }

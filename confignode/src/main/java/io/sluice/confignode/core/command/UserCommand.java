@@ -40,7 +40,7 @@ public sealed interface UserCommand extends Command {
       if (image.users().users().size() >= USERS_MAX) {
         throw new StatusException(
             StatusCode.EXECUTE_ERROR,
-            "there are " + USERS_MAX + " users already, which is the most");
+            "The limit of " + USERS_MAX + " users is reached. Drop one first.");
       }
       // Versions before 0.3.0 left the name of a dropped user in its continuous queries.
       List<MetadataRecord> records = detachContinuousQueries(image, name);
@@ -83,7 +83,7 @@ public sealed interface UserCommand extends Command {
     if (name.isBlank() || name.length() > NAME_CHARS_MAX) {
       throw new StatusException(
           StatusCode.ILLEGAL_PARAMETER,
-          "the name of a %s has 1 to %d characters and is not blank"
+          "the name of a %s must have 1 to %d characters and must not be blank"
               .formatted(what, NAME_CHARS_MAX));
     }
   }

@@ -73,7 +73,7 @@ class CommandTest {
             new ConfigNodeMember(-1, new HostPort("127.0.0.1", 10710), new HostPort("h", 10720)),
             List.of(0));
     assertThat(catchThrowableOfType(StatusException.class, () -> joining.decide(CLUSTER, NOW_MS)))
-        .hasMessageContaining("ConfigNode 0 is registered with these addresses already");
+        .hasMessageContaining("ConfigNode 0 is already registered with these addresses");
   }
 
   @Test

@@ -39,34 +39,36 @@ class RefusedCommandTest {
             ClusterImage.EMPTY,
             Images.join("edge", 0),
             303,
-            "the cluster is not founded yet, try again"),
+            "The cluster is not initialized yet. Try again."),
         refused(
             CLUSTER,
             Images.join("cloud", 7),
             303,
-            "cluster_name is cloud on this node and edge in the cluster it wants to join:"
-                + " make them equal, or name other seed ConfigNodes"),
+            "cluster_name is cloud on this node and edge in the cluster it wants to join."
+                + " Use the same name, or specify other seed ConfigNodes."),
         refused(
             CLUSTER,
             new NodeCommand.RegisterDataNode("edge", Optional.of(other), Images.dataNode(1, 0)),
             303,
-            "this node's data folder belongs to cluster "
+            "This node's data directory belongs to cluster "
                 + other
-                + ", the ConfigNode it asked to cluster "
+                + ", but the ConfigNode belongs to cluster "
                 + Images.CLUSTER
-                + " (edge): start it with another data folder or other seed ConfigNodes"),
+                + " (edge). Start the node with another data directory or other seed ConfigNodes."),
         refused(
             CLUSTER,
             new NodeCommand.RegisterDataNode("edge", Optional.empty(), Images.dataNode(9, 9)),
             303,
-            "DataNode 9 is not known to this cluster"),
+            "DataNode 9 is not known to this cluster: the ConfigNodes' metadata is older than this"
+                + " node. Restore a newer cn_system_dir, or start this node with an empty"
+                + " directory. See docs/recovery.md."),
         refused(
             WITH_DATABASE,
             Images.join("edge", 0),
             303,
-            "DataNode 1 is registered with these addresses already (client 127.0.0.1:6667,"
-                + " internal 127.0.0.1:10730): start it with its own data folder, or choose other"
-                + " ports"),
+            "DataNode 1 is already registered with these addresses (client 127.0.0.1:6667,"
+                + " internal 127.0.0.1:10730). Start that node with its own data directory, or"
+                + " choose other ports."),
         refused(
             WITH_DATABASE,
             database("root.a.b", 1),
@@ -104,7 +106,8 @@ class RefusedCommandTest {
             CLUSTER,
             database("root.x"),
             301,
-            "no DataNode is Running: database root.x would have no place for its data"),
+            "Cannot create database root.x because no DataNode is Running. Start a DataNode"
+                + " first."),
         refused(
             WITH_DATABASE,
             new DatabaseCommand.CreateDatabase(
@@ -138,7 +141,7 @@ class RefusedCommandTest {
             WITH_SINK,
             sink(""),
             1106,
-            "the name of a PIPESINK has 1 to 60000 bytes, this one has 0"),
+            "the name of a PIPESINK must have 1 to 60000 bytes, but this one has 0"),
         refused(
             WITH_SINK, new PipeSinkCommand.DropPipeSink("x"), 1106, "PIPESINK [x] does not exist"),
         refused(
@@ -227,7 +230,8 @@ class RefusedCommandTest {
       value = {
         "create | ann  | 805 | User ann already exists",
         "create | root | 805 | User root already exists",
-        "create | ''   | 303 | the name of a user has 1 to 64 characters and is not blank",
+        "create | ''   | 303 | the name of a user must have 1 to 64 characters and must"
+            + " not be blank",
         "drop   | root | 803 | Default administrator cannot be deleted",
         "drop   | bob  | 804 | User bob does not exist",
         "set    | bob  | 804 | User bob does not exist",

@@ -130,7 +130,7 @@ class RegionCommandTest {
             4,
             new RegionCommand.Nodes(
                 Images.ids(1, 2, 3), Images.ids(1, 2, 3, 4), Images.ids(1, 2, 3, 4))),
-        "DataNode 4 is not Running: it can be given no replica now");
+        "DataNode 4 is not Running and cannot receive a replica");
     refused(
         ONE_EACH,
         new RegionCommand.RemoveReplica(0, 1, all),
@@ -147,8 +147,8 @@ class RegionCommandTest {
     refused(
         ONE_EACH,
         new RegionCommand.Migrate(0, 1, 4, running(2, 3, 4)),
-        "region 0 has no majority of its replicas (DataNodes [1]) on DataNodes that answer: bring"
-            + " them back first");
+        "region 0 has no quorum: too few of its replicas (DataNodes [1]) are reachable."
+            + " Start the missing DataNodes first.");
     ClusterImage changing = after(ONE_EACH, new RegionCommand.Migrate(0, 1, 4, all));
     refused(
         changing,
@@ -159,12 +159,12 @@ class RegionCommandTest {
     refused(
         unmade,
         new RegionCommand.Migrate(0, 1, 4, all),
-        "region 0 is still being made on DataNodes [1]: try again");
+        "region 0 is still being created on DataNodes [1]. Try again later.");
     ClusterImage leaving = after(ONE_EACH, new RemovalCommand.RemoveDataNode(4, all));
     refused(
         leaving,
         new RegionCommand.Extend(0, 4, all),
-        "DataNode 4 is being removed: it can be given no replica");
+        "DataNode 4 is being removed and cannot receive a replica");
   }
 
   @Test
@@ -219,8 +219,8 @@ class RegionCommandTest {
         image,
         new NodeCommand.RegisterDataNode(
             "edge", java.util.Optional.of(Images.CLUSTER), Images.dataNode(1, 0)),
-        "DataNode 1 was removed from this cluster: to let it join anew, start it with an empty"
-            + " folder");
+        "DataNode 1 was removed from this cluster. To add it as a new node, start it"
+            + " with an empty directory.");
   }
 
   @Test
@@ -245,8 +245,9 @@ class RegionCommandTest {
     refused(
         image,
         new RemovalCommand.RemoveDataNode(3, all),
-        "DataNode 3 cannot be removed: regions [0, 1, 2] need 3 other Running DataNodes to keep"
-            + " their number of replicas, 2 are there. Add a DataNode first");
+        "DataNode 3 cannot be removed: regions [0, 1, 2] need 3 other Running DataNodes"
+            + " to keep their number of replicas, but the cluster has 2. Add a DataNode"
+            + " first.");
   }
 
   @Test
@@ -282,13 +283,14 @@ class RegionCommandTest {
     refused(
         ONE_EACH,
         new RemovalCommand.RemoveDataNode(1, running(2, 3, 4)),
-        "DataNode 1 cannot be removed: regions [0] have no majority of their replicas on DataNodes"
-            + " that answer, their data could be lost. Bring the silent DataNodes back first");
+        "DataNode 1 cannot be removed: regions [0] have no quorum of reachable"
+            + " replicas, so their data could be lost. Start the unreachable DataNodes first.");
     refused(
         THREE_EACH,
         new RemovalCommand.RemoveDataNode(1, running(1, 2, 3)),
-        "DataNode 1 cannot be removed: regions [0, 1, 2] need 3 other Running DataNodes to keep"
-            + " their number of replicas, 2 are there. Add a DataNode first");
+        "DataNode 1 cannot be removed: regions [0, 1, 2] need 3 other Running DataNodes"
+            + " to keep their number of replicas, but the cluster has 2. Add a DataNode"
+            + " first.");
     refused(
         cluster(1),
         new RemovalCommand.RemoveDataNode(1, running(1)),
@@ -317,8 +319,8 @@ class RegionCommandTest {
     refused(
         three,
         new RemovalCommand.RemoveConfigNode(2, Set.of(0, 2)),
-        "ConfigNode 2 cannot be removed: of the others [0, 1] only 1 answer, which is no majority."
-            + " Bring them back or remove the dead ones first");
+        "ConfigNode 2 cannot be removed: the remaining ConfigNodes [0, 1] would have no"
+            + " quorum with only 1 reachable. Start or remove the unreachable ones first.");
     ClusterImage image = after(three, new RemovalCommand.RemoveConfigNode(1, Set.of(0, 2)));
     assertThat(image.nodes().removing()).containsExactly(1);
     image = after(image, new RemovalCommand.ConfigNodeLeft(1));

@@ -126,7 +126,8 @@ class RightsCommandTest {
         "revoke all of nothing | 811 | Role role does not have any privilege on root.a.**",
         "revoke root | 803 | Invalid operation, administrator must have all privileges",
         "create role | 809 | Role role already exists",
-        "create nameless | 303 | the name of a role has 1 to 64 characters and is not blank",
+        "create nameless | 303 | the name of a role must have 1 to 64 characters and"
+            + " must not be blank",
         "drop no role | 808 | Role bob does not exist",
         "give again | 806 | User ann already has role role",
         "give to root | 803 | Invalid operation, cannot grant role to administrator",

@@ -123,6 +123,6 @@ class TemplateCommandTest {
         SET,
         new ExtendTemplate("truck", many),
         507,
-        "template truck would have more measurements than the 10000 that are possible");
+        "Template truck would exceed the limit of 10000 measurements");
   }
 }

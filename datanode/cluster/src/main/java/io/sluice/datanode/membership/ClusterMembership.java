@@ -165,17 +165,17 @@ public final class ClusterMembership {
       MembershipFile.Membership folder, MembershipFile.Membership answered) {
     return new StatusException(
         StatusCode.ILLEGAL_PARAMETER,
-        "The data folder "
+        "The data directory "
             + options.dataFolder()
-            + " is DataNode "
+            + " belongs to DataNode "
             + folder.nodeId()
             + " of cluster "
             + folder.clusterId()
             + ", but the ConfigNodes belong to cluster "
             + answered.clusterId()
-            + " and call it "
+            + " and know this node as "
             + answered.nodeId()
-            + ": start with another data folder, or correct "
+            + ". Start with another data directory, or correct "
             + Parameters.DN_TARGETS.key());
   }
 }

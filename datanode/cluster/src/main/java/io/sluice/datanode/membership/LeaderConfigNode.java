@@ -240,9 +240,9 @@ public final class LeaderConfigNode implements ConfigNodeClient {
   private static String unknownOutcome(Endpoint node, TException e) {
     return "ConfigNode "
         + text(node)
-        + " was asked but did not answer ("
+        + " did not answer ("
         + RemoteFailure.text(e)
-        + "): the statement may have taken effect, please check before you repeat it";
+        + "): the statement may have taken effect. Check the result before you repeat it.";
   }
 
   private static String text(Endpoint node) {

@@ -83,7 +83,7 @@ public final class MembershipFile {
         file
             + " is damaged ("
             + why
-            + "): restore it from a backup, or start with an empty data folder",
+            + "). Restore it from a backup, or start with an empty data directory.",
         cause);
   }
 }

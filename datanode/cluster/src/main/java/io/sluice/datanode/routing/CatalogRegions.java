@@ -88,7 +88,7 @@ public final class CatalogRegions implements ClusterRegions {
                 index
                     .databaseOf(device)
                     .map(database -> unexpired(database, index.regionOf(database, device))))
-        .orElseThrow(() -> noDatabase("No database holds [" + device + "]"));
+        .orElseThrow(() -> noDatabase("No database contains [" + device + "]"));
   }
 
   private RegionAccess unexpired(CatalogIndex.Database database, UUID region) {

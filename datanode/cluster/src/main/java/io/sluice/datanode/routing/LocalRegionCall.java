@@ -66,9 +66,9 @@ public final class LocalRegionCall implements RegionCall {
       return result;
     }
     String text =
-        "The region did not do it within "
+        "The region did not complete the request within "
             + WRITE_MS_MAX
-            + " ms; whether it will is not known: its log or its disk is too slow";
+            + " ms because its log or its disk is too slow. The request may still take effect.";
     return result
         .copy()
         .completeOnTimeout(

@@ -74,7 +74,9 @@ public final class BackgroundTasks implements TaskTable, AutoCloseable {
     if (running >= RUNNING_MAX) {
       throw new StatusException(
           StatusCode.EXECUTE_ERROR,
-          "This DataNode runs " + RUNNING_MAX + " background tasks already: see SHOW TASKS");
+          "This DataNode already runs the maximum of "
+              + RUNNING_MAX
+              + " background tasks. Wait for one to finish; see SHOW TASKS.");
     }
     forgetOldest();
     int id = nodeId * IDS_PER_NODE + started++ % IDS_PER_NODE;

@@ -117,7 +117,7 @@ class ClusterMembershipTest {
         };
     assertThatExceptionOfType(StatusException.class)
         .isThrownBy(() -> join(folder, serve(careless), 100))
-        .withMessageContaining("start with another data folder");
+        .withMessageContaining("Start with another data directory");
   }
 
   @Test

@@ -135,6 +135,6 @@ class BackgroundTasksTest {
       start("VERIFY PIPE p" + i, this::held);
     }
     assertThatThrownBy(() -> start("VERIFY PIPE one_more", this::held))
-        .hasMessageContaining("16 background tasks already");
+        .hasMessageContaining("the maximum of 16 background tasks");
   }
 }

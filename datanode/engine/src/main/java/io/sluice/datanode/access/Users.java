@@ -127,9 +127,9 @@ public final class Users implements Credentials {
     if (source.confirmedMsAgo() > UNCONFIRMED_MS_MAX) {
       throw new StatusException(
           StatusCode.INTERNAL_ERROR,
-          "no ConfigNode has answered this DataNode for "
+          "Cannot check the login because no ConfigNode has answered this DataNode for "
               + TimeUnit.MILLISECONDS.toHours(source.confirmedMsAgo())
-              + " hours: who may log in is not known any more");
+              + " hours. Restore the connection to a ConfigNode.");
     }
   }
 

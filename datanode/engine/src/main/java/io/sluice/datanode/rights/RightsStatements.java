@@ -91,7 +91,7 @@ public final class RightsStatements {
       if (!everywhere && !ofPaths) {
         throw new StatusException(
             StatusCode.SEMANTIC_ERROR,
-            "%s is not had for some paths only: leave out ON, or give ON %s"
+            "%s is a global privilege. Omit the ON clause or use ON %s."
                 .formatted(name, Grants.EVERYWHERE));
       }
     }

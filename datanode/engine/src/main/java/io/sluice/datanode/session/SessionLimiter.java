@@ -32,8 +32,8 @@ final class SessionLimiter {
     rejected++;
     String text =
         sessionsMax
-            + " clients are logged in to this DataNode, and it takes no more"
-            + " (dn_rpc_max_concurrent_client_num)";
+            + " clients are logged in to this DataNode, which is the limit. Close a"
+            + " session or raise dn_rpc_max_concurrent_client_num.";
     if (logged.isNews(text)) {
       LOG.warn("{}; {} refused so far", text, rejected);
     }

@@ -147,7 +147,8 @@ public final class SessionSchema {
         }
         if (bytes > NAMES_BYTES_MAX) {
           throw new StatusException(
-              StatusCode.UNSUPPORTED, "too many paths for one answer: ask with a SHOW statement");
+              StatusCode.UNSUPPORTED,
+              "Too many paths match for one response. Use a SHOW statement instead.");
         }
       }
     }

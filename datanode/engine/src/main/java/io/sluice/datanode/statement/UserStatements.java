@@ -66,7 +66,7 @@ final class UserStatements {
     if (length == 0 || length > PasswordKey.PASSWORD_CHARS_MAX) {
       throw new StatusException(
           StatusCode.ILLEGAL_PARAMETER,
-          "a password has 1 to " + PasswordKey.PASSWORD_CHARS_MAX + " characters");
+          "a password must have 1 to " + PasswordKey.PASSWORD_CHARS_MAX + " characters");
     }
     Verifier verifier = Verifier.of(PasswordKey.of(name, password.text()), accountId, random);
     return new UserInfo(

@@ -66,7 +66,7 @@ final class RowTyping {
     if (spec == null && !hasValueElsewhere(path)) {
       throw new StatusException(
           StatusCode.METADATA_ERROR,
-          "Path [" + path + "] does not exist, and null has no data type");
+          "Path [" + path + "] does not exist, and its data type cannot be inferred from null");
     }
     return null;
   }

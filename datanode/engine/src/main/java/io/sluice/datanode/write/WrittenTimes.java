@@ -41,9 +41,9 @@ record WrittenTimes(ClusterRegions regions, boolean checked) {
       if (!accepts(timeMs)) {
         throw new StatusException(
             StatusCode.SEMANTIC_ERROR,
-            ("time stamp %d is too large for milliseconds, the precision of this server: is it in"
-                    + " microseconds or nanoseconds? timestamp_precision_check_enabled=false takes"
-                    + " it as it is")
+            ("Timestamp %d is too large for milliseconds, the precision of this server."
+                    + " Convert microseconds or nanoseconds to milliseconds, or set"
+                    + " timestamp_precision_check_enabled=false to accept the value.")
                 .formatted(timeMs));
       }
     }

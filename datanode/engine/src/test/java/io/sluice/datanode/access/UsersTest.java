@@ -143,8 +143,8 @@ class UsersTest {
     source.confirmedMsAgo = Users.UNCONFIRMED_MS_MAX + TimeUnit.HOURS.toMillis(1);
     assertThat(refusal("ann", "x"))
         .hasMessage(
-            "no ConfigNode has answered this DataNode for 25 hours: who may log in is not known"
-                + " any more");
+            "Cannot check the login because no ConfigNode has answered this DataNode for 25"
+                + " hours. Restore the connection to a ConfigNode.");
   }
 
   @Test

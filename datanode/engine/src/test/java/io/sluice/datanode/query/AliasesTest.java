@@ -58,9 +58,12 @@ class AliasesTest {
       delimiter = ':',
       quoteCharacter = '^',
       value = {
-        "count(i) from root.p.a having i > 2 : HAVING clause must to be an Aggregation: i is no",
-        "count(i) as n from root.p.a having none > 2 : none is no aggregate, and no alias of one",
-        "count(i) from root.p.a having none > 2 align by device : none is no aggregate",
+        "count(i) from root.p.a having i > 2 : HAVING clause must to be an Aggregation:"
+            + " i is neither",
+        "count(i) as n from root.p.a having none > 2 : none is neither an aggregate nor"
+            + " the alias of one",
+        "count(i) from root.p.a having none > 2 align by device : none is neither an"
+            + " aggregate",
         "count(i) from root.p.a having count(i) + i > 1 : Raw data and aggregation result hybrid"
             + " calculation is not supported",
         "i as x, s as x from root.p.a : duplicate alias in select clause",

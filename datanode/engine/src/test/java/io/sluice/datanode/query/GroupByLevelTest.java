@@ -96,7 +96,7 @@ class GroupByLevelTest {
         "sum(*) as x from root.w.a group by level = 1 > alias 'x' can only be matched with one",
         "sum(*.i) from root.w group by level = 1 having sum(a.i) = 73 > When Having used with",
         "count(**) from root.w group by level = 1 having count(i) = 4 > When Having used with",
-        "last_value(k) from root.w.* group by level = 1 > puts series of different types together",
+        "last_value(k) from root.w.* group by level = 1 > combines series of different types",
       })
   void whatCannotBeOneColumnIsRefused(String query, String text) throws Exception {
     cluster.execute("create timeseries root.w.a.k INT32");

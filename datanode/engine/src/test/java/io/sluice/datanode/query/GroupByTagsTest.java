@@ -84,19 +84,23 @@ class GroupByTagsTest {
       delimiter = '>',
       value = {
         "avg(*) from root.w.** group by tags(town) > only support numeric data types",
-        "last_value(odd) from root.w.* group by tags(town) > last_value(odd) puts series of"
-            + " different types together",
-        "last_value(odd) from root.w.* group by tags(nobody) > puts series of different types",
+        "last_value(odd) from root.w.* group by tags(town) > last_value(odd) combines"
+            + " series of different types",
+        "last_value(odd) from root.w.* group by tags(nobody) > combines series of"
+            + " different types",
         "count(*) as n from root.w.a group by tags(town) > alias 'n' can only be matched with one",
         "count(flow) from root.w.** where flow = 1 group by tags(town) > Only time filters",
         "count(flow) from root.w.** group by tags(town) having count(flow) = 1 > Having clause",
         "count(flow) from root.w.** group by tags(town) align by device > align by device",
-        "count(flow) from root.w.** group by tags(town) order by count(flow) > goes with windows",
-        "count(flow) from root.w.** group by tags(town), session(1s) > goes with windows",
-        "count(flow) from root.w.** group by tags(town) fill(0) > goes with windows",
-        "flow from root.w.** group by tags(town) > takes aggregates, not flow",
+        "count(flow) from root.w.** group by tags(town) order by count(flow) > can be"
+            + " combined with time windows",
+        "count(flow) from root.w.** group by tags(town), session(1s) > can be combined"
+            + " with time windows",
+        "count(flow) from root.w.** group by tags(town) fill(0) > can be combined with"
+            + " time windows",
+        "flow from root.w.** group by tags(town) > requires aggregates, not flow",
         "count(flow) as town from root.w.** group by tags(town) > duplicated with the tag key",
-        "count(flow) from root.w.** group by tags(town + 1) > Not the key of a tag",
+        "count(flow) from root.w.** group by tags(town + 1) > Invalid tag key",
       })
   void whatItDoesNotDoIsRefused(String query, String text) throws Exception {
     cluster.execute("create timeseries root.w.a.odd INT32 tags(town=ulm)");

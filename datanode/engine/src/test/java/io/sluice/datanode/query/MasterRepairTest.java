@@ -38,7 +38,7 @@ class MasterRepairTest {
   @Test
   void whatItCannotRepairIsRefused() {
     assertThatThrownBy(() -> cluster.ask("select master_repair(s, t, m) from root.p.a"))
-        .hasMessageContaining("as many of master data behind them");
+        .hasMessageContaining("the same number of series with master data");
     assertThatThrownBy(
             () -> cluster.ask("select master_repair(s, m, 'output_column'='2') from root.p.a"))
         .hasMessageContaining("an output_column from 1 to 1");

@@ -186,7 +186,7 @@ class QueryExamplesTest {
     refused("select count(n), nosuch(x) from root.p.a", "Function nosuch is not supported");
     refused("select stddev(t) from root.p.a", "stddev takes numbers, not TEXT");
     refused("select sum(count(n)) from root.p.a", "argument of another");
-    refused("select n from root.p.a where count(n) > 1", "aggregate count can stand in");
+    refused("select n from root.p.a where count(n) > 1", "aggregate count is allowed only in");
     refused("select nosuch(n) from root.p.a", "Function nosuch is not supported");
   }
 
@@ -212,7 +212,7 @@ class QueryExamplesTest {
     refused("select n from root.p.a group by ([1, 7), 1ms)", "needs an aggregate");
     refused(
         "select count(n) from root.p.a group by ([0, now()), 1ms)", "at most 100000000 windows");
-    refused("select count(n) from root.p.a group by ([1, 604800000), 1d, 1ms)", "share a moment");
+    refused("select count(n) from root.p.a group by ([1, 604800000), 1d, 1ms)", "may overlap");
   }
 
   @Test

@@ -55,8 +55,10 @@ class QueryRefusalsTest {
         "n order by none > 701: none in order by clause doesn't exist.",
         "n where n in (1, 'test') > 301: \"test\" cannot be cast to [INT32]",
         "n where ok in ('yes') > 301: \"yes\" cannot be cast to [BOOLEAN]",
-        "last n slimit 1 > 701: LAST goes with WHERE, ORDER BY, LIMIT and OFFSET only",
-        "last n soffset 1 > 701: LAST goes with WHERE, ORDER BY, LIMIT and OFFSET only",
+        "last n slimit 1 > 701: SELECT LAST can be combined only with WHERE, ORDER BY,"
+            + " LIMIT and OFFSET",
+        "last n soffset 1 > 701: SELECT LAST can be combined only with WHERE, ORDER BY,"
+            + " LIMIT and OFFSET",
       })
   void clientsFindTheWordsTheyKnow(String query, String refusal) {
     String[] parts = query.split("(?= (where|group|having|order|align|slimit|soffset) )", 2);

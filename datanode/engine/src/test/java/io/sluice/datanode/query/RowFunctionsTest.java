@@ -106,12 +106,12 @@ class RowFunctionsTest {
   void whatHasNoPlaceInATypeEndsTheQuery() throws Exception {
     StatementResult.Rows rows =
         (StatementResult.Rows) cluster.execute("select cast(t as INT64) from root.p.a");
-    assertThatThrownBy(() -> PrintedTable.of(rows)).hasMessage("one is no INT64");
+    assertThatThrownBy(() -> PrintedTable.of(rows)).hasMessage("one is not a valid INT64");
     cluster.execute("insert into root.p.a(time,t) values(9,'4e999')");
     StatementResult.Rows tooLarge =
         (StatementResult.Rows)
             cluster.execute("select cast(t as DOUBLE) from root.p.a where time = 9");
-    assertThatThrownBy(() -> PrintedTable.of(tooLarge)).hasMessage("4e999 is no DOUBLE");
+    assertThatThrownBy(() -> PrintedTable.of(tooLarge)).hasMessage("4e999 is not a valid DOUBLE");
     refused("sin(t)", "function [SIN] only supports numeric data types");
     refused("cast(t as NOTHING)", "knows no type NOTHING");
   }

@@ -173,13 +173,13 @@ class SeriesFunctionsTest {
         "equal_size_bucket_random_sample(t) > takes numbers, not TEXT",
         "equal_size_bucket_outlier_sample(n, 'type'='best') > Illegal outlier method",
         "m4(n) > takes either attribute \"windowSize\" or \"timeInterval\"",
-        "m4(n, 'timeInterval'='1000000', 'slidingStep'='1') > windows that share a point",
+        "m4(n, 'timeInterval'='1000000', 'slidingStep'='1') > overlapping windows",
         "const(x, 'value'='1') > attribute \"type\" is required but was not provided",
         "const(x, 'value'='1', 'type'='long') > the given value type is not supported",
         "const(x, 'value'='1e', 'type'='INT64') > java.lang.NumberFormatException",
         "in_range(n, 'upper'='1', 'lower'='2') > Upper can not be smaller than lower.",
-        "top_k(count(n), 'k'='1') > takes a whole series",
-        "count(top_k(n, 'k'='1')) > takes a whole series",
+        "top_k(count(n), 'k'='1') > processes a whole series",
+        "count(top_k(n, 'k'='1')) > processes a whole series",
         "jexl(n, 'expr'='2 * x') > Function jexl is not supported",
       })
   void whatAFunctionDoesNotTakeIsRefused(String columns, String text) {

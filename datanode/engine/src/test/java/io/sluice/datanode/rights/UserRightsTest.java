@@ -227,9 +227,9 @@ class UserRightsTest {
       delimiter = '|',
       value = {
         "GRANT USER bob PRIVILEGES READ_TIMESERIES, CREATE_USER ON root.a"
-            + "| 701: CREATE_USER is not had for some paths only: leave out ON, or give ON root.**",
+            + "| 701: CREATE_USER is a global privilege. Omit the ON clause or use ON root.**.",
         "REVOKE USER bob PRIVILEGES ALL ON root.a, root.**"
-            + "| 701: ALL is not had for some paths only: leave out ON, or give ON root.**",
+            + "| 701: ALL is a global privilege. Omit the ON clause or use ON root.**.",
         "LIST PRIVILEGES USER bob | 804: User bob does not exist",
         "LIST ROLE OF USER bob | 804: User bob does not exist",
         "LIST USER OF ROLE bob | 808: Role bob does not exist",

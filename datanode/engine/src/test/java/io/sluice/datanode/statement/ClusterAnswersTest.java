@@ -76,8 +76,8 @@ class ClusterAnswersTest extends ExecutedStatements {
   void builtInFunctionsAndTriggersAreNeitherMadeNorDropped() {
     refused(
         "CREATE FUNCTION f AS 'org.example.F'",
-        "701: Failed to reflect UDF instance: no jar in none of this DataNode has the class"
-            + " org.example.F");
+        "701: Failed to reflect UDF instance: no jar in none on this DataNode contains"
+            + " the class org.example.F");
     refused(
         "CREATE FUNCTION Avg AS 'org.example.F'",
         "701: Failed to register UDF Avg, because the given function name conflicts with the"

@@ -62,10 +62,10 @@ class DatabaseAnswersTest extends ExecutedStatements {
   @CsvSource(
       delimiter = '|',
       value = {
-        "CREATE DATABASE root.x WITH TTL=0|701: TTL=0 is not a whole number above 0",
-        "CREATE DATABASE root.x WITH TTL=1d|701: TTL=1d is not a whole number above 0",
+        "CREATE DATABASE root.x WITH TTL=0|701: TTL=0 is not a positive integer",
+        "CREATE DATABASE root.x WITH TTL=1d|701: TTL=1d is not a positive integer",
         "CREATE DATABASE root.x WITH DATA_REGION_GROUP_NUM=2"
-            + "|300: DATA_REGION_GROUP_NUM is not supported: a database gets a region for each"
+            + "|300: DATA_REGION_GROUP_NUM is not supported: a database gets one region for each"
             + " DataNode",
         "ALTER DATABASE root.a WITH TTL=1, DATA_REPLICATION_FACTOR=3"
             + "|300: DATA_REPLICATION_FACTOR of a database cannot be altered, only its TTL",
@@ -122,13 +122,14 @@ class DatabaseAnswersTest extends ExecutedStatements {
     run("insert into root.del.tick(time,p) values(1,1),(5,2)");
     refused(
         "delete from root.del.tick where time >= 5",
-        "508: root.del.tick is a device, not a timeseries: root.del.tick.* are its timeseries");
+        "508: root.del.tick is a device, not a timeseries. Use root.del.tick.* for its"
+            + " timeseries.");
     refused(
         "delete from root.del.*",
-        "508: root.del.* is a device, not a timeseries: root.del.*.* are its timeseries");
+        "508: root.del.* is a device, not a timeseries. Use root.del.*.* for its timeseries.");
     refused(
         "delete from root.del.tick.p where time > 5 and time < 2",
-        "701: the range of time to delete ends before it begins");
+        "701: Cannot delete because the time range ends before it begins");
     run("delete from root.del.nothing", "delete from root.del.tick.* where time >= 5");
     assertThat(ask("select p from root.del.tick")).contains("1.0").doesNotContain("2.0");
   }

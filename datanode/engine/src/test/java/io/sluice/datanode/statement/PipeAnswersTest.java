@@ -31,8 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Pipes and their sinks: columns, texts and codes. */
 class PipeAnswersTest extends ExecutedStatements {
   private static final String SINK =
-      " These are: host, ip, port, user, password, ssl, trust_store_path, compression,"
-          + " rate_limit_bytes_per_second.";
+      " Valid attributes: host, ip, port, user, password, ssl, trust_store_path,"
+          + " compression, rate_limit_bytes_per_second.";
 
   @Test
   void tlsIsRejectedBeforeAConfigNodeOf010CanDropIt() throws StatusException {
@@ -52,19 +52,18 @@ class PipeAnswersTest extends ExecutedStatements {
             + "|1106: 300.1.1.1 is nonstandard IP address, only support IPv4 now.",
         "CREATE PIPESINK b AS IoTDB (ip='not an ip',port=6667)"
             + "|1106: not an ip is nonstandard IP address, only support IPv4 now.",
-        "CREATE PIPESINK b AS IoTDB (ip='localhost')"
-            + "|1106: localhost is nonstandard IP address, only support IPv4 now. A name goes into"
-            + " host='localhost'.",
+        "CREATE PIPESINK b AS IoTDB (ip='localhost')|1106: localhost is nonstandard IP"
+            + " address, only support IPv4 now. For a DNS name, use host='localhost'.",
         "CREATE PIPESINK b AS IoTDB (ip='127.0.0.1.',port=6667)"
             + "|1106: 127.0.0.1. is nonstandard IP address, only support IPv4 now.",
-        "CREATE PIPESINK b AS IoTDB (ip='127.0.0.1', user='u')"
-            + "|1106: Attributes user and password go together, and neither is empty; user='' alone"
-            + " means no user.",
-        "CREATE PIPESINK b AS IoTDB (user='', password='p')"
-            + "|1106: Attributes user and password go together, and neither is empty; user='' alone"
-            + " means no user.",
-        "CREATE PIPESINK b AS IoTDB (compression='gzip')"
-            + "|1106: compression='gzip' is none of 'zstd', 'lz4' and 'none'.",
+        "CREATE PIPESINK b AS IoTDB (ip='127.0.0.1', user='u')|1106: Specify both user"
+            + " and password, and leave neither empty. To connect without a user, specify"
+            + " only user=''.",
+        "CREATE PIPESINK b AS IoTDB (user='', password='p')|1106: Specify both user and"
+            + " password, and leave neither empty. To connect without a user, specify only"
+            + " user=''.",
+        "CREATE PIPESINK b AS IoTDB (compression='gzip')|1106: compression='gzip' is"
+            + " not supported. Use 'zstd', 'lz4' or 'none'.",
         "CREATE PIPESINK b AS IoTDB (rate_limit_bytes_per_second=fast)"
             + "|1106: rate_limit_bytes_per_second=fast has wrong format, require for INT64.",
         "ALTER PIPESINK a (rate_limit_bytes_per_second=1023)"
@@ -73,9 +72,9 @@ class PipeAnswersTest extends ExecutedStatements {
         "CREATE PIPESINK b AS IoTDB (ssl='yes')"
             + "|1106: ssl='yes' is neither 'true' nor 'false'.",
         "CREATE PIPESINK b AS IoTDB (trust_store_path='ca.pem')"
-            + "|1106: Attribute trust_store_path goes with ssl='true'.",
-        "ALTER PIPESINK a (port=6668)"
-            + "|1106: Where a PIPESINK leads is not changed: create another one.",
+            + "|1106: Attribute trust_store_path requires ssl='true'.",
+        "ALTER PIPESINK a (port=6668)|1106: You cannot change the host or port of a"
+            + " PIPESINK. Create another PIPESINK.",
         "ALTER PIPESINK a (speed=1)|1106: There is No attribute speed in IoTDB pipeSink." + SINK,
         "CREATE PIPESINK b AS IoTDB (host='999.1.1.1')"
             + "|1106: host='999.1.1.1' is neither a DNS name nor an IP address.",
@@ -83,8 +82,8 @@ class PipeAnswersTest extends ExecutedStatements {
             + "|1106: host='a b' is neither a DNS name nor an IP address.",
         "CREATE PIPESINK b AS IoTDB (host='1::2::3')"
             + "|1106: host='1::2::3' is neither a DNS name nor an IP address.",
-        "CREATE PIPESINK b AS IoTDB (host='cloud', ip='127.0.0.1')"
-            + "|1106: Attributes ip and host say the same: give one of them.",
+        "CREATE PIPESINK b AS IoTDB (host='cloud', ip='127.0.0.1')|1106: Attributes ip"
+            + " and host are alternatives. Specify only one of them.",
         "CREATE PIPESINK b AS IoTDB (ip='127.0.0.1',port='abc')"
             + "|1106: port=abc has wrong format, require for INT32.",
         "CREATE PIPESINK b AS IoTDB (ip='127.0.0.1',port=66.7)"
@@ -188,7 +187,9 @@ class PipeAnswersTest extends ExecutedStatements {
     for (String sql :
         List.of("START PIPE r", "STOP PIPE r", "DROP PIPE r", "SHOW PIPE r DETAILS")) {
       refused(
-          sql, "1107: PIPE [r] comes from the cluster at 192.168.11.11: give the statement there");
+          sql,
+          "1107: PIPE [r] belongs to the sending cluster at 192.168.11.11. Run the"
+              + " statement on that cluster.");
     }
     run("STOP PIPE p", "DROP PIPE p");
     refused("SHOW PIPE p", "1107: PIPE [p] does not exist");
@@ -278,7 +279,9 @@ class PipeAnswersTest extends ExecutedStatements {
     region.answerNext(new ApplyResult.Unavailable(StatusCode.WRITE_REJECTED, "no leader"));
     refused(
         "RETRY PIPE p QUARANTINE",
-        "1107: Some series stay held back, try again: region " + id + ": no leader");
+        "1107: Some series are still quarantined. Run the statement again. Cause: region "
+            + id
+            + ": no leader");
     refused("SHOW PIPE nosuch QUARANTINE", "1107: PIPE [nosuch] does not exist");
     region.held = List.of();
     cluster.configNode.details = List.of();

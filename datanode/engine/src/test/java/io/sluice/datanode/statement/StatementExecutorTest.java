@@ -150,8 +150,8 @@ class StatementExecutorTest extends ExecutedStatements {
   void aNullAloneMakesNoSeries() throws Exception {
     refused(
         "insert into root.a.d(time,s1,s2) values(100,null,1),(101,null,2)",
-        "507: Fail to insert measurements [s1] caused by"
-            + " [Path [root.a.d.s1] does not exist, and null has no data type]");
+        "507: Fail to insert measurements [s1] caused by [Path [root.a.d.s1] does not"
+            + " exist, and its data type cannot be inferred from null]");
     run("insert into root.a.d(time,s3,s2) values(100,null,1),(101,7,null)");
     assertThat(ask("select count(**) from root.a"))
         .isEqualTo(

@@ -51,7 +51,7 @@ class ProgressTest {
         .isInstanceOf(StatusException.class)
         .hasMessageContaining("at index 3 of 9 (slow line)");
     assertThatThrownBy(() -> progress(-1).awaitShipped(region))
-        .hasMessageContaining("no DataNode ships it");
+        .hasMessageContaining("no DataNode is sending it");
   }
 
   @Test

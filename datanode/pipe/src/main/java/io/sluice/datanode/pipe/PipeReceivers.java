@@ -49,7 +49,7 @@ final class PipeReceivers implements Receiver.Reaching {
 
   private static StatusException refused(IOException e) {
     return new StatusException(
-        StatusCode.PIPE_ERROR, "the receiver cannot be asked: " + e.getMessage(), e);
+        StatusCode.PIPE_ERROR, "cannot query the receiver: " + e.getMessage(), e);
   }
 
   private record Asked(ReceiverQuestions receiver, Frame.Asker asker) implements Receiver {

@@ -35,7 +35,7 @@ final class PipeTableFile {
     }
     ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(path));
     if (bytes.remaining() < HEADER_BYTES || bytes.getInt() != MAGIC) {
-      throw corrupt("is no pipe table");
+      throw corrupt("is not a pipe table");
     }
     short version = bytes.getShort();
     bytes.getShort();
@@ -79,6 +79,10 @@ final class PipeTableFile {
 
   private IOException corrupt(String what) {
     return new IOException(
-        path + " " + what + ": move it away, the ConfigNode sends the pipe table again");
+        path
+            + " "
+            + what
+            + ". Move the file away and start the node again; the ConfigNode then sends a"
+            + " new pipe table.");
   }
 }

@@ -84,7 +84,7 @@ public final class CorruptFileRepair {
       return receiver.repair(file, written, firstTimeMs);
     } catch (IOException e) {
       throw new StatusException(
-          StatusCode.PIPE_ERROR, "rows cannot be made ready to be sent: " + e.getMessage(), e);
+          StatusCode.PIPE_ERROR, "cannot prepare the rows for sending: " + e.getMessage(), e);
     }
   }
 }

@@ -190,7 +190,7 @@ public final class PipeVerifier {
       ApplyResult result = region.propose(new LogEntry.SendAgain(pipe.number(), parts)).join();
       if (!(result instanceof ApplyResult.Applied)) {
         throw new StatusException(
-            StatusCode.PIPE_ERROR, "what differs cannot be sent again: " + result);
+            StatusCode.PIPE_ERROR, "cannot resend the rows that differ: " + result);
       }
       progress(pipe.feeds()).awaitShipped(region);
     }

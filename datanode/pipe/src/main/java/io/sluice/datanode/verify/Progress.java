@@ -83,14 +83,14 @@ public final class Progress {
   private static String tooLong(Optional<Feed> feed, long wanted) {
     return feed.map(
             now ->
-                "the pipe has not shipped within "
+                "the pipe did not send its backlog within "
                     + WAIT_MS_MAX / 1_000
-                    + " s what is there: it is at index "
+                    + " s: it is at index "
                     + now.position()
                     + " of "
                     + wanted
                     + (now.health().isEmpty() ? "" : " (" + now.health() + ")"))
-        .orElse("no DataNode ships it");
+        .orElse("no DataNode is sending it");
   }
 
   private static void pause() throws StatusException {

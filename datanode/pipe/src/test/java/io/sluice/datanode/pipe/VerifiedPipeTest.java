@@ -221,7 +221,7 @@ class VerifiedPipeTest extends ConnectedClusters {
       assertThatThrownBy(() -> verify(Long.MIN_VALUE))
           .isInstanceOf(StatusException.class)
           .hasMessageContaining(
-              "the receiver cannot be asked: connection to 127.0.0.1:" + cloud.clientPort());
+              "cannot query the receiver: connection to 127.0.0.1:" + cloud.clientPort());
     } finally {
       cloud.start();
     }

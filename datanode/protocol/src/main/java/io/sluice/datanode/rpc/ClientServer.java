@@ -45,8 +45,8 @@ public final class ClientServer implements AutoCloseable {
   private static final int STOP_WAIT_SECONDS = 5;
 
   private static final String TLS_ONLY =
-      "this DataNode takes clients with TLS only"
-          + " (enable_thrift_ssl=true, thrift_ssl_accept_plain_clients=false)";
+      "this DataNode accepts only TLS clients (enable_thrift_ssl=true,"
+          + " thrift_ssl_accept_plain_clients=false)";
 
   /** Part of the direct memory that replies may take which nobody reads. */
   private static final int UNREAD_PART = 4;

@@ -127,7 +127,7 @@ class ClassicSyncSenderTest {
       try (RawClient sender = new RawClient(server.port(), compact)) {
         TSStatus refused = sender.calls.handshake(identity("root.db"));
         assertThat(refused.getCode()).isEqualTo(1108);
-        assertThat(refused.getMessage()).contains("pipes of IoTDB are not received here");
+        assertThat(refused.getMessage()).contains("accepts pipes only from a Sluice cluster");
         assertThatThrownBy(() -> call.on(sender.calls)).isInstanceOf(TTransportException.class);
         assertThatThrownBy(() -> sender.calls.handshake(identity("root.db")))
             .isInstanceOf(TTransportException.class);

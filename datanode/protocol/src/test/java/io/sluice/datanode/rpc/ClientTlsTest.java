@@ -127,7 +127,7 @@ class ClientTlsTest {
   @Test
   void aPlainClientIsToldToUseTls() throws Exception {
     Session plain = server.session("root", "root").build();
-    assertThatThrownBy(plain::open).hasMessageContaining("takes clients with TLS only");
+    assertThatThrownBy(plain::open).hasMessageContaining("accepts only TLS clients");
     security = new PortSecurity(security.identity(), true);
     plain.open();
     plain.close();

@@ -94,7 +94,8 @@ final class Aliases {
             (AggregateCalls.in(select.having())
                     ? "Raw data and aggregation result hybrid calculation is not supported"
                     : "Expression of HAVING clause must to be an Aggregation")
-                + ": %s is no aggregate, and no alias of one".formatted(ExpressionText.of(path)));
+                + ": %s is neither an aggregate nor the alias of one"
+                    .formatted(ExpressionText.of(path)));
       }
       return column;
     }

@@ -97,11 +97,14 @@ final class ByTags {
     boolean byTime =
         select.orderBy().stream().allMatch(key -> key.value() instanceof Expression.Time);
     if (select.fill() != null || !byTime || rows != null && !(rows instanceof GroupBy.Windows)) {
-      throw refusal("GROUP BY TAGS goes with windows of time and ORDER BY TIME, not with FILL");
+      throw refusal(
+          "GROUP BY TAGS can be combined with time windows and ORDER BY TIME, but not"
+              + " with FILL, other groupings or other sort keys");
     }
     for (Select.Column column : select.columns()) {
       if (!AggregateCalls.in(column.value())) {
-        throw refusal("GROUP BY TAGS takes aggregates, not " + ExpressionText.of(column.value()));
+        throw refusal(
+            "GROUP BY TAGS requires aggregates, not " + ExpressionText.of(column.value()));
       }
       if (column.alias() != null && tags.contains(column.alias())) {
         throw refusal("Output column is duplicated with the tag key: " + column.alias());
@@ -187,7 +190,7 @@ final class ByTags {
       own.remove(TSDataType.UNKNOWN);
       if (own.size() > 1) {
         throw refusal(
-            "%s puts series of different types together: %s"
+            "%s combines series of different types: %s"
                 .formatted(ExpressionText.of(values.get(i)), own));
       }
       types.add(own.isEmpty() ? TSDataType.TEXT : own.iterator().next());

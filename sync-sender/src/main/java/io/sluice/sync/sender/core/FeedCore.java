@@ -168,7 +168,7 @@ public final class FeedCore {
 
   private void greeted(UUID clusterId) {
     if (!receivers.greetedBy(clusterId)) {
-      String text = receivers.currentText() + " is of another cluster, " + clusterId;
+      String text = receivers.currentText() + " belongs to another cluster, " + clusterId;
       link.failOver(new Trouble(Trouble.Cause.UNREACHABLE, text), dropped(), nowMs);
     } else if (goal == Goal.RUN) {
       effects.add(new FeedEffect.Claim(clusterId));
@@ -181,7 +181,8 @@ public final class FeedCore {
     if (goal != Goal.RUN) {
       sendNotice();
     } else if (claimed.otherPipe() != null) {
-      String text = "pipe " + claimed.otherPipe() + " feeds cluster " + claimed.clusterId();
+      String text =
+          "pipe " + claimed.otherPipe() + " already sends to cluster " + claimed.clusterId();
       fail(Trouble.Cause.REFUSED, text);
     } else {
       link.enter(FeedPhase.HELLO, nowMs);
@@ -291,7 +292,7 @@ public final class FeedCore {
     if (!feeding()) {
       return "has not answered the handshake";
     }
-    return ranges.isEmpty() ? null : "nothing of the range up to " + ranges.oldestEnd() + " moved";
+    return ranges.isEmpty() ? null : "no progress in sending the range up to " + ranges.oldestEnd();
   }
 
   private void keepFeeding() {

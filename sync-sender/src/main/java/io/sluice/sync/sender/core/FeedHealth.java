@@ -156,7 +156,10 @@ final class FeedHealth {
       return new Health(Health.Level.WARN, "SHARED: " + shared);
     }
     return diverged
-        ? new Health(Health.Level.WARN, "the lineage parted: sent again from where it did")
+        ? new Health(
+            Health.Level.WARN,
+            "the logs of the sender and the receiver diverged: data is sent again from"
+                + " that point")
         : Health.NORMAL;
   }
 

@@ -86,7 +86,7 @@ final class CredentialsExchange extends ChannelInboundHandlerAdapter {
                   giveUp(
                       ctx,
                       Refusal.CREDENTIALS,
-                      "the receiver asks for a proof that would give the password away: "
+                      "the receiver requested a proof too weak to protect the password: "
                           + wanted.iterations()
                           + " iterations"));
       return;
@@ -108,7 +108,9 @@ final class CredentialsExchange extends ChannelInboundHandlerAdapter {
       giveUp(
           ctx,
           Refusal.CREDENTIALS,
-          "the receiver did not show that it knows user '" + credentials.user() + "'");
+          "the receiver did not prove that it knows the password of user '"
+              + credentials.user()
+              + "'");
     }
   }
 

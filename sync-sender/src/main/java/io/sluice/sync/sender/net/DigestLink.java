@@ -173,7 +173,7 @@ public final class DigestLink implements AutoCloseable {
         throw new IOException(named() + " answers with " + said.getClass().getSimpleName());
       }
       if (clock.nowMs() >= deadlineMs) {
-        throw new LinkLostException(named() + " compares with others, try again later");
+        throw new LinkLostException(named() + " is busy with other comparisons. Try again later.");
       }
       pause();
     }

@@ -115,7 +115,7 @@ public final class ReceiverQuestions implements AutoCloseable {
       DigestLink fresh = connect();
       if (!fresh.receiver().equals(receiver)) {
         fresh.close();
-        throw new IOException(fresh.named() + " is of another cluster than was asked before");
+        throw new IOException(fresh.named() + " belongs to a different cluster than before");
       }
       link = fresh;
     }

@@ -81,7 +81,8 @@ final class TlsOpening extends ChannelInboundHandlerAdapter {
 
   private void fail(ChannelHandlerContext ctx, String why) {
     ctx.fireExceptionCaught(
-        new IOException("no TLS with %s:%d: %s".formatted(address.host(), address.port(), why)));
+        new IOException(
+            "cannot establish TLS with %s:%d: %s".formatted(address.host(), address.port(), why)));
     ctx.close();
   }
 }

@@ -9,7 +9,7 @@ public interface TlsContexts {
   /** For nodes that do not connect with TLS. */
   TlsContexts NONE =
       trustStore -> {
-        throw new SettingsException("this node has no TLS", null);
+        throw new SettingsException("TLS is not configured on this node", null);
       };
 
   /**

@@ -204,7 +204,7 @@ public final class ScrubbedCluster {
           .orElseThrow(
               () ->
                   new StatusException(
-                      StatusCode.EXECUTE_ERROR, "there is no DataNode " + id + " any more"));
+                      StatusCode.EXECUTE_ERROR, "DataNode " + id + " is no longer in the cluster"));
     }
 
     private String unreachable(TException e) {
@@ -212,7 +212,7 @@ public final class ScrubbedCluster {
           .index()
           .dataNode(id)
           .map(node -> RemoteFailure.unreachableText(node, e))
-          .orElse("there is no DataNode " + id + " any more");
+          .orElse("DataNode " + id + " is no longer in the cluster");
     }
 
     List<Replica> replicas() {

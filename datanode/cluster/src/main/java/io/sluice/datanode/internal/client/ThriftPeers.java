@@ -362,7 +362,8 @@ public final class ThriftPeers implements PeerReplicas, AutoCloseable {
       try {
         catalog.refresh();
       } catch (StatusException e) {
-        throw new IOException("DataNode " + node + " is not known here, and no ConfigNode says", e);
+        throw new IOException(
+            "DataNode " + node + " is unknown to this node, and no ConfigNode answers", e);
       }
       known = catalog.index().dataNode(node);
     }

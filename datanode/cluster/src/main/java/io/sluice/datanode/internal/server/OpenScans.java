@@ -94,7 +94,9 @@ final class OpenScans implements AutoCloseable {
       rows.close();
       throw new StatusException(
           StatusCode.EXECUTE_ERROR,
-          "This DataNode serves " + scansMax + " scans of other nodes already");
+          "This DataNode already serves the maximum of "
+              + scansMax
+              + " scans for other nodes. Try again later.");
     }
     long id = nextId.incrementAndGet();
     scans.put(id, scan);

@@ -61,8 +61,8 @@ final class FunctionStatements {
           "Failed to create UDF [%s], the same name UDF has been created".formatted(create.name()));
     } else if (create.withUri()) {
       throw refused(
-          "USING URI is not supported: code is not loaded from there. Put the jar into udf_lib_dir"
-              + " of each DataNode");
+          "USING URI is not supported. Put the jar into udf_lib_dir on each DataNode"
+              + " and omit USING URI.");
     }
     functions.jars().instance(create.className());
     RemoteFailure.check(configNode.call(node -> node.createFunction(name, create.className())));

@@ -106,7 +106,8 @@ public final class FileLoads {
       // started.
       if (!given.isAbsolute()) {
         throw refused(
-            "LOAD takes an absolute path on the DataNode's machine, such as '/data/tsfiles', not '"
+            "LOAD requires an absolute path on the DataNode's machine, such as"
+                + " '/data/tsfiles', not '"
                 + text
                 + "'");
       }
@@ -114,7 +115,10 @@ public final class FileLoads {
       for (Path own : ownFolders) {
         Path folder = Files.exists(own) ? own.toRealPath() : own;
         if (path.startsWith(folder) || folder.startsWith(path)) {
-          throw refused(text + " is, or holds, a folder of this node itself");
+          throw refused(
+              text
+                  + " overlaps a directory of this node itself. Copy the files to another"
+                  + " directory and load them from there.");
         }
       }
       if (Files.isRegularFile(path)) {
@@ -171,11 +175,13 @@ public final class FileLoads {
       ForeignFile.read(path, deletions.read(path), memory.bytesMax(), points::write);
     } catch (IOException e) {
       throw unreadable(
-          path, "%d points before that are written and stay".formatted(points.writtenPoints()), e);
+          path,
+          "%d points were written before the error and are kept".formatted(points.writtenPoints()),
+          e);
     } catch (StatusException e) {
       throw new StatusException(
           e.code(),
-          "LOAD stopped at %s: %s; %d points are written and stay"
+          "LOAD stopped at %s: %s; %d points were written and are kept"
               .formatted(path, e.getMessage(), points.writtenPoints()),
           e);
     }
@@ -190,7 +196,7 @@ public final class FileLoads {
       }
     } catch (IOException e) {
       throw new StatusException(
-          StatusCode.EXECUTE_ERROR, file + " is loaded and could not be deleted: " + e, e);
+          StatusCode.EXECUTE_ERROR, file + " was loaded but could not be deleted: " + e, e);
     }
   }
 }

@@ -86,7 +86,8 @@ final class LoadedTypes {
     if (type != other.type()) {
       throw new StatusException(
           StatusCode.SEMANTIC_ERROR,
-          "%s is %s %s and %s in %s; nothing is loaded. VERIFY=false loads what fits"
+          ("%s is %s %s and %s in %s; nothing is loaded. Use VERIFY=false to load the"
+                  + " points whose types match.")
               .formatted(series, type, where, other.type(), other.file()));
     }
   }

@@ -104,7 +104,8 @@ final class PipeQuarantine {
     if (!untold.isEmpty()) {
       throw new StatusException(
           StatusCode.PIPE_ERROR,
-          "Some series stay held back, try again: " + String.join("; ", untold));
+          "Some series are still quarantined. Run the statement again. Cause: "
+              + String.join("; ", untold));
     }
     return new StatementResult.Done();
   }

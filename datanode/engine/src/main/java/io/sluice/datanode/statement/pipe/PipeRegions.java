@@ -55,7 +55,8 @@ public final class PipeRegions {
       if (pipe.getName().equals(name)) {
         throw new StatusException(
             StatusCode.PIPE_ERROR,
-            "PIPE [%s] comes from the cluster at %s: give the statement there"
+            ("PIPE [%s] belongs to the sending cluster at %s. Run the statement on that"
+                    + " cluster.")
                 .formatted(name, pipe.getSenderAddress()));
       }
     }
@@ -68,7 +69,8 @@ public final class PipeRegions {
       }
     }
     throw new StatusException(
-        StatusCode.PIPE_ERROR, "region " + detail.getRegion() + " is not known here yet");
+        StatusCode.PIPE_ERROR,
+        "This DataNode does not know region " + detail.getRegion() + " yet. Try again.");
   }
 
   /** The region's UUID; null if it is unknown here. */

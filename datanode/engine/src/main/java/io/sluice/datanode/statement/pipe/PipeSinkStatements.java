@@ -79,7 +79,7 @@ public final class PipeSinkStatements {
   private static PipeSinkChange change(PipeSinkStatement.Alter alter) throws StatusException {
     SinkAttributes given = SinkAttributes.of(alter.attributes());
     if (given.host().isPresent() || given.port().isPresent()) {
-      throw refused("Where a PIPESINK leads is not changed: create another one.");
+      throw refused("You cannot change the host or port of a PIPESINK. Create another PIPESINK.");
     }
     return given.options().orElseThrow();
   }

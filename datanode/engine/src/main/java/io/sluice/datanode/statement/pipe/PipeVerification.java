@@ -132,7 +132,7 @@ public final class PipeVerification {
     if (pipe.getPipe().getStatus() != PipeStatus.RUNNING) {
       throw new StatusException(
           StatusCode.PIPE_ERROR,
-          "PIPE [%s] is %s, and what it has not sent is not missing: start it first"
+          "Cannot verify pipe %s because its status is %s. Run START PIPE first."
               .formatted(name, pipe.getPipe().getStatus()));
     }
     return pipe;

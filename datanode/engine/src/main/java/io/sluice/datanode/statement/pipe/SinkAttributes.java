@@ -51,18 +51,18 @@ record SinkAttributes(
         case "compression" -> options.setCompression(compression(value));
         default ->
             throw refused(
-                "There is No attribute %s in IoTDB pipeSink. These are: %s."
+                "There is No attribute %s in IoTDB pipeSink. Valid attributes: %s."
                     .formatted(attribute.name(), NAMES));
       }
       if (!given.add(name)) {
         throw refused("Attribute " + name + " is given more than once.");
       }
       if (given.contains("ip") && given.contains("host")) {
-        throw refused("Attributes ip and host say the same: give one of them.");
+        throw refused("Attributes ip and host are alternatives. Specify only one of them.");
       }
     }
     if (options.isSetTrustStore() && !options.isTls()) {
-      throw refused("Attribute trust_store_path goes with ssl='true'.");
+      throw refused("Attribute trust_store_path requires ssl='true'.");
     }
     if (user != null || password != null) {
       setCredentials(options, user, password);
@@ -80,11 +80,14 @@ record SinkAttributes(
     }
     if (user == null || user.isBlank() || password == null || password.isEmpty()) {
       throw refused(
-          "Attributes user and password go together, and neither is empty; user='' alone means no"
-              + " user.");
+          "Specify both user and password, and leave neither empty. To connect"
+              + " without a user, specify only user=''.");
     }
     if (user.length() > CREDENTIAL_CHARS_MAX || password.length() > CREDENTIAL_CHARS_MAX) {
-      throw refused("user and password have at most " + CREDENTIAL_CHARS_MAX + " characters each.");
+      throw refused(
+          "Attributes user and password must not be longer than "
+              + CREDENTIAL_CHARS_MAX
+              + " characters each.");
     }
     options.setUser(user);
     options.setPasswordKey(PasswordKey.of(user, password).bytes().toArray());
@@ -118,7 +121,9 @@ record SinkAttributes(
     return Compression.ofWord(value)
         .map(Compression::word)
         .orElseThrow(
-            () -> refused("compression='" + value + "' is none of 'zstd', 'lz4' and 'none'."));
+            () ->
+                refused(
+                    "compression='" + value + "' is not supported. Use 'zstd', 'lz4' or 'none'."));
   }
 
   /** The attributes as SHOW PIPESINK lists them: with the user, without the key. */

@@ -26,7 +26,7 @@ final class SinkHost {
       throw SinkAttributes.refused(
           value
               + " is nonstandard IP address, only support IPv4 now."
-              + (isName(value) ? " A name goes into host='" + value + "'." : ""));
+              + (isName(value) ? " For a DNS name, use host='" + value + "'." : ""));
     }
     return value;
   }

@@ -85,7 +85,7 @@ public final class RunningQueries {
     throw new StatusException(
         StatusCode.NO_SUCH_QUERY,
         elsewhere
-            ? "No such query at DataNode %d; queries of DataNode %s are killed there"
+            ? "No such query on DataNode %d. Connect to DataNode %s to kill its queries."
                 .formatted(nodeId, node)
             : "No such query");
   }

@@ -81,7 +81,8 @@ public final class DatabaseStatements {
         case "SCHEMA_REGION_GROUP_NUM", "DATA_REGION_GROUP_NUM" ->
             throw new StatusException(
                 StatusCode.UNSUPPORTED,
-                attribute.name() + " is not supported: a database gets a region for each DataNode");
+                attribute.name()
+                    + " is not supported: a database gets one region for each DataNode");
         default ->
             throw new StatusException(
                 StatusCode.UNSUPPORTED, "Unsupported database attribute: " + attribute.name());
@@ -138,7 +139,7 @@ public final class DatabaseStatements {
   private static StatusException notPositive(Attribute attribute, Exception cause) {
     return new StatusException(
         StatusCode.SEMANTIC_ERROR,
-        attribute.name() + "=" + attribute.value() + " is not a whole number above 0",
+        attribute.name() + "=" + attribute.value() + " is not a positive integer",
         cause);
   }
 

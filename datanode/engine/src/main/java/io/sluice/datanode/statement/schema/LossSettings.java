@@ -52,7 +52,8 @@ final class LossSettings {
       return Map.of();
     } else if (!loss.equalsIgnoreCase("SDT")) {
       throw new StatusException(
-          StatusCode.SEMANTIC_ERROR, "Unsupported loss: %s; SDT is".formatted(loss));
+          StatusCode.SEMANTIC_ERROR,
+          "Unsupported loss: %s. Only SDT is supported.".formatted(loss));
     }
     requireDeviation(path, parameters.get(DEVIATION));
     long shortest = time(path, parameters.getOrDefault(SHORTEST, "0"), "minimum");

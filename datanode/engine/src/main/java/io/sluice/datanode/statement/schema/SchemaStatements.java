@@ -239,7 +239,7 @@ public final class SchemaStatements {
   public void deleteData(List<PathPattern> patterns, TimeRange times) throws StatusException {
     if (times.empty()) {
       throw new StatusException(
-          StatusCode.SEMANTIC_ERROR, "the range of time to delete ends before it begins");
+          StatusCode.SEMANTIC_ERROR, "Cannot delete because the time range ends before it begins");
     }
     regions.refreshForDeletion(patterns);
     List<SelectedSeries.Found> found = SelectedSeries.matching(regions, patterns);
@@ -260,7 +260,7 @@ public final class SchemaStatements {
     if (!SelectedSeries.matching(regions, List.of(below)).isEmpty()) {
       throw new StatusException(
           StatusCode.PATH_NOT_EXIST,
-          "%s is a device, not a timeseries: %s are its timeseries".formatted(pattern, below));
+          "%s is a device, not a timeseries. Use %s for its timeseries.".formatted(pattern, below));
     }
   }
 

@@ -125,7 +125,7 @@ class UserFunctionsTest {
     for (String own : new String[] {"x.Y", FakeCluster.class.getName()}) {
       assertThatThrownBy(() -> execute("create function f as '" + own + "'"))
           .hasMessage(
-              "Failed to reflect UDF instance: no jar in %s of this DataNode has the class %s"
+              "Failed to reflect UDF instance: no jar in %s on this DataNode contains the class %s"
                   .formatted(folder, own));
     }
     assertThatThrownBy(() -> execute("create function f as 'java.lang.Object'"))

@@ -183,7 +183,7 @@ class FileLoadsTest {
     Arrays.fill(bytes, texts - 2, texts, (byte) 0xff);
     Files.write(file, bytes);
     assertThatThrownBy(() -> load(file, ""))
-        .hasMessageContaining("9 points before that are written and stay");
+        .hasMessageContaining("9 points were written before the error and are kept");
     assertThat(file).exists();
   }
 
@@ -193,7 +193,7 @@ class FileLoadsTest {
     FileLoads loads = new FileLoads(cluster, null, List.of(folder.resolve("below")));
     for (Path path : List.of(folder, folder.resolve("below/20-1-0-0.tsfile"))) {
       assertThatThrownBy(() -> loads.load(new LoadFiles(path.toString(), 1, true, true), null))
-          .hasMessageContaining("a folder of this node itself");
+          .hasMessageContaining("a directory of this node itself");
     }
   }
 }

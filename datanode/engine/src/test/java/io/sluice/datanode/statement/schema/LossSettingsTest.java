@@ -47,7 +47,7 @@ class LossSettingsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "loss=other, Unsupported loss: other; SDT is",
+    "loss=other, Unsupported loss: other. Only SDT is supported.",
     "color=red, color is not a legal prop."
   })
   void otherNamesAndLossesAreRefused(String settings, String why) {

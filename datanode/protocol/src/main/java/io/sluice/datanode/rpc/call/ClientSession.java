@@ -86,7 +86,8 @@ final class ClientSession {
     if (query == null || query.cursor().isClosed()) {
       throw new StatusException(
           StatusCode.NO_SUCH_QUERY,
-          "query %d is not open: it was closed, or left alone for too long; give the statement again"
+          ("Query %d is not open: it was closed or was idle for too long. Execute the"
+                  + " statement again.")
               .formatted(queryId));
     }
     return query.cursor();

@@ -24,7 +24,8 @@ final class RecordRequests {
 
   TypedRow row(TSInsertRecordReq request) throws StatusException {
     if (request.isSetIsWriteToTable() && request.isIsWriteToTable()) {
-      throw new StatusException(StatusCode.UNSUPPORTED, "tables are not supported, only trees");
+      throw new StatusException(
+          StatusCode.UNSUPPORTED, "The table model is not supported. Use the tree model.");
     }
     return row(
         request.prefixPath,

@@ -17,7 +17,7 @@ final class RefusedCalls {
   private static final int PIPE_HANDSHAKE_ERROR = 1802;
   private static final int PIPE_VERSION = 1;
   private static final String FOREIGN_PIPE =
-      "pipes of IoTDB are not received here, only those of a Sluice cluster";
+      "This node accepts pipes only from a Sluice cluster, not from IoTDB";
 
   /** Where an operator looks for what happens to senders. */
   private static final Logger LOG = LoggerFactory.getLogger("sync.receiver");

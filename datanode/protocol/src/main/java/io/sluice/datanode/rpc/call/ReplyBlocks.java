@@ -50,7 +50,9 @@ final class ReplyBlocks implements Cursor.RowSink {
       if (take == 1) {
         throw new StatusException(
             StatusCode.EXECUTE_ERROR,
-            "a row of " + written.remaining() + " bytes is larger than a reply can be");
+            "A row of "
+                + written.remaining()
+                + " bytes exceeds the maximum size of a response. Select fewer columns.");
       }
       take = (take + 1) / 2;
       written = write(block.getRegion(0, take));

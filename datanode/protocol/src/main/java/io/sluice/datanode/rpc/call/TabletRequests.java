@@ -26,7 +26,8 @@ final class TabletRequests {
 
   Tablet tablet(TSInsertTabletReq request) throws StatusException {
     if (request.isSetWriteToTable() && request.isWriteToTable()) {
-      throw new StatusException(StatusCode.UNSUPPORTED, "tables are not supported, only trees");
+      throw new StatusException(
+          StatusCode.UNSUPPORTED, "The table model is not supported. Use the tree model.");
     }
     List<TSDataType> types = types(request.types);
     boolean encoded = request.isSetIsCompressed() && request.isIsCompressed();
@@ -95,7 +96,7 @@ final class TabletRequests {
         return encoding;
       }
     }
-    throw illegal("no encoding has the number " + number);
+    throw illegal("Unknown encoding number " + number);
   }
 
   private static CompressionType compression(byte number) throws StatusException {
@@ -104,7 +105,7 @@ final class TabletRequests {
         return compression;
       }
     }
-    throw illegal("no compression has the number " + number);
+    throw illegal("Unknown compression number " + number);
   }
 
   private static StatusException illegal(String text) {

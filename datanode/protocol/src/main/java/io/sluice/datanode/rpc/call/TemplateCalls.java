@@ -59,7 +59,7 @@ final class TemplateCalls {
     if (!parent.isEmpty()) {
       throw new StatusException(
           StatusCode.UNSUPPORTED,
-          "%s.%s: the measurements of a template have no nodes above them".formatted(parent, name));
+          "%s.%s: a template cannot contain nested measurements".formatted(parent, name));
     }
     return definitions.spec(name, bytes.get(), bytes.get(), bytes.get());
   }
@@ -128,8 +128,7 @@ final class TemplateCalls {
               schema().showTemplates(new TemplateStatement.ShowDevices(any, List.of("root"))));
       default ->
           throw new StatusException(
-              StatusCode.UNSUPPORTED,
-              "there is no question %d about templates".formatted(req.queryType));
+              StatusCode.UNSUPPORTED, "Unknown template query type %d".formatted(req.queryType));
     }
     return answer;
   }

@@ -75,6 +75,6 @@ class ReplyBlocksTest {
     TsBlock huge = texts(2, ReplyBlocks.BLOCK_BYTES_MAX + 1);
     assertThatThrownBy(() -> new ReplyBlocks(10).accept(huge))
         .isInstanceOf(StatusException.class)
-        .hasMessageContaining("larger than a reply");
+        .hasMessageContaining("exceeds the maximum size of a response");
   }
 }

@@ -49,7 +49,7 @@ final class CountIf implements Accumulator {
     String given = named == null ? attributes.get(Attributes.SECOND) : named;
     Matcher parts = KEEP.matcher(given == null ? ">=1" : given.trim());
     if (!parts.matches()) {
-      throw attributes.refusal("takes a number of rows, such as 2 or 'keep>=2', not " + given);
+      throw attributes.refusal("requires a number of rows, such as 2 or 'keep>=2', not " + given);
     }
     Comparison comparison = comparison(parts.group(1));
     long rows = Long.parseLong(parts.group(2));

@@ -35,7 +35,7 @@ final class Mode implements Accumulator {
     if (counts.size() > VALUES_MAX) {
       throw new StatusException(
           StatusCode.EXECUTE_ERROR,
-          "mode was given more than %d different values".formatted(VALUES_MAX));
+          "mode cannot process more than %d distinct values".formatted(VALUES_MAX));
     }
   }
 

@@ -179,7 +179,7 @@ final class CopiedRows implements RowBlocks {
   private StatusException stopped(String where, StatusException cause) {
     return new StatusException(
         cause.code(),
-        "SELECT INTO stopped%s: %s; at least %d points are written and stay"
+        "SELECT INTO stopped%s: %s; at least %d points were written and are kept"
             .formatted(where, cause.getMessage(), written),
         cause);
   }

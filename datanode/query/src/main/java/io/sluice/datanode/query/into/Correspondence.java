@@ -36,10 +36,11 @@ final class Correspondence {
     if (namesVary) {
       require(
           targets.stream().allMatch(target -> target.measurements().size() == 1),
-          "beside a placeholder for measurements, each target takes one measurement");
+          "if a measurement is a placeholder, each target must have exactly one measurement");
       require(
           !devicesVary || targets.size() == 1,
-          "with placeholders for devices and measurements there can be one target only");
+          "if both the device and the measurement are placeholders, only one target"
+              + " is allowed");
     }
     List<Copy> copies = new ArrayList<>();
     if (namesVary && targets.size() == 1) {
@@ -68,7 +69,7 @@ final class Correspondence {
    */
   List<Copy> byDevice(List<String> devices, List<ResultColumn> columns) throws StatusException {
     if (devicesVary) {
-      require(targets.size() == 1, "with a placeholder for devices there can be one target only");
+      require(targets.size() == 1, "if the device is a placeholder, only one target is allowed");
     } else {
       require(
           targets.size() == devices.size(),
@@ -77,7 +78,7 @@ final class Correspondence {
     }
     require(
         (long) devices.size() * columns.size() <= COPIES_MAX,
-        "%d devices with %d columns are more than the %d series that are possible"
+        "%d devices with %d columns exceed the limit of %d series"
             .formatted(devices.size(), columns.size(), COPIES_MAX));
     List<Copy> copies = new ArrayList<>();
     for (int i = 0; i < devices.size(); i++) {
@@ -88,7 +89,7 @@ final class Correspondence {
         requireSeries(columns);
         require(
             measurements.size() == 1,
-            "beside a placeholder for measurements, a target takes no other measurement");
+            "a target with a measurement placeholder cannot have other measurements");
       } else {
         require(
             measurements.size() == columns.size(),
@@ -131,7 +132,8 @@ final class Correspondence {
     for (ResultColumn column : columns) {
       require(
           column.series() != null,
-          "a placeholder stands for names of a series, and %s is none".formatted(column.unnamed()));
+          "a placeholder requires a column that comes from one series, and %s does not"
+              .formatted(column.unnamed()));
     }
   }
 

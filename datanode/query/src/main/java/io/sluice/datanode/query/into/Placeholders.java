@@ -101,7 +101,7 @@ final class Placeholders {
     if (!number || Integer.parseInt(digits) >= path.size()) {
       throw new StatusException(
           StatusCode.SEMANTIC_ERROR,
-          "SELECT INTO: %s names no node of %s, which has ${0} to ${%d}"
+          "SELECT INTO: %s does not refer to a node of %s. Use ${0} to ${%d}."
               .formatted(found.group(), String.join(".", path), path.size() - 1));
     }
     return Integer.parseInt(digits);

@@ -43,7 +43,7 @@ final class Targets {
       Copy copy = copies.get(i);
       Boolean before = alignments.putIfAbsent(copy.device(), copy.aligned());
       if (before != null && before != copy.aligned()) {
-        throw refused(copy.device() + " is a target with ALIGNED and without");
+        throw refused(copy.device() + " is a target both with and without ALIGNED");
       }
       SeriesInfo series = existing.get(copy.path());
       SeriesSpec spec =

@@ -55,7 +55,8 @@ final class TimeWindows implements Iterator<TimeWindow> {
     if (spanMs / stepMs > WINDOWS_MAX || Math.min(lengthMs, spanMs) / stepMs > OVERLAPPING_MAX) {
       throw new StatusException(
           StatusCode.SEMANTIC_ERROR,
-          "GROUP BY makes at most %d windows, of which %d share a moment: take a longer step"
+          ("GROUP BY allows at most %d windows, of which at most %d may overlap. Use a"
+                  + " longer step or a shorter time range.")
               .formatted(WINDOWS_MAX, OVERLAPPING_MAX));
     }
   }

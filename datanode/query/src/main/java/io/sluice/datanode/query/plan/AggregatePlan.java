@@ -80,7 +80,7 @@ final class AggregatePlan implements RowSource {
     if (before != null && before.type() != next.type()) {
       throw new StatusException(
           StatusCode.SEMANTIC_ERROR,
-          "%s puts series of different types together: %s and %s"
+          "%s combines series of different types: %s and %s"
               .formatted(ExpressionText.of(shown), before.type(), next.type()));
     }
   }

@@ -50,7 +50,8 @@ public final class Constants {
     } else if (literal instanceof Literal.Null) {
       return Constant.missing();
     }
-    throw new StatusException(StatusCode.SEMANTIC_ERROR, "a blob cannot stand in an expression");
+    throw new StatusException(
+        StatusCode.SEMANTIC_ERROR, "A BLOB literal cannot be used in an expression");
   }
 
   private static Constant number(Literal.Number number) {
@@ -154,7 +155,7 @@ public final class Constants {
       return date.getYear() * 10_000 + date.getMonthValue() * 100 + date.getDayOfMonth();
     } catch (DateTimeException e) {
       throw new StatusException(
-          StatusCode.SEMANTIC_ERROR, "'" + text + "' is no DATE, such as 2024-01-31", e);
+          StatusCode.SEMANTIC_ERROR, "'" + text + "' is not a valid DATE, such as 2024-01-31", e);
     }
   }
 

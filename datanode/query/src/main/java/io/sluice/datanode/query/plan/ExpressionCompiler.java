@@ -213,7 +213,9 @@ public final class ExpressionCompiler {
       return new TextMatch(text, pattern);
     } catch (PatternSyntaxException e) {
       throw new StatusException(
-          StatusCode.SEMANTIC_ERROR, "'" + matches.pattern() + "' is no regular expression", e);
+          StatusCode.SEMANTIC_ERROR,
+          "'" + matches.pattern() + "' is not a valid regular expression",
+          e);
     }
   }
 
@@ -235,7 +237,7 @@ public final class ExpressionCompiler {
       if (kind != TSDataType.UNKNOWN && type != null && type != kind) {
         throw new StatusException(
             StatusCode.SEMANTIC_ERROR,
-            "The results of CASE are %s and %s, and cannot be one column".formatted(type, kind));
+            "The results of CASE have the incompatible types %s and %s".formatted(type, kind));
       }
       type = kind == TSDataType.UNKNOWN ? type : kind;
     }

@@ -35,7 +35,7 @@ final class Groupings {
     if (variation.delta() != 0 && !Order.numeric(compiled.type())) {
       throw new StatusException(
           StatusCode.SEMANTIC_ERROR,
-          "GROUP BY VARIATION with a delta takes numbers, and %s is %s"
+          "GROUP BY VARIATION with a delta requires a numeric expression, but %s is %s"
               .formatted(ExpressionText.of(value), compiled.type()));
     }
     return new VariationGrouping(compiled, variation.delta(), variation.ignoreNull());

@@ -131,7 +131,7 @@ public final class SelectedSeries {
     if (columns > COLUMNS_MAX) {
       throw new StatusException(
           StatusCode.SEMANTIC_ERROR,
-          "the query has more columns than the %d that are possible".formatted(COLUMNS_MAX));
+          "The query exceeds the limit of %d columns. Select fewer series.".formatted(COLUMNS_MAX));
     }
   }
 }

@@ -47,7 +47,7 @@ record Cast(ColumnExpression value, TSDataType type) implements ColumnExpression
         write(column, row, cast);
       } catch (NumberFormatException | ArithmeticException e) {
         throw new StatusException(
-            StatusCode.EXECUTE_ERROR, "%s is no %s".formatted(text(column, row), type), e);
+            StatusCode.EXECUTE_ERROR, "%s is not a valid %s".formatted(text(column, row), type), e);
       }
     }
     return cast.build();

@@ -46,7 +46,7 @@ record Repeated(List<ColumnExpression> arguments, TSDataType type, Column value)
       List<ColumnExpression> arguments, Attributes attributes, TSDataType type, String value)
       throws StatusException {
     if (arguments.isEmpty()) {
-      throw attributes.refusal("takes a series, whose times its values have");
+      throw attributes.refusal("requires a series as its argument, to supply the timestamps");
     }
     ColumnBuilder column = Builders.column(1, type);
     try {
@@ -59,7 +59,7 @@ record Repeated(List<ColumnExpression> arguments, TSDataType type, Column value)
         default -> column.writeBinary(new Binary(value, StandardCharsets.UTF_8));
       }
     } catch (NumberFormatException e) {
-      throw attributes.refusal("has no " + type + " as 'value': " + e);
+      throw attributes.refusal("requires a valid " + type + " as 'value': " + e);
     }
     return new Repeated(arguments, type, column.build());
   }

@@ -95,12 +95,14 @@ public final class ScalarFunctions {
     if (AggregateFunctions.named(name) != null) {
       throw new StatusException(
           StatusCode.SEMANTIC_ERROR,
-          "The aggregate " + name + " can stand in SELECT, HAVING and ORDER BY only");
+          "The aggregate " + name + " is allowed only in SELECT, HAVING and ORDER BY");
     }
     if (SeriesFunctions.named(name) != null) {
       throw new StatusException(
           StatusCode.SEMANTIC_ERROR,
-          name + " takes a whole series: it can stand in SELECT without aggregates only");
+          name
+              + " processes a whole series and is allowed only in a SELECT clause without"
+              + " aggregates");
     }
     throw unknown(name);
   }
@@ -113,7 +115,7 @@ public final class ScalarFunctions {
   public static StatusException unknown(String name) {
     return new StatusException(
         StatusCode.SEMANTIC_ERROR,
-        "Function %s is not supported; these are: %s, %s"
+        "Function %s is not supported. Supported functions: %s, %s"
             .formatted(name, AggregateFunctions.names(), String.join(", ", all())));
   }
 

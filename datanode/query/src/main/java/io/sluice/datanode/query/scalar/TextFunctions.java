@@ -94,7 +94,7 @@ final class TextFunctions {
       return of(
           TSDataType.BOOLEAN, 1, arguments, attributes, text -> pattern.matcher(text[0]).matches());
     } catch (PatternSyntaxException e) {
-      throw attributes.refusal("takes a regular expression, which this is not: " + e.getPattern());
+      throw attributes.refusal("requires a valid regular expression, not " + e.getPattern());
     }
   }
 

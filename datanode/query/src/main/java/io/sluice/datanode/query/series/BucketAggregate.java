@@ -74,7 +74,9 @@ record BucketAggregate(TSDataType type, Result result) implements Buckets.Sample
       }
     } catch (ArithmeticException e) {
       throw new StatusException(
-          StatusCode.EXECUTE_ERROR, "The sum of a bucket is no " + type + ": CAST the series", e);
+          StatusCode.EXECUTE_ERROR,
+          "The sum of a bucket does not fit into " + type + ". CAST the series to a wider type.",
+          e);
     }
   }
 

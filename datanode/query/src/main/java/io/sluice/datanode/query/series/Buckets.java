@@ -67,7 +67,7 @@ final class Buckets implements SeriesTransform {
     double size = Math.floor(1 / proportion) * samples;
     if (size > POINTS_MAX) {
       throw attributes.refusal(
-          "takes buckets of a million points at most: take a greater proportion");
+          "allows at most a million points in a bucket. Use a greater proportion.");
     }
     return new Buckets(type, (int) size, sample);
   }

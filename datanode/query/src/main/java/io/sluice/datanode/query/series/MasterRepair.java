@@ -67,7 +67,8 @@ final class MasterRepair implements RowTransform {
 
   static RowTransform of(List<TSDataType> types, Attributes attributes) throws StatusException {
     if (types.isEmpty() || types.size() % 2 != 0 || !types.stream().allMatch(Order::numeric)) {
-      throw attributes.refusal("takes series of numbers, and as many of master data behind them");
+      throw attributes.refusal(
+          "requires numeric series, followed by the same number of series with master data");
     }
     return new MasterRepair(types.size() / 2, attributes);
   }
@@ -89,7 +90,7 @@ final class MasterRepair implements RowTransform {
       master.add(known);
     }
     if (Math.max(rows.size(), master.size()) > ROWS_MAX) {
-      throw attributes.refusal("takes " + ROWS_MAX + " rows at most: ask for a range of time");
+      throw attributes.refusal("accepts at most " + ROWS_MAX + " rows. Restrict the time range.");
     }
   }
 
@@ -193,7 +194,8 @@ final class MasterRepair implements RowTransform {
       first--;
     }
     if (row - first > WINDOW_ROWS_MAX) {
-      throw attributes.refusal("takes an omega with " + WINDOW_ROWS_MAX + " rows in it at most");
+      throw attributes.refusal(
+          "allows at most " + WINDOW_ROWS_MAX + " rows in one omega window. Use a smaller omega.");
     }
     return first;
   }

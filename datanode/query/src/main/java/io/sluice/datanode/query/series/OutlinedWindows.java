@@ -87,7 +87,8 @@ final class OutlinedWindows implements SeriesTransform {
     long step = attributes.whole("slidingStep", length);
     if (length <= 0 || step <= 0 || length / step > OVERLAPPING_MAX) {
       throw attributes.refusal(
-          "takes windows and steps greater than 0, and at most %d windows that share a point"
+          ("requires windows and steps greater than 0, and allows at most %d"
+                  + " overlapping windows")
               .formatted(OVERLAPPING_MAX));
     }
     return bySize

@@ -39,7 +39,7 @@ public final class JarFolder {
           .getDeclaredConstructor()
           .newInstance();
     } catch (ClassNotFoundException e) {
-      throw refused("no jar in %s of this DataNode has the class %s", folder, className, e);
+      throw refused("no jar in %s on this DataNode contains the class %s", folder, className, e);
     } catch (ReflectiveOperationException | ClassCastException | LinkageError | IOException e) {
       throw refused("%s cannot be used as a function: %s", className, e, e);
     }
