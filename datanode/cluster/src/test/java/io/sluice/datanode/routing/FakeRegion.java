@@ -220,6 +220,11 @@ public final class FakeRegion implements LocalRegion {
   }
 
   @Override
+  public long expiredBeforeMs() {
+    return Long.MIN_VALUE;
+  }
+
+  @Override
   public List<SealedFile> corrupt() {
     return List.of();
   }

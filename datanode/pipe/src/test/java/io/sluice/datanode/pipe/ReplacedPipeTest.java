@@ -141,6 +141,26 @@ class ReplacedPipeTest extends ConnectedClusters {
     awaitAtCloud("s 5", "s 100", "s 200");
   }
 
+  @Test
+  void repeatedDeletionSparesPointsThatExpiredUnderAnEarlierTtl() throws Exception {
+    long nowMs = WallClock.SYSTEM.nowMs();
+    run(1);
+    write("s", false, 1, 1L);
+    deleteSeries("s");
+    write("s", false, 5, 2L);
+    awaitAtCloud("s 5");
+    operate(PipeOperation.DROP, 1);
+    edge.setTtl("root.plant", Duration.ofDays(7).toMillis());
+    edge.confirmPipes();
+    await().atMost(PATIENCE).until(() -> edge.regions().get(0).figures().files() == 0);
+    edge.setTtl("root.plant", 0);
+
+    run(2);
+    write("s", false, nowMs, 3L);
+
+    awaitAtCloud("s 5", "s " + nowMs);
+  }
+
   /** The cloud keeps its history longer than the edge does. */
   @ParameterizedTest
   @CsvSource({"false, false", "true, false", "true, true"})

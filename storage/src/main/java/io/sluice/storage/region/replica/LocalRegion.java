@@ -85,6 +85,12 @@ public interface LocalRegion extends AutoCloseable {
    */
   Optional<DeletionAt> firstDeletionAfter(long index, UUID receiver);
 
+  /**
+   * Returns a timestamp above all points whose files this replica has removed because of a TTL, or
+   * {@code Long.MIN_VALUE} if it has removed none.
+   */
+  long expiredBeforeMs() throws IOException;
+
   /** End of the last durable range: everything up to it is in the manifest. */
   long durableIndex();
 

@@ -67,7 +67,9 @@ final class FileMerges {
     }
     MergeOrders.Order order = orders.first();
     if (order.what() instanceof LogEntry.Expire expire) {
-      remove(ExpiryPlan.expired(durable, expire), step);
+      List<SealedFile> expired = ExpiryPlan.expired(durable, expire);
+      new ExpiryMark(folder).cover(expired);
+      remove(expired, step);
       orders.done(order);
       return true;
     }

@@ -199,6 +199,11 @@ public final class RegionStore implements AutoCloseable {
     return !disk.merges().orders().isEmpty();
   }
 
+  /** Returns a timestamp above all points whose files this replica has removed as expired. */
+  public long expiredBeforeMs() throws IOException {
+    return new ExpiryMark(folder).beforeMs();
+  }
+
   /** Whether the ranges of the next merge are durable here. */
   public boolean mergeWaits() {
     return disk.merges().due(durable());

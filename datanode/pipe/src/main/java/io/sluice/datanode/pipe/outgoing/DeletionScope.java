@@ -50,10 +50,9 @@ final class DeletionScope {
     if (!existing.isEmpty()) {
       if (hasDroppedFiles(at.index(), baseline)) {
         // The timestamps of their points are unknown, so no range is safe to delete.
-        return new Deletion(
-            new TimeRange(Long.MAX_VALUE, Long.MIN_VALUE), false, deletion.devices());
+        return new Deletion(TimeRange.NONE, false, deletion.devices());
       }
-      firstMs = Math.max(firstMs, baseline.firstUnexpiredMs());
+      firstMs = Math.max(firstMs, Math.max(baseline.firstUnexpiredMs(), region.expiredBeforeMs()));
       firstMs = firstAfterUnselectedPoints(view, existing, baseline, firstMs, startTimeMs);
     }
     return new Deletion(

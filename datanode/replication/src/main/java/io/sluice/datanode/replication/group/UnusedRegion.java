@@ -98,6 +98,11 @@ public final class UnusedRegion implements LocalRegion {
   }
 
   @Override
+  public long expiredBeforeMs() {
+    return Long.MIN_VALUE;
+  }
+
+  @Override
   public List<SealedFile> corrupt() {
     return List.of();
   }

@@ -363,6 +363,11 @@ public final class RegionReplica implements LocalRegion {
   }
 
   @Override
+  public long expiredBeforeMs() throws IOException {
+    return store().expiredBeforeMs();
+  }
+
+  @Override
   public List<SealedFile> corrupt() {
     List<SealedFile> listed = store().durable().files();
     return shared.corrupt().nowhereElse(id()).stream().filter(listed::contains).toList();

@@ -1,0 +1,43 @@
+package io.sluice.storage.region.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.sluice.common.file.ChecksummedText;
+import io.sluice.common.file.DurableFiles;
+import io.sluice.storage.region.SealedFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Remembers up to which timestamp a replica has removed files because of a TTL. The current TTL
+ * cannot tell this, because it may have been raised or removed since.
+ */
+final class ExpiryMark {
+  private final Path file;
+
+  ExpiryMark(RegionFolder folder) {
+    this.file = folder.root().resolve("expired-before");
+  }
+
+  /** Returns a timestamp above all removed points, or {@code Long.MIN_VALUE} if there are none. */
+  long beforeMs() throws IOException {
+    if (!Files.exists(file)) {
+      return Long.MIN_VALUE;
+    }
+    // Without a readable mark, any point may have been removed.
+    return ChecksummedText.open(new String(Files.readAllBytes(file), UTF_8))
+        .map(text -> Long.parseLong(text.strip()))
+        .orElse(Long.MAX_VALUE);
+  }
+
+  /** Raises the mark durably above these files. Call this before they are removed. */
+  void cover(List<SealedFile> expired) throws IOException {
+    long neededMs =
+        expired.stream().mapToLong(one -> one.times().last() + 1).max().orElse(Long.MIN_VALUE);
+    if (neededMs > beforeMs()) {
+      DurableFiles.replace(file, ChecksummedText.seal(neededMs + "\n"));
+    }
+  }
+}
