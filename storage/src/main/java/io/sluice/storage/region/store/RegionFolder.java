@@ -136,8 +136,9 @@ public record RegionFolder(Path root) {
   /**
    * Compares the folder with the manifest. Listed files must exist. Others were never durable and
    * are removed: replaying the log creates them again, for loaded files from their staged names.
+   * Those that are newer than the manifest become {@link UnlistedFiles} until then.
    */
-  void reconcile(List<SealedFile> listed) throws IOException {
+  void reconcile(List<SealedFile> listed, long durableIndex) throws IOException {
     Set<Path> keep = new HashSet<>();
     for (SealedFile file : listed) {
       if (!Files.isRegularFile(file.path()) || Files.size(file.path()) != file.lengthBytes()) {
@@ -156,12 +157,20 @@ public record RegionFolder(Path root) {
         }
         if (Files.isDirectory(file) || !OWN_FILE.matcher(file.getFileName().toString()).matches()) {
           LOG.info("Ignoring {}: it is not a file that Sluice created", file);
+        } else if (isAfter(file, durableIndex)) {
+          new UnlistedFiles(this).keep(file);
         } else {
           LOG.info("removing {}: no durable range lists it", file);
           Files.delete(file);
         }
       }
     }
+  }
+
+  /** Whether this is a complete file of a range that ends after {@code index}. */
+  private static boolean isAfter(Path file, long index) {
+    String name = file.getFileName().toString();
+    return name.endsWith(".tsfile") && name.compareTo(String.format("%020d", index + 1)) > 0;
   }
 
   /** Removes a file that the region does not need any more. */

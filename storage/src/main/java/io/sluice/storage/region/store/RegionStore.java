@@ -80,7 +80,7 @@ public final class RegionStore implements AutoCloseable {
     RegionFolder folder = new RegionFolder(root);
     Manifest.Opened opened = Manifest.open(root, folder.files(), clusterId, regionId);
     folder.create();
-    folder.reconcile(opened.image().files());
+    folder.reconcile(opened.image().files(), opened.image().index());
     return new RegionStore(folder, opened, writer, budget, missing);
   }
 
@@ -188,6 +188,7 @@ public final class RegionStore implements AutoCloseable {
       return false;
     }
     loaded.durable(stagedNames);
+    new UnlistedFiles(folder).release(durable().files());
     listeners.forEach(Runnable::run);
     return true;
   }

@@ -21,7 +21,7 @@ class RegionFolderTest {
     Path spilledIndex = Files.createFile(Path.of(merged + ".index.unfinished"));
     Path operators = Files.createFile(Path.of(merged + ".bak"));
 
-    folder.reconcile(List.of());
+    folder.reconcile(List.of(), 0);
 
     assertThat(unfinished).doesNotExist();
     assertThat(spilledIndex).doesNotExist();
