@@ -61,6 +61,8 @@
     <argLine/>
     <!-- Test classes at once, each in a JVM of its own. -->
     <ut.forks>2</ut.forks>
+    <!-- The optimizing compiler (tier 4) repays its work only in modules whose tests compute for a long time. -->
+    <ut.compiler.tier>1</ut.compiler.tier>
     <!-- Classes tagged "slow" run in the integration-test phase, so that `mvn test` stays short. -->
     <ut.excludedGroups>slow</ut.excludedGroups>
     <slow.skip>${skipITs}</slow.skip>
@@ -164,7 +166,7 @@
             <forkCount>${ut.forks}</forkCount>
             <!-- By a socket: what a test's process prints past Java would end a talk by standard output, and the build would wait for ever. -->
             <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/>
-            <argLine>@{argLine} -Xmx768m -XX:+UseSerialGC -Djava.awt.headless=true ${jvm.extra}</argLine>
+            <argLine>@{argLine} -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=${ut.compiler.tier} -Djava.awt.headless=true ${jvm.extra}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <sluice.root>${maven.multiModuleProjectDirectory}</sluice.root>

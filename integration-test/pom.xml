@@ -5,6 +5,7 @@
   <artifactId>sluice-integration-test</artifactId>
   <name>Sluice integration-test</name>
   <properties>
+    <ut.compiler.tier>4</ut.compiler.tier>
     <!-- Tests in containers take an engine: profiles containers and containers-long. -->
     <it.groups/>
     <it.excludedGroups>containers,containers-long,long</it.excludedGroups>

@@ -4,6 +4,7 @@
   <parent><groupId>io.sluice</groupId><artifactId>sluice-parent</artifactId><version>0.3.0</version></parent>
   <artifactId>sluice-sql-grammar</artifactId>
   <name>Sluice sql-grammar</name>
+  <properties><ut.compiler.tier>4</ut.compiler.tier></properties>
   <dependencies>
     <!-- For TimeRange only, which needs no library. -->
     <dependency>

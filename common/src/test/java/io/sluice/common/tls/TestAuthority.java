@@ -165,6 +165,12 @@ public final class TestAuthority {
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+    // Most of keytool's time would go into compiling, and into protecting a password that is
+    // public.
+    command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
+    for (String count : List.of("keyPbe", "certPbe", "mac")) {
+      command.add("-J-Dkeystore.pkcs12." + count + "IterationCount=1");
+    }
     command.addAll(options);
     command.addAll(List.of("-keystore", store.toString(), "-storetype", "PKCS12"));
     command.addAll(List.of("-storepass:env", "TEST_STORE_PASSWORD"));
