@@ -13,7 +13,6 @@ import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.DataNodeMember;
 import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.core.metadata.RegionChange;
-import io.sluice.confignode.core.region.CatchUpTargets;
 import io.sluice.confignode.core.region.RegionSteps;
 import io.sluice.confignode.core.region.RegionSteps.Action;
 import io.sluice.confignode.core.region.ReplicaSeen;

@@ -30,6 +30,7 @@ class CoreArchitectureTest {
                     "io.sluice.common.collect",
                     "io.sluice.common.status..",
                     "io.sluice.common.credential..",
+                    "io.sluice.common.feature",
                     "io.sluice.common.path..",
                     "io.sluice.common.rights..",
                     "io.sluice.common.sync",

@@ -1,8 +1,9 @@
-package io.sluice.confignode.core.region;
+package io.sluice.confignode.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.confignode.core.region.RegionSteps.Action;
+import io.sluice.confignode.core.region.ReplicaSeen;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;

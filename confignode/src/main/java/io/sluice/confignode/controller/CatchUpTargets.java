@@ -1,6 +1,7 @@
-package io.sluice.confignode.core.region;
+package io.sluice.confignode.controller;
 
 import io.sluice.confignode.core.region.RegionSteps.Action;
+import io.sluice.confignode.core.region.ReplicaSeen;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -10,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * applied when the transfer first became due. A restarted replica has its log at once but may need
  * a long time to replay it, and as a leader it would accept no write until then. Thread-safe.
  */
-public final class CatchUpTargets {
+final class CatchUpTargets {
   /** The index that the follower must apply, by the id of the log. */
   private final Map<Integer, Long> targets = new ConcurrentHashMap<>();
 
@@ -19,7 +20,7 @@ public final class CatchUpTargets {
    *
    * @param seen the replicas from which {@code action} was derived
    */
-  public Action filter(int logId, Action action, List<ReplicaSeen> seen) {
+  Action filter(int logId, Action action, List<ReplicaSeen> seen) {
     if (!(action instanceof Action.TransferLeader transfer)) {
       targets.remove(logId);
       return action;
