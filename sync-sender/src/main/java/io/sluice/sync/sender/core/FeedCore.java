@@ -292,7 +292,9 @@ public final class FeedCore {
     if (!feeding()) {
       return "has not answered the handshake";
     }
-    return ranges.isEmpty() ? null : "no progress in sending the range up to " + ranges.oldestEnd();
+    return ranges.isEmpty()
+        ? null
+        : "has accepted nothing of the range up to " + ranges.oldestEnd();
   }
 
   private void keepFeeding() {

@@ -69,7 +69,8 @@ final class Watchdog {
     long stuckMs = nowMs - movedAtMs;
     return owed != null && stuckMs >= options.progressMsMax()
         ? new Trouble(
-            Trouble.Cause.TRANSFER, receiver + " is there, but " + owed + " for " + stuckMs + " ms")
+            Trouble.Cause.TRANSFER,
+            receiver + " is connected, but " + owed + " for " + stuckMs + " ms")
         : null;
   }
 

@@ -183,7 +183,9 @@ class FeedLinkTest extends FeedFixture {
     speakFor(19_000);
     assertThat(core.health()).isEqualTo(Health.NORMAL);
     speakFor(1_500);
-    assertThat(core.health().cause()).contains("sink:6667 is there, but nothing").contains("5");
+    assertThat(core.health().cause())
+        .contains("sink:6667 is connected, but has accepted nothing")
+        .contains("5");
     assertThat(core.health().level()).isEqualTo(Health.Level.WARN);
   }
 
