@@ -34,11 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Files that have expired go from the disk of a region that is led here, also while a pipe is
- * stopped: it would pass over them. Bugs put back and seen here: a file that waits for the pipe;
- * one that goes while it is read.
- */
+/** The leader removes expired files that no pipe needs, but not while they are being read. */
 @Tag("slow")
 class FileExpiryTest {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -65,7 +61,8 @@ class FileExpiryTest {
                 new TsFileMerger(SealOptions.DEFAULT),
                 reader.files()::forget),
             new NoPeers());
-    host.mergeAsAllowedBy(any -> Optional.of(List.of(new PipeFloor(0, 0, false))));
+    PipeFloor needsNoExpiredFile = new PipeFloor(0, 0, false, Long.MAX_VALUE, Set.of());
+    host.mergeAsAllowedBy(any -> Optional.of(List.of(needsNoExpiredFile)));
     host.expireBy(database -> database.equals("root.x") ? firstTimeMs : Long.MIN_VALUE);
   }
 
@@ -100,7 +97,7 @@ class FileExpiryTest {
   }
 
   @Test
-  void filesGoOnceTheyHaveExpiredThoughThePipeIsStopped() throws Exception {
+  void filesGoOnceTheyHaveExpired() throws Exception {
     writeFile(100);
     long first = region.durableIndex();
     writeFile(200);
