@@ -6,11 +6,8 @@
   <name>Sluice sql-grammar</name>
   <properties><ut.compiler.tier>4</ut.compiler.tier></properties>
   <dependencies>
-    <!-- For TimeRange only, which needs no library. -->
-    <dependency>
-      <groupId>io.sluice</groupId><artifactId>sluice-common</artifactId>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
+    <!-- For TimeRange only. -->
+    <dependency><groupId>io.sluice</groupId><artifactId>sluice-common</artifactId></dependency>
     <dependency><groupId>org.antlr</groupId><artifactId>antlr4-runtime</artifactId></dependency>
   </dependencies>
 
