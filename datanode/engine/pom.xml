@@ -5,6 +5,8 @@
   <artifactId>sluice-datanode-engine</artifactId>
   <name>Sluice datanode engine</name>
   <description>Sessions, statements, writes and privileges, independent of any client protocol.</description>
+  <!-- These tests hash passwords. -->
+  <properties><ut.compiler.tier>4</ut.compiler.tier></properties>
   <dependencies>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode-query</artifactId></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode-pipe</artifactId></dependency>

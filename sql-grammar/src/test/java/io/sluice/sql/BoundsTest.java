@@ -11,6 +11,7 @@ import io.sluice.sql.statement.Statement;
 import java.time.ZoneId;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Long, deep and hostile texts, on a thread with a small stack. Times are generous on purpose. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
+@Tag("slow")
 class BoundsTest {
   private static final int STACK_BYTES = 256 << 10;
 

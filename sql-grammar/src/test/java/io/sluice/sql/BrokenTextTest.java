@@ -10,9 +10,11 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Any text must either give a statement or the one checked exception with a message. */
+@Tag("slow")
 class BrokenTextTest {
   private static final ZoneId ZONE = ZoneId.of("Europe/Berlin");
   private static final Path GOLDEN = Path.of("src/test/resources/golden");

@@ -12,9 +12,11 @@ import java.lang.reflect.Proxy;
 import java.net.Socket;
 import java.time.Duration;
 import org.apache.thrift.TException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+@Tag("slow")
 class InternalServerTest {
   private static final int FIRST_PORT = 12_000;
   private static final int PORTS = 1_000;

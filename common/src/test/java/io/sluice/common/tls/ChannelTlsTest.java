@@ -35,6 +35,7 @@ import javax.net.ssl.SSLSession;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Channels on loopback, with either engine at either end: each refusal names the same cause. */
+@Tag("slow")
 class ChannelTlsTest {
   private static final String[] LOCAL = {"dns:localhost", "ip:127.0.0.1"};
   private static final String ENGINES =

@@ -16,10 +16,12 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Handshakes over sockets of this machine that go wrong, and what each end says. */
+@Tag("slow")
 class TlsFailureTest {
   private static final String[] LOCAL = {"dns:localhost", "ip:127.0.0.1"};
 

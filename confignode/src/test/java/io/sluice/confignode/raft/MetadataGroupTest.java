@@ -19,10 +19,12 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What keeps decisions from interleaving wrongly, at the log itself. */
+@Tag("slow")
 class MetadataGroupTest {
   private static final UUID CLUSTER = new UUID(1, 2);
 

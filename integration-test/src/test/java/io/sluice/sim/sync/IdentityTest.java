@@ -13,10 +13,12 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** Cases of copied, restored and recreated clusters, run on the simulation without other faults. */
+@Tag("slow")
 class IdentityTest {
   private static final Logger LOG = (Logger) LoggerFactory.getLogger("sync.receiver");
   private static Level before;

@@ -21,10 +21,12 @@ import java.util.TreeSet;
 import java.util.stream.LongStream;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("slow")
 public class MergingRegionReaderTest {
   public static final SealOptions TINY = new SealOptions(7, 64, 30, 200);
   private static final SeriesKey UNKNOWN = new SeriesKey("root.nowhere.d", "s0");

@@ -23,11 +23,13 @@ import java.util.stream.LongStream;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Summaries of random regions against the points that the model has. */
+@Tag("slow")
 class SummaryTest {
   @TempDir Path folder;
 

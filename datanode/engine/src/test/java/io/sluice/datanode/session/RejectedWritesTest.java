@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** Tests that the operator sees rejected writes in the metrics and in the log. */
+@Tag("slow")
 class RejectedWritesTest extends SessionFixture {
   private static final long NANOSECONDS = 1_700_000_000_000_000_000L;
 

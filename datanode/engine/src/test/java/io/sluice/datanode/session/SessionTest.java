@@ -16,9 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Drives the session API as a protocol adapter would. */
+@Tag("slow")
 class SessionTest extends SessionFixture {
   private static final String DEVICE = "root.db.d";
   private static final String INSERT = "INSERT INTO root.db.d(time, s) VALUES (9, 9)";

@@ -11,12 +11,14 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Fails with each of these bugs: only counts are compared, not hashes; a run continues across an
  * equal cut; the confirmation ignores local changes between its reads.
  */
+@Tag("slow")
 class RegionComparisonTest {
   private static final TimeRange SENT = new TimeRange(0, Long.MAX_VALUE);
 

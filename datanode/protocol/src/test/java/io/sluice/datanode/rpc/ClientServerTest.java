@@ -33,11 +33,13 @@ import org.apache.thrift.transport.TMemoryBuffer;
 import org.apache.thrift.transport.TTransportException;
 import org.apache.thrift.transport.layered.TFramedTransport;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What the port does with connections, frames and bytes, over real sockets. */
 @Timeout(180)
+@Tag("slow")
 class ClientServerTest {
   private static final int SYNC_MAGIC = 0xA75C0001;
   private static final int SMALL_FRAME = 4_096;

@@ -28,6 +28,7 @@ import org.apache.tsfile.write.schema.MeasurementSchema;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ import org.slf4j.LoggerFactory;
 
 /** The published client library against a port with TLS. */
 @Timeout(180)
+@Tag("slow")
 class ClientTlsTest {
   private static final String[] LOCAL = {"dns:localhost", "ip:127.0.0.1"};
   private static final int TLS_HANDSHAKE = 0x16;

@@ -31,6 +31,7 @@ import org.apache.thrift.meta_data.ListMetaData;
 import org.apache.thrift.meta_data.MapMetaData;
 import org.apache.thrift.meta_data.StructMetaData;
 import org.apache.thrift.protocol.TType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * with an exception, and the connection stays usable. The two that must close it are left out.
  */
 @Timeout(600)
+@Tag("slow")
 class EveryCallTest {
   private static final Set<String> CLOSING = Set.of("sendFile", "sendPipeData");
   private static final long SEED = 20_220_330;

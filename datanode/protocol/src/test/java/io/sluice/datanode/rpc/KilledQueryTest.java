@@ -16,11 +16,13 @@ import org.apache.iotdb.service.rpc.thrift.TSExecuteStatementResp;
 import org.apache.iotdb.service.rpc.thrift.TSFetchResultsReq;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What one client has open, another sees and ends. */
 @Timeout(180)
+@Tag("slow")
 class KilledQueryTest {
   private final FakeCluster cluster = new FakeCluster();
   private final StatementExecutor executor = cluster.executor();

@@ -15,11 +15,13 @@ import org.apache.iotdb.service.rpc.thrift.TSInsertRecordReq;
 import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Single rows that are not on disk yet. */
 @Timeout(60)
+@Tag("slow")
 class RowsUnderWayTest {
   private static final int WORKERS = 2;
   private static final int CLIENTS = 3 * WORKERS;

@@ -11,12 +11,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Fails with each of these bugs: a writer that was forgotten taken for a new one; a number below
  * the floor taken for new.
  */
+@Tag("slow")
 class AppliedWritesTest {
   private static final UUID WRITER = WriteId.newWriter();
 

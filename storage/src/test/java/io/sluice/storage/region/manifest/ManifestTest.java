@@ -36,9 +36,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.apache.tsfile.enums.TSDataType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class ManifestTest {
   private static final UUID CLUSTER = new UUID(1, 1);
   private static final UUID REGION = new UUID(2, 2);

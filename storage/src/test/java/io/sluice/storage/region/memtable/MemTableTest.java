@@ -18,8 +18,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class MemTableTest {
   private static final SeriesInfo SERIES = Writes.series("root.d", "s", TSDataType.INT64);
 

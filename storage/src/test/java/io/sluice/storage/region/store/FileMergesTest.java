@@ -45,12 +45,14 @@ import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Merges on a region's store with real files. Fails if files are deleted while they are read. */
+@Tag("slow")
 class FileMergesTest {
   private static final UUID CLUSTER = new UUID(1, 1);
   private static final UUID REGION = new UUID(2, 2);

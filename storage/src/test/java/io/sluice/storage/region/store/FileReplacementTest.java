@@ -33,12 +33,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two replicas apply one log and merge at their own pace; files of one replace the other's. */
+@Tag("slow")
 class FileReplacementTest {
   private static final UUID CLUSTER = new UUID(1, 1);
   private static final UUID REGION = new UUID(2, 2);

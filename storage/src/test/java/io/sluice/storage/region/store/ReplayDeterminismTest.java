@@ -33,9 +33,11 @@ import java.util.UUID;
 import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The same log gives the same region, with or without crashes on the way. */
+@Tag("slow")
 class ReplayDeterminismTest {
   private static final UUID CLUSTER = new UUID(1, 1);
   private static final UUID REGION = new UUID(2, 2);
