@@ -28,6 +28,7 @@ class LayersTest {
   private static final JavaClasses SLUICE =
       new ClassFileImporter()
           .withImportOption(new ImportOption.DoNotIncludeTests())
+          .withImportOption(location -> !location.contains("-tests.jar"))
           .importPackages("io.sluice");
 
   /** Fails also if one of our own packages is empty, so that a move cannot disable a rule. */
