@@ -23,6 +23,7 @@ import io.sluice.confignode.raft.MetadataGroup;
 import io.sluice.confignode.raft.NotLeadingException;
 import io.sluice.confignode.raft.UnknownOutcomeException;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -65,6 +66,8 @@ public final class LeaderTasks implements AutoCloseable {
 
   /** For which a statement waits until a new leader has asked every DataNode once. */
   private static final long FIRST_ROUND_MS_MAX = 3_000;
+
+  private static final long RUNNING_POLL_MS = 50;
 
   /** For which a new ConfigNode may take to catch up, and for which the lead may take to move. */
   private static final long CHANGE_MEMBER_MS_MAX = 30_000;
@@ -225,6 +228,21 @@ public final class LeaderTasks implements AutoCloseable {
 
   public NodeHealth health() {
     return health;
+  }
+
+  /**
+   * Returns the DataNodes that can take new regions. Waits briefly if there is none, because a node
+   * serves clients before it has answered its first heartbeat.
+   */
+  public List<Integer> awaitRunningDataNodes() throws InterruptedException {
+    awaitFirstRound();
+    for (long waitedMs = 0; ; waitedMs += RUNNING_POLL_MS) {
+      List<Integer> running = health.running(group.image().nodes().stayingDataNodes());
+      if (!running.isEmpty() || waitedMs >= FIRST_ROUND_MS_MAX) {
+        return running;
+      }
+      TimeUnit.MILLISECONDS.sleep(RUNNING_POLL_MS);
+    }
   }
 
   public DuplicateNodeCheck duplicateNodeCheck() {

@@ -148,8 +148,7 @@ public final class ConfigNodeHandler extends RightsCalls {
   public Status createDatabase(CreateDatabaseReq req) {
     return leading.answer(
         leader -> {
-          leader.awaitFirstRound();
-          List<Integer> nodes = leader.health().running(group.image().nodes().stayingDataNodes());
+          List<Integer> nodes = leader.awaitRunningDataNodes();
           int factor =
               req.isSetDataReplicationFactor()
                   ? req.getDataReplicationFactor()
