@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +32,9 @@ public final class FileRepair {
   private final PeerReplicas peers;
   private final CorruptFileRegister corrupt;
   private final Consumer<Path> removed;
+
+  /** The node from which the last file was repaired; -1 for none. */
+  private int lastSource = -1;
 
   /**
    * @param removed told of the corrupt file once it is no more
@@ -65,9 +69,10 @@ public final class FileRepair {
     }
     List<String> refusals = new ArrayList<>();
     int without = 0;
-    for (int node : others) {
+    for (int node : lastSourceFirst(others)) {
       try {
         if (from(node, store, file)) {
+          lastSource = node;
           return new Outcome(node, null, false);
         }
         refusals.add("DataNode " + node + ": its files do not reach so far yet");
@@ -83,6 +88,11 @@ public final class FileRepair {
       }
     }
     return new Outcome(0, String.join("; ", refusals), without == others.size());
+  }
+
+  /** A node that is down costs a long timeout, which must not recur for every file. */
+  private List<Integer> lastSourceFirst(List<Integer> nodes) {
+    return nodes.stream().sorted(Comparator.comparing(node -> node != lastSource)).toList();
   }
 
   private boolean from(int node, RegionStore store, SealedFile file) throws IOException {
