@@ -54,7 +54,7 @@ class VerifyPipeIT {
       sender.run(
           "CREATE PIPESINK s AS IoTDB (ip='127.0.0.1',port=" + cloud.clientPort(0) + ")",
           "CREATE PIPE p TO s");
-      assertThat(sender.refusal("VERIFY PIPE p")).contains("PIPE [p] is STOP");
+      assertThat(sender.refusal("VERIFY PIPE p")).contains("because its status is STOP");
       sender.run("START PIPE p");
       await()
           .atMost(ARRIVED_WITHIN)
