@@ -22,8 +22,10 @@ import java.util.Date;
 import java.util.Random;
 import java.util.Timer;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class LayersTest {
   private static final JavaClasses SLUICE =
       new ClassFileImporter()

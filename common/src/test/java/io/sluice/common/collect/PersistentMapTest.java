@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class PersistentMapTest {
   private record Version(PersistentMap<Integer, Integer> map, TreeMap<Integer, Integer> model) {}
 

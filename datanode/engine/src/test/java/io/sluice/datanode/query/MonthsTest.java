@@ -12,10 +12,12 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.Random;
 import java.util.StringJoiner;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Months, which regions summarize, are the same when all points are read for an expression. */
+@Tag("slow")
 class MonthsTest {
   private static final int POINTS = 4_000;
   private static final LocalDate FIRST = LocalDate.of(2023, 12, 20);

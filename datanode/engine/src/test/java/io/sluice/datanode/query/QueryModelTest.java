@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
  * has no blocks, columns or operators. A failure names its seed: {@code -Dquery.seed=n} runs it
  * alone.
  */
+@Tag("slow")
 class QueryModelTest {
   private static final int SEEDS = 6;
   private static final int QUERIES = 40;

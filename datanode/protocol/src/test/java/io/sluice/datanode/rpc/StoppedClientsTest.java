@@ -24,11 +24,13 @@ import org.apache.thrift.transport.TTransportException;
 import org.apache.thrift.transport.layered.TFramedTransport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What a client holds when its call fails badly, or when it stops; the test owns the clock. */
 @Timeout(180)
+@Tag("slow")
 class StoppedClientsTest {
   private static final long QUERY_IDLE_MS = 600_000;
 
