@@ -21,8 +21,11 @@ public record Opening(int lowestVersion, int highestVersion) {
   /** The highest version that 0.1.0 and 0.2.0 support, which every later release must keep. */
   public static final int VERSION_MIN = 3;
 
+  /** The version that 0.3.0 added. Its frames must not be sent if an older one was negotiated. */
+  public static final int VERSION_4 = 4;
+
   /** The highest version that this build supports. */
-  public static final int VERSION = 3;
+  public static final int VERSION = VERSION_4;
 
   public static final Opening OURS = new Opening(VERSION_MIN, VERSION);
 

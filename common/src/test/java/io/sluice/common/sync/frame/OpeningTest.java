@@ -15,6 +15,11 @@ class OpeningTest {
   }
 
   @Test
+  void twoNodesOfThisBuildUseVersion4() {
+    assertThat(Opening.OURS.negotiate(Opening.OURS)).hasValue(4);
+  }
+
+  @Test
   void aLaterVersionIsUsedOnlyIfBothEndsSupportIt() {
     Opening later = new Opening(3, 4);
     assertThat(later.negotiate(new Opening(3, 5))).hasValue(4);

@@ -56,6 +56,9 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
   private ReceiverSession session;
   private ReadTurn turn;
 
+  /** The negotiated protocol version, which is set before the session exists. */
+  private int version;
+
   private ScheduledFuture<?> ticks;
   private ScheduledFuture<?> deadline;
   private boolean admitted;
@@ -165,14 +168,15 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
       return;
     }
     admitted = true;
-    OptionalInt version = Opening.OURS.negotiate(opening);
-    if (version.isEmpty()) {
+    OptionalInt negotiated = Opening.OURS.negotiate(opening);
+    if (negotiated.isEmpty()) {
       refuse(
           Refusal.VERSION,
           "no common sync protocol version: the sender supports %s and the receiver %s. Upgrade the older cluster."
               .formatted(opening.versions(), Opening.OURS.versions()));
       return;
     }
+    version = negotiated.getAsInt();
     lane = new SerialTasks(host.workers(), host.tasksEnded());
     session = new ReceiverSession(host, lane, this, sender, admission.subject(channel));
     turn = new ReadTurn(lane, channel.alloc(), session::content, this::workedOff);
@@ -180,7 +184,7 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
         channel
             .eventLoop()
             .scheduleWithFixedDelay(this::tick, TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
-    send(new Frame.Greeting(version.getAsInt(), host.cluster().clusterId()));
+    send(new Frame.Greeting(version, host.cluster().clusterId()));
   }
 
   private void tick() {
@@ -285,6 +289,11 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
   private void refuse(Refusal code, String text) {
     LOG.info("refused {}: {} ({})", channel.remoteAddress(), text, code);
     sendAndClose(new Frame.Refused(code, text));
+  }
+
+  @Override
+  public int version() {
+    return version;
   }
 
   @Override

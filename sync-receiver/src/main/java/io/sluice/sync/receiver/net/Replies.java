@@ -4,6 +4,9 @@ import io.sluice.common.sync.frame.Frame;
 
 /** The way back to one sender. Thread-safe. */
 interface Replies {
+  /** Returns the protocol version that was negotiated with the sender. */
+  int version();
+
   void send(Frame.FromReceiver frame);
 
   /** Sends {@code last}, then closes the connection. */

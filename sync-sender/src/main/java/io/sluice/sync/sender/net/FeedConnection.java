@@ -33,6 +33,7 @@ final class FeedConnection {
 
   private boolean closed;
   private boolean lost;
+  private volatile int version;
 
   FeedConnection(Consumer<FeedEvent> events) {
     this.events = events;
@@ -85,6 +86,11 @@ final class FeedConnection {
     return channel;
   }
 
+  /** Returns the negotiated protocol version, or 0 before the GREETING. Any thread. */
+  int version() {
+    return version;
+  }
+
   void send(Frame.FromSender frame) {
     // A failed write closes the channel, and its end is told once all that came has been read.
     channel.writeAndFlush(frame, channel.voidPromise());
@@ -128,6 +134,9 @@ final class FeedConnection {
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
       if (!closed && message instanceof Frame.FromReceiver frame) {
+        if (frame instanceof Frame.Greeting greeting) {
+          version = greeting.version();
+        }
         events.accept(new FeedEvent.Received(frame));
         return;
       }
