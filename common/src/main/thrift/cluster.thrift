@@ -208,6 +208,15 @@ struct PipeSinkInfo {
   10: optional string trustStore
 }
 
+/** What a pipe sends, apart from its start time. Requires feature level 3. */
+struct PipeScopeInfo {
+  1: required list<string> patterns
+  2: required i64 lastTimeMs // inclusive
+  /** The nodes that are inserted after root. */
+  3: required list<string> prefixNodes
+  4: required bool syncProperties
+}
+
 struct PipeInfo {
   1: required string name
   /** Counter in the ConfigNode's image: a re-created pipe has a higher one. */
@@ -224,6 +233,8 @@ struct PipeInfo {
    * on a pipe it does not have only if this is higher than its table's version: anything else is late.
    */
   8: optional i64 changedAt
+  /** Absent: all series, no end time, no prefix, no properties. */
+  9: optional PipeScopeInfo scope
 }
 
 /** The whole table; version rises with every change of any pipe. A lower version than the one held is ignored. */
@@ -411,6 +422,7 @@ struct CreatePipeReq {
   2: required string sink
   3: required i64 startTimeMs
   4: required bool syncDeletions
+  5: optional PipeScopeInfo scope
 }
 struct PipeSinksResp {
   1: required Status status

@@ -2,6 +2,7 @@ package io.sluice.failover;
 
 import io.sluice.common.config.HostPort;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.PipeScope;
 import io.sluice.confignode.core.command.Command;
 import io.sluice.confignode.core.command.NodeCommand;
 import io.sluice.confignode.core.command.PipeCommand;
@@ -83,7 +84,7 @@ final class Steps {
 
   static PipeRequest statement(Operation operation, String pipe) {
     return switch (operation) {
-      case CREATE -> new PipeRequest.Create(pipe, "s", 0, false);
+      case CREATE -> new PipeRequest.Create(pipe, "s", PipeScope.from(0), false);
       case START -> new PipeRequest.Start(pipe);
       case STOP -> new PipeRequest.Stop(pipe);
       case DROP -> new PipeRequest.Drop(pipe);

@@ -1,5 +1,6 @@
 package io.sluice.sim;
 
+import io.sluice.common.sync.PipeScope;
 import io.sluice.confignode.core.command.PipeRequest;
 import io.sluice.confignode.core.metadata.Pipe;
 import java.util.List;
@@ -52,14 +53,14 @@ final class PipeHistory {
     Optional<Pipe> pipe = cluster.image().pipes().pipe(name);
     int choice = world.random.nextInt(10);
     if (choice < 8 && pipe.isEmpty()) {
-      return new PipeRequest.Create(name, "s", 0, false);
+      return new PipeRequest.Create(name, "s", PipeScope.from(0), false);
     } else if (choice < 5) {
       return pipe.orElseThrow().status() == Pipe.Status.RUNNING
           ? new PipeRequest.Stop(name)
           : new PipeRequest.Start(name);
     }
     return switch (choice) {
-      case 5 -> new PipeRequest.Create(name, "s", 0, false);
+      case 5 -> new PipeRequest.Create(name, "s", PipeScope.from(0), false);
       case 6 -> new PipeRequest.Start(name);
       case 7 -> new PipeRequest.Stop(name);
       default -> new PipeRequest.Drop(name);

@@ -2,6 +2,7 @@ package io.sluice.tools.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.sync.PipeScope;
 import io.sluice.sync.sender.port.ReadyRange;
 import io.sluice.sync.sender.port.Wanted;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ class EdgeRegionTest {
       rows.write(file, "root.a.d", number);
       region.add(file, rows.rows());
     }
-    Wanted wanted = new Wanted(1, 0, false, UUID.randomUUID());
+    Wanted wanted = new Wanted(1, PipeScope.from(0), false, UUID.randomUUID());
     long lastTimeMs = Long.MIN_VALUE;
     for (long index = 0; index < region.logEnd(); ) {
       ReadyRange next = region.openNextAfter(index, wanted).orElseThrow();

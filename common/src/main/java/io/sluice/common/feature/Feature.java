@@ -12,7 +12,8 @@ public enum Feature {
   SERIES_PROPERTIES(2, "aliases, tags, attributes and LOSS settings of time series"),
   LARGE_ENTRIES(2, "writes that exceed one log entry (very large rows, tablets or series lists)"),
   WRITE_DEDUPLICATION(2, "deduplication of retried writes"),
-  DROP_OLDEST(2, "sync_backlog_policy=drop_oldest");
+  DROP_OLDEST(2, "sync_backlog_policy=drop_oldest"),
+  PIPE_SCOPES(3, "pipes with a selection, a prefix or SyncProperties");
 
   private final int level;
   private final String description;

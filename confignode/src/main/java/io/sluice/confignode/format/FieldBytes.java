@@ -123,29 +123,6 @@ final class FieldBytes {
         inSharedLog ? in.readInt() : Region.OWN_LOG);
   }
 
-  static void write(DataOutput out, Pipe pipe) throws IOException {
-    out.writeLong(pipe.number());
-    writeText(out, pipe.name());
-    writeText(out, pipe.sink());
-    out.writeLong(pipe.createdAtMs());
-    out.writeLong(pipe.startTimeMs());
-    out.writeBoolean(pipe.syncDeletions());
-    out.writeByte(pipe.status().code());
-    out.writeLong(pipe.changedAt());
-  }
-
-  static Pipe readPipe(DataInput in) throws IOException {
-    return new Pipe(
-        in.readLong(),
-        readText(in),
-        readText(in),
-        in.readLong(),
-        in.readLong(),
-        in.readBoolean(),
-        readCode(in, Pipe.Status.values(), Pipe.Status::code),
-        in.readLong());
-  }
-
   static void write(DataOutput out, PipeProcedure procedure) throws IOException {
     out.writeLong(procedure.id());
     out.writeByte(procedure.operation().code());

@@ -21,7 +21,6 @@ final class RecordPayload {
   private static final int REGION_GONE = 7;
   static final int PIPE_SINK_SET = 8;
   private static final int PIPE_SINK_GONE = 9;
-  private static final int PIPE_SET = 10;
   private static final int PIPE_GONE = 11;
   private static final int PROCEDURE_SET = 12;
   private static final int PROCEDURE_GONE = 13;
@@ -56,8 +55,8 @@ final class RecordPayload {
       return SinkPayload.type(set.sink());
     } else if (record instanceof MetadataRecord.PipeSinkGone) {
       return PIPE_SINK_GONE;
-    } else if (record instanceof MetadataRecord.PipeSet) {
-      return PIPE_SET;
+    } else if (record instanceof MetadataRecord.PipeSet set) {
+      return PipePayload.type(set.pipe());
     } else if (record instanceof MetadataRecord.PipeGone) {
       return PIPE_GONE;
     } else if (record instanceof MetadataRecord.ProcedureSet) {
@@ -145,7 +144,7 @@ final class RecordPayload {
     } else if (record instanceof MetadataRecord.PipeSinkGone gone) {
       FieldBytes.writeText(out, gone.name());
     } else if (record instanceof MetadataRecord.PipeSet set) {
-      FieldBytes.write(out, set.pipe());
+      PipePayload.write(out, set.pipe());
     } else if (record instanceof MetadataRecord.PipeGone gone) {
       out.writeLong(gone.number());
       out.writeLong(gone.atVersion());
@@ -249,7 +248,8 @@ final class RecordPayload {
           SinkPayload.PIPE_SINK_WITH_TLS_SET ->
           new MetadataRecord.PipeSinkSet(SinkPayload.read(in, type));
       case PIPE_SINK_GONE -> new MetadataRecord.PipeSinkGone(FieldBytes.readText(in));
-      case PIPE_SET -> new MetadataRecord.PipeSet(FieldBytes.readPipe(in));
+      case PipePayload.PIPE_SET, PipePayload.PIPE_WITH_SCOPE_SET ->
+          new MetadataRecord.PipeSet(PipePayload.read(in, type));
       case PIPE_GONE -> new MetadataRecord.PipeGone(in.readLong(), in.readLong());
       case PROCEDURE_SET -> new MetadataRecord.ProcedureSet(FieldBytes.readProcedure(in));
       case PROCEDURE_GONE -> new MetadataRecord.ProcedureGone(in.readLong());

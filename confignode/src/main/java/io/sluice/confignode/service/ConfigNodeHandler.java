@@ -3,6 +3,7 @@ package io.sluice.confignode.service;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.node.NodeConfiguration;
+import io.sluice.common.pipe.PipeScopeConverter;
 import io.sluice.common.rpc.CatalogResp;
 import io.sluice.common.rpc.ClusterStateResp;
 import io.sluice.common.rpc.ContinuousQueriesResp;
@@ -338,7 +339,7 @@ public final class ConfigNodeHandler extends RightsCalls {
   public Status createPipe(CreatePipeReq req) {
     return pipeStatement(
         new PipeRequest.Create(
-            req.getName(), req.getSink(), req.getStartTimeMs(), req.isSyncDeletions()));
+            req.getName(), req.getSink(), PipeScopeConverter.of(req), req.isSyncDeletions()));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.sluice.confignode.thrift;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.pipe.PipeScopeConverter;
 import io.sluice.common.rpc.ConfigNodeLocation;
 import io.sluice.common.rpc.DataNodeLocation;
 import io.sluice.common.rpc.Endpoint;
@@ -100,10 +101,11 @@ public final class ImageConverter {
             pipe.number(),
             SinkConverter.ofPipe(image.pipes().sinks().get(pipe.sink())),
             pipe.createdAtMs(),
-            pipe.startTimeMs(),
+            pipe.scope().startTimeMs(),
             pipe.syncDeletions(),
             status);
     info.setChangedAt(pipe.changedAt());
+    info.setScope(PipeScopeConverter.toWire(pipe.scope()));
     return info;
   }
 

@@ -8,6 +8,7 @@ import io.sluice.common.rpc.PipeHealth;
 import io.sluice.common.rpc.PipeReport;
 import io.sluice.common.rpc.ReplicaState;
 import io.sluice.common.rpc.Status;
+import io.sluice.common.sync.PipeScope;
 import io.sluice.confignode.core.command.DatabaseCommand;
 import io.sluice.confignode.core.command.Images;
 import io.sluice.confignode.core.metadata.ClusterImage;
@@ -73,7 +74,9 @@ class PipeHealthCheckTest {
 
   private PipeReport said(Pipe.Status status) {
     return check.of(
-        image, image.databases().logs(), new Pipe(PIPE, "p", "s", 0, 0, false, status, 1));
+        image,
+        image.databases().logs(),
+        new Pipe(PIPE, "p", "s", 0, PipeScope.from(0), false, status, 1));
   }
 
   private PipeReport said() {

@@ -11,6 +11,7 @@ import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.rights.Grants;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.sync.Compression;
+import io.sluice.common.sync.PipeScope;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.core.metadata.ContinuousQuery;
@@ -78,7 +79,14 @@ class RecordBytesTest {
           new MetadataRecord.PipeSinkGone("old"),
           new MetadataRecord.PipeSet(
               new Pipe(
-                  3, "p", "demo", 1_700_000_000_004L, -5, true, Pipe.Status.RUNNING, 1L << 40)),
+                  3,
+                  "p",
+                  "demo",
+                  1_700_000_000_004L,
+                  PipeScope.from(-5),
+                  true,
+                  Pipe.Status.RUNNING,
+                  1L << 40)),
           new MetadataRecord.PipeGone(2, 9),
           new MetadataRecord.ProcedureSet(
               new PipeProcedure(

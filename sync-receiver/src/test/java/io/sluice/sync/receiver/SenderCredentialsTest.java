@@ -10,6 +10,7 @@ import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.credential.Verifier;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.EpochHistory;
+import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
@@ -118,7 +119,7 @@ class SenderCredentialsTest {
         "127.0.0.1",
         server.port(),
         1_000,
-        0,
+        PipeScope.from(0),
         false,
         new SinkTerms(credentials, Compression.NONE, 0));
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.config.SettingsException;
 import io.sluice.common.sync.Compression;
+import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.tls.StoreFile;
@@ -95,7 +96,7 @@ class SenderTlsTest {
             "127.0.0.1",
             server.port(),
             1_000,
-            0,
+            PipeScope.from(0),
             false,
             new SinkTerms(null, Compression.NONE, 0, trustStore)));
   }
@@ -145,7 +146,7 @@ class SenderTlsTest {
             "127.0.0.1",
             server.port(),
             1_000,
-            0,
+            PipeScope.from(0),
             false,
             new SinkTerms(null, compression, 0, Optional.of(""))));
     rows = 40_000;

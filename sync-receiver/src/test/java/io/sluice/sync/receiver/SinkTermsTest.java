@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.sync.Compression;
+import io.sluice.common.sync.PipeScope;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.receiver.port.FakeTargetCluster;
 import io.sluice.sync.sender.SyncSender;
@@ -63,7 +64,7 @@ class SinkTermsTest {
 
   private static PipeSpec pipe(int port, Compression compression, long bytesPerSecondMax) {
     SinkTerms terms = new SinkTerms(null, compression, bytesPerSecondMax);
-    return new PipeSpec("p", 1, "127.0.0.1", port, 1_000, 0, false, terms);
+    return new PipeSpec("p", 1, "127.0.0.1", port, 1_000, PipeScope.from(0), false, terms);
   }
 
   private FakeSourceRegion filled(int points) {

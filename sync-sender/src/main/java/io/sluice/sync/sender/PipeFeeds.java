@@ -141,6 +141,12 @@ final class PipeFeeds {
     return feed != null
         ? feed.shipped()
         : new Shipped(
-            spec.number(), spec.name(), 0, 0, spec.syncDeletions(), spec.startTimeMs(), null);
+            spec.number(),
+            spec.name(),
+            0,
+            0,
+            spec.syncDeletions(),
+            spec.scope().startTimeMs(),
+            null);
   }
 }

@@ -1,5 +1,6 @@
 package io.sluice.confignode.core.command;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusException;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.MetadataRecord;
@@ -9,6 +10,7 @@ import io.sluice.confignode.core.metadata.PipeProcedure.Operation;
 import io.sluice.confignode.core.metadata.PipeProcedure.Step;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 
 /**
@@ -21,6 +23,11 @@ public sealed interface PipeCommand extends Command {
     @Override
     public List<MetadataRecord> decide(ClusterImage image, long nowMs) throws StatusException {
       return request.begin(image, targets, nowMs);
+    }
+
+    @Override
+    public Optional<Feature> requiredFeature() {
+      return request.requiredFeature();
     }
   }
 

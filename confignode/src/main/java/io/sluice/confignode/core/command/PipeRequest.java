@@ -1,7 +1,9 @@
 package io.sluice.confignode.core.command;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.PipeScope;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.Pipe;
@@ -9,6 +11,7 @@ import io.sluice.confignode.core.metadata.PipeProcedure;
 import io.sluice.confignode.core.metadata.PipeProcedure.Operation;
 import io.sluice.confignode.core.metadata.PipeProcedure.Step;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -18,14 +21,24 @@ public sealed interface PipeRequest {
 
   Operation operation();
 
+  /** Returns the feature that every node must support before this request may begin. */
+  default Optional<Feature> requiredFeature() {
+    return Optional.empty();
+  }
+
   /**
    * @param targets DataNodes that have to be told
    */
   List<MetadataRecord> begin(ClusterImage image, SortedSet<Integer> targets, long nowMs)
       throws StatusException;
 
-  record Create(String pipe, String sink, long startTimeMs, boolean syncDeletions)
+  record Create(String pipe, String sink, PipeScope scope, boolean syncDeletions)
       implements PipeRequest {
+    @Override
+    public Optional<Feature> requiredFeature() {
+      return scope.isStartTimeOnly() ? Optional.empty() : Optional.of(Feature.PIPE_SCOPES);
+    }
+
     @Override
     public Operation operation() {
       return Operation.CREATE;
@@ -50,7 +63,7 @@ public sealed interface PipeRequest {
               pipe,
               sink,
               nowMs,
-              startTimeMs,
+              scope,
               syncDeletions,
               Pipe.Status.STOP,
               image.pipes().version() + 1);

@@ -1,10 +1,12 @@
 package io.sluice.confignode.core.metadata;
 
+import io.sluice.common.sync.PipeScope;
+
 /**
  * One pipe.
  *
  * @param number never used twice: a re-created pipe has a higher one
- * @param startTimeMs points before this time are not sent
+ * @param scope what the pipe sends
  * @param changedAt version of the pipe table at which this pipe last changed: what a DataNode
  *     compares to tell a late message from a new one
  */
@@ -13,7 +15,7 @@ public record Pipe(
     String name,
     String sink,
     long createdAtMs,
-    long startTimeMs,
+    PipeScope scope,
     boolean syncDeletions,
     Status status,
     long changedAt) {
@@ -36,7 +38,6 @@ public record Pipe(
   }
 
   public Pipe with(Status newStatus, long atVersion) {
-    return new Pipe(
-        number, name, sink, createdAtMs, startTimeMs, syncDeletions, newStatus, atVersion);
+    return new Pipe(number, name, sink, createdAtMs, scope, syncDeletions, newStatus, atVersion);
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.sluice.common.config.HostPort;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.PipeScope;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.DataNodeMember;
 import io.sluice.confignode.core.metadata.Identity;
@@ -18,7 +19,8 @@ import org.junit.jupiter.api.Test;
 class CheckedRegistrationTest {
   private static final DataNodeMember NODE =
       new DataNodeMember(1, new HostPort("h", 1), new HostPort("h", 2), new HostPort("h", 3));
-  private static final Pipe PIPE = new Pipe(1, "p", "s", 0, 0, false, Pipe.Status.RUNNING, 4);
+  private static final Pipe PIPE =
+      new Pipe(1, "p", "s", 0, PipeScope.from(0), false, Pipe.Status.RUNNING, 4);
   private static final ClusterImage IMAGE =
       ClusterImage.EMPTY.replay(
           List.of(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.PipeScope;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.core.metadata.ContinuousQuery;
@@ -228,7 +229,7 @@ class ImageSimulationTest {
                       Optional.empty()));
       case 7 ->
           new PipeCommand.Begin(
-              new PipeRequest.Create(name, sink, random.nextLong(), true), targets);
+              new PipeRequest.Create(name, sink, PipeScope.from(random.nextLong()), true), targets);
       case 8 -> new PipeCommand.Begin(new PipeRequest.Start(name), targets);
       case 9 -> new PipeCommand.Begin(new PipeRequest.Stop(name), targets);
       case 10 -> new PipeCommand.Begin(new PipeRequest.Drop(name), targets);

@@ -4,6 +4,7 @@ import io.sluice.common.config.HostPort;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.credential.Verifier;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.PipeScope;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.core.metadata.DataNodeMember;
@@ -73,7 +74,8 @@ public final class Images {
   }
 
   public static PipeCommand.Begin create(String name, String sink) {
-    return new PipeCommand.Begin(new PipeRequest.Create(name, sink, 0, false), ids(1, 2));
+    return new PipeCommand.Begin(
+        new PipeRequest.Create(name, sink, PipeScope.from(0), false), ids(1, 2));
   }
 
   public static DatabaseCommand.CreateDatabase database(String name, Integer... nodes) {

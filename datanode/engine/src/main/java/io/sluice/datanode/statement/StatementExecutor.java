@@ -156,7 +156,8 @@ public final class StatementExecutor {
             ports.configNode(), ports.configuration(), options.version(), functions);
     this.pipeSinks = new PipeSinkStatements(ports.configNode(), ports.regions()::features);
     PipeRegions sent = new PipeRegions(ports.configNode(), ports.regions(), ports.received());
-    this.pipes = new PipeStatements(ports.configNode(), ports.received(), sent);
+    this.pipes =
+        new PipeStatements(ports.configNode(), ports.received(), sent, ports.regions()::features);
     this.tasks =
         new TaskStatements(
             ports.tasks(),

@@ -183,13 +183,14 @@ public final class FakePipesConfigNode extends FakeConfigNode {
       if (sink.getName().equals(req.getSink())) {
         pipes.add(
             new PipeInfo(
-                req.getName(),
-                pipes.size() + 1,
-                sink,
-                FakeCluster.NOW_MS + pipes.size(),
-                req.getStartTimeMs(),
-                req.isSyncDeletions(),
-                PipeStatus.STOP));
+                    req.getName(),
+                    pipes.size() + 1,
+                    sink,
+                    FakeCluster.NOW_MS + pipes.size(),
+                    req.getStartTimeMs(),
+                    req.isSyncDeletions(),
+                    PipeStatus.STOP)
+                .setScope(req.getScope()));
         return OK;
       }
     }

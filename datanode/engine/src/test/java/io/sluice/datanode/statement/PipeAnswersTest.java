@@ -329,4 +329,14 @@ class PipeAnswersTest extends ExecutedStatements {
         .doesNotContain("password")
         .doesNotContain("secret");
   }
+
+  @Test
+  void aScopeIsRejectedBeforeAnOlderConfigNodeCanDropIt() throws StatusException {
+    cluster.features = new ClusterFeatures(FeatureLevels.OF_0_2_0, List.of());
+    String rejection = "300: " + cluster.features.rejection(Feature.PIPE_SCOPES);
+    run("CREATE PIPESINK cloud AS IoTDB");
+    refused("CREATE PIPE p TO cloud WITH prefix='root.site17'", rejection);
+    refused("CREATE PIPE p TO cloud WITH SyncProperties=true", rejection);
+    run("CREATE PIPE p TO cloud WITH SyncProperties=false");
+  }
 }

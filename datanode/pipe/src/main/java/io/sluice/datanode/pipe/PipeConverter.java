@@ -2,6 +2,7 @@ package io.sluice.datanode.pipe;
 
 import io.sluice.common.credential.PasswordKey;
 import io.sluice.common.credential.SecretBytes;
+import io.sluice.common.pipe.PipeScopeConverter;
 import io.sluice.common.rpc.PipeInfo;
 import io.sluice.common.rpc.PipeOperation;
 import io.sluice.common.rpc.PipeSinkInfo;
@@ -54,7 +55,7 @@ public final class PipeConverter {
         sink.getHost(),
         sink.getPort(),
         pipe.getCreatedAtMs(),
-        pipe.getStartTimeMs(),
+        PipeScopeConverter.of(pipe),
         pipe.isSyncDeletions(),
         terms(sink));
   }

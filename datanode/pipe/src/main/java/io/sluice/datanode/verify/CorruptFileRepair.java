@@ -49,7 +49,7 @@ public final class CorruptFileRepair {
         receivers.reach(
             pipe.number(), region.id(), database, () -> progress.receivers(region.id()))) {
       for (CorruptFile file : receiver.corrupt()) {
-        long firstTimeMs = verifier.firstTimeMs(pipe.startTimeMs(), database);
+        long firstTimeMs = verifier.firstTimeMs(pipe.scope().startTimeMs(), database);
         Repaired repaired =
             firstTimeMs > file.times().last()
                 ? receiver.repair(file, null, firstTimeMs)

@@ -69,7 +69,8 @@ public final class PipeVerifier {
    */
   public RegionReport verify(VerifiedPipe pipe, RegionAccess region, String database)
       throws StatusException {
-    return within(new TimeRange(pipe.startTimeMs(), Long.MAX_VALUE), pipe, region, database);
+    return within(
+        new TimeRange(pipe.scope().startTimeMs(), Long.MAX_VALUE), pipe, region, database);
   }
 
   Progress progress(Progress.Feeds feeds) {
@@ -110,7 +111,8 @@ public final class PipeVerifier {
             pipe.number(), region.id(), database, () -> progress.receivers(region.id()))) {
       while (compared < parts.size()) {
         long confirmAtMs = clock.nowMs() + CONFIRM_EVERY_MS;
-        long firstTimeMs = Math.max(times.first(), firstTimeMs(pipe.startTimeMs(), database));
+        long firstTimeMs =
+            Math.max(times.first(), firstTimeMs(pipe.scope().startTimeMs(), database));
         if (firstTimeMs > times.last()) {
           break; // everything has expired
         }

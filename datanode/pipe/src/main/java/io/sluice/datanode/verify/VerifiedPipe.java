@@ -1,13 +1,13 @@
 package io.sluice.datanode.verify;
 
+import io.sluice.common.sync.PipeScope;
 import io.sluice.datanode.task.TaskProgress;
 
 /**
  * The pipe whose source and receiver are compared.
  *
- * @param startTimeMs points before it are not sent
+ * @param scope what the pipe sends
  * @param feeds progress of the pipe
  * @param task is told the progress of the comparison
  */
-public record VerifiedPipe(
-    long number, long startTimeMs, Progress.Feeds feeds, TaskProgress task) {}
+public record VerifiedPipe(long number, PipeScope scope, Progress.Feeds feeds, TaskProgress task) {}

@@ -10,6 +10,7 @@ import io.sluice.common.rpc.PipeOperation;
 import io.sluice.common.rpc.PipeSinkInfo;
 import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.PipeScope;
 import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.datanode.verify.Progress;
@@ -112,7 +113,7 @@ abstract class ConnectedClusters {
 
   /** Pipe 1, to be compared by VERIFY PIPE or repaired by REPAIR PIPE. */
   final VerifiedPipe verified(long startTimeMs) {
-    return new VerifiedPipe(1, startTimeMs, this::feed, done -> {});
+    return new VerifiedPipe(1, PipeScope.from(startTimeMs), this::feed, done -> {});
   }
 
   private Optional<Progress.Feed> feed(UUID region) {

@@ -1,12 +1,14 @@
 package io.sluice.sync.sender.config;
 
+import io.sluice.common.sync.PipeScope;
+
 /**
  * What senders need to know of one pipe.
  *
  * @param number the pipe's identity: a re-created pipe has a higher one
  * @param host of the sink
  * @param createdAtMs epoch milliseconds, for the receiver's SHOW PIPES
- * @param startTimeMs points before it are not sent
+ * @param scope what the pipe sends
  * @param terms with its sink
  */
 public record PipeSpec(
@@ -15,7 +17,7 @@ public record PipeSpec(
     String host,
     int port,
     long createdAtMs,
-    long startTimeMs,
+    PipeScope scope,
     boolean syncDeletions,
     SinkTerms terms) {
 
@@ -28,6 +30,14 @@ public record PipeSpec(
       long createdAtMs,
       long startTimeMs,
       boolean syncDeletions) {
-    this(name, number, host, port, createdAtMs, startTimeMs, syncDeletions, SinkTerms.NONE);
+    this(
+        name,
+        number,
+        host,
+        port,
+        createdAtMs,
+        PipeScope.from(startTimeMs),
+        syncDeletions,
+        SinkTerms.NONE);
   }
 }

@@ -100,7 +100,7 @@ final class OpenChangesets {
       Optional<ReadyRange> next =
           region.openNextAfter(
               wanted.index(),
-              new Wanted(pipe.number(), pipe.startTimeMs(), pipe.syncDeletions(), receiver));
+              new Wanted(pipe.number(), pipe.scope(), pipe.syncDeletions(), receiver));
       if (next.isEmpty()) {
         post.accept(new FeedEvent.NoRange(token, lastDataIndex));
         return;

@@ -198,7 +198,7 @@ public final class RegionFeed {
         now.position(),
         now.begunTo(),
         pipe.syncDeletions(),
-        pipe.startTimeMs(),
+        pipe.scope().startTimeMs(),
         receiver);
   }
 
@@ -332,7 +332,7 @@ public final class RegionFeed {
             pipe.number(),
             pipe.createdAtMs(),
             region.database(),
-            pipe.startTimeMs(),
+            pipe.scope().startTimeMs(),
             pipe.syncDeletions(),
             Frame.Hello.PRECISION_MS,
             epochs,

@@ -1,19 +1,23 @@
 package io.sluice.sync.sender.port;
 
+import io.sluice.common.sync.PipeScope;
+import io.sluice.common.sync.PipeSelection;
+import io.sluice.common.time.TimeRange;
 import java.util.UUID;
 
 /**
  * What one pipe ships of a region.
  *
  * @param pipeNumber whose quarantined series are left out
- * @param startTimeMs points before it are not sent
+ * @param scope what the pipe sends
  * @param deletions whether deletions are sent, each as a range of its own, and what is deleted
  *     already need not be; without it everything is sent as it was written
  * @param receiver the receiving cluster: data that came from there is not sent back
  */
-public record Wanted(long pipeNumber, long startTimeMs, boolean deletions, UUID receiver) {
+public record Wanted(long pipeNumber, PipeScope scope, boolean deletions, UUID receiver) {
   /** The same without points before {@code timeMs}. */
   public Wanted notBefore(long timeMs) {
-    return new Wanted(pipeNumber, Math.max(startTimeMs, timeMs), deletions, receiver);
+    PipeSelection later = scope.selection().within(new TimeRange(timeMs, Long.MAX_VALUE));
+    return new Wanted(pipeNumber, scope.with(later), deletions, receiver);
   }
 }

@@ -269,7 +269,7 @@ public final class FakeSourceRegion implements SourceRegion {
   }
 
   private Optional<ReadyRange> changeset(Sealed range, Wanted wanted) throws IOException {
-    byte[] bytes = text(range.points(), wanted.startTimeMs());
+    byte[] bytes = text(range.points(), wanted.scope().startTimeMs());
     if (bytes.length == 0) {
       return Optional.of(
           new ReadyRange(range.start(), range.end(), 0, Route.HERE, Optional.empty()));

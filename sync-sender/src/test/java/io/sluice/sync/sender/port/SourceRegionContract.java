@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.sync.EpochHistory;
+import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.SeriesConflict;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -18,7 +19,8 @@ public abstract class SourceRegionContract {
   protected static final UUID RECEIVER = new UUID(5, 5);
   protected static final long NO_START_TIME = Long.MIN_VALUE;
   private static final long PIPE = 3;
-  protected static final Wanted EVERYTHING = new Wanted(PIPE, NO_START_TIME, true, RECEIVER);
+  protected static final Wanted EVERYTHING =
+      new Wanted(PIPE, PipeScope.from(NO_START_TIME), true, RECEIVER);
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   /** The region under test, without rows. */
@@ -38,7 +40,7 @@ public abstract class SourceRegionContract {
 
   private ReadyRange next(long index, long startTimeMs) throws Exception {
     return region()
-        .openNextAfter(index, new Wanted(PIPE, startTimeMs, true, RECEIVER))
+        .openNextAfter(index, new Wanted(PIPE, PipeScope.from(startTimeMs), true, RECEIVER))
         .orElseThrow();
   }
 
@@ -147,7 +149,9 @@ public abstract class SourceRegionContract {
     ChangesetFile before = next(0, NO_START_TIME).file().orElseThrow();
     before.close();
     var other =
-        region().openNextAfter(first.end(), new Wanted(PIPE + 1, NO_START_TIME, true, RECEIVER));
+        region()
+            .openNextAfter(
+                first.end(), new Wanted(PIPE + 1, PipeScope.from(NO_START_TIME), true, RECEIVER));
     other.flatMap(ReadyRange::file).orElseThrow().close();
     rejoin(PIPE);
     write(12);

@@ -1,5 +1,8 @@
 package io.sluice.datanode.statement.pipe;
 
+import io.sluice.common.feature.ClusterFeatures;
+import io.sluice.common.feature.Feature;
+import io.sluice.common.pipe.PipeScopeConverter;
 import io.sluice.common.rpc.CreatePipeReq;
 import io.sluice.common.rpc.PipeDetailsResp;
 import io.sluice.common.rpc.PipeHealth;
@@ -10,31 +13,37 @@ import io.sluice.common.rpc.PipesResp;
 import io.sluice.common.rpc.ReceivedPipe;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.PipeScope;
+import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.time.ShownTime;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
-import io.sluice.sql.expression.Attribute;
 import io.sluice.sql.statement.PipeStatement;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * CREATE, START, STOP, DROP and SHOW PIPE: the ConfigNode decides and answers with the text the
  * client gets; what this cluster receives is listed beside what it sends. Thread-safe.
  */
 public final class PipeStatements {
-  private static final String SYNC_DELETIONS = "SyncDelOp";
-
   private final ConfigNodeClient configNode;
   private final ReceivedPipes received;
   private final PipeRegions sent;
   private final PipeQuarantine quarantine;
+  private final Supplier<ClusterFeatures> features;
 
-  public PipeStatements(ConfigNodeClient configNode, ReceivedPipes received, PipeRegions sent) {
+  public PipeStatements(
+      ConfigNodeClient configNode,
+      ReceivedPipes received,
+      PipeRegions sent,
+      Supplier<ClusterFeatures> features) {
+    this.features = features;
     this.configNode = configNode;
     this.sent = sent;
     this.quarantine = new PipeQuarantine(sent);
@@ -81,9 +90,7 @@ public final class PipeStatements {
       return quarantine.retry(retry.name());
     }
     if (statement instanceof PipeStatement.Create create) {
-      CreatePipeReq request =
-          new CreatePipeReq(
-              create.name(), create.sink(), create.startTimeMs(), syncDeletions(create));
+      CreatePipeReq request = request(create);
       RemoteFailure.check(configNode.call(node -> node.createPipe(request)));
     } else if (statement instanceof PipeStatement.Start start) {
       RemoteFailure.check(configNode.call(node -> node.startPipe(start.name())));
@@ -95,25 +102,20 @@ public final class PipeStatements {
     return new StatementResult.Done();
   }
 
-  private static boolean syncDeletions(PipeStatement.Create create) throws StatusException {
-    boolean given = false;
-    boolean syncs = false;
-    for (Attribute attribute : create.attributes()) {
-      if (!attribute.name().equalsIgnoreCase(SYNC_DELETIONS)) {
-        throw refused("Can not recognition attribute " + attribute.name());
-      }
-      if (given) {
-        throw refused("Attribute " + SYNC_DELETIONS + " is given more than once.");
-      }
-      given = true;
-      syncs = attribute.value().equalsIgnoreCase("true");
-      if (!syncs && !attribute.value().equalsIgnoreCase("false")) {
-        throw refused(
-            "%s=%s has wrong format, require for true or false."
-                .formatted(SYNC_DELETIONS, attribute.value()));
-      }
+  private CreatePipeReq request(PipeStatement.Create create) throws StatusException {
+    PipeAttributes attributes = PipeAttributes.of(create.attributes());
+    PipeScope scope =
+        new PipeScope(
+            PipeSelection.from(create.startTimeMs()),
+            attributes.prefix(),
+            attributes.syncProperties());
+    if (!scope.isStartTimeOnly()) {
+      // An older leading ConfigNode would ignore the scope and create a pipe that sends everything.
+      features.get().require(Feature.PIPE_SCOPES);
     }
-    return syncs;
+    return new CreatePipeReq(
+            create.name(), create.sink(), scope.startTimeMs(), attributes.syncDeletions())
+        .setScope(PipeScopeConverter.toWire(scope));
   }
 
   private ResultTable show(String name, ZoneId zone) throws StatusException {

@@ -1,6 +1,7 @@
 package io.sluice.datanode.statement.pipe;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.pipe.PipeScopeConverter;
 import io.sluice.common.rpc.FeedDetails;
 import io.sluice.common.rpc.PipeDetail;
 import io.sluice.common.rpc.PipeDetailsResp;
@@ -145,7 +146,7 @@ public final class PipeVerification {
       return work.on(
           new VerifiedPipe(
               pipe.getNumber(),
-              pipe.getStartTimeMs(),
+              PipeScopeConverter.of(pipe),
               region -> feed(pipe.getName(), region),
               task),
           regions.access(detail),

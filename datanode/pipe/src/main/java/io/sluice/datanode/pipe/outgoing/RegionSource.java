@@ -205,7 +205,7 @@ public final class RegionSource implements SourceRegion {
   private ReadyRange deleting(RegionView view, long start, DeletionAt at, long cutBy, Wanted wanted)
       throws IOException {
     Baseline baseline = baselines.of(wanted.pipeNumber(), region);
-    Deletion deletion = deletions.of(view, at, baseline, wanted.startTimeMs());
+    Deletion deletion = deletions.of(view, at, baseline, wanted.scope().startTimeMs());
     if (deletion.range().empty()) {
       return new ReadyRange(start, at.index(), cutBy, at.route(), Optional.empty());
     }
@@ -234,7 +234,7 @@ public final class RegionSource implements SourceRegion {
     Path target = fresh(index);
     Optional<ChangesetFile> file =
         rejoins
-            .write(view, keys, index, wanted.startTimeMs(), target)
+            .write(view, keys, index, wanted.scope().startTimeMs(), target)
             .map(facts -> new OutgoingFile(target, facts.lengthBytes(), facts.crc32c()));
     return new ReadyRange(start, index, cutBy, Route.HERE, file);
   }
@@ -265,7 +265,7 @@ public final class RegionSource implements SourceRegion {
     Path target = fresh(resend.index());
     Optional<ChangesetFile> file =
         rejoins
-            .write(view, resend, without, wanted.startTimeMs(), target)
+            .write(view, resend, without, wanted.scope().startTimeMs(), target)
             .map(facts -> new OutgoingFile(target, facts.lengthBytes(), facts.crc32c()));
     return new ReadyRange(start, resend.index(), cutBy, Route.HERE, file);
   }

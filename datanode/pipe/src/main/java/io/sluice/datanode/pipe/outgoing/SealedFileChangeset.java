@@ -56,7 +56,7 @@ final class SealedFileChangeset {
       throws IOException {
     if (file.path() == null
         || file.times().empty()
-        || file.times().last() < wanted.startTimeMs()
+        || file.times().last() < wanted.scope().startTimeMs()
         || file.route().passes(wanted.receiver())) {
       return Optional.empty();
     }
@@ -68,10 +68,10 @@ final class SealedFileChangeset {
       }
     }
     replaced.forEach(series -> leftOut.put(series, List.of(TimeRange.ALL)));
-    if (leftOut.isEmpty() && file.times().first() >= wanted.startTimeMs()) {
+    if (leftOut.isEmpty() && file.times().first() >= wanted.scope().startTimeMs()) {
       return Optional.of(linked(file, target));
     }
-    return cut(file, wanted.startTimeMs(), leftOut, target);
+    return cut(file, wanted.scope().startTimeMs(), leftOut, target);
   }
 
   /**

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.file.FlippedBit;
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.loopback.InProcessCluster;
@@ -112,7 +113,8 @@ class RegionSourceTest extends SourceRegionContract {
         new LogEntry.DeleteSeries(
             List.of(PathPattern.parse(DEVICE + ".s0"), PathPattern.parse(DEVICE + ".s"))),
         DEVICE);
-    Wanted withoutDeletions = new Wanted(1, Long.MIN_VALUE, false, UUID.randomUUID());
+    Wanted withoutDeletions =
+        new Wanted(1, PipeScope.from(Long.MIN_VALUE), false, UUID.randomUUID());
     assertThat(sent(withoutDeletions)).as("as it was written").containsExactly("s", "s0");
 
     node.write(Writes.tablet(DEVICE, 20, 1, 1), DEVICE);

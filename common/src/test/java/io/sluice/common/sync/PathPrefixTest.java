@@ -1,0 +1,35 @@
+package io.sluice.common.sync;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import org.junit.jupiter.api.Test;
+
+class PathPrefixTest {
+  @Test
+  void keepsBackQuotesOnlyWhereTheyAreRequired() {
+    assertThat(PathPrefix.parse("root.`eu`.`17`.`a.b`").nodes())
+        .containsExactly("eu", "`17`", "`a.b`");
+    assertThat(PathPrefix.parse("root.site17")).hasToString("root.site17");
+  }
+
+  @Test
+  void anIllegalPrefixIsRejectedWithItsCause() {
+    assertIllegal("root", "no node after root");
+    assertIllegal("site17", "does not start with root");
+    assertIllegal("", "empty node");
+    assertIllegal("root.a.", "empty node");
+    assertIllegal("root.`a", "unclosed back-quote");
+    assertIllegal("root.site*", "wildcard");
+    assertIllegal("root.**", "wildcard");
+    assertIllegal("root.17", "17 must be enclosed in back-quotes");
+    assertIllegal("root.`a`b`c`", "not doubled");
+    assertIllegal("root." + "a".repeat(251), "more than 255 characters");
+  }
+
+  private static void assertIllegal(String prefix, String cause) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> PathPrefix.parse(prefix))
+        .withMessageContaining(cause);
+  }
+}

@@ -1,0 +1,73 @@
+package io.sluice.confignode.format;
+
+import io.sluice.common.path.PathPattern;
+import io.sluice.common.sync.PathPrefix;
+import io.sluice.common.sync.PipeScope;
+import io.sluice.common.sync.PipeSelection;
+import io.sluice.common.time.TimeRange;
+import io.sluice.confignode.core.metadata.Pipe;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.util.List;
+
+/** The fields of a pipe. A pipe that older versions can run keeps the record type they read. */
+final class PipePayload {
+  static final int PIPE_SET = 10;
+  static final int PIPE_WITH_SCOPE_SET = 49;
+
+  private PipePayload() {}
+
+  static int type(Pipe pipe) {
+    return pipe.scope().isStartTimeOnly() ? PIPE_SET : PIPE_WITH_SCOPE_SET;
+  }
+
+  static void write(DataOutput out, Pipe pipe) throws IOException {
+    out.writeLong(pipe.number());
+    FieldBytes.writeText(out, pipe.name());
+    FieldBytes.writeText(out, pipe.sink());
+    out.writeLong(pipe.createdAtMs());
+    if (type(pipe) == PIPE_SET) {
+      out.writeLong(pipe.scope().startTimeMs());
+    } else {
+      writeScope(out, pipe.scope());
+    }
+    out.writeBoolean(pipe.syncDeletions());
+    out.writeByte(pipe.status().code());
+    out.writeLong(pipe.changedAt());
+  }
+
+  static Pipe read(DataInput in, int type) throws IOException {
+    return new Pipe(
+        in.readLong(),
+        FieldBytes.readText(in),
+        FieldBytes.readText(in),
+        in.readLong(),
+        type == PIPE_SET ? PipeScope.from(in.readLong()) : readScope(in),
+        in.readBoolean(),
+        FieldBytes.readCode(in, Pipe.Status.values(), Pipe.Status::code),
+        in.readLong());
+  }
+
+  private static void writeScope(DataOutput out, PipeScope scope) throws IOException {
+    writeSelection(out, scope.selection());
+    FieldBytes.writeTexts(out, scope.prefix().nodes());
+    out.writeBoolean(scope.syncProperties());
+  }
+
+  private static PipeScope readScope(DataInput in) throws IOException {
+    return new PipeScope(
+        readSelection(in), new PathPrefix(FieldBytes.readTexts(in)), in.readBoolean());
+  }
+
+  private static void writeSelection(DataOutput out, PipeSelection selection) throws IOException {
+    FieldBytes.writeTexts(out, selection.patterns().stream().map(PathPattern::toString).toList());
+    out.writeLong(selection.times().first());
+    out.writeLong(selection.times().last());
+  }
+
+  private static PipeSelection readSelection(DataInput in) throws IOException {
+    List<PathPattern> patterns = FieldBytes.readTexts(in).stream().map(PathPattern::parse).toList();
+    return new PipeSelection(patterns, new TimeRange(in.readLong(), in.readLong()));
+  }
+}
