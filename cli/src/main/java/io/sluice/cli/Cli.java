@@ -109,7 +109,7 @@ public final class Cli implements Callable<Integer> {
       names = {"-ts", "--trust-store"},
       paramLabel = "FILE",
       scope = ScopeType.INHERIT,
-      description = "PKCS12 or JKS file with the authority of the server's certificate.")
+      description = "PEM, PKCS12 or JKS file with the authority of the server's certificate.")
   private Path trustStore;
 
   @Option(
@@ -117,7 +117,7 @@ public final class Cli implements Callable<Integer> {
       paramLabel = "PASSWORD",
       scope = ScopeType.INHERIT,
       defaultValue = "${env:SLUICE_TRUST_STORE_PASSWORD:-}",
-      description = "Its password (default: $SLUICE_TRUST_STORE_PASSWORD).")
+      description = "Password of a PKCS12 or JKS file (default: $SLUICE_TRUST_STORE_PASSWORD).")
   private String trustStorePassword;
 
   @Option(

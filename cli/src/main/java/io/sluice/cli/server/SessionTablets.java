@@ -1,5 +1,6 @@
 package io.sluice.cli.server;
 
+import java.io.IOException;
 import org.apache.iotdb.rpc.IoTDBConnectionException;
 import org.apache.iotdb.rpc.StatementExecutionException;
 import org.apache.iotdb.session.Session;
@@ -41,10 +42,13 @@ public final class SessionTablets implements TabletSink, AutoCloseable {
             .maxRetryCount(RETRIES_MAX)
             .retryIntervalInMs(RETRY_INTERVAL_MS);
     if (address.trust() != null) {
-      builder
-          .useSSL(true)
-          .trustStore(address.trust().path().toString())
-          .trustStorePwd(address.trust().password());
+      try {
+        TrustStore store = address.trust().asKeyStoreFile();
+        builder.useSSL(true).trustStore(store.path().toString()).trustStorePwd(store.password());
+      } catch (IOException e) {
+        throw new UnreachableException(
+            "cannot convert trust store " + address.trust() + ": " + e.getMessage(), e);
+      }
     }
     Session session = builder.build();
     try {

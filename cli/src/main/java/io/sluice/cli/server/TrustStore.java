@@ -2,15 +2,19 @@ package io.sluice.cli.server;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertPathBuilderException;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
+import java.util.UUID;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
@@ -20,9 +24,12 @@ import javax.net.ssl.TrustManagerFactory;
 /**
  * The certificates that a server's certificate is verified against.
  *
- * @param path a PKCS12 or JKS file
+ * @param path a PEM, PKCS12 or JKS file
+ * @param password of a PKCS12 or JKS file
  */
 public record TrustStore(Path path, String password) {
+  private static final long PEM_BYTES_MAX = 16 << 20;
+
   /**
    * Connects and shakes hands; the certificate must name the host.
    *
@@ -75,13 +82,51 @@ public record TrustStore(Path path, String password) {
     try {
       TrustManagerFactory trust =
           TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      trust.init(KeyStore.getInstance(path.toFile(), password.toCharArray()));
+      PemFile pem = pem();
+      trust.init(
+          pem == null ? KeyStore.getInstance(path.toFile(), password.toCharArray()) : storeOf(pem));
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(null, trust.getTrustManagers(), null);
       return context;
     } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
       throw new IOException("trust store " + path + ": " + e.getMessage());
     }
+  }
+
+  /**
+   * Returns a PKCS12 or JKS store with these certificates, which is all that the client library
+   * reads. A PEM file is converted to a temporary file that is deleted when the process ends.
+   */
+  TrustStore asKeyStoreFile() throws IOException {
+    PemFile pem = pem();
+    if (pem == null) {
+      return this;
+    }
+    TrustStore converted =
+        new TrustStore(Files.createTempFile("sluice-trust", ".p12"), UUID.randomUUID().toString());
+    converted.path.toFile().deleteOnExit();
+    try (OutputStream out = Files.newOutputStream(converted.path)) {
+      storeOf(pem).store(out, converted.password.toCharArray());
+    } catch (GeneralSecurityException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+    return converted;
+  }
+
+  /** Returns null for any other file, so that the JDK reports what is wrong with it. */
+  private PemFile pem() throws IOException {
+    return Files.isRegularFile(path) && Files.size(path) <= PEM_BYTES_MAX
+        ? PemFile.of(Files.readAllBytes(path))
+        : null;
+  }
+
+  private static KeyStore storeOf(PemFile pem) throws GeneralSecurityException, IOException {
+    KeyStore store = KeyStore.getInstance("PKCS12");
+    store.load(null, null);
+    for (Certificate certificate : pem.certificates()) {
+      store.setCertificateEntry(String.valueOf(store.size()), certificate);
+    }
+    return store;
   }
 
   /** For messages: never with the password. */
