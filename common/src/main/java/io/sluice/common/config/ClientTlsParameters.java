@@ -57,6 +57,15 @@ public final class ClientTlsParameters {
               + " present, such as edge-1 or site-*. A change also applies to connected"
               + " senders. If the list is empty, senders need no certificate.");
 
+  public static final Parameter<String> SYNC_DENIED_SUBJECTS =
+      reloaded(
+          "sync_certificate_deny_list",
+          Parameter.text("common names, separated by commas; * stands for any characters"),
+          "",
+          "At a receiver, the common names of revoked certificates. A sender that presents one"
+              + " is rejected even if sync_certificate_white_list matches it. A change also"
+              + " applies to connected senders.");
+
   static final List<Parameter<?>> ALL =
       List.of(
           KEY_STORE_PATH,
@@ -66,7 +75,8 @@ public final class ClientTlsParameters {
           CLIENT_TLS,
           PLAIN_CLIENTS,
           PLAIN_SENDERS,
-          SYNC_SUBJECTS);
+          SYNC_SUBJECTS,
+          SYNC_DENIED_SUBJECTS);
 
   private ClientTlsParameters() {}
 

@@ -23,7 +23,7 @@ public interface NodeConfiguration {
    */
   List<String> reload() throws StatusException;
 
-  /** Returns warnings about the lines without effect in the files as they were last read. */
+  /** Returns warnings about the files as they were last read, such as lines without effect. */
   default List<String> ignored() {
     return List.of();
   }
@@ -47,7 +47,7 @@ public interface NodeConfiguration {
 
       @Override
       public List<String> ignored() {
-        return files.running().ignored();
+        return files.warnings();
       }
 
       @Override

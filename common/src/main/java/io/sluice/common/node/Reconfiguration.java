@@ -35,6 +35,11 @@ public final class Reconfiguration {
      * @throws SettingsRefusedException with a line for the operator; nothing is changed then
      */
     void reload(Settings fresh, boolean dryRun) throws SettingsRefusedException;
+
+    /** Returns warnings about the values in use, which LOAD CONFIGURATION shows in its answer. */
+    default List<String> warnings() {
+      return List.of();
+    }
   }
 
   /** A component cannot run with a value. */
@@ -56,6 +61,13 @@ public final class Reconfiguration {
   /** The values in use, which may differ from those in the files. */
   public Settings running() {
     return running;
+  }
+
+  /** Returns the lines of the files that have no effect, and the warnings of the listeners. */
+  public List<String> warnings() {
+    List<String> warnings = new ArrayList<>(running.ignored());
+    listeners.forEach(listener -> warnings.addAll(listener.warnings()));
+    return warnings;
   }
 
   /**

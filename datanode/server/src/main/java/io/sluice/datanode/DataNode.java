@@ -135,6 +135,7 @@ public final class DataNode implements AutoCloseable {
     pipes.backlog().dropFor(regions.disk::missingBytes);
     regions.disk.limit(pipes.backlog());
     node.reconfiguration.onReload(new PipeReload(pipes, senders, node.certificates));
+    node.reconfiguration.onReload(new EmptyWhiteListWarning(node.settings));
     return pipes;
   }
 

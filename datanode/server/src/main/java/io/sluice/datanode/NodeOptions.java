@@ -204,11 +204,17 @@ record NodeOptions(Settings settings) {
       // Otherwise any public authority could issue a certificate with a name on the list.
       throw new IOException("sync_certificate_white_list needs trust_store_path");
     }
+    CertificateList denied =
+        CertificateList.parse(settings.get(ClientTlsParameters.SYNC_DENIED_SUBJECTS));
+    if (!tls && !denied.isEmpty()) {
+      throw new IOException("sync_certificate_deny_list needs enable_thrift_ssl=true");
+    }
     try {
       return new SenderRules(
           WhiteList.parse(settings.get(Parameters.IP_WHITE_LIST)),
           !tls || settings.get(ClientTlsParameters.PLAIN_SENDERS),
           certificates,
+          denied,
           identity);
     } catch (MalformedWhiteListException e) {
       throw new IOException(e.getMessage(), e);

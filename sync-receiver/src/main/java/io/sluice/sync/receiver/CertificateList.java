@@ -8,7 +8,7 @@ import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 
-/** Whose certificates may send, by the common names in them. Immutable. */
+/** A set of certificates, described by their common names. Immutable. */
 public final class CertificateList {
   /** Asks for none. */
   public static final CertificateList NONE = parse("");
@@ -36,17 +36,17 @@ public final class CertificateList {
     return new CertificateList(names);
   }
 
-  /** Whether senders need no certificate. */
+  /** Whether the list has no names. */
   public boolean isEmpty() {
     return names.isEmpty();
   }
 
   /**
-   * Whether whoever has this certificate may send.
+   * Whether a name on the list matches this certificate.
    *
    * @param subject a distinguished name, such as {@code CN=edge-1,O=Plant}
    */
-  public boolean allows(String subject) {
+  public boolean matches(String subject) {
     return commonNames(subject).stream()
         .anyMatch(name -> names.stream().anyMatch(each -> each.matcher(name).matches()));
   }

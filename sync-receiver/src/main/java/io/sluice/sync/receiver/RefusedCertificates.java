@@ -45,7 +45,7 @@ final class RefusedCertificates {
   }
 
   /** Believed or not. */
-  private static String shown(SSLSession tls) {
+  static String shown(SSLSession tls) {
     try {
       return tls != null && tls.getPeerCertificates()[0] instanceof X509Certificate certificate
           ? certificate.getSubjectX500Principal().getName()

@@ -14,14 +14,19 @@ import javax.net.ssl.SSLSession;
  * @param addresses where senders may come from
  * @param plain whether they may come without TLS
  * @param certificates which of them may come; empty: none is asked for
+ * @param denied revoked certificates, which are rejected whatever {@code certificates} says
  * @param identity judges certificates; null where there is no TLS
  */
 public record SenderRules(
-    WhiteList addresses, boolean plain, CertificateList certificates, TlsIdentity identity) {
+    WhiteList addresses,
+    boolean plain,
+    CertificateList certificates,
+    CertificateList denied,
+    TlsIdentity identity) {
 
   /** By address alone. */
   public static SenderRules of(WhiteList addresses) {
-    return new SenderRules(addresses, true, CertificateList.NONE, null);
+    return new SenderRules(addresses, true, CertificateList.NONE, CertificateList.NONE, null);
   }
 
   /**
@@ -42,6 +47,13 @@ public record SenderRules(
               + address
               + " ssl='true'");
     }
+    // The name counts even if the certificate is not trusted, for example because it has expired.
+    String presented = RefusedCertificates.shown(tls);
+    if (denied.matches(presented)) {
+      return uncertain(
+          "%s from %s is revoked: it is on the receiver's sync_certificate_deny_list"
+              .formatted(presented, address));
+    }
     return certificates.isEmpty() ? null : certificateRefusal(address, tls);
   }
 
@@ -61,7 +73,7 @@ public record SenderRules(
                       ? "give its PIPESINK ssl='true'"
                       : "its DataNode has none (key_store_path)"));
     }
-    return certificates.allows(subject.get())
+    return certificates.matches(subject.get())
         ? null
         : uncertain(
             "%s from %s is not on the receiver's sync_certificate_white_list"
@@ -90,6 +102,8 @@ public record SenderRules(
 
   /** Whether a sender that came before would be refused, as far as is known of it. */
   boolean refuses(String address, String subject) {
-    return !addresses.allows(address) || !certificates.isEmpty() && !certificates.allows(subject);
+    return !addresses.allows(address)
+        || denied.matches(subject)
+        || !certificates.isEmpty() && !certificates.matches(subject);
   }
 }

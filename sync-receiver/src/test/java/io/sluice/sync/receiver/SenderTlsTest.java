@@ -81,11 +81,19 @@ class SenderTlsTest {
   }
 
   private void allow(String commonNames, boolean plain) throws Exception {
+    allow(commonNames, "", plain);
+  }
+
+  private void allow(String commonNames, String denied, boolean plain) throws Exception {
     server
         .receiver()
         .replaceRules(
             new SenderRules(
-                WhiteList.parse("127.0.0.1"), plain, CertificateList.parse(commonNames), cloud));
+                WhiteList.parse("127.0.0.1"),
+                plain,
+                CertificateList.parse(commonNames),
+                CertificateList.parse(denied),
+                cloud));
   }
 
   private void run(Optional<String> trustStore) {
@@ -166,6 +174,29 @@ class SenderTlsTest {
     assertThat(server.receiver().refuses(cluster.checkpoints().get(0).pipe())).isTrue();
     allow("edge-2, edge-1", false);
     awaitArrived();
+  }
+
+  @Test
+  void theDenyListOverridesAPatternAndAnEmptyWhiteList() throws Exception {
+    allow("edge-*", "edge-10", false);
+    write();
+    runWithTls();
+    awaitArrived();
+
+    allow("edge-*", "edge-10, edge-1", false);
+    awaitError("CN=edge-1 from 127.0.0.1 is revoked", "sync_certificate_deny_list");
+    assertThat(server.receiver().refuses(cluster.checkpoints().get(0).pipe())).isTrue();
+    write();
+    allow("", "", false);
+    awaitArrived();
+
+    // Without a white list, a certificate that has expired would count as none.
+    shown = identity(authority.issue("edge-1", -20, 10));
+    server.disconnectSenders();
+    write();
+    awaitArrived();
+    allow("", "edge-1", false);
+    awaitError("CN=edge-1 from 127.0.0.1 is revoked");
   }
 
   /** The list has its name all the while. */
