@@ -15,9 +15,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.apache.tsfile.file.metadata.IChunkMetadata;
 import org.apache.tsfile.file.metadata.IDeviceID;
 
@@ -43,21 +46,54 @@ public final class ChunkCutter implements TsFileCutter {
       long firstTime,
       Function<SeriesKey, List<TimeRange>> hidden)
       throws IOException {
-    TimeRange kept = new TimeRange(firstTime, Long.MAX_VALUE);
     try (OpenTsFile in = OpenTsFile.open(source);
         NewTsFile out = new NewTsFile(target)) {
       for (IDeviceID id : in.devices()) {
-        String device = DeviceIds.pathOf(id);
-        if (keepDevice.test(device)) {
-          Function<String, DeletedRanges> hiddenOf =
-              measurement ->
-                  DeletedRanges.of(hidden.apply(new SeriesKey(device, measurement))).butOnly(kept);
-          new DeviceCut(in, out, id, hiddenOf, options).run();
-          out.spillIndex();
+        if (keepDevice.test(DeviceIds.pathOf(id))) {
+          copyDevice(in, id, out, id, firstTime, hidden);
         }
       }
       return out.points() == 0 ? Optional.empty() : Optional.of(out.commit());
     }
+  }
+
+  @Override
+  public Optional<SealedFileWriter.Facts> temporaryCopy(
+      Path source,
+      Path target,
+      UnaryOperator<String> rename,
+      long firstTime,
+      Function<SeriesKey, List<TimeRange>> hidden)
+      throws IOException {
+    try (OpenTsFile in = OpenTsFile.open(source);
+        NewTsFile out = new NewTsFile(target)) {
+      // The index needs ascending IDs, and renaming can change their order.
+      Map<IDeviceID, IDeviceID> sourceIds = new TreeMap<>();
+      for (IDeviceID id : in.devices()) {
+        sourceIds.put(DeviceIds.of(rename.apply(DeviceIds.pathOf(id))), id);
+      }
+      for (Map.Entry<IDeviceID, IDeviceID> device : sourceIds.entrySet()) {
+        copyDevice(in, device.getValue(), out, device.getKey(), firstTime, hidden);
+      }
+      return out.points() == 0 ? Optional.empty() : Optional.of(out.commitWithoutSync());
+    }
+  }
+
+  private void copyDevice(
+      OpenTsFile in,
+      IDeviceID sourceId,
+      NewTsFile out,
+      IDeviceID targetId,
+      long firstTime,
+      Function<SeriesKey, List<TimeRange>> hidden)
+      throws IOException {
+    String device = DeviceIds.pathOf(sourceId);
+    TimeRange kept = new TimeRange(firstTime, Long.MAX_VALUE);
+    Function<String, DeletedRanges> hiddenOf =
+        measurement ->
+            DeletedRanges.of(hidden.apply(new SeriesKey(device, measurement))).butOnly(kept);
+    new DeviceCut(in, out, targetId, hiddenOf, options).run(DeviceIndex.read(in, sourceId));
+    out.spillIndex();
   }
 
   @Override

@@ -49,8 +49,8 @@ final class DeviceCut {
     this.alignedChunks = new AlignedChunks(options);
   }
 
-  void run() throws IOException {
-    DeviceIndex index = DeviceIndex.read(in, id);
+  /** Writes the source's device with this index under the ID that the constructor was given. */
+  void run(DeviceIndex index) throws IOException {
     if (index.aligned()) {
       cutAligned(index);
     } else {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * Copies parts of a TsFile: whole chunks as they are, still compressed; chunks at an edge are
@@ -27,6 +28,21 @@ public interface TsFileCutter {
       Path source,
       Path target,
       Predicate<String> keepDevice,
+      long firstTime,
+      Function<SeriesKey, List<TimeRange>> hidden)
+      throws IOException;
+
+  /**
+   * Like {@link #cut}, for a copy that is sent and then deleted. The copy is not synced to disk,
+   * and the same arguments always produce the same bytes.
+   *
+   * @param rename returns a device's path in the copy; different devices must get different paths
+   * @param hidden is asked with the series' names in {@code source}
+   */
+  Optional<SealedFileWriter.Facts> temporaryCopy(
+      Path source,
+      Path target,
+      UnaryOperator<String> rename,
       long firstTime,
       Function<SeriesKey, List<TimeRange>> hidden)
       throws IOException;

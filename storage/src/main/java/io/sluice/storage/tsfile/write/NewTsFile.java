@@ -100,6 +100,15 @@ public final class NewTsFile implements AutoCloseable {
 
   /** Ends the file, makes it durable and gives it its name. */
   public SealedFileWriter.Facts commit() throws IOException {
+    return finish(true);
+  }
+
+  /** Like {@link #commit}, for a file that is not needed after a crash. */
+  public SealedFileWriter.Facts commitWithoutSync() throws IOException {
+    return finish(false);
+  }
+
+  private SealedFileWriter.Facts finish(boolean durable) throws IOException {
     writer.endFile();
     if (Files.exists(target)) {
       throw new FileAlreadyExistsException(target.toString());
@@ -107,7 +116,9 @@ public final class NewTsFile implements AutoCloseable {
     Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
     try {
       // Linux file systems make the file's name durable too, so the folder needs no fsync.
-      output.sync();
+      if (durable) {
+        output.sync();
+      }
       output.release();
     } catch (IOException e) {
       Files.deleteIfExists(target);

@@ -24,12 +24,14 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class ChunkCutterTest {
@@ -84,6 +86,44 @@ class ChunkCutterTest {
         .allSatisfy(info -> assertThat(devices.sealed(points)).contains(info));
     IndexCheck.chunks(target, expected);
     IndexCheck.rows(target, expected);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"root.site17", "root.fleet.eu.site17", "root.`a.b`.工厂"})
+  void aRenamedCopyHasTheSamePointsAndIsReproducible(String prefix) throws IOException {
+    UnaryOperator<String> rename = device -> prefix + device.substring("root".length());
+    ChunkCutter cutter = new ChunkCutter(SealOptions.DEFAULT);
+    for (int seed = 0; seed < 5; seed++) {
+      RandomDevices devices = new RandomDevices(new Random(seed));
+      Map<SeriesKey, NavigableMap<Long, Object>> points = devices.points(0, 150, 120);
+      Path source = folder.resolve("source" + seed);
+      new TsFileSealer(RandomDevices.TINY).write(source, devices.columns(points).iterator());
+      Path copy = folder.resolve("copy" + seed);
+      Path again = folder.resolve("again" + seed);
+      Path back = folder.resolve("back" + seed);
+
+      SealedFileWriter.Facts facts =
+          cutter
+              .temporaryCopy(source, copy, rename, Long.MIN_VALUE, key -> List.of())
+              .orElseThrow();
+      cutter.temporaryCopy(source, again, rename, Long.MIN_VALUE, key -> List.of());
+      cutter.temporaryCopy(
+          copy,
+          back,
+          device -> "root" + device.substring(prefix.length()),
+          Long.MIN_VALUE,
+          key -> List.of());
+
+      assertThat(cutter.series(copy))
+          .containsExactlyInAnyOrderElementsOf(
+              cutter.series(source).stream()
+                  .map(one -> new SeriesInfo(rename.apply(one.device()), one.aligned(), one.spec()))
+                  .toList());
+      assertThat(RandomDevices.difference(LibraryReads.points(source), LibraryReads.points(back)))
+          .isEmpty();
+      assertThat(facts.crc32c()).isEqualTo(DurableFiles.crc32c(copy));
+      assertThat(again).hasSameBinaryContentAs(copy);
+    }
   }
 
   private static List<TimeRange> ranges(Random random) {
