@@ -15,6 +15,7 @@ import io.sluice.sync.receiver.port.ChangesetPart;
 import io.sluice.sync.receiver.port.ChangesetSplitter;
 import io.sluice.sync.receiver.port.CorruptChangesetException;
 import io.sluice.sync.receiver.port.CorruptFiles;
+import io.sluice.sync.receiver.port.DeviceSeries;
 import io.sluice.sync.receiver.port.TargetCluster;
 import io.sluice.sync.receiver.port.TargetDigests;
 import io.sluice.sync.receiver.port.TargetRegion;
@@ -137,6 +138,11 @@ final class NodeTargets implements TargetCluster, ChangesetSplitter {
             List.of(Point.info(deleted.series()).spec().measurement()));
     Deletion deletion = new Deletion(deleted.range(), deleted.whole(), List.of(device));
     return List.of(new DeletionPart(access(target), deletion, inBackground));
+  }
+
+  @Override
+  public List<DeviceSeries> seriesOf(Path file) {
+    throw new UnsupportedOperationException();
   }
 
   /** Not used by the simulation. */

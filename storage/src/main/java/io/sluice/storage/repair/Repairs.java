@@ -42,6 +42,9 @@ public final class Repairs implements AutoCloseable {
   /** Shorter than another node waits for an answer. */
   private static final long WAIT_MS = 5_000;
 
+  /** A complete region ID would let another sender use that region's position. */
+  private static final int REGION_ID_CHARS = 8;
+
   private final CorruptFileReplacement corruptFileReplacement;
   private final MonotonicClock clock;
   private final Map<Key, Kept> kept = new HashMap<>();
@@ -173,7 +176,7 @@ public final class Repairs implements AutoCloseable {
   private static String waits(Set<Source> missing) {
     return "kept; it waits for the rows of the sender's region(s) "
         + missing.stream()
-            .map(source -> source.regionId().toString())
+            .map(source -> source.regionId().toString().substring(0, REGION_ID_CHARS))
             .sorted()
             .collect(Collectors.joining(", "))
         + "; when its database was dropped there, none come: bring the file back from a backup";

@@ -3,6 +3,7 @@ package io.sluice.sync.receiver;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.netty.buffer.Unpooled;
 import io.sluice.common.credential.Challenge;
 import io.sluice.common.credential.PasswordKey;
 import io.sluice.common.credential.SaltedKey;
@@ -12,10 +13,18 @@ import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.Source;
+import io.sluice.common.sync.digest.DigestPart;
+import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
+import io.sluice.common.sync.repair.CorruptFile;
+import io.sluice.common.sync.repair.Repaired;
+import io.sluice.common.sync.repair.RowsPart;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.TimeRange;
+import io.sluice.sync.receiver.port.CorruptFiles;
+import io.sluice.sync.receiver.port.DeviceSeries;
 import io.sluice.sync.receiver.port.FakeTargetCluster;
 import io.sluice.sync.receiver.port.SenderUsers;
 import io.sluice.sync.sender.SyncSender;
@@ -26,6 +35,8 @@ import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.core.Health;
 import io.sluice.sync.sender.port.FakeSourceRegion;
 import io.sluice.sync.sender.port.FakeSourceRegions;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -36,6 +47,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,6 +69,7 @@ class SenderCredentialsTest {
   private static final class FakeUsers implements SenderUsers {
     final Map<String, Verifier> verifiers = new ConcurrentHashMap<>();
     final Set<Act> lacking = ConcurrentHashMap.newKeySet();
+    final Map<Act, String> deniedDevices = new ConcurrentHashMap<>();
     volatile boolean required;
     volatile long waitMs;
 
@@ -82,6 +95,13 @@ class SenderCredentialsTest {
     @Override
     public Optional<String> lacks(String user, String database, Act act) {
       return lacking.contains(act) ? Optional.of(act + " on " + database) : Optional.empty();
+    }
+
+    @Override
+    public Optional<String> lacks(String user, DeviceSeries series, Act act) {
+      return series.device().equals(deniedDevices.get(act))
+          ? Optional.of(act + " on " + series.device())
+          : Optional.empty();
     }
 
     @Override
@@ -298,6 +318,90 @@ class SenderCredentialsTest {
     assertThat(sender.say(hello()).hear()).isInstanceOf(Frame.Welcome.class);
     sender.say(new Frame.FileBegin(0, 9, 77, 40, 3, Frame.Content.DELETION));
     assertRefused(sender, "DELETE on root.a");
+  }
+
+  @Test
+  void aFileWithOneForbiddenSeriesIsAppliedOnlyAfterTheGrant() throws Exception {
+    users.set("edge", "secret");
+    users.deniedDevices.put(SenderUsers.Act.WRITE, "root.a.e");
+    FakeSourceRegion region = regions.add("root.a", folder);
+    region.write("root.a.d", 1, "v");
+    region.write("root.a.e", 1, "v");
+    region.seal();
+    SyncSender sender = started(receiver(), "edge", "secret");
+    awaitError(sender, "user 'edge'", "WRITE on root.a.e");
+
+    users.deniedDevices.clear();
+    await().atMost(PATIENCE).until(() -> sender.health(1).equals(Health.NORMAL));
+    assertThat(cluster.points()).hasSize(2);
+  }
+
+  @Test
+  void aDeletionNeedsThePrivilegeOnEachSeries() throws Exception {
+    users.set("edge", "secret");
+    users.deniedDevices.put(SenderUsers.Act.DELETE, "root.a.e");
+    byte[] deletion = "root.a.d\nroot.a.e".getBytes(StandardCharsets.UTF_8);
+    RawSender sender = authenticated(receiver());
+    assertThat(sender.say(hello()).hear()).isInstanceOf(Frame.Welcome.class);
+
+    sender.say(
+        new Frame.FileBegin(0, 9, 77, deletion.length, crc(deletion), Frame.Content.DELETION));
+    assertThat(sender.hear()).isInstanceOf(Frame.FileAccept.class);
+    sender
+        .say(new Frame.Chunk(9, 0, deletion.length, crc(deletion)))
+        .raw(Unpooled.wrappedBuffer(deletion));
+
+    assertRefused(sender, "DELETE on root.a.e");
+  }
+
+  @Test
+  void questionsAndRepairsNeedThePrivilegeOnEachSeries() throws Exception {
+    users.set("edge", "secret");
+    users.deniedDevices.put(SenderUsers.Act.COMPARE, "root.a.e");
+    users.deniedDevices.put(SenderUsers.Act.WRITE, "root.a.e");
+    ReceiverServer server = receiver();
+    Frame.Hello hello = hello();
+    try (RawSender feeding = authenticated(server)) {
+      assertThat(feeding.say(hello).hear()).isInstanceOf(Frame.Welcome.class);
+    }
+    Frame.Asker asker = new Frame.Asker(hello.source(), 3, "root.a");
+    DigestPart allowed = new DigestPart("root.a.d", List.of("s"));
+    DigestPart denied = new DigestPart("root.a.e", List.of("s"));
+    List<TimeRange> all = List.of(TimeRange.ALL);
+
+    List<DigestSpans> parts = List.of(new DigestSpans(allowed, all), new DigestSpans(denied, all));
+    assertRefused(
+        authenticated(server).say(new Frame.DigestsWanted(asker, parts)), "COMPARE on root.a.e");
+    assertRefused(
+        authenticated(server).say(new Frame.RowsWanted(asker, denied, TimeRange.ALL)),
+        "COMPARE on root.a.e");
+
+    cluster.answerCorrupt(new UnrepairableFiles(folder.resolve("rows")));
+    byte[] rows = "root.a.d 1 v\nroot.a.e 1 v".getBytes(StandardCharsets.UTF_8);
+    CorruptFile file = new CorruptFile(UUID.randomUUID(), 5, 100, 1, TimeRange.ALL);
+    RowsPart part = new RowsPart(rows.length, crc(rows), 0, 0, ByteBuffer.wrap(rows));
+    assertRefused(
+        authenticated(server).say(new Frame.Repair(asker, file, part)), "WRITE on root.a.e");
+    assertThat(folder.resolve("rows")).doesNotExist();
+  }
+
+  private record UnrepairableFiles(Path scratch) implements CorruptFiles {
+    @Override
+    public List<CorruptFile> of(UUID origin, String database) {
+      return List.of();
+    }
+
+    @Override
+    public Repaired repair(
+        String database, CorruptFile file, Source from, Path rows, long sentFromMs, boolean again) {
+      return Repaired.not("the rows were accepted");
+    }
+  }
+
+  private static int crc(byte[] bytes) {
+    CRC32C crc = new CRC32C();
+    crc.update(bytes);
+    return (int) crc.getValue();
   }
 
   @Test

@@ -5,13 +5,16 @@ import io.sluice.common.path.PathPattern;
 import io.sluice.common.rights.Privilege;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.rights.CatalogRights;
+import io.sluice.datanode.rights.Rights;
+import io.sluice.sync.receiver.port.DeviceSeries;
 import io.sluice.sync.receiver.port.SenderUsers;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** Authenticates senders of other clusters as users of this cluster. Thread-safe. */
 public final class SendingUsers implements SenderUsers {
   private final Users users;
-  private final CatalogCache catalog;
   private final CatalogRights rights;
   private volatile boolean required;
 
@@ -20,7 +23,6 @@ public final class SendingUsers implements SenderUsers {
    */
   public SendingUsers(Users users, CatalogCache catalog, boolean required) {
     this.users = users;
-    this.catalog = catalog;
     this.rights = new CatalogRights(catalog::catalog);
     this.required = required;
   }
@@ -47,22 +49,55 @@ public final class SendingUsers implements SenderUsers {
 
   @Override
   public Optional<String> lacks(String user, String database, Act act) {
-    Privilege privilege =
-        switch (act) {
-          case WRITE -> Privilege.INSERT_TIMESERIES;
-          case DELETE -> Privilege.DELETE_TIMESERIES;
-          case COMPARE -> Privilege.READ_TIMESERIES;
-        };
-    // If a larger database here contains the sender's, the sender could write to all of it.
-    String held =
-        catalog.index().databaseOf(database).map(one -> one.info().getName()).orElse(database);
+    Privilege privilege = privilegeFor(act);
     try {
-      return rights.of(user).cover(privilege, PathPattern.parse(held + ".**"))
+      PathPattern all = PathPattern.parse(database + ".**");
+      return rights.of(user).reach(privilege, all)
           ? Optional.empty()
-          : Optional.of("it lacks privilege %s on %s.**".formatted(privilege, held));
+          : Optional.of(missing(privilege, all));
     } catch (IllegalArgumentException e) {
       return Optional.of(e.getMessage());
     }
+  }
+
+  @Override
+  public Optional<String> lacks(String user, DeviceSeries series, Act act) {
+    Privilege privilege = privilegeFor(act);
+    Rights granted = rights.of(user);
+    List<String> device;
+    try {
+      device = PathPattern.split(series.device());
+    } catch (IllegalArgumentException e) {
+      return Optional.of(e.getMessage());
+    }
+    if (granted.cover(privilege, path(device, "*"))) {
+      return Optional.empty();
+    }
+    return series.measurements().stream()
+        .map(measurement -> path(device, measurement))
+        .filter(path -> !granted.cover(privilege, path))
+        .findFirst()
+        .map(path -> missing(privilege, path));
+  }
+
+  /** Keeps the measurement as one node, so that dots in it cannot name another device. */
+  private static PathPattern path(List<String> device, String measurement) {
+    List<String> nodes = new ArrayList<>(device);
+    nodes.add(measurement);
+    return PathPattern.of(nodes);
+  }
+
+  private static Privilege privilegeFor(Act act) {
+    return switch (act) {
+      case WRITE -> Privilege.INSERT_TIMESERIES;
+      case DELETE -> Privilege.DELETE_TIMESERIES;
+      case COMPARE -> Privilege.READ_TIMESERIES;
+    };
+  }
+
+  private static String missing(Privilege privilege, PathPattern path) {
+    return "it lacks privilege %s on %s. Grant the privilege at the receiver."
+        .formatted(privilege, path);
   }
 
   @Override

@@ -55,7 +55,7 @@ public final class Rights {
   }
 
   /** Whether the user has the privilege for something that {@code asked} could match. */
-  boolean reach(Privilege privilege, PathPattern asked) {
+  public boolean reach(Privilege privilege, PathPattern asked) {
     return everywhere(privilege)
         || on(privilege).stream().anyMatch(pattern -> pattern.overlaps(asked));
   }

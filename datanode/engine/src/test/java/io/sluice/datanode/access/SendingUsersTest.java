@@ -8,9 +8,12 @@ import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.statement.FakeCluster;
 import io.sluice.datanode.statement.StatementContext;
+import io.sluice.sync.receiver.port.DeviceSeries;
 import io.sluice.sync.receiver.port.SenderUsers.Act;
 import java.nio.ByteBuffer;
 import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class SendingUsersTest {
@@ -30,24 +33,38 @@ class SendingUsersTest {
     SendingUsers users = users();
     assertThat(users.lacks("edge", "root.edge", Act.WRITE)).isEmpty();
     assertThat(users.lacks("edge", "root.edge", Act.DELETE))
-        .contains("it lacks privilege DELETE_TIMESERIES on root.edge.**");
+        .hasValueSatisfying(text -> assertThat(text).contains("DELETE_TIMESERIES on root.edge.**"));
     assertThat(users.lacks("edge", "root.edge", Act.COMPARE)).isPresent();
     assertThat(users.lacks("edge", "root.edge2", Act.WRITE)).isPresent();
     assertThat(users.lacks("edge", "root.`x", Act.WRITE)).isPresent();
     assertThat(users.lacks("nobody", "root.edge", Act.WRITE)).isPresent();
   }
 
-  /** Fails with this bug: files for all of the larger database are taken. */
+  private Optional<String> lacksToWrite(String device, String... measurements) {
+    return users().lacks("edge", new DeviceSeries(device, List.of(measurements)), Act.WRITE);
+  }
+
   @Test
-  void aDatabaseThatALargerOneTakesInNeedsThatOne() throws Exception {
+  void aGrantOnPartOfADatabaseAllowsExactlyItsSeries() throws Exception {
     cluster
         .executor()
         .execute("CREATE DATABASE root.plant", new StatementContext("root", ZoneOffset.UTC));
     cluster.grant("edge", "root.plant.a.**", Privilege.INSERT_TIMESERIES);
-    assertThat(users().lacks("edge", "root.plant.a", Act.WRITE))
-        .contains("it lacks privilege INSERT_TIMESERIES on root.plant.**");
-    cluster.grant("edge", "root.plant.**", Privilege.INSERT_TIMESERIES);
+    cluster.grant("edge", "root.plant.b.temp", Privilege.INSERT_TIMESERIES);
+
+    assertThat(users().lacks("edge", "root.plant", Act.WRITE)).isEmpty();
     assertThat(users().lacks("edge", "root.plant.a", Act.WRITE)).isEmpty();
+    assertThat(users().lacks("edge", "root.plant.c", Act.WRITE)).isPresent();
+    assertThat(lacksToWrite("root.plant.a.d", "s", "`x.y`")).isEmpty();
+    assertThat(lacksToWrite("root.plant.b", "temp")).isEmpty();
+    assertThat(lacksToWrite("root.plant.b", "temp", "rpm"))
+        .contains(
+            "it lacks privilege INSERT_TIMESERIES on root.plant.b.rpm. Grant the privilege at the"
+                + " receiver.");
+    assertThat(lacksToWrite("root.plant.ab", "s")).isPresent();
+    assertThat(lacksToWrite("root.plant", "a.s")).isPresent();
+    assertThat(lacksToWrite("root.plant.b", "*")).isPresent();
+    assertThat(lacksToWrite("root.plant.a.`d", "s")).isPresent();
   }
 
   @Test

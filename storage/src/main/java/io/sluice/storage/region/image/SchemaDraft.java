@@ -115,13 +115,13 @@ public final class SchemaDraft {
 
   /**
    * Refuses an alias as a new series' name. This happens with files of other clusters only, since
-   * clients' writes have been brought to the series' own names.
+   * clients' writes have been brought to the series' own names. The message omits that name,
+   * because the sender may have no privilege on it.
    */
   private static Refused aliased(DeviceSchema device, String alias) {
     return new Refused(
         StatusCode.METADATA_ERROR,
-        "%s.%s is an alias of %s here"
-            .formatted(device.device(), alias, device.measurement(alias)));
+        "%s.%s is an alias of another series here".formatted(device.device(), alias));
   }
 
   private static Refused misaligned(String device, boolean isAligned) {

@@ -219,7 +219,8 @@ class SeriesPropertiesTest extends StoreFixture {
     assertThat(apply(load))
         .isInstanceOfSatisfying(
             Conflicts.class,
-            conflicts -> assertThat(conflicts.toString()).contains("is an alias of s1 here"));
+            conflicts ->
+                assertThat(conflicts.toString()).contains("is an alias of another series here"));
   }
 
   @Test

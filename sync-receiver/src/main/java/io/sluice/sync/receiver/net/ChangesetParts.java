@@ -10,6 +10,7 @@ import io.sluice.sync.receiver.core.SessionPositions.Step;
 import io.sluice.sync.receiver.port.ChangesetPart;
 import io.sluice.sync.receiver.port.CorruptChangesetException;
 import io.sluice.sync.receiver.port.LoadOutcome;
+import io.sluice.sync.receiver.port.SenderUsers.Act;
 import io.sluice.sync.receiver.port.TargetUnavailableException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,6 +35,7 @@ final class ChangesetParts {
 
   private final SessionHost host;
   private final Executor lane;
+  private final SenderIdentity identity;
   private final Source source;
   private final String database;
   private final Consumer<SessionEvent> session;
@@ -47,10 +49,12 @@ final class ChangesetParts {
   ChangesetParts(
       SessionHost host,
       Executor lane,
+      SenderIdentity identity,
       SourceCheckpoint checkpoint,
       Consumer<SessionEvent> session) {
     this.host = host;
     this.lane = lane;
+    this.identity = identity;
     this.source = checkpoint.source();
     this.database = checkpoint.pipe().database();
     this.session = session;
@@ -72,7 +76,7 @@ final class ChangesetParts {
     long end = begin.end();
     try {
       List<ChangesetPart> found = partsOf(begin, file, wanted);
-      lane.execute(() -> found(end, found));
+      lane.execute(() -> found(begin, found));
     } catch (CorruptChangesetException e) {
       LOG.error("changeset {} of {} is corrupt", end, source, e);
       failed(end, Refusal.DAMAGED, e.getMessage());
@@ -96,7 +100,18 @@ final class ChangesetParts {
     lane.execute(() -> session.accept(new SessionEvent.SplitFailed(end, why, text)));
   }
 
-  private void found(long end, List<ChangesetPart> found) {
+  /** Checks the privileges for all parts before any is loaded. */
+  private void found(Frame.FileBegin begin, List<ChangesetPart> found) {
+    long end = begin.end();
+    Frame.Refused refused =
+        identity.lacking(
+            found.stream().flatMap(part -> part.changedSeries().stream()),
+            begin.content() == Frame.Content.DELETION ? Act.DELETE : Act.WRITE);
+    if (refused != null) {
+      found.forEach(ChangesetParts::close);
+      session.accept(new SessionEvent.SplitFailed(end, refused.code(), refused.text()));
+      return;
+    }
     found.forEach(part -> parts.put(part.target(), part));
     session.accept(new SessionEvent.Split(end, List.copyOf(parts.keySet())));
   }

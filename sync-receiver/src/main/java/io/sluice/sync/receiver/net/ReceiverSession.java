@@ -68,7 +68,7 @@ public final class ReceiverSession {
     this.identity = new SenderIdentity(host.users(), cluster, senderAddress);
     FedDatabases fed = new FedDatabases(host);
     this.digests = new DigestHandler(host, fed);
-    this.repairs = new RepairHandler(host, fed);
+    this.repairs = new RepairHandler(host, fed, identity);
     this.core = new SessionCore(host.options(), cluster);
     this.staged = new StagedChangesets(host, lane, this::happened);
   }
@@ -265,7 +265,7 @@ public final class ReceiverSession {
         new Feeding(
             checkpoint.source(),
             new SessionCheckpoint(host, opened.home(), checkpoint, positions, senderAddress),
-            new ChangesetParts(host, lane, checkpoint, this::happened));
+            new ChangesetParts(host, lane, identity, checkpoint, this::happened));
     Optional.ofNullable(host.feeding().put(checkpoint.source(), this))
         .ifPresent(ReceiverSession::superseded);
     boolean diverged = opened.start().diverged();

@@ -5,6 +5,7 @@ import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.sync.repair.RowsPart;
 import io.sluice.sync.receiver.port.CorruptFiles;
+import io.sluice.sync.receiver.port.SenderUsers.Act;
 import io.sluice.sync.receiver.port.TargetUnavailableException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -28,13 +29,15 @@ final class RepairHandler {
 
   private final SessionHost host;
   private final FedDatabases fed;
+  private final SenderIdentity identity;
 
   /** Null while nothing is brought. */
   private Arriving arriving;
 
-  RepairHandler(SessionHost host, FedDatabases fed) {
+  RepairHandler(SessionHost host, FedDatabases fed, SenderIdentity identity) {
     this.host = host;
     this.fed = fed;
+    this.identity = identity;
   }
 
   static boolean isFor(Frame.FromSender frame) {
@@ -79,6 +82,11 @@ final class RepairHandler {
       if (!arriving.whole) {
         return new Frame.RepairAnswer(Repaired.MORE);
       }
+      Frame.Refused refused = arriving.path == null ? null : lackingToWrite(arriving.path);
+      if (refused != null) {
+        close();
+        return refused;
+      }
     }
     Repaired repaired =
         files.repair(
@@ -93,6 +101,10 @@ final class RepairHandler {
     }
     close();
     return new Frame.RepairAnswer(repaired);
+  }
+
+  private Frame.Refused lackingToWrite(Path rows) throws IOException {
+    return identity.lacking(host.splitter().seriesOf(rows).stream(), Act.WRITE);
   }
 
   /** False when another connection brings rows now. */

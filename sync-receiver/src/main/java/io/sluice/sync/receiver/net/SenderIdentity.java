@@ -3,8 +3,11 @@ package io.sluice.sync.receiver.net;
 import io.sluice.common.credential.Challenge;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.credential.Verifier;
+import io.sluice.common.sync.digest.DigestPart;
+import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
+import io.sluice.sync.receiver.port.DeviceSeries;
 import io.sluice.sync.receiver.port.SenderUsers;
 import io.sluice.sync.receiver.port.SenderUsers.Act;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +15,7 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * As whom one sender comes: the exchange of {@code docs/formats/sync-frames.md}, seen from the
@@ -105,9 +109,9 @@ final class SenderIdentity {
     if (missing != null || !proven) {
       return missing;
     } else if (frame instanceof Frame.DigestsWanted wanted) {
-      return lacking(wanted.asker().database(), Act.COMPARE);
+      return lackingToCompare(wanted.asker(), wanted.parts().stream().map(DigestSpans::part));
     } else if (frame instanceof Frame.RowsWanted wanted) {
-      return lacking(wanted.asker().database(), Act.COMPARE);
+      return lackingToCompare(wanted.asker(), Stream.of(wanted.part()));
     } else if (frame instanceof Frame.CorruptWanted wanted) {
       return lacking(wanted.asker().database(), Act.WRITE);
     } else if (frame instanceof Frame.Notice notice) {
@@ -134,6 +138,25 @@ final class SenderIdentity {
             + address
             + " needs a user and password here (sync_require_credentials=true): give its PIPESINK"
             + " user and password");
+  }
+
+  /** Returns the refusal if the sender's user lacks a privilege for one of the series, or null. */
+  Frame.Refused lacking(Stream<DeviceSeries> series, Act act) {
+    if (!proven) {
+      return null;
+    }
+    return series
+        .flatMap(device -> users.lacks(challenge.user(), device, act).stream())
+        .findFirst()
+        .map(lack -> refused(challenge.user(), lack))
+        .orElse(null);
+  }
+
+  private Frame.Refused lackingToCompare(Frame.Asker asker, Stream<DigestPart> parts) {
+    Frame.Refused refused =
+        lacking(
+            parts.map(part -> new DeviceSeries(part.device(), part.measurements())), Act.COMPARE);
+    return refused == null ? lacking(asker.database(), Act.COMPARE) : refused;
   }
 
   private Frame.Refused lackingToFeed() {

@@ -3,6 +3,7 @@ package io.sluice.sync.receiver.port;
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.Source;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
@@ -10,6 +11,9 @@ import java.util.concurrent.CompletableFuture;
 public interface ChangesetPart extends AutoCloseable {
   /** The region it belongs to. */
   UUID target();
+
+  /** Returns the series that the part changes, for which the sender needs a privilege. */
+  List<DeviceSeries> changedSeries();
 
   /**
    * Applies the part by compare-and-set on the target's applied position of {@code source}: only if

@@ -28,4 +28,11 @@ public interface ChangesetSplitter {
    */
   List<ChangesetPart> splitDeletion(Path file, int crc32c, String database, Predicate<UUID> wanted)
       throws CorruptChangesetException, TargetUnavailableException, IOException;
+
+  /**
+   * Returns the series of a TsFile that is not split, such as the rows for a corrupt file.
+   *
+   * @throws IOException if the file cannot be read
+   */
+  List<DeviceSeries> seriesOf(Path file) throws IOException;
 }

@@ -29,6 +29,11 @@ public interface SenderUsers {
         }
 
         @Override
+        public Optional<String> lacks(String user, DeviceSeries series, Act act) {
+          return Optional.empty();
+        }
+
+        @Override
         public long waitMs(String user, String address) {
           return 0;
         }
@@ -39,7 +44,7 @@ public interface SenderUsers {
         }
       };
 
-  /** What a sender does with a database here. */
+  /** What a sender does with the data here. */
   enum Act {
     WRITE,
     DELETE,
@@ -55,8 +60,11 @@ public interface SenderUsers {
   /** Whether the user is still there with this password. Quick. */
   boolean holds(String user, Verifier verifier);
 
-  /** What the user lacks to do that, for its operator to read; empty for nothing. Quick. */
+  /** Names the missing privilege if the user has it for no series of the database. Quick. */
   Optional<String> lacks(String user, String database, Act act);
+
+  /** Names the missing privilege and the first of these series for which it is missing. Quick. */
+  Optional<String> lacks(String user, DeviceSeries series, Act act);
 
   /** Until that user may be tried again from there, after wrong proofs; 0 for now. */
   long waitMs(String user, String address);

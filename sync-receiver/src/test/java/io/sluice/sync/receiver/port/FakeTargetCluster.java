@@ -251,6 +251,16 @@ public final class FakeTargetCluster implements TargetCluster, ChangesetSplitter
     return List.copyOf(parts.values());
   }
 
+  @Override
+  public List<DeviceSeries> seriesOf(Path file) throws IOException {
+    return seriesIn(Files.readAllLines(file));
+  }
+
+  /** Each line begins with a device, which has the one measurement {@code s}. */
+  private static List<DeviceSeries> seriesIn(List<String> lines) {
+    return lines.stream().map(line -> new DeviceSeries(line.split(" ")[0], List.of("s"))).toList();
+  }
+
   private synchronized LoadOutcome load(
       Part part, Source source, AppliedPosition expect, AppliedPosition set) {
     if (conflictDevice != null) {
@@ -282,6 +292,11 @@ public final class FakeTargetCluster implements TargetCluster, ChangesetSplitter
     @Override
     public UUID target() {
       return region.id;
+    }
+
+    @Override
+    public List<DeviceSeries> changedSeries() {
+      return seriesIn(lines);
     }
 
     @Override

@@ -39,6 +39,10 @@ final class FeedHealth {
   private Trouble lastTrouble;
 
   private long lastTroubleAtMs;
+
+  /** Whether the receiver accepted the handshake and then refused what followed. */
+  private boolean refusedAfterWelcome;
+
   private boolean diverged;
 
   /** Names a device that another cluster's sender writes too; null when there was none lately. */
@@ -56,7 +60,9 @@ final class FeedHealth {
     retriesMax = max;
   }
 
-  void failed(Trouble what, long nowMs) {
+  /** Records a failure; {@code welcomed} tells whether the session's handshake had succeeded. */
+  void failed(Trouble what, boolean welcomed, long nowMs) {
+    refusedAfterWelcome = welcomed && what.cause() == Trouble.Cause.REFUSED;
     lastTrouble = what;
     lastTroubleAtMs = nowMs;
     counts.merge(what.cause(), 1L, Long::sum);
@@ -74,7 +80,7 @@ final class FeedHealth {
   /** A handshake succeeded. */
   void welcomed(boolean epochHistoryDiverged) {
     diverged = epochHistoryDiverged;
-    if (trouble != null && trouble.endsWithWelcome()) {
+    if (trouble != null && trouble.endsWithWelcome() && !refusedAfterWelcome) {
       trouble = null;
     }
   }

@@ -173,7 +173,7 @@ final class FeedLink {
    * @param dropped whether the pipe was dropped, so that the receiver only has to be told
    */
   void fail(Trouble what, boolean dropped, long nowMs) {
-    health.failed(what, nowMs);
+    health.failed(what, phase == FeedPhase.FEEDING, nowMs);
     waitAndRetry(dropped, nowMs);
     if (health.worthLogging()) {
       effects.add(

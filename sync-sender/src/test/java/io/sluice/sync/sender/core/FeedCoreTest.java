@@ -8,6 +8,7 @@ import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
+import io.sluice.common.sync.frame.Refusal;
 import io.sluice.sync.sender.core.FeedEffect.Connect;
 import io.sluice.sync.sender.core.FeedEffect.Disconnect;
 import io.sluice.sync.sender.core.FeedEffect.Finished;
@@ -174,6 +175,22 @@ class FeedCoreTest extends FeedFixture {
     on(new FeedEvent.Tick());
     connect();
     hear(new Frame.Welcome(2, 9, false, List.of()));
+    assertThat(core.health()).isEqualTo(Health.NORMAL);
+  }
+
+  @Test
+  void aRefusedChangesetShowsAsErrorUntilItIsApplied() {
+    feedFrom(0);
+    open(0, 5, 500);
+    hear(new Frame.Refused(Refusal.CREDENTIALS, "it lacks a privilege"));
+    nowMs += 1_000;
+    on(new FeedEvent.Tick());
+    connect();
+    hear(new Frame.Welcome(2, 0, false, List.of()));
+    open(0, 5, 500);
+    assertThat(core.health().level()).isEqualTo(Health.Level.ERROR);
+
+    hear(new Frame.Applied(5));
     assertThat(core.health()).isEqualTo(Health.NORMAL);
   }
 

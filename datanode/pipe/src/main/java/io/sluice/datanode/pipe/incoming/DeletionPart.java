@@ -7,7 +7,9 @@ import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.storage.region.Deletion;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.sync.receiver.port.ChangesetPart;
+import io.sluice.sync.receiver.port.DeviceSeries;
 import io.sluice.sync.receiver.port.LoadOutcome;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -18,6 +20,13 @@ public record DeletionPart(RegionAccess region, Deletion deletion, Executor load
   @Override
   public UUID target() {
     return region.id();
+  }
+
+  @Override
+  public List<DeviceSeries> changedSeries() {
+    return deletion.devices().stream()
+        .map(device -> new DeviceSeries(device.device(), device.measurements()))
+        .toList();
   }
 
   @Override

@@ -8,11 +8,15 @@ import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.tsfile.write.SealedFileWriter;
 import io.sluice.sync.receiver.port.ChangesetPart;
+import io.sluice.sync.receiver.port.DeviceSeries;
 import io.sluice.sync.receiver.port.LoadOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -37,6 +41,23 @@ public record TsFilePart(
   @Override
   public UUID target() {
     return region.id();
+  }
+
+  @Override
+  public List<DeviceSeries> changedSeries() {
+    return byDevice(series);
+  }
+
+  static List<DeviceSeries> byDevice(List<SeriesInfo> series) {
+    Map<String, List<String>> devices = new LinkedHashMap<>();
+    for (SeriesInfo one : series) {
+      devices
+          .computeIfAbsent(one.device(), device -> new ArrayList<>())
+          .add(one.spec().measurement());
+    }
+    return devices.entrySet().stream()
+        .map(device -> new DeviceSeries(device.getKey(), device.getValue()))
+        .toList();
   }
 
   @Override

@@ -16,6 +16,7 @@ import io.sluice.storage.tsfile.write.SealedFileWriter;
 import io.sluice.sync.receiver.port.ChangesetPart;
 import io.sluice.sync.receiver.port.ChangesetSplitter;
 import io.sluice.sync.receiver.port.CorruptChangesetException;
+import io.sluice.sync.receiver.port.DeviceSeries;
 import io.sluice.sync.receiver.port.TargetUnavailableException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -133,6 +134,11 @@ public final class TsFileSplitter implements ChangesetSplitter {
                 new DeletionPart(
                     targets.get(id), new Deletion(all.range(), all.series(), part), loaders)));
     return List.copyOf(parts);
+  }
+
+  @Override
+  public List<DeviceSeries> seriesOf(Path file) throws IOException {
+    return TsFilePart.byDevice(cutter.series(file));
   }
 
   private static void requireWithin(String device, String database)
