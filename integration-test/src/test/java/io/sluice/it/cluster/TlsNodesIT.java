@@ -75,6 +75,11 @@ class TlsNodesIT {
             });
   }
 
+  private static void awaitRow(WrittenRows rows) {
+    int before = rows.count();
+    await().atMost(LONG).until(() -> rows.count() > before);
+  }
+
   /** Follows the steps in docs/tls.md. */
   @Test
   void aClusterChangesToTlsNodeByNodeWhileAClientWrites() throws Exception {
@@ -89,14 +94,14 @@ class TlsNodesIT {
       sql.run("CREATE DATABASE root.t");
     }
     try (WrittenRows rows = WrittenRows.start("root.t", cluster.dataNodes())) {
+      awaitRow(rows);
       for (String state : List.of("optional", "preferred", "true")) {
         for (LocalNode node : cluster.nodes()) {
-          int before = rows.count();
           node.stop();
           node.set(SWITCH, state);
           node.start();
           awaitRest(cluster, asked);
-          assertThat(rows.count()).as(state + " " + node.home()).isGreaterThan(before);
+          awaitRow(rows);
         }
       }
       rows.finish();
