@@ -12,6 +12,7 @@ import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -23,9 +24,15 @@ import org.apache.thrift.TException;
 
 /** A ConfigNode's folder and its process, which is restarted after each halt. */
 final class ConfigProcess implements AutoCloseable {
-  /** Keeps the Raft ports reserved while a process restarts. */
+  private static final int LOG_LINES_SHOWN = 20;
+
+  /**
+   * Keeps the ports reserved while a process restarts. A node of another cluster that took the port
+   * would refuse the members that still call it.
+   */
   private static final FreePorts PORTS = new FreePorts();
 
+  private final int internalPort;
   private final int raftPort;
   private final QuickStart quick;
   private final Path folder;
@@ -48,6 +55,7 @@ final class ConfigProcess implements AutoCloseable {
   }
 
   ConfigProcess(QuickStart quick, Path folder, List<String> seeds) throws IOException {
+    this.internalPort = PORTS.take(1).get(0);
     this.raftPort = PORTS.take(1).get(0);
     this.quick = quick;
     this.folder = folder;
@@ -62,7 +70,8 @@ final class ConfigProcess implements AutoCloseable {
   synchronized void start(Collection<Step> fatal) {
     try {
       List<String> command = quick.command("-D" + KilledConfigNode.ARMED + "=" + text(fatal));
-      command.addAll(List.of(folder.toString(), Integer.toString(raftPort)));
+      command.addAll(
+          List.of(folder.toString(), Integer.toString(internalPort), Integer.toString(raftPort)));
       command.addAll(seeds);
       process =
           new ProcessBuilder(command)
@@ -147,6 +156,14 @@ final class ConfigProcess implements AutoCloseable {
     return answer(out, "image ").substring("image ".length());
   }
 
+  /** The state of the process and the end of its log. */
+  String describe() throws IOException {
+    List<String> log = Files.readAllLines(Path.of(folder + ".err"));
+    return folder
+        + (isAlive() ? " is running:\n" : " exited with " + process.exitValue() + ":\n")
+        + String.join("\n", log.subList(Math.max(0, log.size() - LOG_LINES_SHOWN), log.size()));
+  }
+
   <T> T call(InternalClients.Call<ConfigNodeService.Client, T> call) throws TException {
     return clients.callFresh(new Endpoint("127.0.0.1", port.join()), call);
   }
@@ -154,6 +171,6 @@ final class ConfigProcess implements AutoCloseable {
   @Override
   public void close() {
     clients.close();
-    process.destroyForcibly();
+    process.destroyForcibly().onExit().join();
   }
 }

@@ -5,16 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.confignode.core.statement.Milestone;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -48,6 +51,7 @@ class KilledAtEveryStepIT {
 
   @TempDir static Path folder;
   private static final BlockingQueue<KilledCluster> IDLE = new ArrayBlockingQueue<>(CLUSTERS);
+  private static final List<KilledCluster> STARTED = new CopyOnWriteArrayList<>();
   private static final Map<Step, Future<?>> KILLS = new LinkedHashMap<>();
   private static ExecutorService killers;
 
@@ -58,7 +62,9 @@ class KilledAtEveryStepIT {
     killers = Executors.newFixedThreadPool(CLUSTERS);
     for (int i = 0; i < CLUSTERS; i++) {
       Path own = folder.resolve("cluster" + i);
-      killers.submit(() -> IDLE.add(new KilledCluster(quick, own)));
+      KilledCluster cluster = new KilledCluster();
+      STARTED.add(cluster);
+      killers.submit(() -> IDLE.add(cluster.start(quick, own)));
     }
     for (Step step : steps()) {
       KILLS.put(step, killers.submit(() -> kill(step)));
@@ -70,16 +76,21 @@ class KilledAtEveryStepIT {
     assertThat(cluster).as("a cluster that runs").isNotNull();
     try {
       new Kill(cluster, step).run();
+    } catch (ConditionTimeoutException e) {
+      throw new AssertionError(step + " timed out: " + cluster.describe(), e);
     } finally {
       IDLE.add(cluster);
     }
     return null;
   }
 
+  /** Kills are still in progress if only some of the tests were run. */
   @AfterAll
-  static void stop() {
+  static void stop() throws InterruptedException {
     killers.shutdownNow();
-    IDLE.forEach(KilledCluster::close);
+    killers.awaitTermination(CLUSTER_MINUTES_MAX, TimeUnit.MINUTES);
+    STARTED.forEach(KilledCluster::close);
+    STARTED.clear();
     IDLE.clear();
     KILLS.clear();
   }

@@ -15,6 +15,7 @@ import io.sluice.common.rpc.RegisterDataNodeResp;
 import io.sluice.common.rpc.Status;
 import io.sluice.confignode.core.metadata.PipeProcedure.Operation;
 import io.sluice.datanode.pipe.core.KnownPipe;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,7 +36,9 @@ final class KilledCluster implements AutoCloseable {
   final TableNode one = new TableNode();
   final TableNode two = new TableNode();
 
-  KilledCluster(QuickStart quick, Path folder) throws Exception {
+  KilledCluster() throws IOException {}
+
+  KilledCluster start(QuickStart quick, Path folder) throws Exception {
     Files.createDirectories(folder);
     ConfigProcess initialMember = new ConfigProcess(quick, folder.resolve("a"), List.of());
     processes.add(initialMember);
@@ -60,6 +63,7 @@ final class KilledCluster implements AutoCloseable {
                                 c.createPipeSink(
                                     new CreatePipeSinkReq("s", "IoTDB", "127.0.0.1", 1))))
                     == 200);
+    return this;
   }
 
   private void register(TableNode node) {
@@ -239,6 +243,18 @@ final class KilledCluster implements AutoCloseable {
               return equal;
             });
     return agreed.get(0);
+  }
+
+  /** The state of all nodes, for the message of a failure. */
+  String describe() throws IOException {
+    StringBuilder text = new StringBuilder("the leader shows " + shown());
+    for (TableNode node : List.of(one, two)) {
+      text.append("\nDataNode " + node.id + " has " + node.pipes() + ", version " + node.version());
+    }
+    for (ConfigProcess process : processes) {
+      text.append('\n').append(process.describe());
+    }
+    return text.toString();
   }
 
   @Override

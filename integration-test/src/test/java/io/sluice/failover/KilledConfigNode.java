@@ -36,14 +36,14 @@ final class KilledConfigNode {
   private KilledConfigNode() {}
 
   /**
-   * The arguments are the folder, the Raft port (0 for any), and the ports of the ConfigNodes to
-   * join; none to start a new cluster.
+   * The arguments are the folder, the internal and the Raft port (0 for any), and the ports of the
+   * ConfigNodes to join; none to start a new cluster.
    */
   public static void main(String[] arguments) throws Exception {
     Set<String> armed = ConcurrentHashMap.newKeySet();
     armed.addAll(List.of(System.getProperty(ARMED, "").split(",")));
     List<HostPort> seeds =
-        List.of(arguments).subList(2, arguments.length).stream()
+        List.of(arguments).subList(3, arguments.length).stream()
             .map(port -> new HostPort("127.0.0.1", Integer.parseInt(port)))
             .toList();
     ConfigNode node =
@@ -52,8 +52,8 @@ final class KilledConfigNode {
                 Path.of(arguments[0]),
                 "edge",
                 "127.0.0.1",
-                0,
                 Integer.parseInt(arguments[1]),
+                Integer.parseInt(arguments[2]),
                 seeds,
                 10_000,
                 1,
