@@ -13,6 +13,7 @@ public enum Feature {
   LARGE_ENTRIES(2, "writes that exceed one log entry (very large rows, tablets or series lists)"),
   WRITE_DEDUPLICATION(2, "deduplication of retried writes"),
   DROP_OLDEST(2, "sync_backlog_policy=drop_oldest"),
+  REPLICATED_BASELINES(3, "pipe baselines in the log of a region"),
   PIPE_SCOPES(3, "pipes with a selection, a prefix or SyncProperties");
 
   private final int level;

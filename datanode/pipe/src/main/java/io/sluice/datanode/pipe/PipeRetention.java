@@ -7,17 +7,24 @@ import io.sluice.storage.region.image.Quarantine;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.region.replica.LocalRegions;
 import io.sluice.sync.sender.report.Shipped;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** Tells compaction which files of the regions led here the pipes still need. Thread-safe. */
 final class PipeRetention implements PipeFloors {
+  /** Stands for a pipe that this node has not heard of: it needs deleted points. */
+  private static final PipeFloor UNKNOWN_PIPE =
+      new PipeFloor(0, 0, false, Long.MAX_VALUE, Set.of());
+
   private final LocalRegions regions;
   private final Function<UUID, List<Shipped>> shipped;
   private final BooleanSupplier pipesKnown;
+  private final BooleanSupplier pipesComplete;
   private final PipeBacklog backlog;
   private final SwapMonitor swaps;
 
@@ -25,17 +32,20 @@ final class PipeRetention implements PipeFloors {
    * Creates the view of a node's pipes.
    *
    * @param shipped the progress of every pipe in a region
-   * @param pipesKnown whether the pipe table is confirmed, so that no pipe is missing
+   * @param pipesKnown whether the pipe table is confirmed, or no ConfigNode is reachable
+   * @param pipesComplete whether no pipe can have been created without this node
    */
   PipeRetention(
       LocalRegions regions,
       Function<UUID, List<Shipped>> shipped,
       BooleanSupplier pipesKnown,
+      BooleanSupplier pipesComplete,
       PipeBacklog backlog,
       SwapMonitor swaps) {
     this.regions = regions;
     this.shipped = shipped;
     this.pipesKnown = pipesKnown;
+    this.pipesComplete = pipesComplete;
     this.backlog = backlog;
     this.swaps = swaps;
   }
@@ -47,9 +57,16 @@ final class PipeRetention implements PipeFloors {
     }
     // Read the positions first: a series is quarantined before the position passes its points.
     List<Shipped> pipes = shipped.apply(region);
-    return regions
-        .find(region)
-        .map(local -> pipes.stream().map(pipe -> floor(pipe, local)).toList());
+    return regions.find(region).map(local -> floors(pipes, local));
+  }
+
+  private List<PipeFloor> floors(List<Shipped> pipes, LocalRegion region) {
+    List<PipeFloor> floors = new ArrayList<>();
+    pipes.forEach(pipe -> floors.add(floor(pipe, region)));
+    if (!pipesComplete.getAsBoolean() && region.image().lastDeletion() > 0) {
+      floors.add(UNKNOWN_PIPE);
+    }
+    return floors;
   }
 
   private PipeFloor floor(Shipped pipe, LocalRegion region) {

@@ -1,5 +1,7 @@
 package io.sluice.datanode.pipe;
 
+import io.sluice.common.feature.ClusterFeatures;
+import io.sluice.common.feature.Feature;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.thread.DaemonThreads;
 import io.sluice.common.thread.RepeatedTask;
@@ -33,6 +35,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,6 +57,8 @@ public final class PipeService implements AutoCloseable {
   private final SyncSender sender;
   private final RegionSources sources;
   private final OutgoingRows outgoingRows;
+  private final PipeBaselines baselines;
+  private final Supplier<ClusterFeatures> features;
   private final PipeTableHolder table;
   private final PipeBacklog backlog;
   private final SwapMonitor swaps;
@@ -89,7 +94,8 @@ public final class PipeService implements AutoCloseable {
             clock);
     ReleasedChangeset changesets = new ReleasedChangeset(files.reader(), files.writer());
     outgoingRows = new OutgoingRows(changesets, outgoing);
-    PipeBaselines baselines =
+    features = clusterRegions::features;
+    baselines =
         new PipeBaselines(
             options.folder().resolve("baselines"), localRegions::all, expiry::firstTimeMs);
     sources =
@@ -109,7 +115,9 @@ public final class PipeService implements AutoCloseable {
     swaps =
         new SwapMonitor(
             localRegions, sender, files, new PipeReceivers(options.clusterId(), sender), clock);
-    floors = new PipeRetention(localRegions, sender::shipped, table::inForce, backlog, swaps);
+    floors =
+        new PipeRetention(
+            localRegions, sender::shipped, table::inForce, table::complete, backlog, swaps);
     watch = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("sync-watch"));
     watch.scheduleWithFixedDelay(
         new RepeatedTask("the watch over regions and pipes", this::watch),
@@ -140,6 +148,9 @@ public final class PipeService implements AutoCloseable {
     sources.poll();
     table.checkConfirmation();
     backlog.look();
+    if (features.get().supports(Feature.REPLICATED_BASELINES)) {
+      table.pipeNumbers().forEach(baselines::replicate);
+    }
   }
 
   /** For the internal service. */

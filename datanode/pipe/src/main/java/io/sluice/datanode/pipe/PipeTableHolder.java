@@ -37,6 +37,9 @@ public final class PipeTableHolder implements PipeControl {
   /** How old a confirmation of the table may be while ConfigNodes are reachable. */
   static final long CONFIRMATION_MS_MAX = 20_000;
 
+  /** Shorter than the silence after which CREATE PIPE skips a node. */
+  private static final long COMPLETE_MS_MAX = 10_000;
+
   private final SyncSender sender;
   private final PipeTableFile file;
   private final DroppedPipes dropped;
@@ -225,6 +228,19 @@ public final class PipeTableHolder implements PipeControl {
    */
   synchronized boolean inForce() {
     return alone || confirmed && !resting;
+  }
+
+  /** Returns whether a ConfigNode confirmed the table so recently that it lacks no pipe. */
+  synchronized boolean complete() {
+    return confirmed && clock.nowMs() - confirmedAtMs < COMPLETE_MS_MAX;
+  }
+
+  /** Returns the numbers of the running and stopped pipes. */
+  synchronized List<Long> pipeNumbers() {
+    return known.pipes().values().stream()
+        .filter(pipe -> pipe.state() != KnownPipe.State.DROPPED)
+        .map(KnownPipe::number)
+        .toList();
   }
 
   @Override

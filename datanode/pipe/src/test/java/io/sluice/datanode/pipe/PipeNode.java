@@ -223,6 +223,10 @@ public final class PipeNode extends LoopbackNode {
     return port;
   }
 
+  RegionHost host() {
+    return host;
+  }
+
   PipeService pipes() {
     return pipes;
   }

@@ -156,6 +156,9 @@ class PipeTableHolderTest {
     assertThat(sender.reports()).as("nobody to be heard").hasSize(1);
     assertThat(holder.reports()).hasSize(1);
     assertThat(holder.inForce()).isTrue();
+    assertThat(holder.complete()).as("a pipe may have been created meanwhile").isFalse();
+    holder.heard(3);
+    assertThat(holder.complete()).isTrue();
     reopen();
     assertThat(holder.inForce()).as("what was known before the start").isFalse();
   }

@@ -38,6 +38,7 @@ final class EntryBodyReader {
   static final int DROP_UNSENT = 28;
   static final int CREATE_DESCRIBED_SERIES = 30;
   static final int ALTER_SERIES = 31;
+  static final int SET_BASELINE = 40;
 
   private EntryBodyReader() {}
 
@@ -91,6 +92,8 @@ final class EntryBodyReader {
         return new LogEntry.Rejoin(in.getLong());
       case FORGET_PIPE:
         return new LogEntry.ForgetPipe(in.getLong());
+      case SET_BASELINE:
+        return new LogEntry.SetBaseline(in.getLong(), BaselineFields.read(in));
       case COMPACT:
         long after = in.getLong();
         long last = in.getLong();

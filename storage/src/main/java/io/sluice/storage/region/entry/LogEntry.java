@@ -10,6 +10,7 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
+import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.Deletion;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.UnsentDrop;
@@ -193,7 +194,10 @@ public sealed interface LogEntry {
    */
   record Rejoin(long pipeNumber) implements LogEntry {}
 
-  /** Forgets what a dropped pipe had quarantined. */
+  /** Records a pipe's baseline, so that all present and future replicas use the same one. */
+  record SetBaseline(long pipeNumber, Baseline baseline) implements LogEntry {}
+
+  /** Forgets a dropped pipe's baseline and what it had quarantined. */
   record ForgetPipe(long pipeNumber) implements LogEntry {}
 
   /** An order that every replica executes on its files some time after it has applied the entry. */

@@ -222,6 +222,8 @@ public final class LogEntryBytes {
       return EntryBodyReader.REJOIN;
     } else if (entry instanceof ForgetPipe) {
       return EntryBodyReader.FORGET_PIPE;
+    } else if (entry instanceof LogEntry.SetBaseline) {
+      return EntryBodyReader.SET_BASELINE;
     } else if (entry instanceof Compact) {
       return EntryBodyReader.COMPACT;
     } else if (entry instanceof SendAgain) {
@@ -295,6 +297,9 @@ public final class LogEntryBytes {
       out.writeLong(rejoin.pipeNumber());
     } else if (entry instanceof ForgetPipe forget) {
       out.writeLong(forget.pipeNumber());
+    } else if (entry instanceof LogEntry.SetBaseline set) {
+      out.writeLong(set.pipeNumber());
+      BaselineFields.write(out, set.baseline());
     } else if (entry instanceof Compact compact) {
       out.writeLong(compact.after());
       out.writeLong(compact.last());

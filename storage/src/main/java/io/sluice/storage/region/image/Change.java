@@ -5,6 +5,7 @@ import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.storage.point.SeriesProperties;
 import io.sluice.storage.point.SeriesSpec;
+import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.RegionView.Hidden;
 import io.sluice.storage.region.Resend;
@@ -48,7 +49,10 @@ public sealed interface Change {
   /** A pipe is to send rows again. */
   record ResendAsked(long pipeNumber, Resend resend) implements Change {}
 
-  /** Forgets what a dropped pipe had quarantined. */
+  /** Sets a pipe's baseline. */
+  record BaselineSet(long pipeNumber, Baseline baseline) implements Change {}
+
+  /** Forgets a dropped pipe's baseline and what it had quarantined. */
   record PipeForgotten(long pipeNumber) implements Change {}
 
   /** Replaces the writes that are known to be applied. */

@@ -99,8 +99,11 @@ public final class EntryRules {
       return quarantine(image, index, hold);
     } else if (entry instanceof Rejoin rejoin) {
       return rejoin(image, index, rejoin.pipeNumber());
+    } else if (entry instanceof LogEntry.SetBaseline set) {
+      return Decision.bookkeeping(
+          index, List.of(new Change.BaselineSet(set.pipeNumber(), set.baseline())));
     } else if (entry instanceof ForgetPipe forget) {
-      boolean known = image.quarantine().pipes().contains(forget.pipeNumber());
+      boolean known = image.knowsPipe(forget.pipeNumber());
       return Decision.bookkeeping(
           index, known ? List.of(new Change.PipeForgotten(forget.pipeNumber())) : List.of());
     } else if (entry instanceof LogEntry.DropUnsent unsent) {

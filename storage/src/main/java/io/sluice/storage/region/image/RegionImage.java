@@ -10,6 +10,7 @@ import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.point.TagFilter;
+import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.UnsentDrop;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ import java.util.function.Consumer;
  * @param hidden deletions by series
  * @param appliedPositions last applied changeset by source
  * @param quarantine series that pipes have quarantined, and rows that they send again
+ * @param baselines by pipe number
  * @param writes ids of the writes that were applied
  * @param reachedMs the latest time stamp written since the region has a series with a deadband
  *     (LOSS=SDT), {@link #NOTHING_REACHED} while it has none
@@ -56,6 +58,7 @@ public record RegionImage(
     Map<Source, SourceCheckpoint> checkpoints,
     EpochHistory epochs,
     Quarantine quarantine,
+    Map<Long, Baseline> baselines,
     AppliedWrites writes,
     long reachedMs,
     long droppedIndex,
@@ -85,6 +88,7 @@ public record RegionImage(
           Map.of(),
           EpochHistory.EMPTY,
           Quarantine.EMPTY,
+          Map.of(),
           AppliedWrites.NONE,
           NOTHING_REACHED,
           NOT_DROPPED,
@@ -136,8 +140,11 @@ public record RegionImage(
       return withQuarantine(quarantine.with(held.pipeNumber(), held.series()));
     } else if (change instanceof Change.ResendAsked asked) {
       return withQuarantine(quarantine.with(asked.pipeNumber(), asked.resend()));
+    } else if (change instanceof Change.BaselineSet set) {
+      return withBaseline(set.pipeNumber(), set.baseline());
     } else if (change instanceof Change.PipeForgotten forgotten) {
-      return withQuarantine(quarantine.without(forgotten.pipeNumber()));
+      return withQuarantine(quarantine.without(forgotten.pipeNumber()))
+          .withBaseline(forgotten.pipeNumber(), null);
     } else if (change instanceof Change.WritesApplied applied) {
       return with(copy -> copy.writes = applied.writes());
     } else if (change instanceof Change.TimesReached reached) {
@@ -159,6 +166,11 @@ public record RegionImage(
   /** Returns the estimated heap of the schema, including the deletions of its series. */
   public long schemaHeapBytes() {
     return schemaBytes + hidden.heapBytes();
+  }
+
+  /** Returns whether the region holds state that must be removed when the pipe is dropped. */
+  public boolean knowsPipe(long pipeNumber) {
+    return baselines.containsKey(pipeNumber) || quarantine.pipes().contains(pipeNumber);
   }
 
   /** Log index of the newest deletion, 0 for none. Takes time proportional to their number. */
@@ -188,12 +200,12 @@ public record RegionImage(
     return List.copyOf(now);
   }
 
-  private static <V> Map<Source, V> replaced(Map<Source, V> map, Source source, V value) {
-    Map<Source, V> copy = new HashMap<>(map);
+  private static <K, V> Map<K, V> replaced(Map<K, V> map, K key, V value) {
+    Map<K, V> copy = new HashMap<>(map);
     if (value == null) {
-      copy.remove(source);
+      copy.remove(key);
     } else {
-      copy.put(source, value);
+      copy.put(key, value);
     }
     return Map.copyOf(copy);
   }
@@ -296,6 +308,10 @@ public record RegionImage(
     return with(copy -> copy.quarantine = now);
   }
 
+  private RegionImage withBaseline(long pipeNumber, Baseline now) {
+    return with(copy -> copy.baselines = replaced(baselines, pipeNumber, now));
+  }
+
   /** This image with other files. */
   public RegionImage withFiles(List<SealedFile> now) {
     return with(copy -> copy.files = now);
@@ -347,6 +363,7 @@ public record RegionImage(
     private Map<Source, SourceCheckpoint> checkpoints;
     private EpochHistory epochs;
     private Quarantine quarantine;
+    private Map<Long, Baseline> baselines;
     private AppliedWrites writes;
     private long reachedMs;
     private long droppedIndex;
@@ -365,6 +382,7 @@ public record RegionImage(
       checkpoints = image.checkpoints;
       epochs = image.epochs;
       quarantine = image.quarantine;
+      baselines = image.baselines;
       writes = image.writes;
       reachedMs = image.reachedMs;
       droppedIndex = image.droppedIndex;
@@ -385,6 +403,7 @@ public record RegionImage(
           checkpoints,
           epochs,
           quarantine,
+          baselines,
           writes,
           reachedMs,
           droppedIndex,

@@ -57,6 +57,8 @@ final class ManifestBase {
           .resends(pipe)
           .forEach(resend -> changes.add(new Change.ResendAsked(pipe, resend)));
     }
+    new TreeMap<>(image.baselines())
+        .forEach((pipe, baseline) -> changes.add(new Change.BaselineSet(pipe, baseline)));
     if (!image.writes().equals(AppliedWrites.NONE)) {
       changes.add(new Change.WritesApplied(image.writes()));
     }

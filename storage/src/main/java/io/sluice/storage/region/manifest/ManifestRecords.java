@@ -9,6 +9,7 @@ import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.RegionView.Hidden;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.entry.BaselineFields;
 import io.sluice.storage.region.entry.ByteBufferStream;
 import io.sluice.storage.region.entry.EntryFields;
 import io.sluice.storage.region.entry.PropertyFields;
@@ -49,6 +50,7 @@ final class ManifestRecords {
   private static final int WRITES_APPLIED = 29;
   private static final int SERIES_DESCRIBED = 30;
   private static final int TIMES_REACHED = 31;
+  private static final int BASELINE_SET = 40;
 
   private ManifestRecords() {}
 
@@ -113,6 +115,10 @@ final class ManifestRecords {
       out.writeLong(asked.pipeNumber());
       out.writeLong(asked.resend().index());
       ResendFields.write(out, asked.resend().parts());
+    } else if (change instanceof Change.BaselineSet set) {
+      out.writeByte(BASELINE_SET);
+      out.writeLong(set.pipeNumber());
+      BaselineFields.write(out, set.baseline());
     } else if (change instanceof Change.PipeForgotten forgotten) {
       out.writeByte(PIPE_FORGOTTEN);
       out.writeLong(forgotten.pipeNumber());
@@ -203,6 +209,8 @@ final class ManifestRecords {
         long sentBy = in.getLong();
         long resendIndex = in.getLong();
         return new Change.ResendAsked(sentBy, new Resend(resendIndex, ResendFields.read(in)));
+      case BASELINE_SET:
+        return new Change.BaselineSet(in.getLong(), BaselineFields.read(in));
       case PIPE_FORGOTTEN:
         return new Change.PipeForgotten(in.getLong());
       case WRITES_APPLIED:

@@ -4,21 +4,25 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sluice.common.file.ChecksummedText;
 import io.sluice.common.file.DurableFiles;
+import io.sluice.storage.region.DurableImage;
 import io.sluice.storage.region.SealedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Remembers up to which timestamp a replica has removed files because of a TTL. The current TTL
  * cannot tell this, because it may have been raised or removed since.
  */
 final class ExpiryMark {
+  private static final String NAME = "expired-before";
+
   private final Path file;
 
   ExpiryMark(RegionFolder folder) {
-    this.file = folder.root().resolve("expired-before");
+    this.file = folder.root().resolve(NAME);
   }
 
   /** Returns a timestamp above all removed points, or {@code Long.MIN_VALUE} if there are none. */
@@ -38,6 +42,23 @@ final class ExpiryMark {
         expired.stream().mapToLong(one -> one.times().last() + 1).max().orElse(Long.MIN_VALUE);
     if (neededMs > beforeMs()) {
       DurableFiles.replace(file, ChecksummedText.seal(neededMs + "\n"));
+    }
+  }
+
+  /** Links the mark, if there is one, into an image that a peer copies. */
+  Optional<DurableImage.Entry> linkInto(Path image) throws IOException {
+    if (!Files.exists(file)) {
+      return Optional.empty();
+    }
+    Path link = Files.createLink(image.resolve(NAME), file);
+    return Optional.of(
+        new DurableImage.Entry(NAME, link, Files.size(link), DurableFiles.crc32c(link)));
+  }
+
+  /** Takes over the mark of a peer's image. Call this before the image's manifest is adopted. */
+  void adopt(Path image) throws IOException {
+    if (Files.exists(image.resolve(NAME))) {
+      DurableFiles.replace(file, Files.readAllBytes(image.resolve(NAME)));
     }
   }
 }

@@ -120,6 +120,7 @@ public final class IncomingImage {
     DurableFiles.syncFolder(folder.files());
     requireAll(next);
     step.run();
+    new ExpiryMark(folder).adopt(incoming);
     noteInstalled(folder.root(), next.index());
     step.run();
     Manifest.adopt(folder.root(), incoming);

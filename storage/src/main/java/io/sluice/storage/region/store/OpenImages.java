@@ -60,8 +60,8 @@ final class OpenImages {
     }
   }
 
-  private static List<DurableImage.Entry> fill(
-      Path folder, ManifestIdentity identity, RegionImage image) throws IOException {
+  private List<DurableImage.Entry> fill(Path folder, ManifestIdentity identity, RegionImage image)
+      throws IOException {
     Path files = folder.resolve(RegionFolder.FILES);
     Files.createDirectories(files);
     List<DurableImage.Entry> entries = new ArrayList<>();
@@ -72,6 +72,7 @@ final class OpenImages {
           new DurableImage.Entry(
               RegionFolder.FILES + "/" + name, link, file.lengthBytes(), file.crc32c()));
     }
+    new ExpiryMark(region).linkInto(folder).ifPresent(entries::add);
     Path manifest = Manifest.writeBase(folder, identity, image);
     entries.add(
         new DurableImage.Entry(

@@ -12,6 +12,7 @@ import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesProperties;
+import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.RegionRefusedException;
 import io.sluice.storage.region.RegionView.Hidden;
@@ -322,6 +323,8 @@ class ManifestTest {
                 3, List.of(new QuarantinedSeries(key, 4, 5, 6, "types differ"))),
             new Change.SeriesQuarantined(
                 4, List.of(new QuarantinedSeries(key, 4, 0, 6, "types differ"))),
+            new Change.BaselineSet(3, new Baseline(5, 6, 4, 7, true)),
+            new Change.BaselineSet(4, new Baseline(5, 6, 4, 7, false)),
             new Change.PipeForgotten(4),
             new Change.ResendAsked(
                 3, new Resend(9, List.of(new Resend.Part("root.x.d1", new TimeRange(1, 2))))),
@@ -354,6 +357,7 @@ class ManifestTest {
     }
     assertThat(again.quarantine()).isEqualTo(image.quarantine());
     assertThat(again.quarantine().of(4)).isEmpty();
+    assertThat(again.baselines()).containsOnlyKeys(3L).isEqualTo(image.baselines());
     assertThat(again.writes()).isEqualTo(image.writes());
     assertThat(again.droppedIndex()).isEqualTo(9);
     assertThat(again.unsentDrops()).hasSize(1).isEqualTo(image.unsentDrops());

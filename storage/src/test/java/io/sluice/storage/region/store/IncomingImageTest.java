@@ -180,4 +180,20 @@ class IncomingImageTest {
       assertThat(image.entries().get(0).path()).doesNotExist();
     }
   }
+
+  @Test
+  void imageTellsWhichPointsHaveExpired() throws Exception {
+    long expiredBeforeMs;
+    try (RegionStore store = open(there)) {
+      List<SealedFile> oldest = store.durable().files().subList(0, 2);
+      new ExpiryMark(new RegionFolder(there)).cover(oldest);
+      expiredBeforeMs = oldest.get(1).times().last() + 1;
+    }
+    copyTo(incoming().begin());
+    incoming().publish();
+
+    try (RegionStore store = open(here)) {
+      assertThat(store.expiredBeforeMs()).isEqualTo(expiredBeforeMs);
+    }
+  }
 }

@@ -2,6 +2,7 @@ package io.sluice.datanode.pipe.outgoing;
 
 import io.sluice.common.file.ChecksummedText;
 import io.sluice.common.file.DurableFiles;
+import io.sluice.storage.region.Baseline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

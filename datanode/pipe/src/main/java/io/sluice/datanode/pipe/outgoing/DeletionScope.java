@@ -8,6 +8,7 @@ import io.sluice.storage.read.RegionReader;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.ScanRequest;
 import io.sluice.storage.read.ViewPart;
+import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.Deletion;
 import io.sluice.storage.region.DeletionAt;
 import io.sluice.storage.region.RegionView;

@@ -1,6 +1,8 @@
 package io.sluice.datanode.pipe.outgoing;
 
+import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.replica.LocalRegion;
 import java.io.IOException;
@@ -9,6 +11,8 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,8 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records the {@link Baseline} of each local replica when a pipe is created (ADR 17). A pipe
- * without a baseline for a region sends everything that the region stores. Thread-safe.
+ * Records the {@link Baseline} of each local replica when a pipe is created (ADR 17), and copies it
+ * into the region's log for the replicas that lack it (ADR 55). A pipe without a baseline for a
+ * region sends everything that the region stores. Thread-safe.
  */
 public final class PipeBaselines {
   private static final Logger LOG = LoggerFactory.getLogger("sync.sender");
@@ -32,6 +37,9 @@ public final class PipeBaselines {
   private final Supplier<List<LocalRegion>> regions;
   private final ToLongFunction<LocalRegion> firstUnexpiredMs;
   private final Map<Long, Map<UUID, Baseline>> byPipe = new ConcurrentHashMap<>();
+
+  /** Regions with a proposed baseline that has not been answered yet. */
+  private final Set<UUID> replicating = ConcurrentHashMap.newKeySet();
 
   /**
    * Creates an instance that keeps one file per pipe in a directory.
@@ -75,7 +83,10 @@ public final class PipeBaselines {
     for (LocalRegion region : regions.get()) {
       RegionImage image = region.image();
       if (image.lastDataIndex() > 0) {
-        baselines.put(region.id(), Baseline.of(image, firstUnexpiredMs.applyAsLong(region), late));
+        long epoch = image.epochs().numberAt(image.index());
+        long cutoffMs = firstUnexpiredMs.applyAsLong(region);
+        baselines.put(
+            region.id(), new Baseline(image.index(), epoch, image.lastDataIndex(), cutoffMs, late));
       }
     }
     if (!baselines.isEmpty()) {
@@ -100,6 +111,28 @@ public final class PipeBaselines {
         .join();
   }
 
+  /**
+   * Proposes the pipe's local baselines to the regions led here that have no better one in their
+   * log. Does not wait for the result; the next call repeats a proposal that has failed.
+   */
+  public void replicate(long pipeNumber) {
+    if (baselines(pipeNumber).isEmpty()) {
+      return;
+    }
+    for (LocalRegion region : regions.get()) {
+      unreplicated(pipeNumber, region)
+          .filter(baseline -> region.leads())
+          .ifPresent(baseline -> propose(region, new LogEntry.SetBaseline(pipeNumber, baseline)));
+    }
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // A proposal never completes exceptionally.
+  private void propose(LocalRegion region, LogEntry.SetBaseline entry) {
+    if (replicating.add(region.id())) {
+      region.propose(entry).thenRun(() -> replicating.remove(region.id()));
+    }
+  }
+
   /** Removes the baselines of a dropped pipe. */
   public void drop(long pipeNumber) throws IOException {
     Files.deleteIfExists(file(pipeNumber));
@@ -108,8 +141,23 @@ public final class PipeBaselines {
 
   /** Returns the pipe's baseline for a region, or {@link Baseline#NONE}. */
   Baseline of(long pipeNumber, LocalRegion region) {
-    Baseline baseline = baselines(pipeNumber).get(region.id());
-    return baseline != null && baseline.isPartOf(region.image()) ? baseline : Baseline.NONE;
+    return unreplicated(pipeNumber, region)
+        .orElseGet(() -> region.image().baselines().getOrDefault(pipeNumber, Baseline.NONE));
+  }
+
+  /** Returns the local baseline if the region's log has none, or has only a late one. */
+  private Optional<Baseline> unreplicated(long pipeNumber, LocalRegion region) {
+    RegionImage image = region.image();
+    Baseline replicated = image.baselines().get(pipeNumber);
+    return Optional.ofNullable(baselines(pipeNumber).get(region.id()))
+        .filter(local -> replicated == null || (replicated.late() && !local.late()))
+        .filter(local -> isPartOf(local, image));
+  }
+
+  /** Returns whether the log still contains the baseline, which a restore can undo. */
+  private static boolean isPartOf(Baseline baseline, RegionImage image) {
+    return baseline.index() <= image.index()
+        && image.epochs().numberAt(baseline.index()) == baseline.epoch();
   }
 
   /**
@@ -118,7 +166,7 @@ public final class PipeBaselines {
    */
   long skippedBeforeMs(long pipeNumber, LocalRegion region, SealedFile file) {
     Baseline baseline = of(pipeNumber, region);
-    boolean history = !baseline.late() && file.end() <= baseline.index();
+    boolean history = file.end() <= baseline.certainIndex();
     // A TTL that was raised or removed has made some of these points visible again.
     boolean stillExpired = firstUnexpiredMs.applyAsLong(region) >= baseline.firstUnexpiredMs();
     return history && stillExpired ? baseline.firstUnexpiredMs() : Long.MIN_VALUE;

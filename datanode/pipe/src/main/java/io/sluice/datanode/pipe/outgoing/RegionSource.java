@@ -7,6 +7,7 @@ import io.sluice.common.time.WallClock;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.RegionReader;
 import io.sluice.storage.region.ApplyResult;
+import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.Deletion;
 import io.sluice.storage.region.DeletionAt;
 import io.sluice.storage.region.QuarantinedSeries;
@@ -14,7 +15,6 @@ import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.entry.LogEntry;
-import io.sluice.storage.region.image.Quarantine;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
 import io.sluice.sync.sender.port.Backlog;
@@ -185,7 +185,8 @@ public final class RegionSource implements SourceRegion {
     long deletedUpTo =
         wanted.deletions()
             ? view.lastDeletion()
-            : Math.min(view.lastDeletion(), baselines.of(wanted.pipeNumber(), region).index());
+            : Math.min(
+                view.lastDeletion(), baselines.of(wanted.pipeNumber(), region).certainIndex());
     cutBy = deletedUpTo > file.end() ? Math.max(cutBy, deletedUpTo) : cutBy;
     Optional<ChangesetFile> changeset =
         sealedFiles.make(view, file, held, replaced, unexpired, deletedUpTo, fresh(file.end()));
@@ -295,8 +296,7 @@ public final class RegionSource implements SourceRegion {
 
   @Override
   public void forgetPipe(long pipeNumber) {
-    Quarantine quarantine = region.image().quarantine();
-    if (quarantine.of(pipeNumber).isEmpty() && quarantine.resends(pipeNumber).isEmpty()) {
+    if (!region.image().knowsPipe(pipeNumber)) {
       return;
     }
     try {
