@@ -6,6 +6,7 @@ import io.sluice.datanode.pipe.incoming.DeletionPart;
 import io.sluice.datanode.pipe.incoming.RoutedTarget;
 import io.sluice.datanode.pipe.incoming.TargetCalls;
 import io.sluice.datanode.pipe.incoming.TsFilePart;
+import io.sluice.datanode.pipe.outgoing.DeletionChangeset;
 import io.sluice.sim.sync.SendingRegion.Deleted;
 import io.sluice.sim.sync.disk.SimDisk;
 import io.sluice.storage.point.SeriesInfo;
@@ -20,6 +21,7 @@ import io.sluice.sync.receiver.port.TargetCluster;
 import io.sluice.sync.receiver.port.TargetDigests;
 import io.sluice.sync.receiver.port.TargetRegion;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -137,7 +139,15 @@ final class NodeTargets implements TargetCluster, ChangesetSplitter {
             Point.device(deleted.series()),
             List.of(Point.info(deleted.series()).spec().measurement()));
     Deletion deletion = new Deletion(deleted.range(), deleted.whole(), List.of(device));
-    return List.of(new DeletionPart(access(target), deletion, inBackground));
+    return List.of(new DeletionPart(access(target), overTheWire(deletion), inBackground));
+  }
+
+  private static Deletion overTheWire(Deletion deletion) {
+    try {
+      return DeletionChangeset.read(DeletionChangeset.bytes(deletion));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   @Override

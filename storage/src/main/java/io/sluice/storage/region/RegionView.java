@@ -45,15 +45,11 @@ public interface RegionView extends AutoCloseable {
    * @param atIndex log index of the deletion
    * @param route the clusters that it has passed: it hides only points that came the same way;
    *     {@link Route#HERE}: it hides all points
-   * @param series whether the series was removed from the schema. Such a deletion hides all earlier
-   *     points, whatever their time and route. Any that it spared would reappear in a new series of
-   *     the same name, possibly with the wrong type.
+   * @param series whether the series was removed from the schema. Such a deletion covers all times
+   *     and then hides points of every route, because any that it spared would reappear in a new
+   *     series of the same name. Only versions before 0.3.0 stored one with a limited range.
    */
   record Hidden(TimeRange range, long atIndex, Route route, boolean series) {
-    /** Widens the range of a removed series, which version 0.2.0 may have stored incomplete. */
-    public Hidden {
-      range = series ? TimeRange.ALL : range;
-    }
 
     /** A deletion of points, wherever they came from. */
     public Hidden(TimeRange range, long atIndex) {
@@ -62,7 +58,7 @@ public interface RegionView extends AutoCloseable {
 
     /** Whether it hides points of a range with this end that came by this route. */
     public boolean hides(long end, Route from) {
-      return end < atIndex && (series || from.endsWith(route));
+      return end < atIndex && ((series && range.equals(TimeRange.ALL)) || from.endsWith(route));
     }
   }
 

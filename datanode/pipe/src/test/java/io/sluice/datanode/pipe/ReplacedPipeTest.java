@@ -6,19 +6,25 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.PipeOperation;
+import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.WallClock;
+import io.sluice.storage.region.Deletion;
+import io.sluice.storage.region.DeletionAt;
 import io.sluice.storage.region.UnsentDrop;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.replica.LocalRegion;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deletions that a pipe sends to a receiver which an earlier pipe has fed. */
 @Tag("slow")
@@ -32,10 +38,16 @@ class ReplacedPipeTest extends ConnectedClusters {
 
   private void write(String measurement, boolean aligned, long time, Object value)
       throws Exception {
+    write(edge, measurement, aligned, time, value);
+  }
+
+  private static void write(
+      PipeNode node, String measurement, boolean aligned, long time, Object value)
+      throws Exception {
     TSDataType type = value instanceof Long ? TSDataType.INT64 : TSDataType.DOUBLE;
     LogEntry.Row row =
         new LogEntry.Row(DEVICE, aligned, time, List.of(spec(measurement, type)), List.of(value));
-    edge.write(new LogEntry.InsertRows(List.of(row)), DEVICE);
+    node.write(new LogEntry.InsertRows(List.of(row)), DEVICE);
   }
 
   private void deleteSeries(String measurement) throws Exception {
@@ -187,5 +199,73 @@ class ReplacedPipeTest extends ConnectedClusters {
     write("s", false, nowMs, 3L);
 
     awaitAtCloud("s 5", "s " + nowMs);
+  }
+
+  /** A node that learns of the pipe late cannot tell which deletions preceded it. */
+  @Test
+  void nodeThatMissedCreatePipeSendsPointsThatWereDeletedMeanwhile() throws Exception {
+    syncDeletions = false;
+    write("s", false, 5, 1L);
+    deleteSeries("s");
+    write("s", false, 20, 2L);
+
+    operate(PipeOperation.START, 1);
+
+    awaitAtCloud("s 5", "s 20");
+  }
+
+  @Test
+  void replicaThatWasAddedAfterCreatePipeLimitsARepeatedDeletion() throws Exception {
+    long nowMs = WallClock.SYSTEM.nowMs();
+    run(1);
+    write("s", false, 1, 1L);
+    deleteSeries("s");
+    write("s", false, 5, 2L);
+    awaitAtCloud("s 5");
+    edge.setTtl("root.plant", Duration.ofDays(7).toMillis());
+    operate(PipeOperation.DROP, 1);
+    operate(PipeOperation.CREATE, 2);
+    await().atMost(PATIENCE).until(() -> edge.regions().get(0).image().knowsPipe(2));
+    edge.flush();
+
+    // Like a new replica, the node now has only the region's replicated state.
+    edge.stop();
+    Files.delete(edge.folder.resolve("sync/baselines/pipe-2"));
+    edge.start();
+    operate(PipeOperation.START, 2);
+    write("s", false, nowMs, 3L);
+
+    awaitAtCloud("s 5", "s " + nowMs);
+    operate(PipeOperation.DROP, 2);
+    await().atMost(PATIENCE).until(() -> !edge.regions().get(0).image().knowsPipe(2));
+  }
+
+  /** A receiver of version 0.2.0 stored this when a pipe with a start time repeated a deletion. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void storedDeletionWithLimitedRangeHidesOnlyPointsOfAnotherType(boolean newType)
+      throws Exception {
+    write("s", false, 5, 1L);
+    run(1);
+    awaitAtCloud("s 5");
+    operate(PipeOperation.STOP, 1);
+    var applied = cloud.regions().get(0).image().appliedPositions().entrySet().iterator().next();
+    Deletion limited =
+        new Deletion(
+            new TimeRange(10, Long.MAX_VALUE),
+            true,
+            List.of(new Deletion.Device(DEVICE, List.of("s"))));
+    cloud.write(
+        new LogEntry.LoadDeletion(
+            applied.getKey(), applied.getValue(), AppliedPosition.dropped(1), limited),
+        DEVICE);
+
+    write(cloud, "s", false, 20, newType ? (Object) 2.5 : (Object) 2L);
+
+    awaitAtCloud(newType ? new String[] {"s 20"} : new String[] {"s 5", "s 20"});
+    assertThat(
+            cloud.regions().get(0).firstDeletionAfter(0, new UUID(7, 7)).map(DeletionAt::deletion))
+        .as("the deletion that a further pipe sends")
+        .contains(new Deletion(limited.range(), false, limited.devices()));
   }
 }

@@ -13,6 +13,7 @@ import java.lang.reflect.Array;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Predicate;
 import org.apache.tsfile.enums.TSDataType;
 
 /**
@@ -25,6 +26,7 @@ final class FileSource extends SeriesSource {
   private final SeriesKey series;
   private final TSDataType type;
   private final DeletedRanges hidden;
+  private final Predicate<ChunkSpan> current;
   private final ScanOrder order;
 
   /** Chunks still to come, in reading order; null until the file's index was read. */
@@ -44,6 +46,7 @@ final class FileSource extends SeriesSource {
       SeriesKey series,
       TSDataType type,
       DeletedRanges hidden,
+      Predicate<ChunkSpan> current,
       ScanOrder order) {
     super(rank, bound);
     this.reader = reader;
@@ -51,13 +54,14 @@ final class FileSource extends SeriesSource {
     this.series = series;
     this.type = type;
     this.hidden = hidden;
+    this.current = current;
     this.order = order;
   }
 
   @Override
   boolean refine() throws StatusException {
     if (chunks == null) {
-      chunks = visibleChunks(reader, file, series, hidden);
+      chunks = visibleChunks(reader, file, series, hidden, current);
       if (order == ScanOrder.DESCENDING) {
         Collections.reverse(chunks);
       }
@@ -121,11 +125,15 @@ final class FileSource extends SeriesSource {
 
   /** Chunks that are not hidden as a whole, by ascending time; modifiable. */
   static List<ChunkSpan> visibleChunks(
-      SealedFileReader reader, FileKey file, SeriesKey series, DeletedRanges hidden)
+      SealedFileReader reader,
+      FileKey file,
+      SeriesKey series,
+      DeletedRanges hidden,
+      Predicate<ChunkSpan> current)
       throws StatusException {
     List<ChunkSpan> visible = new ArrayList<>();
     for (ChunkSpan chunk : reader.chunks(file, series)) {
-      if (!hidden.cover(chunk.values().times())) {
+      if (current.test(chunk) && !hidden.cover(chunk.values().times())) {
         visible.add(chunk);
       }
     }

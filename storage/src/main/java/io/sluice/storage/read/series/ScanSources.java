@@ -6,11 +6,13 @@ import io.sluice.storage.point.DeletedRanges;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.tsfile.read.ChunkSpan;
 import io.sluice.storage.tsfile.read.FileKey;
 import io.sluice.storage.tsfile.read.SealedFileReader;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import org.apache.tsfile.enums.TSDataType;
 
 /**
@@ -76,6 +78,15 @@ public final class ScanSources {
     return hidden;
   }
 
+  /**
+   * Accepts the chunks that can belong to the series as it is now. A deletion that an old version
+   * stored with a limited range can leave chunks of an earlier series with another type.
+   */
+  Predicate<ChunkSpan> current(SeriesKey series, TSDataType type) {
+    boolean recreated = view.hidden(series).stream().anyMatch(RegionView.Hidden::series);
+    return chunk -> !recreated || chunk.type() == type;
+  }
+
   /** A series' points of all parts within {@code times}, merged. */
   public MergedSeries merged(SeriesKey series, TSDataType type, TimeRange times, ScanOrder order) {
     return merged(series, type, times, order, Integer.MAX_VALUE);
@@ -85,6 +96,7 @@ public final class ScanSources {
   public MergedSeries merged(
       SeriesKey series, TSDataType type, TimeRange times, ScanOrder order, int pointsWanted) {
     List<DeletedRanges> hidden = hidden(series, times);
+    Predicate<ChunkSpan> current = current(series, type);
     List<SeriesSource> sources = new ArrayList<>();
     for (int rank = 0; rank < parts.size(); rank++) {
       Part part = parts.get(rank);
@@ -94,7 +106,8 @@ public final class ScanSources {
             new MemorySource(rank, order.firstKey(times), part.memory(), series, type, out, order));
       } else if (!out.cover(part.file().times())) {
         long bound = order.firstKey(part.file().times().intersect(times));
-        sources.add(new FileSource(rank, bound, reader, part.fileKey(), series, type, out, order));
+        sources.add(
+            new FileSource(rank, bound, reader, part.fileKey(), series, type, out, current, order));
       }
     }
     return new MergedSeries(type, sources, pointsWanted);

@@ -11,6 +11,7 @@ import io.sluice.storage.tsfile.read.SealedFileReader;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import org.apache.tsfile.enums.TSDataType;
 
 /**
@@ -72,6 +73,7 @@ public final class Stretches {
   private List<Stretch> all() throws StatusException {
     List<Stretch> all = new ArrayList<>();
     List<DeletedRanges> hidden = sources.hidden(series, wanted);
+    Predicate<ChunkSpan> current = sources.current(series, type);
     for (int i = 0; i < sources.parts().size(); i++) {
       ScanSources.Part part = sources.parts().get(i);
       DeletedRanges out = hidden.get(i);
@@ -83,7 +85,8 @@ public final class Stretches {
           all.add(new Stretch(left.range(), null, ScanOrder.ASCENDING.keyed(left)));
         }
       } else if (!out.cover(part.file().times())) {
-        for (ChunkSpan chunk : FileSource.visibleChunks(reader, part.fileKey(), series, out)) {
+        for (ChunkSpan chunk :
+            FileSource.visibleChunks(reader, part.fileKey(), series, out, current)) {
           TimeRange own = chunk.values().times();
           all.add(new Stretch(own, out.touch(own) ? null : chunk, null));
         }

@@ -53,7 +53,9 @@ public final class ClientDeletions {
         series = true;
         devices = new LinkedHashMap<>();
       }
-      series &= candidate.series();
+      // The next receiver would remove the points that a start time has spared here. Versions that
+      // stored such a range sent no negative timestamps.
+      series &= candidate.series() && candidate.range().first() <= 0;
       devices.computeIfAbsent(key.device(), device -> new ArrayList<>()).add(key.measurement());
     }
 

@@ -256,15 +256,13 @@ public final class EntryRules {
       return Decision.answer(new AppliedPositionMismatch(now));
     }
     UUID origin = load.source().clusterId();
-    // Senders of version 0.2.0 limit the deletion of a series to the times of their pipe.
-    TimeRange range = load.deletion().series() ? TimeRange.ALL : load.deletion().range();
     List<Change> changes = new ArrayList<>();
     for (Deletion.Device deleted : load.deletion().devices()) {
       DeviceSchema device = image.schema().get(deleted.device());
       List<String> known = device == null ? List.of() : known(device, deleted.measurements());
       if (!known.isEmpty()) {
         boolean removes = load.deletion().series() && device.onlyFrom(origin);
-        Hidden hidden = new Hidden(range, index, load.route(), removes);
+        Hidden hidden = new Hidden(load.deletion().range(), index, load.route(), removes);
         changes.add(new Change.PointsHidden(device.device(), known, hidden));
         if (removes) {
           changes.add(new Change.SeriesRemoved(device.device(), known));

@@ -29,8 +29,6 @@ import java.util.List;
 import java.util.UUID;
 import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deletions by clients and by pipes, and the drop of the whole database. */
 class RegionDeletionsTest extends StoreFixture {
@@ -169,30 +167,30 @@ class RegionDeletionsTest extends StoreFixture {
         .isTrue();
   }
 
-  /** Senders of version 0.2.0 send such deletions when their pipe has a start time. */
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void deletionOfSeriesWithLimitedRangeHidesAllTimes(boolean sharedDevice) throws Exception {
+  /** Logs of version 0.2.0 contain such entries, and a replica of that version applies them so. */
+  @Test
+  void loggedDeletionOfSeriesKeepsItsLimitedRange() throws Exception {
     apply(stage("a", null, position(5)));
-    if (sharedDevice) {
-      apply(row(DEVICE, "local", 1, 10));
-    }
+    LoadDeletion entry = deletion(position(5), position(6), "s");
 
-    apply(deletion(position(5), position(6), "s"));
+    apply(entry);
 
     assertThat(store.image().hidden().get(new SeriesKey(DEVICE, "s")))
         .extracting(Hidden::range)
-        .containsExactly(TimeRange.ALL);
+        .containsExactly(entry.deletion().range())
+        .doesNotContain(TimeRange.ALL);
   }
 
-  /** Manifests of version 0.2.0 contain such tombstones. */
   @Test
-  void tombstoneOfRemovedSeriesHidesAllTimesAndRoutes() {
+  void removedSeriesLosesAllRoutesUnlessItsRangeIsLimited() {
     UUID relay = new UUID(8, 8);
-    Hidden stored = new Hidden(new TimeRange(10, 20), 7, Route.of(SOURCE.clusterId(), relay), true);
+    Route route = Route.of(SOURCE.clusterId(), relay);
+    Hidden complete = new Hidden(TimeRange.ALL, 7, route, true);
+    Hidden limited = new Hidden(new TimeRange(10, Long.MAX_VALUE), 7, route, true);
 
-    assertThat(stored.range()).isEqualTo(TimeRange.ALL);
-    assertThat(stored.hides(6, Route.of(relay))).isTrue();
-    assertThat(stored.hides(8, Route.of(relay))).isFalse();
+    assertThat(complete.hides(6, Route.of(relay))).isTrue();
+    assertThat(complete.hides(8, Route.of(relay))).isFalse();
+    assertThat(limited.hides(6, Route.of(relay))).isFalse();
+    assertThat(limited.hides(6, route)).isTrue();
   }
 }

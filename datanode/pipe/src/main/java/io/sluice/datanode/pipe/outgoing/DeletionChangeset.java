@@ -1,5 +1,6 @@
 package io.sluice.datanode.pipe.outgoing;
 
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.Deletion;
 import io.sluice.storage.region.entry.DeletionFields;
 import java.io.ByteArrayOutputStream;
@@ -19,7 +20,8 @@ public final class DeletionChangeset {
 
   private DeletionChangeset() {}
 
-  static byte[] bytes(Deletion deletion) {
+  /** Encodes a deletion. */
+  public static byte[] bytes(Deletion deletion) {
     var bytes = new ByteArrayOutputStream();
     try (var out = new DataOutputStream(bytes)) {
       out.writeInt(MAGIC);
@@ -52,7 +54,8 @@ public final class DeletionChangeset {
       if (in.hasRemaining()) {
         throw new IOException(in.remaining() + " bytes behind a deletion");
       }
-      return deletion;
+      // Senders before version 0.3.0 limit the deletion of a series to the times of their pipe.
+      return deletion.series() ? new Deletion(TimeRange.ALL, true, deletion.devices()) : deletion;
     } catch (BufferUnderflowException | IllegalArgumentException e) {
       throw new IOException("a deletion that cannot be read", e);
     }

@@ -30,7 +30,16 @@ class DeletionChangesetTest {
                 + "00000002"
                 + "0000000161"
                 + "0000000162");
-    assertThat(DeletionChangeset.read(bytes)).isEqualTo(DELETION);
+  }
+
+  /** Senders before version 0.3.0 limit the range if their pipe has a start time. */
+  @Test
+  void deletionOfSeriesIsReadWithAllTimes() throws Exception {
+    Deletion ofPoints = new Deletion(DELETION.range(), false, DELETION.devices());
+
+    assertThat(DeletionChangeset.read(DeletionChangeset.bytes(ofPoints))).isEqualTo(ofPoints);
+    assertThat(DeletionChangeset.read(DeletionChangeset.bytes(DELETION)))
+        .isEqualTo(new Deletion(TimeRange.ALL, true, DELETION.devices()));
   }
 
   @Test
