@@ -2,6 +2,7 @@ package io.sluice.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.time.TimeRange;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.grammar.SqlLexer;
 import io.sluice.sql.refusal.SqlException;
@@ -60,7 +61,12 @@ class KeywordTest {
   @MethodSource("names")
   void asANameAlone(String name) throws SqlException {
     assertThat(parse("create pipe " + name + " to " + name))
-        .isEqualTo(new PipeStatement.Create(name, name, Long.MIN_VALUE, List.of()));
+        .isEqualTo(
+            new PipeStatement.Create(
+                name,
+                name,
+                new PipeStatement.Selection(List.of(List.of("root", "**")), TimeRange.ALL),
+                List.of()));
     Insert insert = (Insert) parse("insert into root.d(time," + name + ",s) values(1,2,3)");
     assertThat(insert.measurements()).containsExactly(name, "s");
     if (!CONSTANTS.contains(name)) {

@@ -48,28 +48,39 @@ class RecordedRefusalTest {
       quoteCharacter = '^',
       textBlock =
           """
-          select * from root.vehicle
-          select ** from root where time>'2022-03-30 00:00:00'
-          select ** from root where time>=1 and time<=5
-          select ** from root where s1>=3
-          select count(s0) from root
-          select ** from root where time>='yyyy'
-          select ** from root.** where time>=0
-          select ** from root order by time
-          select **, s1 from root
-          select ** from root, root
-          select ** from root where time>=1 or time>=2
-          select now() from root
-          select ** from root group by level = 1
-          select last ** from root
-          select a + b from root
-          select ** as x from root
-          select ** from root where not time>=1
+          select ** from root where s1>=3                    | s1>=3 filters by value
+          select ** from root where time>=1 and s1>=3        | filters by value
+          select ** from root where time>=1 or time>=2       | is not one time range
+          select ** from root where not time>=1              | is not one time range
+          select ** from root where time!=1                  | is not one time range
+          select ** from root where time>=5 and time<5       | matches no timestamp
+          select ** from root where time>='yyyy'             | yyyy
+          select count(s0) from root                         | count(s0) is not a path
+          select now() from root                             | now() is not a path
+          select a + b from root                             | a + b is not a path
+          select ** as x from root                           | cannot rename
+          select root.a.b from root                          | starts with root
+          select * from root                                 | root.* is too short
+          select ** from root order by time                  | Remove order by time
+          select ** from root group by level = 1             | Remove group by level = 1
+          select last ** from root                           | Remove LAST
           """)
-  void inAPipe(String select) {
+  void inAPipe(String select, String cause) {
     SqlException refusal = refusal("CREATE PIPE pa TO my_iotdb FROM (" + select + ")");
     assertThat(refusal.code()).isEqualTo(701);
-    assertThat(refusal).hasMessage("Not support for this sql in pipe.");
+    assertThat(refusal)
+        .hasMessageStartingWith("Not support for this sql in pipe. ")
+        .hasMessageContaining(cause);
+  }
+
+  @Test
+  void aSelectionOverItsLimits() {
+    String columns = "select " + "s,".repeat(500) + "s from root.a, root.b";
+    assertThat(refusal("CREATE PIPE p TO s FROM (" + columns + ")"))
+        .hasMessageContaining("1002 patterns (columns times FROM paths), and the limit is 1000");
+    String longPath = "select " + "s,".repeat(500) + "s from root." + "a".repeat(200);
+    assertThat(refusal("CREATE PIPE p TO s FROM (" + longPath + ")"))
+        .hasMessageContaining("more than 100000 characters");
   }
 
   @ParameterizedTest

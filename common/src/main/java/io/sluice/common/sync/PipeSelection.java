@@ -1,6 +1,7 @@
 package io.sluice.common.sync;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.path.PatternSet;
 import io.sluice.common.time.TimeRange;
 import java.util.List;
 
@@ -25,8 +26,23 @@ public record PipeSelection(List<PathPattern> patterns, TimeRange times) {
     return new PipeSelection(List.of(ALL_SERIES), new TimeRange(startTimeMs, Long.MAX_VALUE));
   }
 
-  /** Returns this selection without the timestamps outside a range. */
-  public PipeSelection within(TimeRange range) {
-    return new PipeSelection(patterns, times.intersect(range));
+  /** Returns a matcher for the paths of the selected series. Keep it for repeated use. */
+  public PatternSet series() {
+    return new PatternSet(patterns);
+  }
+
+  /** Returns whether a pattern could match a series of the database, now or later. */
+  public boolean overlapsDatabase(String database) {
+    PathPattern everySeries = PathPattern.parse(database + ".**");
+    return patterns.stream().anyMatch(everySeries::overlaps);
+  }
+
+  /** Returns whether one pattern matches every series that the database can have. */
+  public boolean includesDatabase(String database) {
+    return includes(PathPattern.parse(database + ".**"));
+  }
+
+  private boolean includes(PathPattern other) {
+    return patterns.stream().anyMatch(pattern -> pattern.includes(other));
   }
 }

@@ -107,10 +107,11 @@ public final class PipeHealthCheck {
         String.join("; ", causes));
   }
 
-  /** Live regions, and those of dropped databases that the pipe has still to ship. */
+  /** Selected live regions, and those of dropped databases that the pipe has still to ship. */
   private static List<Region> shipped(ClusterImage image, Pipe pipe) {
     List<Region> regions = new ArrayList<>(image.databases().liveRegions());
     regions.addAll(image.databases().regionsKeptFor(pipe.number()));
+    regions.removeIf(region -> !pipe.scope().selection().overlapsDatabase(region.database()));
     return regions;
   }
 

@@ -59,15 +59,16 @@ public final class ParseRefusal extends RuntimeException {
     return new ParseRefusal(SqlException.continuousQuery(text), false, null);
   }
 
-  public static ParseRefusal inPipe() {
-    return semantic("Not support for this sql in pipe.");
+  /** Rejects the SELECT of a pipe. Clients match the first sentence of the message. */
+  public static ParseRefusal inPipe(String cause) {
+    return semantic("Not support for this sql in pipe. " + cause);
   }
 
-  /** For known but unsupported clauses: {@code text}, or in a pipe's SELECT the pipe's own text. */
+  /** For known but unsupported clauses: {@code text}, in a pipe's SELECT after the pipe's own. */
   public static ParseRefusal notSupported(ParserRuleContext clause, String text) {
     for (ParserRuleContext at = clause; at != null; at = at.getParent()) {
       if (at instanceof SqlGrammar.CreatePipeContext) {
-        return inPipe();
+        return inPipe(text);
       }
     }
     return semantic(text);

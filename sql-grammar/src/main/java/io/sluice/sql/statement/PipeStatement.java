@@ -1,17 +1,25 @@
 package io.sluice.sql.statement;
 
+import io.sluice.common.time.TimeRange;
 import io.sluice.sql.expression.Attribute;
 import java.util.List;
 
 /** Statements about pipes. Names are without back-quotes and case-sensitive. */
 public sealed interface PipeStatement extends Statement {
   /**
-   * CREATE PIPE name TO sink [FROM (select ** from root [where time>=start])] [WITH ...].
+   * CREATE PIPE name TO sink [FROM (select ...)] [WITH ...].
    *
-   * @param startTimeMs the first timestamp to send; {@code Long.MIN_VALUE} if none is given
+   * @param selection everything if there is no FROM clause
    */
-  record Create(String name, String sink, long startTimeMs, List<Attribute> attributes)
+  record Create(String name, String sink, Selection selection, List<Attribute> attributes)
       implements PipeStatement {}
+
+  /**
+   * The series and times that the SELECT of a pipe selects.
+   *
+   * @param patterns distinct paths from root, which may contain wildcards
+   */
+  record Selection(List<List<String>> patterns, TimeRange times) {}
 
   /** START PIPE name. */
   record Start(String name) implements PipeStatement {}

@@ -59,7 +59,8 @@ final class DropNotices {
           more = true;
           return;
         }
-        RegionFeed added = told.contains(region.id()) ? null : pipe.add(region);
+        RegionFeed added =
+            told.contains(region.id()) || !pipe.selects(region) ? null : pipe.add(region);
         if (added != null) {
           added.drop();
         }

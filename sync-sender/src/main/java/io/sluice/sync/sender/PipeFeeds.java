@@ -11,8 +11,10 @@ import io.sluice.sync.sender.report.Shipped;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 
 /** A pipe and its feeds, one for each region led here. Guarded by its {@link SyncSender}. */
 final class PipeFeeds {
@@ -21,6 +23,9 @@ final class PipeFeeds {
   private final NewFeed newFeed;
   private final Map<UUID, RegionFeed> feeds = new HashMap<>();
   private boolean running;
+
+  /** The regions led here whose database the selection excludes. They get no feed. */
+  private Set<UUID> excluded = Set.of();
 
   /** Makes a feed, which is idle until it is told to run. */
   interface NewFeed {
@@ -74,12 +79,17 @@ final class PipeFeeds {
    * pipe runs.
    */
   void follow(Map<UUID, SourceRegion> led) {
+    excluded =
+        led.values().stream()
+            .filter(region -> !selects(region))
+            .map(SourceRegion::id)
+            .collect(Collectors.toSet());
     feeds
         .entrySet()
         .removeIf(
             feed -> {
               SourceRegion region = led.get(feed.getKey());
-              boolean gone = region == null || !region.shippedBy(spec.number());
+              boolean gone = region == null || !ships(region);
               if (gone) {
                 feed.getValue().close();
               }
@@ -87,12 +97,26 @@ final class PipeFeeds {
             });
     if (running) {
       for (SourceRegion region : led.values()) {
-        RegionFeed added = region.shippedBy(spec.number()) ? add(region) : null;
+        RegionFeed added = ships(region) ? add(region) : null;
         if (added != null) {
           added.post(new FeedEvent.Run());
         }
       }
     }
+  }
+
+  private boolean ships(SourceRegion region) {
+    return !excludes(region.id()) && region.shippedBy(spec.number());
+  }
+
+  /** Returns whether the selection can match series of the region's database. */
+  boolean selects(SourceRegion region) {
+    return spec.scope().selection().overlapsDatabase(region.database());
+  }
+
+  /** Returns whether the pipe needs nothing from a region that is led here. */
+  boolean excludes(UUID region) {
+    return excluded.contains(region);
   }
 
   /**
@@ -141,12 +165,6 @@ final class PipeFeeds {
     return feed != null
         ? feed.shipped()
         : new Shipped(
-            spec.number(),
-            spec.name(),
-            0,
-            0,
-            spec.syncDeletions(),
-            spec.scope().startTimeMs(),
-            null);
+            spec.number(), spec.name(), 0, 0, spec.syncDeletions(), spec.scope().selection(), null);
   }
 }

@@ -133,8 +133,8 @@ public final class SyncSender implements AutoCloseable {
     if (pipe.running()) {
       claims.rests(spec.number());
       pipe.stop();
-      collectRunning();
     }
+    followRegions();
   }
 
   private PipeFeeds known(PipeSpec spec) {
@@ -225,18 +225,24 @@ public final class SyncSender implements AutoCloseable {
     return resting;
   }
 
-  /** How far each pipe known here, running or not, has come in a region. Does not block. */
+  /**
+   * How far each pipe known here, running or not, has come in a region. Pipes that exclude the
+   * region's database are omitted, so that nothing is retained for them. Does not block.
+   */
   public synchronized List<Shipped> shipped(UUID region) {
     if (pipes.isEmpty()) {
       return List.of();
     }
-    return pipes.values().stream().map(pipe -> pipe.shipped(region)).toList();
+    return pipes.values().stream()
+        .filter(pipe -> !pipe.excludes(region))
+        .map(pipe -> pipe.shipped(region))
+        .toList();
   }
 
   /** Pipes known here whose receivers have all of a region up to {@code index}. Does not block. */
   public synchronized List<Long> past(UUID region, long index) {
     return pipes.values().stream()
-        .filter(pipe -> pipe.shipped(region).position() >= index)
+        .filter(pipe -> pipe.excludes(region) || pipe.shipped(region).position() >= index)
         .map(pipe -> pipe.spec().number())
         .toList();
   }

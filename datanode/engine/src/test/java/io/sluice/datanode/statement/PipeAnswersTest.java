@@ -111,9 +111,8 @@ class PipeAnswersTest extends ExecutedStatements {
         "CREATE PIPE p TO demo WITH SyncDelOp='maybe'"
             + "|1107: SyncDelOp=maybe has wrong format, require for true or false.",
         "CREATE PIPE p TO demo FROM (select ** from root where s1>=3)"
-            + "|701: Not support for this sql in pipe.",
-        "CREATE PIPE p TO demo FROM (select * from root.vehicle)"
-            + "|701: Not support for this sql in pipe.",
+            + "|701: Not support for this sql in pipe. The condition s1>=3 filters by value. Use only"
+            + " a start time and an end time, joined by AND.",
         "STOP|700: Error occurred while parsing SQL to physical plan: line 1:4 no viable"
             + " alternative at input 'STOP' expecting {PIPE, PIPESERVER, TASK, TRIGGER}",
       })
@@ -337,6 +336,8 @@ class PipeAnswersTest extends ExecutedStatements {
     run("CREATE PIPESINK cloud AS IoTDB");
     refused("CREATE PIPE p TO cloud WITH prefix='root.site17'", rejection);
     refused("CREATE PIPE p TO cloud WITH SyncProperties=true", rejection);
+    refused("CREATE PIPE p TO cloud FROM (select * from root.vehicle)", rejection);
+    refused("CREATE PIPE p TO cloud FROM (select ** from root where time < 5)", rejection);
     run("CREATE PIPE p TO cloud WITH SyncProperties=false");
   }
 }

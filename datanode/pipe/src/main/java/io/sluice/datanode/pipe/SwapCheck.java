@@ -1,5 +1,6 @@
 package io.sluice.datanode.pipe;
 
+import io.sluice.common.path.PatternSet;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.verify.Receiver;
@@ -169,7 +170,7 @@ final class SwapCheck {
   private Optional<SwapSearch.Swap> search(SealedFile file, Round round)
       throws StatusException, IOException {
     Shipped pipe = round.pipe();
-    TimeRange times = file.times().intersect(new TimeRange(pipe.startTimeMs(), Long.MAX_VALUE));
+    TimeRange times = file.times().intersect(pipe.selection().times());
     boolean overlapsSentPoints =
         round.view().files().stream()
             .filter(older -> older.end() < file.end() && !older.route().passes(pipe.receiver()))
@@ -177,10 +178,11 @@ final class SwapCheck {
     if (times.empty() || !overlapsSentPoints) {
       return Optional.empty();
     }
+    PatternSet selected = pipe.selection().series();
     List<SeriesKey> series =
         files.cutter().series(file.path()).stream()
             .map(SeriesInfo::key)
-            .filter(this::mayHaveSeveralWriters)
+            .filter(key -> selected.matches(key.path()) && mayHaveSeveralWriters(key))
             .sorted()
             .toList();
     return round.search().find(series, times, round.receiver());

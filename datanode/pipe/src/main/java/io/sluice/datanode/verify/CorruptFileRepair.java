@@ -1,16 +1,20 @@
 package io.sluice.datanode.verify;
 
+import io.sluice.common.path.PatternSet;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.routing.RegionAccess;
+import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.Resend;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Restores the data of corrupt files at a pipe's receiver: for the time range of each file, sends
@@ -50,10 +54,13 @@ public final class CorruptFileRepair {
             pipe.number(), region.id(), database, () -> progress.receivers(region.id()))) {
       for (CorruptFile file : receiver.corrupt()) {
         long firstTimeMs = verifier.firstTimeMs(pipe.scope().startTimeMs(), database);
+        TimeRange times =
+            file.times()
+                .intersect(new TimeRange(firstTimeMs, pipe.scope().selection().times().last()));
         Repaired repaired =
-            firstTimeMs > file.times().last()
+            times.empty()
                 ? receiver.repair(file, null, firstTimeMs)
-                : one(receiver, file, firstTimeMs, pipe, region, database);
+                : one(receiver, file, firstTimeMs, times, pipe, region, database);
         outcomes.add(new Outcome(file, receiver.named(), repaired));
       }
     }
@@ -64,23 +71,24 @@ public final class CorruptFileRepair {
       Receiver receiver,
       CorruptFile file,
       long firstTimeMs,
+      TimeRange times,
       VerifiedPipe pipe,
       RegionAccess region,
       String database)
       throws StatusException {
-    TimeRange times =
-        new TimeRange(Math.max(firstTimeMs, file.times().first()), file.times().last());
     RegionReport report = verifier.within(times, pipe, region, database);
     List<Resend.Part> parts =
         report.differences().stream()
             .filter(RowDifference::repairable)
             .map(PipeVerifier::part)
+            .map(part -> new Resend.Part(part.device(), part.times().intersect(times)))
             .distinct()
             .toList();
+    PatternSet selected = pipe.scope().selection().series();
+    Set<SeriesKey> leftOut = new HashSet<>(report.leftOut());
+    Predicate<SeriesKey> sent = key -> selected.matches(key.path()) && !leftOut.contains(key);
     try (RowsFiles.Written written =
-        parts.isEmpty()
-            ? null
-            : rows.write(region, parts, new HashSet<>(report.leftOut())).orElse(null)) {
+        parts.isEmpty() ? null : rows.write(region, parts, sent).orElse(null)) {
       return receiver.repair(file, written, firstTimeMs);
     } catch (IOException e) {
       throw new StatusException(

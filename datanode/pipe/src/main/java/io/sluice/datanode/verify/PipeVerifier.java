@@ -1,6 +1,7 @@
 package io.sluice.datanode.verify;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.path.PatternSet;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.digest.DigestPart;
@@ -24,6 +25,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Compares regions with the receiver of a pipe. Calls block, perhaps for hours. Thread-safe. */
 public final class PipeVerifier {
@@ -69,8 +71,7 @@ public final class PipeVerifier {
    */
   public RegionReport verify(VerifiedPipe pipe, RegionAccess region, String database)
       throws StatusException {
-    return within(
-        new TimeRange(pipe.scope().startTimeMs(), Long.MAX_VALUE), pipe, region, database);
+    return within(pipe.scope().selection().times(), pipe, region, database);
   }
 
   Progress progress(Progress.Feeds feeds) {
@@ -92,16 +93,20 @@ public final class PipeVerifier {
       throws StatusException {
     Progress progress = progress(pipe.feeds());
     progress.awaitShipped(region);
-    List<SeriesKey> leftOut = leftOut(pipe.number(), region, progress);
+    PatternSet patterns = pipe.scope().selection().series();
+    Predicate<SeriesKey> selected = key -> patterns.matches(key.path());
+    List<SeriesKey> leftOut =
+        leftOut(pipe.number(), region, progress).stream().filter(selected).toList();
     Set<SeriesKey> without = new HashSet<>(leftOut);
     List<SeriesKey> series =
         region.ask(new SeriesRequest(ALL)).stream()
             .map(SeriesInfo::key)
-            .filter(key -> !without.contains(key))
+            .filter(key -> selected.test(key) && !without.contains(key))
             .toList();
     List<DigestPart> parts = new ArrayList<>(RegionParts.of(series));
     // Deleted series get separate parts, so that their points at the receiver count as extra rows.
-    parts.addAll(RegionParts.of(region.ask(new DeletedSeriesRequest())));
+    parts.addAll(
+        RegionParts.of(region.ask(new DeletedSeriesRequest()).stream().filter(selected).toList()));
     List<RowDifference> differences = new ArrayList<>();
     int unsettled = 0;
     long rows = 0;

@@ -9,15 +9,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
 
 /** Writes rows that are sent outside the log's order to TsFiles. Thread-safe. */
 public interface RowsFiles {
   /**
-   * @param without series to leave out
+   * @param sent tests whether a series is included
    * @return empty if there are no rows
    */
-  Optional<Written> write(RegionAccess region, List<Resend.Part> parts, Set<SeriesKey> without)
+  Optional<Written> write(RegionAccess region, List<Resend.Part> parts, Predicate<SeriesKey> sent)
       throws IOException, StatusException;
 
   /** A temporary file, deleted by {@link #close}. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.pipe.PipeScopeConverter;
 import io.sluice.common.rpc.DatabaseInfo;
 import io.sluice.common.rpc.PipeInfo;
 import io.sluice.common.rpc.PipeOperation;
@@ -11,6 +12,7 @@ import io.sluice.common.rpc.PipeSinkInfo;
 import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PipeScope;
+import io.sluice.common.sync.PipeSelection;
 import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.datanode.verify.Progress;
@@ -39,6 +41,9 @@ abstract class ConnectedClusters {
 
   /** Whether pipes send deletions; set before they are created. */
   boolean syncDeletions;
+
+  /** What pipes send; set before they are created. */
+  PipeScope scope = PipeScope.from(Long.MIN_VALUE);
 
   /** Version of the pipe table after the last change. */
   long tableVersion;
@@ -74,22 +79,26 @@ abstract class ConnectedClusters {
 
   /** Creates and starts pipe {@code number}; points before {@code startTimeMs} are not sent. */
   final void run(long number, long startTimeMs) throws Exception {
-    operate(PipeOperation.CREATE, number, startTimeMs);
-    operate(PipeOperation.START, number, startTimeMs);
+    operate(PipeOperation.CREATE, number, from(startTimeMs));
+    operate(PipeOperation.START, number, from(startTimeMs));
   }
 
-  /** Creates and starts a pipe that sends points of all times. */
+  private PipeScope from(long startTimeMs) {
+    return scope.with(PipeSelection.from(startTimeMs));
+  }
+
+  /** Creates and starts a pipe with {@link #scope}. */
   final void run(long number) throws Exception {
-    run(number, Long.MIN_VALUE);
+    operate(PipeOperation.CREATE, number);
+    operate(PipeOperation.START, number);
   }
 
-  /** Has the edge's DataNode operate a pipe that sends points of all times. */
+  /** Has the edge's DataNode operate a pipe with {@link #scope}. */
   final PipeInfo operate(PipeOperation operation, long number) throws Exception {
-    return operate(operation, number, Long.MIN_VALUE);
+    return operate(operation, number, scope);
   }
 
-  private PipeInfo operate(PipeOperation operation, long number, long startTimeMs)
-      throws Exception {
+  private PipeInfo operate(PipeOperation operation, long number, PipeScope sent) throws Exception {
     PipeStatus status =
         switch (operation) {
           case CREATE, STOP -> PipeStatus.STOP;
@@ -98,7 +107,8 @@ abstract class ConnectedClusters {
         };
     PipeSinkInfo sink = new PipeSinkInfo("s", "IoTDB", "127.0.0.1", cloud.clientPort(), 0);
     PipeInfo pipe =
-        new PipeInfo("p" + number, number, sink, 5_000, startTimeMs, syncDeletions, status)
+        new PipeInfo("p" + number, number, sink, 5_000, sent.startTimeMs(), syncDeletions, status)
+            .setScope(PipeScopeConverter.toWire(sent))
             .setChangedAt(++tableVersion);
     edge.pipes().control().operate(operation, pipe);
     return pipe;
@@ -113,7 +123,12 @@ abstract class ConnectedClusters {
 
   /** Pipe 1, to be compared by VERIFY PIPE or repaired by REPAIR PIPE. */
   final VerifiedPipe verified(long startTimeMs) {
-    return new VerifiedPipe(1, PipeScope.from(startTimeMs), this::feed, done -> {});
+    return new VerifiedPipe(1, from(startTimeMs), this::feed, done -> {});
+  }
+
+  /** Pipe 1 with {@link #scope}. */
+  final VerifiedPipe verified() {
+    return new VerifiedPipe(1, scope, this::feed, done -> {});
   }
 
   private Optional<Progress.Feed> feed(UUID region) {

@@ -2,6 +2,7 @@ package io.sluice.datanode.pipe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.sync.PipeSelection;
 import io.sluice.storage.region.compact.Excess;
 import io.sluice.sync.sender.port.FakeSourceRegion;
 import io.sluice.sync.sender.report.Shipped;
@@ -23,7 +24,8 @@ class PipeBacklogTest {
   private final PipeBacklog backlog =
       new PipeBacklog(
           () -> List.of(log),
-          region -> List.of(new Shipped(1, "p", position, position, false, 0, null)),
+          region ->
+              List.of(new Shipped(1, "p", position, position, false, PipeSelection.ALL, null)),
           nowMs::get);
 
   /** A file of {@link #BYTES} ends at each index. */

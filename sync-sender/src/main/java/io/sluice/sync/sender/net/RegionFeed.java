@@ -198,7 +198,7 @@ public final class RegionFeed {
         now.position(),
         now.begunTo(),
         pipe.syncDeletions(),
-        pipe.scope().startTimeMs(),
+        pipe.scope().selection(),
         receiver);
   }
 

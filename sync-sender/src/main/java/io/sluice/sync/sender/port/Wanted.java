@@ -1,8 +1,6 @@
 package io.sluice.sync.sender.port;
 
 import io.sluice.common.sync.PipeScope;
-import io.sluice.common.sync.PipeSelection;
-import io.sluice.common.time.TimeRange;
 import java.util.UUID;
 
 /**
@@ -14,10 +12,4 @@ import java.util.UUID;
  *     already need not be; without it everything is sent as it was written
  * @param receiver the receiving cluster: data that came from there is not sent back
  */
-public record Wanted(long pipeNumber, PipeScope scope, boolean deletions, UUID receiver) {
-  /** The same without points before {@code timeMs}. */
-  public Wanted notBefore(long timeMs) {
-    PipeSelection later = scope.selection().within(new TimeRange(timeMs, Long.MAX_VALUE));
-    return new Wanted(pipeNumber, scope.with(later), deletions, receiver);
-  }
-}
+public record Wanted(long pipeNumber, PipeScope scope, boolean deletions, UUID receiver) {}

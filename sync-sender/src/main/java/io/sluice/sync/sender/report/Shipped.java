@@ -1,5 +1,6 @@
 package io.sluice.sync.sender.report;
 
+import io.sluice.common.sync.PipeSelection;
 import java.util.UUID;
 
 /**
@@ -11,7 +12,7 @@ import java.util.UUID;
  * @param position log index up to which the receiver has everything; 0 when it has not said
  * @param begunTo end of the last range that was offered to it, at or above the position
  * @param deletions whether the pipe sends deletions
- * @param startTimeMs points before it are not sent
+ * @param selection the points that the pipe sends
  * @param receiver the receiving cluster; null until it has answered
  */
 public record Shipped(
@@ -20,5 +21,5 @@ public record Shipped(
     long position,
     long begunTo,
     boolean deletions,
-    long startTimeMs,
+    PipeSelection selection,
     UUID receiver) {}

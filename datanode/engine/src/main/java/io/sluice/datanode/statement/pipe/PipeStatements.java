@@ -2,6 +2,7 @@ package io.sluice.datanode.statement.pipe;
 
 import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.feature.Feature;
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.pipe.PipeScopeConverter;
 import io.sluice.common.rpc.CreatePipeReq;
 import io.sluice.common.rpc.PipeDetailsResp;
@@ -106,9 +107,7 @@ public final class PipeStatements {
     PipeAttributes attributes = PipeAttributes.of(create.attributes());
     PipeScope scope =
         new PipeScope(
-            PipeSelection.from(create.startTimeMs()),
-            attributes.prefix(),
-            attributes.syncProperties());
+            selection(create.selection()), attributes.prefix(), attributes.syncProperties());
     if (!scope.isStartTimeOnly()) {
       // An older leading ConfigNode would ignore the scope and create a pipe that sends everything.
       features.get().require(Feature.PIPE_SCOPES);
@@ -116,6 +115,11 @@ public final class PipeStatements {
     return new CreatePipeReq(
             create.name(), create.sink(), scope.startTimeMs(), attributes.syncDeletions())
         .setScope(PipeScopeConverter.toWire(scope));
+  }
+
+  private static PipeSelection selection(PipeStatement.Selection parsed) {
+    return new PipeSelection(
+        parsed.patterns().stream().map(PathPattern::of).toList(), parsed.times());
   }
 
   private ResultTable show(String name, ZoneId zone) throws StatusException {

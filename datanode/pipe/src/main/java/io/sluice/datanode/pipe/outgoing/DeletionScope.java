@@ -16,6 +16,7 @@ import io.sluice.storage.region.replica.LocalRegion;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import org.apache.tsfile.read.common.block.TsBlock;
 
 /**
@@ -39,13 +40,16 @@ final class DeletionScope {
    * Returns the deletion to send. Its range is empty if there is nothing to send.
    *
    * @param view contains the deletion
-   * @param startTimeMs the pipe's start time
+   * @param filter the points that the pipe sends
    */
-  Deletion of(RegionView view, DeletionAt at, Baseline baseline, long startTimeMs)
+  Deletion of(RegionView view, DeletionAt at, Baseline baseline, PointFilter filter)
       throws IOException {
-    Deletion deletion = at.deletion();
+    Deletion deletion = selectedSeries(at.deletion(), filter);
+    if (deletion.devices().isEmpty()) {
+      return new Deletion(TimeRange.NONE, false, List.of());
+    }
     // An earlier pipe may have sent other times of a deleted series.
-    long firstMs = deletion.series() ? Long.MIN_VALUE : startTimeMs;
+    TimeRange times = deletion.series() ? TimeRange.ALL : filter.times();
     List<SeriesInfo> existing =
         at.index() < baseline.lastDataIndex() ? existingSeries(view, deletion) : List.of();
     if (!existing.isEmpty()) {
@@ -53,13 +57,29 @@ final class DeletionScope {
         // The timestamps of their points are unknown, so no range is safe to delete.
         return new Deletion(TimeRange.NONE, false, deletion.devices());
       }
-      firstMs = Math.max(firstMs, Math.max(baseline.firstUnexpiredMs(), region.expiredBeforeMs()));
-      firstMs = firstAfterUnselectedPoints(view, existing, baseline, firstMs, startTimeMs);
+      long firstMs = Math.max(baseline.firstUnexpiredMs(), region.expiredBeforeMs());
+      times = times.intersect(new TimeRange(firstMs, Long.MAX_VALUE));
+      ViewPart history = new ViewPart(view, file -> file.start() < baseline.index(), false);
+      times = withoutUnselectedPoints(history, existing, times, filter.times());
     }
     return new Deletion(
-        deletion.range().intersect(new TimeRange(firstMs, Long.MAX_VALUE)),
-        deletion.series() && firstMs == Long.MIN_VALUE,
+        deletion.range().intersect(times),
+        deletion.series() && times.equals(TimeRange.ALL),
         deletion.devices());
+  }
+
+  private static Deletion selectedSeries(Deletion deletion, PointFilter filter) {
+    List<Deletion.Device> devices = new ArrayList<>();
+    for (Deletion.Device device : deletion.devices()) {
+      List<String> selected =
+          device.measurements().stream()
+              .filter(measurement -> filter.includes(new SeriesKey(device.device(), measurement)))
+              .toList();
+      if (!selected.isEmpty()) {
+        devices.add(new Deletion.Device(device.device(), selected));
+      }
+    }
+    return new Deletion(deletion.range(), deletion.series(), devices);
   }
 
   private static List<SeriesInfo> existingSeries(RegionView view, Deletion deletion) {
@@ -78,24 +98,37 @@ final class DeletionScope {
         .anyMatch(drop -> drop.after() < baseline.index() && drop.last() > deletionIndex);
   }
 
-  /** Raises {@code firstMs} above the history's points that precede the pipe's start time. */
-  private long firstAfterUnselectedPoints(
-      RegionView view, List<SeriesInfo> series, Baseline baseline, long firstMs, long startTimeMs)
+  /** Narrows a range until it contains no stored point before or after the selected times. */
+  private TimeRange withoutUnselectedPoints(
+      RegionView history, List<SeriesInfo> series, TimeRange times, TimeRange selected)
       throws IOException {
-    ViewPart history = new ViewPart(view, file -> file.start() < baseline.index(), false);
-    long raisedMs = firstMs;
-    for (int i = 0; i < series.size() && raisedMs < startTimeMs; i++) {
-      SeriesInfo one = series.get(i);
-      TimeRange times = new TimeRange(raisedMs, startTimeMs - 1);
-      ScanRequest lastPoint =
-          new ScanRequest(List.of(one.key()), List.of(one.spec().type()), times, true, 1);
-      try (RowBlocks rows = reader.scan(history, lastPoint)) {
-        TsBlock block = rows.next();
-        raisedMs = block == null ? raisedMs : block.getTimeByIndex(0) + 1;
-      } catch (StatusException e) {
-        throw new IOException(e.getMessage(), e);
+    long firstMs = times.first();
+    long lastMs = times.last();
+    for (SeriesInfo one : series) {
+      if (firstMs < selected.first()) {
+        OptionalLong before =
+            firstTime(history, one, new TimeRange(firstMs, selected.first() - 1), true);
+        firstMs = before.isPresent() ? before.getAsLong() + 1 : firstMs;
+      }
+      if (lastMs > selected.last()) {
+        OptionalLong after =
+            firstTime(history, one, new TimeRange(selected.last() + 1, lastMs), false);
+        lastMs = after.isPresent() ? after.getAsLong() - 1 : lastMs;
       }
     }
-    return raisedMs;
+    return new TimeRange(firstMs, lastMs);
+  }
+
+  /** Returns the first timestamp that a scan in the given direction finds. */
+  private OptionalLong firstTime(
+      RegionView view, SeriesInfo series, TimeRange times, boolean descending) throws IOException {
+    ScanRequest onePoint =
+        new ScanRequest(List.of(series.key()), List.of(series.spec().type()), times, descending, 1);
+    try (RowBlocks rows = reader.scan(view, onePoint)) {
+      TsBlock block = rows.next();
+      return block == null ? OptionalLong.empty() : OptionalLong.of(block.getTimeByIndex(0));
+    } catch (StatusException e) {
+      throw new IOException(e.getMessage(), e);
+    }
   }
 }

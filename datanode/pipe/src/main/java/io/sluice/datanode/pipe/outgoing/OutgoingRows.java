@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /** Writes rows for a receiver's corrupt files, into the folder of outgoing files. Thread-safe. */
 public final class OutgoingRows implements RowsFiles {
@@ -24,11 +24,11 @@ public final class OutgoingRows implements RowsFiles {
 
   @Override
   public Optional<Written> write(
-      RegionAccess region, List<Resend.Part> parts, Set<SeriesKey> without)
+      RegionAccess region, List<Resend.Part> parts, Predicate<SeriesKey> sent)
       throws IOException, StatusException {
     Path target = outgoing.resolve(region.id() + "-rows-" + UUID.randomUUID() + ".tsfile");
     return changesets
-        .write(region, parts, without, target)
+        .write(region, parts, sent, target)
         .map(facts -> new Written(target, facts.lengthBytes(), facts.crc32c()));
   }
 }

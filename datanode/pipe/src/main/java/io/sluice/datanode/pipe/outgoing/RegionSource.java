@@ -3,6 +3,7 @@ package io.sluice.datanode.pipe.outgoing;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
+import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.WallClock;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.RegionReader;
@@ -176,8 +177,8 @@ public final class RegionSource implements SourceRegion {
     }
     // Files are ordered by their end; ranges without points have none.
     long start = Math.min(index, file.start());
-    Wanted unexpired =
-        wanted.notBefore(baselines.skippedBeforeMs(wanted.pipeNumber(), region, file));
+    long firstMs = baselines.skippedBeforeMs(wanted.pipeNumber(), region, file);
+    PointFilter unexpired = filter(wanted).within(new TimeRange(firstMs, Long.MAX_VALUE));
     Set<SeriesKey> replaced = wanted.deletions() ? Set.of() : sealedFiles.replaced(view, file);
     cutBy = replaced.isEmpty() ? cutBy : Math.max(cutBy, view.lastDeletion());
     // A pipe without SyncDelOp sends points as they were written, unless they were deleted before
@@ -189,7 +190,8 @@ public final class RegionSource implements SourceRegion {
                 view.lastDeletion(), baselines.of(wanted.pipeNumber(), region).certainIndex());
     cutBy = deletedUpTo > file.end() ? Math.max(cutBy, deletedUpTo) : cutBy;
     Optional<ChangesetFile> changeset =
-        sealedFiles.make(view, file, held, replaced, unexpired, deletedUpTo, fresh(file.end()));
+        sealedFiles.make(
+            view, file, held, replaced, wanted, unexpired, deletedUpTo, fresh(file.end()));
     return new ReadyRange(start, file.end(), cutBy, file.route(), changeset);
   }
 
@@ -206,13 +208,17 @@ public final class RegionSource implements SourceRegion {
   private ReadyRange deleting(RegionView view, long start, DeletionAt at, long cutBy, Wanted wanted)
       throws IOException {
     Baseline baseline = baselines.of(wanted.pipeNumber(), region);
-    Deletion deletion = deletions.of(view, at, baseline, wanted.scope().startTimeMs());
+    Deletion deletion = deletions.of(view, at, baseline, filter(wanted));
     if (deletion.range().empty()) {
       return new ReadyRange(start, at.index(), cutBy, at.route(), Optional.empty());
     }
     byte[] bytes = DeletionChangeset.bytes(deletion);
     ChangesetFile changeset = OutgoingDeletion.write(fresh(at.index()), bytes);
     return new ReadyRange(start, at.index(), cutBy, at.route(), Optional.of(changeset));
+  }
+
+  private PointFilter filter(Wanted wanted) {
+    return PointFilter.of(wanted.scope().selection(), region.database());
   }
 
   private static OptionalLong nextRejoin(List<QuarantinedSeries> held, long index) {
@@ -235,7 +241,7 @@ public final class RegionSource implements SourceRegion {
     Path target = fresh(index);
     Optional<ChangesetFile> file =
         rejoins
-            .write(view, keys, index, wanted.scope().startTimeMs(), target)
+            .write(view, keys, index, filter(wanted), target)
             .map(facts -> new OutgoingFile(target, facts.lengthBytes(), facts.crc32c()));
     return new ReadyRange(start, index, cutBy, Route.HERE, file);
   }
@@ -266,7 +272,7 @@ public final class RegionSource implements SourceRegion {
     Path target = fresh(resend.index());
     Optional<ChangesetFile> file =
         rejoins
-            .write(view, resend, without, wanted.scope().startTimeMs(), target)
+            .write(view, resend, filter(wanted).only(key -> !without.contains(key)), target)
             .map(facts -> new OutgoingFile(target, facts.lengthBytes(), facts.crc32c()));
     return new ReadyRange(start, resend.index(), cutBy, Route.HERE, file);
   }

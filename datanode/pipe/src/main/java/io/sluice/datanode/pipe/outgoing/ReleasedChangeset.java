@@ -27,8 +27,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
@@ -55,37 +55,35 @@ public final class ReleasedChangeset {
    * @param view stays the caller's to close
    * @param index of the release: only ranges that end before it are read
    * @param target does not exist
-   * @return empty, and no file, when the series have no points from {@code startTimeMs} on
+   * @return empty, and no file, when no point of the series passes the filter
    */
   Optional<SealedFileWriter.Facts> write(
-      RegionView view, Collection<SeriesKey> keys, long index, long startTimeMs, Path target)
+      RegionView view, Collection<SeriesKey> keys, long index, PointFilter filter, Path target)
       throws IOException {
     TreeMap<String, List<SeriesInfo>> devices = new TreeMap<>();
     for (SeriesKey key : keys) {
       // A series that was deleted meanwhile has no points.
       view.series(key)
+          .filter(info -> filter.includes(key))
           .ifPresent(
               info -> devices.computeIfAbsent(key.device(), d -> new ArrayList<>()).add(info));
     }
-    TimeRange times = new TimeRange(startTimeMs, Long.MAX_VALUE);
-    List<Wanted> wanted =
-        devices.values().stream().map(series -> new Wanted(series, times)).toList();
+    List<Wanted> wanted = new ArrayList<>();
+    devices.values().forEach(series -> add(series, key -> true, filter.times(), wanted));
     ViewPart before = ViewPart.ofRanges(view, 0, index);
     return write(request -> reader.scan(before, request), wanted, target);
   }
 
-  /**
-   * Writes the rows of a repair: parts of devices, as they are at its index.
-   *
-   * @param without series that are left out
-   */
+  /** Writes the rows of a repair: parts of devices, as they are at its index. */
   Optional<SealedFileWriter.Facts> write(
-      RegionView view, Resend resend, Set<SeriesKey> without, long startTimeMs, Path target)
-      throws IOException {
+      RegionView view, Resend resend, PointFilter filter, Path target) throws IOException {
     List<Wanted> wanted = new ArrayList<>();
-    TimeRange sent = new TimeRange(startTimeMs, Long.MAX_VALUE);
     for (Resend.Part part : resend.parts()) {
-      add(view.series(seriesOf(part)), without, part.times().intersect(sent), wanted);
+      add(
+          view.series(seriesOf(part)),
+          filter::includes,
+          part.times().intersect(filter.times()),
+          wanted);
     }
     ViewPart before = ViewPart.ofRanges(view, 0, resend.index());
     return write(request -> reader.scan(before, request), inOrder(wanted), target);
@@ -93,11 +91,11 @@ public final class ReleasedChangeset {
 
   /** Writes the present rows of a region that may be led by another node. */
   Optional<SealedFileWriter.Facts> write(
-      RegionAccess region, List<Resend.Part> parts, Set<SeriesKey> without, Path target)
+      RegionAccess region, List<Resend.Part> parts, Predicate<SeriesKey> sent, Path target)
       throws IOException, StatusException {
     List<Wanted> wanted = new ArrayList<>();
     for (Resend.Part part : parts) {
-      add(region.ask(new SeriesRequest(seriesOf(part))), without, part.times(), wanted);
+      add(region.ask(new SeriesRequest(seriesOf(part))), sent, part.times(), wanted);
     }
     return write(region::scan, inOrder(wanted), target);
   }
@@ -109,8 +107,8 @@ public final class ReleasedChangeset {
   }
 
   private static void add(
-      List<SeriesInfo> all, Set<SeriesKey> without, TimeRange times, List<Wanted> wanted) {
-    List<SeriesInfo> series = all.stream().filter(info -> !without.contains(info.key())).toList();
+      List<SeriesInfo> all, Predicate<SeriesKey> sent, TimeRange times, List<Wanted> wanted) {
+    List<SeriesInfo> series = all.stream().filter(info -> sent.test(info.key())).toList();
     if (!series.isEmpty() && !times.empty()) {
       wanted.add(new Wanted(series, times));
     }

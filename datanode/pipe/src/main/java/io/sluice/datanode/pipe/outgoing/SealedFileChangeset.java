@@ -51,12 +51,13 @@ final class SealedFileChangeset {
       List<QuarantinedSeries> held,
       Set<SeriesKey> replaced,
       Wanted wanted,
+      PointFilter filter,
       long deletedUpTo,
       Path target)
       throws IOException {
     if (file.path() == null
         || file.times().empty()
-        || file.times().last() < wanted.scope().startTimeMs()
+        || file.times().intersect(filter.times()).empty()
         || file.route().passes(wanted.receiver())) {
       return Optional.empty();
     }
@@ -68,10 +69,10 @@ final class SealedFileChangeset {
       }
     }
     replaced.forEach(series -> leftOut.put(series, List.of(TimeRange.ALL)));
-    if (leftOut.isEmpty() && file.times().first() >= wanted.scope().startTimeMs()) {
+    if (leftOut.isEmpty() && filter.includesAll(file.times())) {
       return Optional.of(linked(file, target));
     }
-    return cut(file, wanted.scope().startTimeMs(), leftOut, target);
+    return cut(file, filter, leftOut, target);
   }
 
   /**
@@ -136,7 +137,7 @@ final class SealedFileChangeset {
   }
 
   private Optional<ChangesetFile> cut(
-      SealedFile file, long startTimeMs, Map<SeriesKey, List<TimeRange>> hidden, Path target)
+      SealedFile file, PointFilter filter, Map<SeriesKey, List<TimeRange>> hidden, Path target)
       throws IOException {
     // A copy gets a checksum of its own, which would hide that the original is corrupt.
     whole(file);
@@ -145,9 +146,22 @@ final class SealedFileChangeset {
             file.path(),
             target,
             device -> true,
-            startTimeMs,
-            key -> hidden.getOrDefault(key, List.of()));
+            filter.times().first(),
+            key -> omitted(key, filter, hidden));
     return facts.map(cut -> new OutgoingFile(target, cut.lengthBytes(), cut.crc32c()));
+  }
+
+  /** Returns the times to omit from a series, apart from those before the start time. */
+  private static List<TimeRange> omitted(
+      SeriesKey series, PointFilter filter, Map<SeriesKey, List<TimeRange>> hidden) {
+    if (!filter.includes(series)) {
+      return List.of(TimeRange.ALL);
+    }
+    List<TimeRange> ranges = new ArrayList<>(hidden.getOrDefault(series, List.of()));
+    if (filter.times().last() < Long.MAX_VALUE) {
+      ranges.add(new TimeRange(filter.times().last() + 1, Long.MAX_VALUE));
+    }
+    return ranges;
   }
 
   /**
