@@ -30,6 +30,7 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Creates the series of templates for devices. Thread-safe. */
 public final class TemplateDevices {
@@ -105,7 +106,9 @@ public final class TemplateDevices {
       TemplateIndex index, List<Written> writes, ExtensionCheck check) {
     Set<String> devices = new LinkedHashSet<>();
     Map<String, ApplyResult> refused = new HashMap<>();
-    TemplateExtensions extensions = new TemplateExtensions(regions, templates, check);
+    TemplateExtensions extensions =
+        new TemplateExtensions(
+            regions, templates, check, (device, more) -> create(index, List.of(device), more));
     for (Written write : writes) {
       DeviceTemplate template = index.of(write.device()).map(Use::template).orElse(null);
       if (template == null || refused.containsKey(write.device())) {
@@ -224,6 +227,11 @@ public final class TemplateDevices {
    * @return the number of created series
    */
   int create(TemplateIndex index, List<String> devices) throws StatusException {
+    return create(index, devices, List.of());
+  }
+
+  private int create(TemplateIndex index, List<String> devices, List<SeriesSpec> more)
+      throws StatusException {
     RegionAccess region = regions.regionForWriting(devices.get(0));
     Map<String, List<SeriesInfo>> there = existing(region, devices);
     List<SeriesInfo> missing = new ArrayList<>();
@@ -233,7 +241,7 @@ public final class TemplateDevices {
       boolean aligned = has.isEmpty() ? template.aligned() : has.get(0).aligned();
       Set<String> names =
           has.stream().map(one -> one.spec().measurement()).collect(Collectors.toSet());
-      template.series().values().stream()
+      Stream.concat(template.series().values().stream(), more.stream())
           .filter(spec -> !names.contains(spec.measurement()))
           .forEach(spec -> missing.add(new SeriesInfo(device, aligned, spec)));
     }

@@ -1,6 +1,7 @@
 package io.sluice.datanode.template;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
@@ -18,20 +19,31 @@ import java.util.UUID;
 /**
  * Collects the measurements that the writes of one call add to templates. An extension cannot be
  * undone and affects every device of the template, so it is accepted only if the user may make it
- * and the region of the written device accepts writes. Not thread-safe.
+ * and the region of the written device has accepted the new series. Not thread-safe.
  */
 final class TemplateExtensions {
   private final ClusterRegions regions;
   private final Templates templates;
   private final TemplateDevices.ExtensionCheck check;
+  private final DeviceSeries series;
   private final Map<String, Map<String, SeriesSpec>> accepted = new LinkedHashMap<>();
   private final Map<UUID, ApplyResult> probes = new HashMap<>();
 
   /** Fetched at the first extension: another node may just have set the template on a new path. */
   private TemplateIndex latest;
 
+  /** Gives a device the series of its template and some more. */
+  @FunctionalInterface
+  interface DeviceSeries {
+    void create(String device, List<SeriesSpec> more) throws StatusException;
+  }
+
   TemplateExtensions(
-      ClusterRegions regions, Templates templates, TemplateDevices.ExtensionCheck check) {
+      ClusterRegions regions,
+      Templates templates,
+      TemplateDevices.ExtensionCheck check,
+      DeviceSeries series) {
+    this.series = series;
     this.regions = regions;
     this.templates = templates;
     this.check = check;
@@ -40,17 +52,25 @@ final class TemplateExtensions {
   /** Adds the new measurements of one write, or returns why the write is rejected. */
   Optional<ApplyResult> add(String device, String template, List<SeriesSpec> columns) {
     try {
+      List<SeriesSpec> extending = new ArrayList<>();
       for (SeriesSpec column : columns) {
-        if (!accepted.getOrDefault(template, Map.of()).containsKey(column.measurement())) {
+        if (extendsTemplate(template, column.measurement())) {
           checkPrivilege(template, column.measurement());
+          extending.add(column);
         }
       }
       ApplyResult probe = probe(regions.regionForWriting(device));
       if (!(probe instanceof ApplyResult.Applied)) {
         return Optional.of(probe);
       }
+      if (!extending.isEmpty()) {
+        series.create(device, extending);
+      }
     } catch (StatusException e) {
-      return Optional.of(new ApplyResult.Refused(e.code(), e.getMessage()));
+      // At the schema's limit the write proceeds, and the region stores only its existing series.
+      return e.code() == StatusCode.SERIES_LIMIT
+          ? Optional.empty()
+          : Optional.of(new ApplyResult.Refused(e.code(), e.getMessage()));
     }
     Map<String, SeriesSpec> added =
         accepted.computeIfAbsent(template, name -> new LinkedHashMap<>());
@@ -63,13 +83,16 @@ final class TemplateExtensions {
     return accepted;
   }
 
-  private void checkPrivilege(String template, String measurement) throws StatusException {
+  /** Returns false if an earlier write of this call, or another node, has added the measurement. */
+  private boolean extendsTemplate(String template, String measurement) throws StatusException {
     if (latest == null) {
       latest = templates.latest();
     }
-    if (latest.named(template).filter(now -> now.series().containsKey(measurement)).isPresent()) {
-      return; // It was added through another node.
-    }
+    return !accepted.getOrDefault(template, Map.of()).containsKey(measurement)
+        && latest.named(template).filter(now -> now.series().containsKey(measurement)).isEmpty();
+  }
+
+  private void checkPrivilege(String template, String measurement) throws StatusException {
     List<PathPattern> created = new ArrayList<>();
     for (TemplateIndex.Use use : latest.usesOf(template)) {
       created.add(PathPattern.parse(use.path() + "." + measurement));

@@ -74,4 +74,20 @@ class WritesAtSeriesLimitTest {
 
     assertThat(counts()).isEqualTo("|count(root.x.d.s0)|\n|3|\n");
   }
+
+  @Test
+  void writeThatIsRejectedDoesNotExtendItsTemplate() throws StatusException {
+    execute("CREATE DATABASE root.x");
+    execute("CREATE SCHEMA TEMPLATE t (s0 DOUBLE)");
+    execute("SET SCHEMA TEMPLATE t TO root.x");
+    execute("INSERT INTO root.x.d(time, s0) VALUES (1, 1)");
+    reachLimit();
+
+    assertRejected("INSERT INTO root.x.d(time, s0, added) VALUES (2, 2, 2)");
+    assertRejected("INSERT INTO root.x.other(time, added) VALUES (2, 2)");
+
+    assertThat(PrintedTable.of((StatementResult.Rows) execute("SHOW NODES IN SCHEMA TEMPLATE t")))
+        .contains("s0")
+        .doesNotContain("added");
+  }
 }
