@@ -231,11 +231,7 @@ public final class PointWriter {
       refused.add(indexes.stream().filter(i -> outcomes[i] == null).toList());
     }
     writeFitted(rows, refused, outcomes);
-    for (int i = 0; i < outcomes.length; i++) {
-      if (!rows.get(i).values().isEmpty()) {
-        outcomes[i] = times.outcome(outcomes[i], rows.get(i).device(), rows.get(i).time());
-      }
-    }
+    times.warnOfExpired(rows, outcomes);
     return Arrays.asList(outcomes);
   }
 

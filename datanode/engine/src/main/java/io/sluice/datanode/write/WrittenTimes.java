@@ -6,7 +6,12 @@ import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.memtable.MalformedTabletException;
 import io.sluice.storage.region.memtable.TabletColumns;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Checks the time stamps of writes: whether they have the right precision, and whether their points
@@ -59,12 +64,38 @@ record WrittenTimes(ClusterRegions regions, boolean checked) {
     }
     long firstMs = regions.firstShownMs(device);
     long expired = Arrays.stream(timesMs).filter(timeMs -> timeMs < firstMs).count();
-    return expired == 0
-        ? written
-        : new WriteOutcome(
-            StatusCode.OUT_OF_TTL,
-            "%d of %d rows of %s are older than the TTL of the database, which shows rows from %d on"
-                .formatted(expired, timesMs.length, device, firstMs),
-            false);
+    return expired == 0 ? written : warning(expired, timesMs.length, device, firstMs);
+  }
+
+  /** Replaces the outcome of each expired row by a warning that counts the rows of its device. */
+  void warnOfExpired(List<LogEntry.Row> rows, WriteOutcome[] outcomes) {
+    Map<String, List<Integer>> expired = new HashMap<>();
+    for (int i = 0; i < outcomes.length; i++) {
+      LogEntry.Row row = rows.get(i);
+      if (outcomes[i].done()
+          && !row.values().isEmpty()
+          && row.time() < regions.firstShownMs(row.device())) {
+        expired.computeIfAbsent(row.device(), device -> new ArrayList<>()).add(i);
+      }
+    }
+    if (expired.isEmpty()) {
+      return;
+    }
+    Map<String, Long> counts =
+        rows.stream().collect(Collectors.groupingBy(LogEntry.Row::device, Collectors.counting()));
+    expired.forEach(
+        (device, indexes) -> {
+          WriteOutcome warning =
+              warning(indexes.size(), counts.get(device), device, regions.firstShownMs(device));
+          indexes.forEach(i -> outcomes[i] = warning);
+        });
+  }
+
+  private static WriteOutcome warning(long expired, long rows, String device, long firstMs) {
+    return new WriteOutcome(
+        StatusCode.OUT_OF_TTL,
+        "%d of %d rows of %s are older than the TTL of the database, which shows rows from %d on"
+            .formatted(expired, rows, device, firstMs),
+        false);
   }
 }

@@ -261,6 +261,7 @@ class PointWriterTest {
                 row("root.db.d", FakeCluster.NOW_MS - 1_001, TSDataType.INT32, 1),
                 row("root.db.d", FakeCluster.NOW_MS - 1_000, TSDataType.INT32, 1)));
     assertThat(outcomes).extracting(WriteOutcome::code).containsExactly(607, 200);
+    assertThat(outcomes.get(0).text()).startsWith("1 of 2 rows of root.db.d are older");
     WriteOutcome half = writer.writeTablet(tablet(false, FakeCluster.NOW_MS - 1_001));
     assertThat(half.code()).isEqualTo(607);
     assertThat(half.text()).startsWith("1 of 2 rows of root.db.d are older");
