@@ -115,6 +115,13 @@ class SeriesLimitTest {
       assertThat(cluster.node(2).host.schemaMemory().usedBytes())
           .isPositive()
           .isEqualTo(cluster.node(1).host.schemaMemory().usedBytes());
+
+      peers.mute.add(2);
+      Awaitility.await("a follower that stops answering no longer counts as full")
+          .atMost(RegionGroups.PATIENCE)
+          .until(
+              () -> propose(groups, row("root.x.d" + device.incrementAndGet(), "s", 1, 1)),
+              ApplyResult.Applied.class::isInstance);
     }
   }
 

@@ -72,7 +72,7 @@ public final class SchemaAdmission {
   private final class Follower {
     private final int nodeId;
 
-    /** Its last answer, less what was admitted since. Unlimited until it has answered once. */
+    /** Its last answer, less what was admitted since. Unlimited while it does not answer. */
     private final AtomicLong freeBytes = new AtomicLong(Long.MAX_VALUE);
 
     private final AtomicBoolean asking = new AtomicBoolean();
@@ -98,6 +98,8 @@ public final class SchemaAdmission {
       try {
         freeBytes.set(peers.schemaBytesFree(nodeId));
       } catch (IOException e) {
+        // A follower that is down must not stop the others from creating series.
+        freeBytes.set(Long.MAX_VALUE);
         LOG.debug("DataNode {} did not report its schema memory", nodeId, e);
       } finally {
         dueAtMs = clock.nowMs() + REFRESH_MS;
