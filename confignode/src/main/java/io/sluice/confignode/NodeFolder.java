@@ -36,6 +36,11 @@ final class NodeFolder implements AutoCloseable {
    * @throws IOException in one readable line when it cannot be used
    */
   NodeFolder(Path folder) throws IOException {
+    this(folder, "is used by another process. Stop that process, or choose another directory.");
+  }
+
+  /** The same, with the text that follows the directory's name if it is locked already. */
+  NodeFolder(Path folder, String whenLocked) throws IOException {
     this.folder = folder;
     Files.createDirectories(raftFolder());
     this.lockFile =
@@ -43,10 +48,7 @@ final class NodeFolder implements AutoCloseable {
             folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     if (!locked(lockFile)) {
       lockFile.close();
-      throw new IOException(
-          "directory "
-              + folder
-              + " is used by another process. Stop that process, or choose another directory.");
+      throw new IOException("directory " + folder + " " + whenLocked);
     }
   }
 

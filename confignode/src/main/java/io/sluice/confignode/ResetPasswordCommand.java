@@ -20,6 +20,9 @@ import java.security.SecureRandom;
  * next start. The password is the first line of standard input.
  */
 public final class ResetPasswordCommand {
+  private static final String RUNNING =
+      "belongs to a node that is running. Stop the node with ./sluice stop and repeat this command.";
+
   private ResetPasswordCommand() {}
 
   /** Reads the configuration from the same system properties as a node does. */
@@ -57,7 +60,7 @@ public final class ResetPasswordCommand {
               + " holds no ConfigNode. Pass the --home and --conf of a ConfigNode or a standalone"
               + " node.");
     }
-    try (NodeFolder locked = new NodeFolder(directory)) {
+    try (NodeFolder locked = new NodeFolder(directory, RUNNING)) {
       locked
           .passwordReset()
           .write(Verifier.of(PasswordKey.of(User.ROOT, password), new SecureRandom()));

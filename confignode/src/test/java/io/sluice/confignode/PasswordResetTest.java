@@ -81,7 +81,7 @@ class PasswordResetTest {
     start("a");
     assertThatIOException()
         .isThrownBy(() -> ResetPasswordCommand.request(folder.resolve("a"), "secret"))
-        .withMessageContaining("is used by another process");
+        .withMessageContaining("is running. Stop the node with ./sluice stop");
     assertThatIOException()
         .isThrownBy(() -> ResetPasswordCommand.request(folder.resolve("a"), ""))
         .withMessageContaining("1 to 256 characters");
