@@ -38,6 +38,14 @@ class ReleaseIT {
     return printed;
   }
 
+  private static int checkedStatus(Path script, String home)
+      throws IOException, InterruptedException {
+    return new ProcessBuilder(script.toString(), "status", "--check", "--home", home)
+        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+        .start()
+        .waitFor();
+  }
+
   @BeforeAll
   static void unpack() throws Exception {
     try (Stream<Path> files = Files.list(Build.root().resolve("docker/target"))) {
@@ -87,6 +95,7 @@ class ReleaseIT {
     }
     assertThat(run(folder, script.toString(), "status", "--home", home))
         .isEqualTo("datanode runs (pid " + dataNode.pid() + ")");
+    assertThat(checkedStatus(script, home)).isZero();
     assertThat(run(folder, script.toString(), "stop", "--home", home))
         .isEqualTo("datanode stopped");
     assertThat(dataNode.alive()).isFalse();
@@ -94,9 +103,11 @@ class ReleaseIT {
     dataNode.stop();
     assertThat(run(folder, script.toString(), "status", "--home", home))
         .isEqualTo("no node runs below " + home + "; --home DIR looks elsewhere");
+    assertThat(checkedStatus(script, home)).isEqualTo(3);
     dataNode.start();
     dataNode.kill9();
     assertThat(run(folder, script.toString(), "status", "--home", home))
         .contains("datanode is gone without having been stopped");
+    assertThat(checkedStatus(script, home)).isEqualTo(1);
   }
 }
