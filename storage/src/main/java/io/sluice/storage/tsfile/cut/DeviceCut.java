@@ -191,7 +191,7 @@ final class DeviceCut {
     out.copyChunk(
         layout.header(),
         chunk.getStatistics(),
-        in.read(layout.bodyOffset(), layout.header().getDataSize()));
+        (offset, target) -> in.read(layout.bodyOffset() + offset, target));
   }
 
   private void count(IChunkMetadata chunk) {

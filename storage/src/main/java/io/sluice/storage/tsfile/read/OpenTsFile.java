@@ -99,12 +99,22 @@ public final class OpenTsFile implements AutoCloseable {
           path, length + " bytes at offset " + offset + " of " + lengthBytes);
     }
     ByteBuffer bytes = ByteBuffer.allocate(length);
-    while (bytes.hasRemaining()) {
-      if (channel.read(bytes, offset + bytes.position()) < 0) {
-        throw new CorruptFileException(path, "it ends inside " + length + " bytes at " + offset);
+    read(offset, bytes);
+    return bytes.flip();
+  }
+
+  /**
+   * Fills {@code target}, whose position must be 0, with the bytes that begin at {@code offset}.
+   *
+   * @throws CorruptFileException if the file ends before that
+   */
+  public void read(long offset, ByteBuffer target) throws IOException {
+    while (target.hasRemaining()) {
+      if (channel.read(target, offset + target.position()) < 0) {
+        throw new CorruptFileException(
+            path, "it ends inside " + target.limit() + " bytes at " + offset);
       }
     }
-    return bytes.flip();
   }
 
   /**

@@ -19,6 +19,9 @@ final class ChecksummedOutput implements TsFileOutput {
 
   private static final int BUFFER_BYTES_MAX = 256 << 10;
 
+  /** Chunks of this size are worth a direct buffer, which saves two copies in memory. */
+  private static final int DIRECT_COPY_BYTES_MIN = 32 << 10;
+
   private final FileChannel channel;
   private ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES_FIRST);
   private final CRC32C crc = new CRC32C();
@@ -62,6 +65,24 @@ final class ChecksummedOutput implements TsFileOutput {
     write(ByteBuffer.wrap(bytes, from, length));
   }
 
+  /** Appends bytes that {@code source} reads straight into this output's buffer. */
+  void copy(NewTsFile.Pages source, int lengthBytes) throws IOException {
+    if (lengthBytes >= DIRECT_COPY_BYTES_MIN && !buffer.isDirect()) {
+      buffer = ByteBuffer.allocateDirect(BUFFER_BYTES_MAX).put(buffer.flip());
+    }
+    int copied = 0;
+    while (copied < lengthBytes) {
+      if (!buffer.hasRemaining()) {
+        makeRoom();
+      }
+      int length = Math.min(lengthBytes - copied, buffer.remaining());
+      source.read(copied, buffer.slice(buffer.position(), length));
+      buffer.position(buffer.position() + length);
+      copied += length;
+    }
+    position += lengthBytes;
+  }
+
   private void makeRoom() throws IOException {
     if (buffer.capacity() < BUFFER_BYTES_MAX) {
       buffer = ByteBuffer.allocate(BUFFER_BYTES_MAX).put(buffer.flip());
@@ -72,7 +93,7 @@ final class ChecksummedOutput implements TsFileOutput {
 
   private void drain() throws IOException {
     buffer.flip();
-    crc.update(buffer.array(), 0, buffer.limit());
+    crc.update(buffer.duplicate());
     while (buffer.hasRemaining()) {
       channel.write(buffer);
     }

@@ -80,8 +80,15 @@ public final class NewTsFile implements AutoCloseable {
     return points;
   }
 
-  /** Writes a chunk of another file as it is; {@code pages} are its bytes after the header. */
-  public void copyChunk(ChunkHeader header, Statistics<?> statistics, ByteBuffer pages)
+  /** The bytes of a chunk after its header. */
+  @FunctionalInterface
+  public interface Pages {
+    /** Fills {@code target} with the bytes that begin at {@code offset}. */
+    void read(int offset, ByteBuffer target) throws IOException;
+  }
+
+  /** Writes a chunk of another file as it is. */
+  public void copyChunk(ChunkHeader header, Statistics<?> statistics, Pages pages)
       throws IOException {
     // The library's own method to copy chunks loses the flags of time and value columns.
     int pageCount = (header.getChunkType() & PAGES_BITS) == SINGLE_PAGE ? 1 : 2;
@@ -91,10 +98,10 @@ public final class NewTsFile implements AutoCloseable {
         header.getDataType(),
         header.getEncodingType(),
         statistics,
-        pages.remaining(),
+        header.getDataSize(),
         pageCount,
         header.getChunkType() & MASK_BITS);
-    output.write(pages);
+    output.copy(pages, header.getDataSize());
     writer.endCurrentChunk();
   }
 

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.time.TimeRange;
+import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.region.Writes;
 import io.sluice.storage.tsfile.read.IndexCheck;
 import io.sluice.storage.tsfile.write.LibraryReads;
 import io.sluice.storage.tsfile.write.RandomDevices;
@@ -26,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
+import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -124,6 +127,30 @@ class ChunkCutterTest {
       assertThat(facts.crc32c()).isEqualTo(DurableFiles.crc32c(copy));
       assertThat(again).hasSameBinaryContentAs(copy);
     }
+  }
+
+  @Test
+  void chunksThatExceedTheOutputBufferAreCopiedUnchanged() throws IOException {
+    long[] times = LongStream.range(0, 50_000).toArray();
+    long[] values = new Random(1).longs(times.length).toArray();
+    PointBatch points = new PointBatch(TSDataType.INT64, times, values, times.length);
+    List<SealedFileWriter.Column> columns =
+        List.of(
+            new SealedFileWriter.Column(Writes.spec("a", points.type()), points),
+            new SealedFileWriter.Column(Writes.spec("b", points.type()), points));
+    Path source = folder.resolve("source");
+    Path copy = folder.resolve("copy");
+    SealedFileWriter.Facts facts =
+        new TsFileSealer(SealOptions.DEFAULT)
+            .write(
+                source,
+                List.of(new SealedFileWriter.DevicePoints("root.a.d", false, columns)).iterator());
+
+    assertThat(
+            new ChunkCutter(SealOptions.DEFAULT)
+                .temporaryCopy(source, copy, device -> device, Long.MIN_VALUE, key -> List.of()))
+        .contains(facts);
+    assertThat(Files.mismatch(source, copy)).isEqualTo(-1);
   }
 
   private static List<TimeRange> ranges(Random random) {

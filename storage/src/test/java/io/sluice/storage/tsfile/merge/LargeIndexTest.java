@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
@@ -62,6 +63,25 @@ class LargeIndexTest {
     new ChunkCutter(SealOptions.DEFAULT)
         .cut(merged, cut, device -> noteSpill(cut), Long.MIN_VALUE, series -> List.of());
     assertSpilledAndComplete(cut);
+  }
+
+  @Test
+  void aRenamedCopySpillsItsDevicesInTheirNewOrder() throws IOException {
+    Path source = directory.resolve("source");
+    Path copy = directory.resolve("copy");
+    new TsFileSealer(SealOptions.DEFAULT)
+        .write(source, DEVICES.stream().map(LargeIndexTest::device).iterator());
+    UnaryOperator<String> rename = device -> device.replace("root.", "root.site17.");
+
+    new ChunkCutter(SealOptions.DEFAULT)
+        .temporaryCopy(source, copy, rename, Long.MIN_VALUE, series -> List.of());
+
+    try (OpenTsFile file = OpenTsFile.open(copy)) {
+      for (String device : DEVICES) {
+        DeviceIndex index = DeviceIndex.read(file, DeviceIds.of(rename.apply(device)));
+        assertThat(index.series()).as(device).hasSize(SERIES);
+      }
+    }
   }
 
   private static SealedFileWriter.DevicePoints device(String path) {
