@@ -81,6 +81,19 @@ public record PathPrefix(List<String> nodes) {
     return nodes.isEmpty();
   }
 
+  /** Returns the path that a database or device of the sender has at the receiver. */
+  public String map(String senderPath) {
+    return this + senderPath.substring(ROOT.length());
+  }
+
+  /** Reverses {@link #map}. A path that is not below this prefix is returned unchanged. */
+  public String unmap(String receiverPath) {
+    String prefix = toString();
+    return receiverPath.startsWith(prefix + ".")
+        ? ROOT + receiverPath.substring(prefix.length())
+        : receiverPath;
+  }
+
   /** Returns the prefix as a path, which is {@code root} for {@link #NONE}. */
   @Override
   public String toString() {

@@ -32,4 +32,15 @@ class PathPrefixTest {
         .isThrownBy(() -> PathPrefix.parse(prefix))
         .withMessageContaining(cause);
   }
+
+  @Test
+  void mapsPathsToTheReceiverAndBack() {
+    PathPrefix prefix = PathPrefix.parse("root.`a.b`.工厂");
+
+    assertThat(prefix.map("root.line.root")).isEqualTo("root.`a.b`.工厂.line.root");
+    assertThat(prefix.unmap("root.`a.b`.工厂.line.root")).isEqualTo("root.line.root");
+    assertThat(prefix.unmap("root.`a.b`.工厂2.line")).isEqualTo("root.`a.b`.工厂2.line");
+    assertThat(PathPrefix.NONE.map("root.line")).isEqualTo("root.line");
+    assertThat(PathPrefix.NONE.unmap("root.line")).isEqualTo("root.line");
+  }
 }
