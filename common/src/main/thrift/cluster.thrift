@@ -206,6 +206,8 @@ struct PipeSinkInfo {
   9: optional string compression
   /** Receivers are called with TLS, and believed by this file of the sender; empty: by its own trust store. */
   10: optional string trustStore
+  /** Absent: the default. */
+  11: optional i32 heartbeatIntervalSeconds
 }
 
 /** What a pipe sends, apart from its start time. Requires feature level 3. */
@@ -314,6 +316,108 @@ struct PipeDetailsResp {
   3: optional list<PipeDetail> details // by region
 }
 
+// ---------------------------------------------------------------- senders of other clusters
+
+/** In the order in which SHOW SENDERS lists them. */
+enum SenderState { REFUSED = 1, SILENT = 2, BEHIND = 3, ONLINE = 4 }
+
+/** The other end of a connection. A text that is not known is empty. */
+struct SenderPeer {
+  1: required string address
+  2: required string user
+  3: required string certificate
+  4: required string version
+}
+
+/** A pipe of another cluster, as its sender describes it. A text that is not known is empty. */
+struct SenderPipe {
+  1: required string clusterId
+  2: required string clusterName
+  /** Empty in a STOP or DROP notice, which identifies the pipe by its number. */
+  3: required string name
+  4: required i64 number
+  5: required i64 createdAtMs
+  6: required string prefix
+  /** 0 if the sender sends no heartbeats. */
+  7: required i32 heartbeatIntervalSeconds
+}
+
+struct SenderBacklog {
+  1: required i64 bytes
+  2: required i64 unsealedRows
+  3: required i64 seconds
+}
+
+/** The latest state of one authenticated connection. Times are on the clock of SendersReport.nowMs. */
+struct SenderContact {
+  /** Identifies a heartbeat connection, or the source region of a data connection. */
+  1: required string channel
+  2: required SenderPipe pipe
+  3: required SenderPeer peer
+  4: required PipeStatus status
+  /** Absent if the only news is that the connection has closed. */
+  5: optional i64 heardAtMs
+  6: required bool open
+  7: optional i64 dataAtMs
+  /** Why the receiver ended the connection. */
+  8: optional string refusal
+  /** These three come from a heartbeat. */
+  9: optional SenderState state
+  10: optional string cause
+  11: optional SenderBacklog backlog
+}
+
+/** A peer that was refused before it had authenticated. Only its address can be trusted. */
+struct RefusedPeer {
+  1: required SenderPeer peer
+  2: required string cause
+  3: required i64 atMs
+  /** Whether every peer at this address is refused. */
+  4: required bool byAddress
+  5: optional SenderPipe claimed
+}
+
+/** A device of one sending cluster that another one has written. */
+struct DeviceOverwrite {
+  1: required string clusterId
+  2: required string device
+  3: required string byClusterId
+}
+
+/** What a DataNode has seen of senders since its last report. */
+struct SendersReport {
+  /** The DataNode's monotonic clock. */
+  1: required i64 nowMs
+  2: required list<SenderContact> contacts
+  3: required list<RefusedPeer> refused
+  4: required list<DeviceOverwrite> overwrites
+}
+struct SendersReportResp {
+  1: required Status status
+  /** What to tell senders, by SenderContact.channel. */
+  2: optional map<string, DeviceOverwrite> overwrites
+}
+
+/** One row of SHOW SENDERS. */
+struct SenderInfo {
+  1: required SenderPipe pipe
+  2: required SenderPeer peer
+  3: required SenderState state
+  4: required string cause
+  5: required i64 lastContactMs
+  /** Absent for a peer that has not authenticated. */
+  6: optional PipeStatus status
+  7: optional i64 lastDataMs
+  8: optional SenderBacklog backlog
+  /** The sender was dropped or replaced, and is not shown. */
+  9: optional bool retired
+}
+struct SendersResp {
+  1: required Status status
+  /** Problems first, then by name. */
+  2: optional list<SenderInfo> senders
+}
+
 // ---------------------------------------------------------------- ConfigNodeService
 
 struct RegisterConfigNodeReq {
@@ -409,6 +513,7 @@ struct PipeSinkChange {
   5: optional bool tls
   /** Goes with tls, see PipeSinkInfo. */
   6: optional string trustStore
+  10: optional i32 heartbeatIntervalSeconds
 }
 struct CreatePipeSinkReq {
   1: required string name
@@ -542,6 +647,12 @@ service ConfigNodeService {
   PipesResp getPipes(1: string name)
   /** Asks the DataNodes now, each for a bounded time. */
   PipeDetailsResp getPipeDetails(1: string name)
+
+  /** These three need feature level 3. A report may be repeated. */
+  SendersReportResp reportSenders(1: SendersReport report)
+  SendersResp getSenders()
+  /** sender is a cluster name or a cluster id; an empty pipe stands for all of its pipes. */
+  Status dropSender(1: string sender, 2: string pipe)
 
   /** Every node that is not Unknown re-reads its configuration; those that could not are named. */
   Status loadConfiguration()
@@ -852,6 +963,8 @@ struct ReceivedPipe {
   7: optional i64 number
   /** In the sender's certificate; absent without one. */
   8: optional string subject
+  /** Of the sender; absent before 0.3.0. */
+  9: optional string clusterId
 }
 struct ReceivedPipesResp {
   1: required Status status

@@ -14,6 +14,8 @@ public enum Feature {
   WRITE_DEDUPLICATION(2, "deduplication of retried writes"),
   DROP_OLDEST(2, "sync_backlog_policy=drop_oldest"),
   REPLICATED_BASELINES(3, "pipe baselines in the log of a region"),
+  SENDER_TABLE(3, "SHOW SENDERS and DROP SENDER"),
+  HEARTBEAT_INTERVALS(3, "the sink attribute heartbeat_interval_seconds"),
   PIPE_SCOPES(3, "pipes with a selection, a prefix or SyncProperties");
 
   private final int level;

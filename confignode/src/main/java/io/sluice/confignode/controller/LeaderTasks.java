@@ -22,6 +22,7 @@ import io.sluice.confignode.raft.Decider;
 import io.sluice.confignode.raft.MetadataGroup;
 import io.sluice.confignode.raft.NotLeadingException;
 import io.sluice.confignode.raft.UnknownOutcomeException;
+import io.sluice.confignode.senders.SenderMonitor;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -87,6 +88,9 @@ public final class LeaderTasks implements AutoCloseable {
   /** After which a ConfigNode that says nothing is not counted on. */
   private static final long CONFIG_NODE_SILENCE_MS_MAX = 5_000;
 
+  /** If no DataNode has answered for this long, the silence of senders is not their fault. */
+  private static final long LISTENING_MS_MAX = 5_000;
+
   private static final int POLL_MS = 50;
 
   private static final Logger LOG = LoggerFactory.getLogger(LeaderTasks.class);
@@ -114,6 +118,7 @@ public final class LeaderTasks implements AutoCloseable {
   private final PipeController pipes;
   private final PipeHealthCheck pipeHealth;
   private final ContinuousQueryRuns continuousQueries;
+  private final SenderMonitor senders;
   private final CompletableFuture<Void> firstRound = new CompletableFuture<>();
 
   /**
@@ -186,6 +191,9 @@ public final class LeaderTasks implements AutoCloseable {
     this.pipeHealth = new PipeHealthCheck(health, calls, workers, wallClock);
     this.continuousQueries =
         new ContinuousQueryRuns(group::image, calls, health, this::decide, clock, wallClock);
+    this.senders =
+        new SenderMonitor(
+            group::image, command -> decider.submit(command, term), registry, clock, wallClock);
   }
 
   public void start() {
@@ -219,6 +227,12 @@ public final class LeaderTasks implements AutoCloseable {
     pipes.tick();
     pipeHealth.tick(group.image());
     continuousQueries.tick();
+    senders.tick(health.anyAnsweredWithin(LISTENING_MS_MAX));
+  }
+
+  /** Returns the table of the pipes that other clusters send to this one. */
+  public SenderMonitor senders() {
+    return senders;
   }
 
   /** How pipes are; ask after {@link #awaitFirstRound}. */
@@ -418,6 +432,7 @@ public final class LeaderTasks implements AutoCloseable {
     regions.close();
     pipes.close();
     continuousQueries.close();
+    senders.close();
     workers.shutdown();
     configuration.close();
     calls.close();

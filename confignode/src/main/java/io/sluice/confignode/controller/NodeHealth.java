@@ -132,6 +132,11 @@ public final class NodeHealth {
     return last != null && last.readOnly() ? NodeStatus.READ_ONLY : NodeStatus.RUNNING;
   }
 
+  /** Returns whether any DataNode has answered within the given time. */
+  boolean anyAnsweredWithin(long ms) {
+    return answers.values().stream().anyMatch(answer -> clock.nowMs() - answer.atMs() < ms);
+  }
+
   /** Whether a node silent for so long counts as heard of. */
   public boolean recent(long silenceMs) {
     return silenceMs < unknownAfterMs;

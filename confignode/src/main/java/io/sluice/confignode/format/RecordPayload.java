@@ -105,6 +105,10 @@ final class RecordPayload {
       return FUNCTION_SET;
     } else if (record instanceof MetadataRecord.FunctionGone) {
       return FUNCTION_GONE;
+    } else if (record instanceof MetadataRecord.SenderSet) {
+      return SenderPayload.SENDER_SET;
+    } else if (record instanceof MetadataRecord.SenderGone) {
+      return SenderPayload.SENDER_GONE;
     } else if (record instanceof MetadataRecord.UserRightsSet) {
       return UserPayload.USER_RIGHTS_SET;
     } else if (record instanceof MetadataRecord.RoleSet) {
@@ -188,6 +192,10 @@ final class RecordPayload {
       FieldBytes.writeText(out, set.className());
     } else if (record instanceof MetadataRecord.FunctionGone gone) {
       FieldBytes.writeText(out, gone.name());
+    } else if (record instanceof MetadataRecord.SenderSet set) {
+      SenderPayload.write(out, set.sender());
+    } else if (record instanceof MetadataRecord.SenderGone gone) {
+      FieldBytes.writeText(out, gone.key());
     } else if (record instanceof MetadataRecord.TemplateSet set) {
       TemplatePayload.write(out, set.template());
     } else if (record instanceof MetadataRecord.TemplateGone gone) {
@@ -238,6 +246,8 @@ final class RecordPayload {
       case FUNCTION_SET ->
           new MetadataRecord.FunctionSet(FieldBytes.readText(in), FieldBytes.readText(in));
       case FUNCTION_GONE -> new MetadataRecord.FunctionGone(FieldBytes.readText(in));
+      case SenderPayload.SENDER_SET -> new MetadataRecord.SenderSet(SenderPayload.read(in));
+      case SenderPayload.SENDER_GONE -> new MetadataRecord.SenderGone(FieldBytes.readText(in));
       case DATABASE_GONE -> new MetadataRecord.DatabaseGone(FieldBytes.readText(in));
       case REGION_SET -> new MetadataRecord.RegionSet(FieldBytes.readRegion(in, false));
       case REGION_IN_SHARED_LOG_SET ->
@@ -245,7 +255,8 @@ final class RecordPayload {
       case REGION_GONE -> new MetadataRecord.RegionGone(in.readInt());
       case PIPE_SINK_SET,
           SinkPayload.PIPE_SINK_WITH_OPTIONS_SET,
-          SinkPayload.PIPE_SINK_WITH_TLS_SET ->
+          SinkPayload.PIPE_SINK_WITH_TLS_SET,
+          SinkPayload.PIPE_SINK_WITH_HEARTBEAT_SET ->
           new MetadataRecord.PipeSinkSet(SinkPayload.read(in, type));
       case PIPE_SINK_GONE -> new MetadataRecord.PipeSinkGone(FieldBytes.readText(in));
       case PipePayload.PIPE_SET, PipePayload.PIPE_WITH_SCOPE_SET ->

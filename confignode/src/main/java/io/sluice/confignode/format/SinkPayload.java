@@ -3,6 +3,7 @@ package io.sluice.confignode.format;
 import io.sluice.common.credential.PasswordKey;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.sync.Compression;
+import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.confignode.core.metadata.PipeSink;
 import io.sluice.confignode.core.metadata.SinkOptions;
 import java.io.DataInput;
@@ -14,11 +15,15 @@ import java.util.Optional;
 final class SinkPayload {
   static final int PIPE_SINK_WITH_OPTIONS_SET = 32;
   static final int PIPE_SINK_WITH_TLS_SET = 36;
+  static final int PIPE_SINK_WITH_HEARTBEAT_SET = 50;
 
   private SinkPayload() {}
 
   /** Of the options only what is used is written: version 0.1.0 reads that. */
   static int type(PipeSink sink) {
+    if (!sink.options().heartbeatInterval().equals(HeartbeatInterval.DEFAULT)) {
+      return PIPE_SINK_WITH_HEARTBEAT_SET;
+    }
     if (sink.options().trustStore().isPresent()) {
       return PIPE_SINK_WITH_TLS_SET;
     }
@@ -44,6 +49,10 @@ final class SinkPayload {
     }
     out.writeLong(options.bytesPerSecondMax());
     out.writeByte(options.compression().id());
+    if (type(sink) == PIPE_SINK_WITH_HEARTBEAT_SET) {
+      out.writeInt(options.heartbeatInterval().seconds());
+      out.writeBoolean(options.trustStore().isPresent());
+    }
     if (options.trustStore().isPresent()) {
       FieldBytes.writeText(out, options.trustStore().get());
     }
@@ -71,6 +80,12 @@ final class SinkPayload {
     }
     long bytesPerSecondMax = in.readLong();
     int compression = in.readUnsignedByte();
+    HeartbeatInterval interval = HeartbeatInterval.DEFAULT;
+    boolean tls = type == PIPE_SINK_WITH_TLS_SET;
+    if (type == PIPE_SINK_WITH_HEARTBEAT_SET) {
+      interval = new HeartbeatInterval(in.readInt());
+      tls = in.readBoolean();
+    }
     return new SinkOptions(
         login,
         bytesPerSecondMax,
@@ -79,6 +94,7 @@ final class SinkPayload {
                 () ->
                     new NewerFormatException(
                         "compression " + compression + " is of a newer release")),
-        type == PIPE_SINK_WITH_TLS_SET ? Optional.of(FieldBytes.readText(in)) : Optional.empty());
+        tls ? Optional.of(FieldBytes.readText(in)) : Optional.empty(),
+        interval);
   }
 }

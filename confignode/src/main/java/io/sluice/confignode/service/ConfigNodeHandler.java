@@ -20,6 +20,9 @@ import io.sluice.common.rpc.RegisterConfigNodeReq;
 import io.sluice.common.rpc.RegisterConfigNodeResp;
 import io.sluice.common.rpc.RegisterDataNodeReq;
 import io.sluice.common.rpc.RegisterDataNodeResp;
+import io.sluice.common.rpc.SendersReport;
+import io.sluice.common.rpc.SendersReportResp;
+import io.sluice.common.rpc.SendersResp;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.rpc.TemplateInfo;
 import io.sluice.common.rpc.VariablesResp;
@@ -379,6 +382,33 @@ public final class ConfigNodeHandler extends RightsCalls {
           return pipes(leader).details(name);
         },
         PipeDetailsResp::new);
+  }
+
+  @Override
+  public SendersReportResp reportSenders(SendersReport report) {
+    return leading.answer(
+        leader -> new SendersReportResp(success()).setOverwrites(leader.senders().report(report)),
+        SendersReportResp::new);
+  }
+
+  @Override
+  public SendersResp getSenders() {
+    return leading.answer(
+        leader -> {
+          // A deposed leader would still answer with its old table.
+          group.currentImage();
+          return new SendersResp(success()).setSenders(leader.senders().list());
+        },
+        SendersResp::new);
+  }
+
+  @Override
+  public Status dropSender(String sender, String pipe) {
+    return leading.run(
+        leader -> {
+          leader.features().require(Feature.SENDER_TABLE);
+          leader.senders().drop(sender, pipe);
+        });
   }
 
   private PipeStates pipes(LeaderTasks leader) throws NotLeadingException, InterruptedException {

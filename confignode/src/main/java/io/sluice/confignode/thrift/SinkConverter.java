@@ -5,6 +5,7 @@ import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.rpc.PipeSinkChange;
 import io.sluice.common.rpc.PipeSinkInfo;
 import io.sluice.common.sync.Compression;
+import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.confignode.core.metadata.PipeSink;
 import io.sluice.confignode.core.metadata.SinkOptions;
 import java.util.Optional;
@@ -26,6 +27,9 @@ public final class SinkConverter {
       info.setCompression(options.compression().word());
     }
     options.trustStore().ifPresent(info::setTrustStore);
+    if (!options.heartbeatInterval().equals(HeartbeatInterval.DEFAULT)) {
+      info.setHeartbeatIntervalSeconds(options.heartbeatInterval().seconds());
+    }
     return info;
   }
 
@@ -52,7 +56,10 @@ public final class SinkConverter {
         change.isSetCompression()
             ? Optional.of(compression(change.getCompression()))
             : Optional.empty(),
-        change.isSetTls() ? Optional.of(trustStore(change)) : Optional.empty());
+        change.isSetTls() ? Optional.of(trustStore(change)) : Optional.empty(),
+        change.isSetHeartbeatIntervalSeconds()
+            ? Optional.of(new HeartbeatInterval(change.getHeartbeatIntervalSeconds()))
+            : Optional.empty());
   }
 
   private static Optional<SinkOptions.Login> login(PipeSinkChange change) {

@@ -11,6 +11,7 @@ import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.rights.Grants;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.sync.Compression;
+import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
@@ -25,6 +26,7 @@ import io.sluice.confignode.core.metadata.PipeProcedure;
 import io.sluice.confignode.core.metadata.PipeSink;
 import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.core.metadata.RegionChange;
+import io.sluice.confignode.core.metadata.Sender;
 import io.sluice.confignode.core.metadata.SinkOptions;
 import io.sluice.confignode.core.metadata.StaleReplica;
 import io.sluice.confignode.core.metadata.Template;
@@ -283,6 +285,32 @@ class RecordBytesTest {
     return SecretBytes.of(bytes);
   }
 
+  private static final List<MetadataRecord> SENDERS =
+      List.of(
+          new MetadataRecord.PipeSinkSet(
+              new PipeSink(
+                  "c",
+                  "IoTDB",
+                  "::1",
+                  6667,
+                  8,
+                  new SinkOptions(
+                      Optional.empty(),
+                      0,
+                      Compression.NONE,
+                      Optional.of("ca.pem"),
+                      new HeartbeatInterval(600)))),
+          new MetadataRecord.SenderSet(
+              new Sender(
+                  new Sender.Profile(new UUID(1, 2), "site17", "p", 3, 4, "root.s", 30),
+                  new Sender.Peer("10.0.0.7", "edge", "CN=s", "0.3.0"),
+                  Pipe.Status.STOP,
+                  Sender.State.BEHIND,
+                  "why",
+                  new Sender.Activity(5, 6, 7, new Sender.Backlog(8, 9, 10)),
+                  true)),
+          new MetadataRecord.SenderGone("old/p"));
+
   private static final Proposal PROPOSAL = new Proposal(ID, 5, 29, RECORDS);
 
   @Test
@@ -299,6 +327,7 @@ class RecordBytesTest {
                 TEMPLATES,
                 CONTINUOUS_QUERIES,
                 FUNCTIONS,
+                SENDERS,
                 List.of(new MetadataRecord.FeatureLevelSet(3)))
             .flatMap(List::stream)
             .map(MetadataRecord::getClass)
@@ -421,6 +450,17 @@ class RecordBytesTest {
     assertThat(Proposal.fromBytes(ByteBuffer.wrap(stored), "entry")).isEqualTo(proposal);
     ClusterImage image = ClusterImage.EMPTY.replay(RECORDS).replay(CONTINUOUS_QUERIES);
     assertThat(image.continuousQueries().get("stündlich").dueAtMs()).isEqualTo(1_700_003_600_013L);
+    assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
+  }
+
+  @Test
+  void recordsOfSendersAreTheGoldenBytes() throws IOException {
+    Proposal proposal = new Proposal(ID, 5, 38, SENDERS);
+    assertThat(hex(proposal.toBytes())).isEqualTo(golden("senders-v1.hex"));
+    assertThat(Proposal.fromBytes(ByteBuffer.wrap(proposal.toBytes()), "entry"))
+        .isEqualTo(proposal);
+    ClusterImage image = ClusterImage.EMPTY.replay(RECORDS).replay(SENDERS);
+    assertThat(image.senders()).hasSize(1);
     assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
   }
 

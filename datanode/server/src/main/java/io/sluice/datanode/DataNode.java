@@ -28,12 +28,14 @@ import io.sluice.datanode.internal.server.InternalService;
 import io.sluice.datanode.membership.MetadataVersionWatch;
 import io.sluice.datanode.pipe.ExpiredFiles;
 import io.sluice.datanode.pipe.PipeService;
+import io.sluice.datanode.pipe.SenderReporter;
 import io.sluice.datanode.pipe.TsFileTools;
 import io.sluice.datanode.replication.RegionHost;
 import io.sluice.datanode.rpc.ClientServer;
 import io.sluice.datanode.rpc.ProtocolSwitch;
 import io.sluice.datanode.session.Sessions;
 import io.sluice.datanode.statement.StatementExecutor;
+import io.sluice.datanode.statement.cluster.ServerVersion;
 import io.sluice.datanode.statement.running.RunningQueries;
 import io.sluice.datanode.task.BackgroundTasks;
 import io.sluice.datanode.verify.PipeVerifier;
@@ -136,6 +138,10 @@ public final class DataNode implements AutoCloseable {
     regions.disk.limit(pipes.backlog());
     node.reconfiguration.onReload(new PipeReload(pipes, senders, node.certificates));
     node.reconfiguration.onReload(new EmptyWhiteListWarning(node.settings));
+    pipes.sendHeartbeats(
+        cluster.catalog.catalog().getClusterName(), ServerVersion.ofBuild().version());
+    resources.add(
+        new SenderReporter(pipes.receiver().contacts(), cluster.configNode, regions.all::features));
     return pipes;
   }
 

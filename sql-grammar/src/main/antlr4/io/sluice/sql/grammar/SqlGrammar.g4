@@ -83,6 +83,8 @@ statement
   | RETRY PIPE identifier QUARANTINE                                                      # retryPipeQuarantine
   | VERIFY PIPE identifier DETACHED?                                                      # verifyPipe
   | REPAIR PIPE identifier DETACHED?                                                      # repairPipe
+  | SHOW SENDERS (WHERE condition)? limits                                                # showSenders
+  | DROP SENDER (sender=identifier | STRING) (PIPE pipe=identifier)?                      # dropSender
   | SHOW TASKS                                                                            # showTasks
   | SHOW TASK INT                                                                         # showTask
   | STOP TASK INT                                                                         # stopTask
@@ -210,7 +212,8 @@ keyword
   | IS | KILL | LAST | LATEST | LEVEL | LIKE | LIMIT | LIST | LOAD | LOCAL | MERGE | MIGRATE | NAN | NODES | NOT | NOW
   | NULL | NULLS | OF | OFFSET | ON | OR | ORDER | PASSWORD | PATHS | PIPE | PIPES | PIPESERVER | PIPESINK | PIPESINKS
   | PIPESINKTYPE | POLICY | PRIVILEGES | PROCESSLIST | QUARANTINE | QUERIES | QUERY | RANGE | REGEXP | REGION | REGIONS
-  | REMOVE | RENAME | REPAIR | RESAMPLE | RETRY | REVOKE | ROLE | SCHEMA | SCRUB | SELECT | SET | SHOW | SLIMIT
+  | REMOVE | RENAME | REPAIR | RESAMPLE | RETRY | REVOKE | ROLE | SCHEMA | SCRUB | SELECT | SENDER | SENDERS
+  | SET | SHOW | SLIMIT
   | SOFFSET | START | STATEFUL | STATELESS | STOP | STORAGE | SYSTEM | TAGS | TASK | TASKS | TEMPLATE | TEMPLATES
   | THEN | TIMEOUT | TIMESERIES | TIME_ZONE | TO | TRIGGER | TRIGGERS | TRUE | TTL | UNSET | UPSERT | URLS | USER
   | USING | VALUES | VARIABLES | VERIFY | VERSION | WHEN | WHERE | WITH

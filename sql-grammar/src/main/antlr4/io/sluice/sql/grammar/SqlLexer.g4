@@ -119,6 +119,8 @@ ROOT          : 'ROOT' ;
 SCHEMA        : 'SCHEMA' ;
 SCRUB         : 'SCRUB' ;
 SELECT        : 'SELECT' ;
+SENDER        : 'SENDER' ;
+SENDERS       : 'SENDERS' ;
 SET           : 'SET' ;
 SHOW          : 'SHOW' ;
 SLIMIT        : 'SLIMIT' ;

@@ -10,6 +10,7 @@ import io.sluice.sql.statement.PipeSinkStatement;
 import io.sluice.sql.statement.PipeStatement;
 import io.sluice.sql.statement.QueryStatement;
 import io.sluice.sql.statement.Select;
+import io.sluice.sql.statement.SenderStatement;
 import io.sluice.sql.statement.SeriesStatement;
 import io.sluice.sql.statement.Statement;
 import io.sluice.sql.statement.TaskStatement;
@@ -325,6 +326,22 @@ public final class StatementBuilder extends ClusterBuilder {
   @Override
   public Statement visitCreatePipe(SqlGrammar.CreatePipeContext context) {
     return new PipeBuilder(moment).create(context);
+  }
+
+  @Override
+  public Statement visitShowSenders(SqlGrammar.ShowSendersContext context) {
+    return new SenderStatement.Show(
+        context.condition() == null ? null : new ExpressionBuilder(moment).of(context.condition()),
+        Limits.slice(context.limits()));
+  }
+
+  @Override
+  public Statement visitDropSender(SqlGrammar.DropSenderContext context) {
+    return new SenderStatement.Drop(
+        context.sender == null
+            ? Words.unquoted(context.STRING().getText())
+            : Words.name(context.sender),
+        PipeBuilder.nameOrNull(context.pipe));
   }
 
   @Override

@@ -17,6 +17,7 @@ public sealed interface Statement
         PipeStatement,
         QueryStatement,
         RightsStatement,
+        SenderStatement,
         TaskStatement,
         TemplateStatement,
         UserStatement {}

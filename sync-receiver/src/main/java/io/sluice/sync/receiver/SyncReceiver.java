@@ -18,6 +18,8 @@ import io.sluice.common.thread.DaemonThreads;
 import io.sluice.common.thread.ThreadPool;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.receiver.config.SyncReceiverOptions;
+import io.sluice.sync.receiver.contact.ContactRecorder;
+import io.sluice.sync.receiver.contact.SenderContacts;
 import io.sluice.sync.receiver.net.ReceiverConnection;
 import io.sluice.sync.receiver.net.SessionHost;
 import io.sluice.sync.receiver.port.ChangesetSplitter;
@@ -55,6 +57,7 @@ public final class SyncReceiver implements AutoCloseable {
   private final AtomicInteger connections = new AtomicInteger();
   private final RefusalLog refusals;
   private final RefusedCertificates refusedCertificates;
+  private final SenderContacts contacts;
   private volatile SenderRules rules;
   private volatile boolean closing;
 
@@ -76,6 +79,7 @@ public final class SyncReceiver implements AutoCloseable {
     this.rules = rules;
     this.refusals = new RefusalLog(clock);
     this.refusedCertificates = new RefusedCertificates(clock);
+    this.contacts = new SenderContacts(clock);
     StagingArea staging = StagingArea.open(stagingFolder, options.stagingBytesMax());
     this.workers = ThreadPool.started(DaemonThreads.numbered("sync-receiver"), options.workers());
     SecureRandom random = new SecureRandom();
@@ -100,6 +104,10 @@ public final class SyncReceiver implements AutoCloseable {
         new IdleStateHandler(options.silenceMsMax(), 0, 0, TimeUnit.MILLISECONDS),
         new FrameDecoder(true, largeFrames),
         new FrameEncoder(),
+        new ContactRecorder(
+            contacts,
+            () -> rules.subject(tls(pipeline.channel())),
+            () -> RefusedCertificates.shown(tls(pipeline.channel()))),
         new ReceiverConnection(host, new Door()));
   }
 
@@ -140,6 +148,11 @@ public final class SyncReceiver implements AutoCloseable {
   private static SSLSession tls(Channel channel) {
     SslHandler handler = channel.pipeline().get(SslHandler.class);
     return handler == null ? null : handler.engine().getSession();
+  }
+
+  /** Returns what this receiver has observed of senders and not reported yet. */
+  public SenderContacts contacts() {
+    return contacts;
   }
 
   /** Connections of senders now. */

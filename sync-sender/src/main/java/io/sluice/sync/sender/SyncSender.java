@@ -5,6 +5,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sluice.common.config.HostPort;
+import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.thread.DaemonThreads;
 import io.sluice.common.thread.ThreadPool;
 import io.sluice.common.time.MonotonicClock;
@@ -65,6 +66,7 @@ public final class SyncSender implements AutoCloseable {
   private final KnownReceivers receivers;
   private final Map<Long, PipeFeeds> pipes = new HashMap<>();
   private final DropNotices dropNotices;
+  private final PipeHeartbeats heartbeats;
 
   /**
    * The running feeds by region. Replaced as a whole, since regions read it on their write path.
@@ -102,6 +104,7 @@ public final class SyncSender implements AutoCloseable {
     this.handshakes = Executors.newSingleThreadExecutor(DaemonThreads.named("sync-handshake"));
     this.receivers = new KnownReceivers(this::write);
     this.dropNotices = new DropNotices(clock);
+    this.heartbeats = new PipeHeartbeats(this, regions, receivers, loops, clock);
     regions.listen(
         new SourceRegions.Listener() {
           @Override
@@ -124,12 +127,14 @@ public final class SyncSender implements AutoCloseable {
     PipeFeeds pipe = known(spec);
     claims.runs(spec, clock.nowMs());
     pipe.run();
+    heartbeats.update(spec, pipe.terms(), true);
     followRegions();
   }
 
   /** Stops the pipe and tells its receiver, once it is reachable. Idempotent. */
   public synchronized void stop(PipeSpec spec) {
     PipeFeeds pipe = known(spec);
+    heartbeats.update(spec, pipe.terms(), false);
     if (pipe.running()) {
       claims.rests(spec.number());
       pipe.stop();
@@ -156,6 +161,7 @@ public final class SyncSender implements AutoCloseable {
       pipe = newFeeds(spec);
     }
     pipe.dropped();
+    heartbeats.drop(spec.number());
     dropNotices.begin(pipe);
     dropNotices.follow(led());
     collectRunning();
@@ -177,6 +183,19 @@ public final class SyncSender implements AutoCloseable {
    */
   public void keepReceiversIn(Path file) {
     receivers.keepIn(file);
+  }
+
+  /** Makes every pipe send heartbeats, with which the receiver fills SHOW SENDERS. Call once. */
+  public synchronized void sendHeartbeats(String clusterName, String version) {
+    heartbeats.enable(clusterName, version);
+  }
+
+  /** Warns that another sender has written a device that this pipe sent earlier. */
+  synchronized void overwritten(long pipeNumber, Frame.Shared shared) {
+    PipeFeeds pipe = pipes.get(pipeNumber);
+    if (pipe != null) {
+      pipe.all().forEach(feed -> feed.overwritten(shared));
+    }
   }
 
   private void write(Runnable task) {
@@ -370,6 +389,7 @@ public final class SyncSender implements AutoCloseable {
       pipes.values().forEach(pipe -> pipe.all().forEach(RegionFeed::close));
       pipes.clear();
       dropNotices.close();
+      heartbeats.close();
     }
     handshakes.shutdown();
     awaitOpeners();

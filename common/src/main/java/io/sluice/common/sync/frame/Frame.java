@@ -4,6 +4,8 @@ import io.sluice.common.config.HostPort;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.EpochHistory;
+import io.sluice.common.sync.HeartbeatInterval;
+import io.sluice.common.sync.PipeCondition;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.Source;
@@ -105,6 +107,37 @@ public sealed interface Frame {
   record Via(Route route) implements FromSender {}
 
   record Ping(long token) implements FromSender {}
+
+  /**
+   * Says whose heartbeats a connection will carry. Since version 4.
+   *
+   * @param version of the sender's software
+   * @param prefix of the pipe; empty for none
+   */
+  record Introduction(
+      UUID clusterId,
+      String clusterName,
+      String version,
+      String pipeName,
+      long pipeNumber,
+      long pipeCreatedAtMs,
+      String prefix,
+      HeartbeatInterval interval)
+      implements FromSender {}
+
+  /** Shows that the sender is alive. Since version 4. */
+  record Heartbeat(PipeCondition condition) implements FromSender {}
+
+  /**
+   * Answers a {@link Heartbeat}. Since version 4.
+   *
+   * @param receivers as in {@link Welcome}; empty except in the first answer of a connection
+   */
+  record HeartbeatAck(List<HostPort> receivers) implements FromReceiver {
+    public HeartbeatAck {
+      receivers = List.copyOf(receivers);
+    }
+  }
 
   /** The pipe stopped or was dropped: the receiver's row shows it, or goes. */
   record Notice(Source source, long pipeNumber, String database, What what) implements FromSender {

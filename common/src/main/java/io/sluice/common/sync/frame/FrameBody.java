@@ -61,6 +61,12 @@ final class FrameBody {
       return VIA;
     } else if (frame instanceof Frame.Ping) {
       return PING;
+    } else if (frame instanceof Frame.Introduction) {
+      return HeartbeatBody.INTRODUCTION;
+    } else if (frame instanceof Frame.Heartbeat) {
+      return HeartbeatBody.HEARTBEAT;
+    } else if (frame instanceof Frame.HeartbeatAck) {
+      return HeartbeatBody.HEARTBEAT_ACK;
     } else if (frame instanceof Frame.Notice) {
       return NOTICE;
     } else if (frame instanceof Frame.Greeting) {
@@ -129,6 +135,10 @@ final class FrameBody {
       SyncBytes.write(out, via.route());
     } else if (frame instanceof Frame.Ping ping) {
       out.writeLong(ping.token());
+    } else if (frame instanceof Frame.Introduction introduction) {
+      HeartbeatBody.write(introduction, out);
+    } else if (frame instanceof Frame.Heartbeat heartbeat) {
+      HeartbeatBody.write(heartbeat.condition(), out);
     } else if (frame instanceof Frame.Notice notice) {
       SyncBytes.write(out, notice.source());
       out.writeLong(notice.pipeNumber());
@@ -174,11 +184,9 @@ final class FrameBody {
       out.writeLong(welcome.session());
       out.writeLong(welcome.start());
       out.writeBoolean(welcome.diverged());
-      out.writeInt(welcome.receivers().size());
-      for (HostPort address : welcome.receivers()) {
-        out.writeUTF(address.host());
-        out.writeInt(address.port());
-      }
+      writeReceivers(welcome.receivers(), out);
+    } else if (answer instanceof Frame.HeartbeatAck ack) {
+      writeReceivers(ack.receivers(), out);
     } else if (answer instanceof Frame.FileAccept accept) {
       out.writeLong(accept.end());
       out.writeLong(accept.offset());
@@ -205,6 +213,14 @@ final class FrameBody {
     }
   }
 
+  private static void writeReceivers(List<HostPort> receivers, DataOutput out) throws IOException {
+    out.writeInt(receivers.size());
+    for (HostPort address : receivers) {
+      out.writeUTF(address.host());
+      out.writeInt(address.port());
+    }
+  }
+
   static String shortened(String text) {
     return text.length() <= TEXT_CHARS_MAX ? text : text.substring(0, TEXT_CHARS_MAX) + "...";
   }
@@ -228,6 +244,9 @@ final class FrameBody {
       case CUT_BY -> new Frame.CutBy(in.readLong());
       case VIA -> new Frame.Via(SyncBytes.readRoute(in));
       case PING -> new Frame.Ping(in.readLong());
+      case HeartbeatBody.INTRODUCTION -> HeartbeatBody.readIntroduction(in);
+      case HeartbeatBody.HEARTBEAT -> HeartbeatBody.readHeartbeat(in);
+      case HeartbeatBody.HEARTBEAT_ACK -> new Frame.HeartbeatAck(readReceivers(in));
       case NOTICE -> readNotice(in);
       case GREETING -> {
         int version = in.readUnsignedShort();
@@ -368,6 +387,10 @@ final class FrameBody {
     long session = in.readLong();
     long start = in.readLong();
     boolean diverged = in.readBoolean();
+    return new Frame.Welcome(session, start, diverged, readReceivers(in));
+  }
+
+  private static List<HostPort> readReceivers(DataInput in) throws IOException {
     int count = in.readInt();
     if (count < 0 || count > RECEIVERS_MAX) {
       throw new IOException(count + " receivers");
@@ -377,6 +400,6 @@ final class FrameBody {
       String host = in.readUTF();
       receivers.add(new HostPort(host, in.readInt()));
     }
-    return new Frame.Welcome(session, start, diverged, receivers);
+    return receivers;
   }
 }

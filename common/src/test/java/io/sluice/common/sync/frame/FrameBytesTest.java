@@ -11,6 +11,8 @@ import io.sluice.common.config.HostPort;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.EpochHistory;
+import io.sluice.common.sync.HeartbeatInterval;
+import io.sluice.common.sync.PipeCondition;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.Source;
@@ -32,6 +34,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -94,6 +97,15 @@ class FrameBytesTest {
     frames.put("mend", new Frame.Repair(asker, corrupt, rowsPart));
     frames.put("rotten", new Frame.CorruptFiles(List.of(corrupt)));
     frames.put("mended", new Frame.RepairAnswer(new Repaired(Repaired.State.DONE, "done")));
+    frames.put(
+        "introduction",
+        new Frame.Introduction(
+            CLUSTER, "site17", "0.3.0", "p", 3, 1_700, "root.s", HeartbeatInterval.DEFAULT));
+    var backlog = Optional.of(new PipeCondition.Unsent(4_096, 7, 9));
+    frames.put(
+        "heartbeat",
+        new Frame.Heartbeat(new PipeCondition(PipeCondition.State.BEHIND, "x", backlog)));
+    frames.put("heartbeat_ack", new Frame.HeartbeatAck(List.of(new HostPort("a", 6667))));
     return frames;
   }
 

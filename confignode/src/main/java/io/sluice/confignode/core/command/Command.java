@@ -21,6 +21,7 @@ public sealed interface Command
         RegionCommand,
         RemovalCommand,
         RightsCommand,
+        SaveSenders,
         TemplateCommand,
         UserCommand {
   /**

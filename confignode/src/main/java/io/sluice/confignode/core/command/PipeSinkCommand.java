@@ -94,6 +94,9 @@ public sealed interface PipeSinkCommand extends Command {
   }
 
   private static Optional<Feature> featureOf(SinkOptions.Change change) {
+    if (change.heartbeatInterval().isPresent()) {
+      return Optional.of(Feature.HEARTBEAT_INTERVALS);
+    }
     return change.trustStore().filter(Optional::isPresent).map(tls -> Feature.TLS_SINKS);
   }
 

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param identity empty until the cluster is founded
  * @param continuousQueries by name
  * @param functions classes of users' functions by name in upper case
+ * @param senders the pipes of other clusters that send to this one, by {@link Sender#key}
  * @param featureLevel the cluster feature level, which never falls
  * @param catalogVersion rises with every change of what DataNodes cache: nodes, databases, regions,
  *     users, templates
@@ -28,6 +29,7 @@ public record ClusterImage(
     TemplatesImage templates,
     PersistentMap<String, ContinuousQuery> continuousQueries,
     PersistentMap<String, String> functions,
+    PersistentMap<String, Sender> senders,
     int featureLevel,
     long catalogVersion,
     long revision) {
@@ -40,6 +42,7 @@ public record ClusterImage(
           PipesImage.EMPTY,
           UsersImage.EMPTY,
           TemplatesImage.EMPTY,
+          PersistentMap.empty(),
           PersistentMap.empty(),
           PersistentMap.empty(),
           FeatureLevels.OF_0_1_0,
@@ -98,6 +101,7 @@ public record ClusterImage(
     templates.paths().values().forEach(p -> records.add(new MetadataRecord.TemplatePathSet(p)));
     functions.forEach((name, type) -> records.add(new MetadataRecord.FunctionSet(name, type)));
     continuousQueries.values().forEach(q -> records.add(new MetadataRecord.ContinuousQuerySet(q)));
+    senders.values().forEach(s -> records.add(new MetadataRecord.SenderSet(s)));
     records.add(
         new MetadataRecord.CountersSet(
             nodes.nextId(),
@@ -171,6 +175,12 @@ public record ClusterImage(
     return next.image();
   }
 
+  ClusterImage withSenders(PersistentMap<String, Sender> changed) {
+    Draft next = new Draft();
+    next.senders = changed;
+    return next.image();
+  }
+
   ClusterImage withFeatureLevel(int level) {
     Draft next = new Draft();
     next.featureLevel = Math.max(featureLevel, level);
@@ -190,6 +200,7 @@ public record ClusterImage(
     private PersistentMap<String, ContinuousQuery> continuousQueries =
         ClusterImage.this.continuousQueries;
     private PersistentMap<String, String> functions = ClusterImage.this.functions;
+    private PersistentMap<String, Sender> senders = ClusterImage.this.senders;
     private int featureLevel = ClusterImage.this.featureLevel;
     private long catalogVersion = ClusterImage.this.catalogVersion;
     private long revision = ClusterImage.this.revision;
@@ -204,6 +215,7 @@ public record ClusterImage(
           templates,
           continuousQueries,
           functions,
+          senders,
           featureLevel,
           catalogVersion,
           revision);

@@ -218,6 +218,7 @@ public sealed interface MetadataRecord {
           image.templates(),
           image.continuousQueries(),
           image.functions(),
+          image.senders(),
           image.featureLevel(),
           catalogVersion,
           revision);
@@ -292,6 +293,21 @@ public sealed interface MetadataRecord {
     @Override
     public ClusterImage replayOn(ClusterImage image) {
       return image.withFunctions(image.functions().with(name, className));
+    }
+  }
+
+  /** A pipe of another cluster is new or has changed. */
+  record SenderSet(Sender sender) implements MetadataRecord {
+    @Override
+    public ClusterImage replayOn(ClusterImage image) {
+      return image.withSenders(image.senders().with(sender.key(), sender));
+    }
+  }
+
+  record SenderGone(String key) implements MetadataRecord {
+    @Override
+    public ClusterImage replayOn(ClusterImage image) {
+      return image.withSenders(image.senders().without(key));
     }
   }
 

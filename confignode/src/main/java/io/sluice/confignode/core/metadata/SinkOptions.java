@@ -2,6 +2,7 @@ package io.sluice.confignode.core.metadata;
 
 import io.sluice.common.credential.PasswordKey;
 import io.sluice.common.sync.Compression;
+import io.sluice.common.sync.HeartbeatInterval;
 import java.util.Optional;
 
 /**
@@ -16,8 +17,18 @@ public record SinkOptions(
     Optional<Login> login,
     long bytesPerSecondMax,
     Compression compression,
-    Optional<String> trustStore) {
+    Optional<String> trustStore,
+    HeartbeatInterval heartbeatInterval) {
   public static final SinkOptions NONE = new SinkOptions(Optional.empty(), 0, Compression.NONE);
+
+  /** With the default heartbeat interval. */
+  public SinkOptions(
+      Optional<Login> login,
+      long bytesPerSecondMax,
+      Compression compression,
+      Optional<String> trustStore) {
+    this(login, bytesPerSecondMax, compression, trustStore, HeartbeatInterval.DEFAULT);
+  }
 
   /** Without TLS. */
   public SinkOptions(Optional<Login> login, long bytesPerSecondMax, Compression compression) {
@@ -37,9 +48,15 @@ public record SinkOptions(
       Optional<Optional<Login>> login,
       Optional<Long> bytesPerSecondMax,
       Optional<Compression> compression,
-      Optional<Optional<String>> trustStore) {
+      Optional<Optional<String>> trustStore,
+      Optional<HeartbeatInterval> heartbeatInterval) {
     public static final Change NONE =
-        new Change(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+        new Change(
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
   }
 
   public SinkOptions with(Change change) {
@@ -47,6 +64,7 @@ public record SinkOptions(
         change.login().orElse(login),
         change.bytesPerSecondMax().orElse(bytesPerSecondMax),
         change.compression().orElse(compression),
-        change.trustStore().orElse(trustStore));
+        change.trustStore().orElse(trustStore),
+        change.heartbeatInterval().orElse(heartbeatInterval));
   }
 }

@@ -193,10 +193,18 @@ class CommandTest {
   void anAlteredSinkKeepsTheRestAndRaisesTheVersionOfItsPipes() {
     var limit =
         new SinkOptions.Change(
-            Optional.empty(), Optional.of(5_000L), Optional.empty(), Optional.empty());
+            Optional.empty(),
+            Optional.of(5_000L),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty());
     var packed =
         new SinkOptions.Change(
-            Optional.empty(), Optional.empty(), Optional.of(Compression.LZ4), Optional.empty());
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of(Compression.LZ4),
+            Optional.empty(),
+            Optional.empty());
     ClusterImage altered =
         after(
             RUNNING,

@@ -226,6 +226,7 @@ class ImageSimulationTest {
                       Optional.empty(),
                       Optional.of(random.nextLong(9)),
                       Optional.empty(),
+                      Optional.empty(),
                       Optional.empty()));
       case 7 ->
           new PipeCommand.Begin(

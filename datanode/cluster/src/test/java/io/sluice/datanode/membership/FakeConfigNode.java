@@ -25,6 +25,10 @@ import io.sluice.common.rpc.RegisterConfigNodeReq;
 import io.sluice.common.rpc.RegisterConfigNodeResp;
 import io.sluice.common.rpc.RegisterDataNodeReq;
 import io.sluice.common.rpc.RegisterDataNodeResp;
+import io.sluice.common.rpc.SenderInfo;
+import io.sluice.common.rpc.SendersReport;
+import io.sluice.common.rpc.SendersReportResp;
+import io.sluice.common.rpc.SendersResp;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.rpc.TemplateInfo;
 import io.sluice.common.rpc.UserInfo;
@@ -32,11 +36,13 @@ import io.sluice.common.rpc.VariablesResp;
 import io.sluice.common.status.StatusCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** An in-memory ConfigNode that gives each DataNode regions of every new database. */
 public class FakeConfigNode implements ConfigNodeService.Iface {
+  public final List<SenderInfo> senders = new ArrayList<>();
   public static final int SLOTS = 1_000;
 
   public final AtomicInteger calls = new AtomicInteger();
@@ -384,6 +390,21 @@ public class FakeConfigNode implements ConfigNodeService.Iface {
 
   @Override
   public Status createFunction(String name, String className) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public SendersReportResp reportSenders(SendersReport report) {
+    return new SendersReportResp(new Status(StatusCode.SUCCESS, "")).setOverwrites(Map.of());
+  }
+
+  @Override
+  public SendersResp getSenders() {
+    return new SendersResp(new Status(StatusCode.SUCCESS, "")).setSenders(List.copyOf(senders));
+  }
+
+  @Override
+  public Status dropSender(String sender, String pipe) {
     throw new UnsupportedOperationException();
   }
 

@@ -17,6 +17,7 @@ import io.sluice.sql.statement.QueryStatement;
 import io.sluice.sql.statement.RightsStatement;
 import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.SelectInto;
+import io.sluice.sql.statement.SenderStatement;
 import io.sluice.sql.statement.SeriesStatement;
 import io.sluice.sql.statement.Statement;
 import io.sluice.sql.statement.TaskStatement;
@@ -89,6 +90,8 @@ public final class StatementNeeds {
           Map.entry(PipeStatement.Show.class, Need.of(Privilege.SHOW_PIPES)),
           Map.entry(PipeStatement.Details.class, Need.of(Privilege.SHOW_PIPES)),
           Map.entry(PipeStatement.Quarantine.class, Need.of(Privilege.SHOW_PIPES)),
+          Map.entry(SenderStatement.Show.class, Need.of(Privilege.SHOW_PIPES)),
+          Map.entry(SenderStatement.Drop.class, Need.of(Privilege.DROP_PIPE)),
           Map.entry(TemplateStatement.Create.class, Need.of(Privilege.UPDATE_TEMPLATE)),
           Map.entry(TemplateStatement.Extend.class, Need.of(Privilege.UPDATE_TEMPLATE)),
           Map.entry(TemplateStatement.Drop.class, Need.of(Privilege.UPDATE_TEMPLATE)),

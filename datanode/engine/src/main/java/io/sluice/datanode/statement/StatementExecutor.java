@@ -24,6 +24,7 @@ import io.sluice.datanode.statement.pipe.PipeVerification;
 import io.sluice.datanode.statement.pipe.ReceivedPipes;
 import io.sluice.datanode.statement.running.QueryStatements;
 import io.sluice.datanode.statement.running.RunningQueries;
+import io.sluice.datanode.statement.sender.SenderStatements;
 import io.sluice.datanode.task.BackgroundTasks;
 import io.sluice.datanode.task.TaskTable;
 import io.sluice.datanode.verify.PipeVerifier;
@@ -46,6 +47,7 @@ import io.sluice.sql.statement.QueryStatement;
 import io.sluice.sql.statement.RightsStatement;
 import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.SelectInto;
+import io.sluice.sql.statement.SenderStatement;
 import io.sluice.sql.statement.SeriesStatement;
 import io.sluice.sql.statement.Statement;
 import io.sluice.sql.statement.TaskStatement;
@@ -68,6 +70,7 @@ public final class StatementExecutor {
   private final QueryStatements openQueries;
   private final PipeSinkStatements pipeSinks;
   private final PipeStatements pipes;
+  private final SenderStatements senders;
   private final UserStatements users;
   private final RightsStatements roles;
   private final ContinuousQueryStatements continuousQueries;
@@ -156,8 +159,10 @@ public final class StatementExecutor {
             ports.configNode(), ports.configuration(), options.version(), functions);
     this.pipeSinks = new PipeSinkStatements(ports.configNode(), ports.regions()::features);
     PipeRegions sent = new PipeRegions(ports.configNode(), ports.regions(), ports.received());
+    this.senders = new SenderStatements(ports.configNode(), ports.regions()::features);
     this.pipes =
-        new PipeStatements(ports.configNode(), ports.received(), sent, ports.regions()::features);
+        new PipeStatements(
+            ports.configNode(), ports.received(), senders, sent, ports.regions()::features);
     this.tasks =
         new TaskStatements(
             ports.tasks(),
@@ -223,6 +228,9 @@ public final class StatementExecutor {
     }
     if (statement instanceof PipeStatement pipe) {
       return pipes.execute(pipe, context.zone());
+    }
+    if (statement instanceof SenderStatement sender) {
+      return senders.execute(sender, context.zone());
     }
     if (statement instanceof UserStatement user) {
       return users.execute(user);

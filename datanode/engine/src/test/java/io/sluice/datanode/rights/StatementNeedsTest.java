@@ -90,6 +90,8 @@ class StatementNeedsTest {
           "STOP PIPE p | STOP_PIPE",
           "DROP PIPE p | DROP_PIPE",
           "SHOW PIPES | SHOW_PIPES",
+          "SHOW SENDERS | SHOW_PIPES",
+          "DROP SENDER site17 | DROP_PIPE",
           "SHOW PIPE p DETAILS | SHOW_PIPES",
           "SHOW PIPE p QUARANTINE | SHOW_PIPES",
           "CREATE SCHEMA TEMPLATE t(s INT32) | UPDATE_TEMPLATE",

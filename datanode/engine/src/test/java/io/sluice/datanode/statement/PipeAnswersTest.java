@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PipeAnswersTest extends ExecutedStatements {
   private static final String SINK =
       " Valid attributes: host, ip, port, user, password, ssl, trust_store_path,"
-          + " compression, rate_limit_bytes_per_second.";
+          + " compression, rate_limit_bytes_per_second, heartbeat_interval_seconds.";
 
   @Test
   void tlsIsRejectedBeforeAConfigNodeOf010CanDropIt() throws StatusException {
@@ -69,6 +69,10 @@ class PipeAnswersTest extends ExecutedStatements {
         "ALTER PIPESINK a (rate_limit_bytes_per_second=1023)"
             + "|1106: rate_limit_bytes_per_second=1023 is out of range, require for 0 (no limit) or"
             + " at least 1024.",
+        "ALTER PIPESINK a (heartbeat_interval_seconds=0)|1106: heartbeat_interval_seconds=0 is"
+            + " invalid. Use a whole number from 1 to 3600.",
+        "CREATE PIPESINK b AS IoTDB (heartbeat_interval_seconds=30s)|1106:"
+            + " heartbeat_interval_seconds=30s is invalid. Use a whole number from 1 to 3600.",
         "CREATE PIPESINK b AS IoTDB (ssl='yes')"
             + "|1106: ssl='yes' is neither 'true' nor 'false'.",
         "CREATE PIPESINK b AS IoTDB (trust_store_path='ca.pem')"

@@ -9,6 +9,7 @@ import io.sluice.common.rpc.PipeSinkInfo;
 import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.rpc.PipeTable;
 import io.sluice.common.sync.Compression;
+import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.datanode.pipe.core.KnownPipe;
 import io.sluice.datanode.pipe.core.KnownPipes;
 import io.sluice.sync.sender.config.PipeSpec;
@@ -75,7 +76,10 @@ public final class PipeConverter {
         credentials,
         compression,
         sink.getRateLimitBytesPerSecond(),
-        Optional.ofNullable(sink.getTrustStore()));
+        Optional.ofNullable(sink.getTrustStore()),
+        sink.isSetHeartbeatIntervalSeconds()
+            ? new HeartbeatInterval(sink.getHeartbeatIntervalSeconds())
+            : HeartbeatInterval.DEFAULT);
   }
 
   private static KnownPipe.State state(PipeStatus status) {

@@ -153,6 +153,11 @@ public final class PipeService implements AutoCloseable {
     }
   }
 
+  /** Makes this node's pipes send heartbeats with the cluster's name and this build's version. */
+  public void sendHeartbeats(String clusterName, String version) {
+    sender.sendHeartbeats(clusterName, version);
+  }
+
   /** For the internal service. */
   public PipeControl control() {
     return table;

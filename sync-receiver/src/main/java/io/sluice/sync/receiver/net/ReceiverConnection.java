@@ -56,6 +56,9 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
   private ReceiverSession session;
   private ReadTurn turn;
 
+  /** Null unless the sender has opened this connection for its heartbeats. */
+  private HeartbeatResponder heartbeats;
+
   /** The negotiated protocol version, which is set before the session exists. */
   private int version;
 
@@ -130,6 +133,11 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
       LOG.debug("{} goes on after a refusal", channel.remoteAddress());
     } else if (message instanceof Frame.Ping ping) {
       send(new Frame.Pong(ping.token()));
+    } else if (message instanceof Frame.Introduction
+        || message instanceof Frame.Heartbeat
+        || heartbeats != null
+            && !(message instanceof Frame.Identify || message instanceof Frame.Proof)) {
+      heartbeatFrame(message);
     } else if (message instanceof Frame.FromSender frame) {
       long bytes = FRAME_BYTES;
       if (frame instanceof Frame.Hello hello) {
@@ -150,6 +158,22 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
           });
     } else {
       refuse(Refusal.PROTOCOL, "a receiver's frame from a sender");
+    }
+  }
+
+  private void heartbeatFrame(Object frame) {
+    boolean unused = heartbeats == null && !shaken && version >= Opening.VERSION_4;
+    if (unused && frame instanceof Frame.Introduction sender) {
+      heartbeats = new HeartbeatResponder(host, channel, this, session, sender);
+    } else if (heartbeats == null || !(frame instanceof Frame.Heartbeat)) {
+      refuse(Refusal.PROTOCOL, frame.getClass().getSimpleName() + " is not expected");
+      leaving = true;
+    } else if (heartbeats.answer()) {
+      // The link may be metered, so nothing is sent between two heartbeats.
+      shaken = true;
+      ticks.cancel(false);
+    } else {
+      leaving = true;
     }
   }
 
@@ -259,6 +283,8 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
   public void channelWritabilityChanged(ChannelHandlerContext ctx) {
     if (channel.isWritable()) {
       readOn();
+    } else if (heartbeats != null) {
+      ctx.close();
     } else {
       channel.config().setAutoRead(false);
     }
@@ -364,6 +390,9 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
     deadline.cancel(false);
     if (ticks != null) {
       ticks.cancel(false);
+    }
+    if (heartbeats != null) {
+      heartbeats.disconnected();
     }
     if (admitted) {
       admission.left(channel);

@@ -117,6 +117,11 @@ public final class ReceiverSession {
     }
   }
 
+  /** Returns the refusal if a sender of heartbeats lacks valid credentials, or null. Any thread. */
+  Frame.Refused missingCredentials() {
+    return identity.missing();
+  }
+
   /** Takes over {@code content} and releases it. */
   void content(ByteBuf content) {
     try {

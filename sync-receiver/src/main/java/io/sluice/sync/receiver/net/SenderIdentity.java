@@ -33,12 +33,12 @@ final class SenderIdentity {
   private final UUID receiver;
   private final String address;
 
-  private Challenge challenge;
+  private volatile Challenge challenge;
 
   /** Null for a user that does not exist. */
   private Verifier verifier;
 
-  private boolean proven;
+  private volatile boolean proven;
 
   /** Null until the sender has said what it feeds. */
   private Frame.Hello feeds;

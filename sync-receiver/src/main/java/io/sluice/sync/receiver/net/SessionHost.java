@@ -27,6 +27,7 @@ import java.util.function.LongSupplier;
  * @param tasksEnded by the workers, for all senders
  * @param comparing a permit for each question about what is held here that is answered at once
  * @param repairing a permit for each file whose rows are brought at once
+ * @param heartbeatSlots a permit for each heartbeat connection that stays open
  */
 public record SessionHost(
     SyncReceiverOptions options,
@@ -42,7 +43,8 @@ public record SessionHost(
     AtomicLong pendingBytes,
     AtomicLong tasksEnded,
     Semaphore comparing,
-    Semaphore repairing) {
+    Semaphore repairing,
+    Semaphore heartbeatSlots) {
   /** Of the workers, for comparisons; loads have the others. */
   private static final int COMPARING_MAX = 2;
 
@@ -72,6 +74,7 @@ public record SessionHost(
         new AtomicLong(),
         new AtomicLong(),
         new Semaphore(COMPARING_MAX),
-        new Semaphore(REPAIRING_MAX));
+        new Semaphore(REPAIRING_MAX),
+        new Semaphore(options.connectionsMax() / 2));
   }
 }

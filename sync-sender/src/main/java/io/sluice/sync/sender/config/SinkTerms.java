@@ -1,6 +1,7 @@
 package io.sluice.sync.sender.config;
 
 import io.sluice.common.sync.Compression;
+import io.sluice.common.sync.HeartbeatInterval;
 import java.util.Optional;
 
 /**
@@ -16,8 +17,18 @@ public record SinkTerms(
     SinkCredentials credentials,
     Compression compression,
     long bytesPerSecondMax,
-    Optional<String> trustStore) {
+    Optional<String> trustStore,
+    HeartbeatInterval heartbeatInterval) {
   public static final SinkTerms NONE = new SinkTerms(null, Compression.NONE, 0);
+
+  /** With the default heartbeat interval. */
+  public SinkTerms(
+      SinkCredentials credentials,
+      Compression compression,
+      long bytesPerSecondMax,
+      Optional<String> trustStore) {
+    this(credentials, compression, bytesPerSecondMax, trustStore, HeartbeatInterval.DEFAULT);
+  }
 
   /** Without TLS. */
   public SinkTerms(SinkCredentials credentials, Compression compression, long bytesPerSecondMax) {

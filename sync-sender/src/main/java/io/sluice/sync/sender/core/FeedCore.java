@@ -112,6 +112,8 @@ public final class FeedCore {
       fail(Trouble.Cause.SOURCE, "holding back series: " + failed.text());
     } else if (event instanceof FeedEvent.QuarantineSize holding) {
       health.quarantined(holding.series());
+    } else if (event instanceof FeedEvent.Overwritten overwritten) {
+      health.shared(overwritten.shared(), nowMs);
     } else if (event instanceof FeedEvent.Tick) {
       tick();
     } else {
@@ -121,6 +123,7 @@ public final class FeedCore {
 
   private void run() {
     goal = Goal.RUN;
+    link.onlyNotifies(false);
     if (link.isDown()) {
       link.connect(nowMs);
     }
@@ -128,6 +131,7 @@ public final class FeedCore {
 
   private void tell(Goal what) {
     goal = what;
+    link.onlyNotifies(true);
     health.dataFlows();
     if (feeding()) {
       sendNotice();

@@ -88,6 +88,9 @@ public sealed interface FeedEvent {
   /** Answer to {@link FeedEffect.QuarantineSeries}: it is not known to be written down. */
   record QuarantineFailed(String text) implements FeedEvent {}
 
+  /** Another cluster has written a device that this pipe sent earlier. */
+  record Overwritten(Frame.Shared shared) implements FeedEvent {}
+
   /** So many series are quarantined now. */
   record QuarantineSize(int series) implements FeedEvent {}
 

@@ -33,6 +33,8 @@ final class FeedLink {
   /** When to connect again, in the phases WAITING and QUIET. */
   private long retryAtMs;
 
+  private boolean onlyNotifies;
+
   FeedLink(
       SyncSenderOptions options,
       Receivers receivers,
@@ -46,6 +48,11 @@ final class FeedLink {
     this.health = health;
     this.watchdog = watchdog;
     this.effects = effects;
+  }
+
+  /** Sets whether the pipe is stopped or dropped, so that a failure needs no operator. */
+  void onlyNotifies(boolean notifies) {
+    onlyNotifies = notifies;
   }
 
   FeedPhase phase() {
@@ -175,7 +182,11 @@ final class FeedLink {
   void fail(Trouble what, boolean dropped, long nowMs) {
     health.failed(what, phase == FeedPhase.FEEDING, nowMs);
     waitAndRetry(dropped, nowMs);
-    if (health.worthLogging()) {
+    if (onlyNotifies) {
+      if (health.failuresInRow() == 1) {
+        effects.add(FeedLog.noticeFailed(what));
+      }
+    } else if (health.worthLogging()) {
       effects.add(
           FeedLog.failed(
               what, health.failuresInRow(), retryAtMs - nowMs, receivers.nextText(nowMs)));

@@ -42,6 +42,13 @@ final class FeedLog {
             .formatted(what.cause(), what.text(), inRow, retryInMs, next));
   }
 
+  static FeedEffect.Log noticeFailed(Trouble what) {
+    return new FeedEffect.Log(
+        false,
+        "cannot tell the receiver that the pipe no longer runs, and will retry without logging: "
+            + what.text());
+  }
+
   static FeedEffect.Log impossible(FeedEvent event, FeedPhase phase) {
     return new FeedEffect.Log(true, "passed over in phase " + phase + ": " + event);
   }

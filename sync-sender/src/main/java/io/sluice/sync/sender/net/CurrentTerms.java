@@ -34,7 +34,13 @@ public final class CurrentTerms {
     // Equal ones are kept, since they know the slow step's result.
     SinkCredentials credentials =
         to.credentials() != null && to.credentials().equals(before) ? before : to.credentials();
-    terms = new SinkTerms(credentials, to.compression(), to.bytesPerSecondMax(), to.trustStore());
+    terms =
+        new SinkTerms(
+            credentials,
+            to.compression(),
+            to.bytesPerSecondMax(),
+            to.trustStore(),
+            to.heartbeatInterval());
     limit.change(to.bytesPerSecondMax());
   }
 

@@ -4,6 +4,7 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
@@ -29,6 +30,7 @@ import javax.net.ssl.SSLException;
  */
 final class FeedConnection {
   private final Consumer<FeedEvent> events;
+  private final ChannelHandler[] greetingChecks;
   private Channel channel;
 
   private boolean closed;
@@ -36,7 +38,15 @@ final class FeedConnection {
   private volatile int version;
 
   FeedConnection(Consumer<FeedEvent> events) {
+    this(events, new ProtocolVersionCheck());
+  }
+
+  /**
+   * @param greetingChecks see the GREETING before any credentials are exchanged
+   */
+  FeedConnection(Consumer<FeedEvent> events, ChannelHandler... greetingChecks) {
     this.events = events;
+    this.greetingChecks = greetingChecks;
   }
 
   /**
@@ -65,8 +75,8 @@ final class FeedConnection {
                   made.pipeline().addLast(tls);
                 }
                 made.pipeline()
-                    .addLast(
-                        new FrameDecoder(false), new FrameEncoder(), new ProtocolVersionCheck());
+                    .addLast(new FrameDecoder(false), new FrameEncoder())
+                    .addLast(greetingChecks);
                 if (exchange != null) {
                   made.pipeline().addLast(exchange);
                 }

@@ -80,6 +80,11 @@ public final class KnownReceivers {
     return List.copyOf(all);
   }
 
+  /** Returns whether a receiver at this sink has ever accepted a connection of this node. */
+  public boolean hasAnswered(HostPort sink) {
+    return bySink.containsKey(sink);
+  }
+
   /** Null when nothing is known. */
   FeedEvent.Learned behind(HostPort sink) {
     return bySink.get(sink);

@@ -141,6 +141,14 @@ public final class RegionFeed {
     }
   }
 
+  /** Warns of a shared device, if it belongs to this region's database. Any thread. */
+  public void overwritten(Frame.Shared shared) {
+    String device = shared.device();
+    if ((device + ".").startsWith(region.database() + ".")) {
+      post(new FeedEvent.Overwritten(new Frame.Shared(device, shared.otherClusterId())));
+    }
+  }
+
   /** Any thread: the region went on. */
   public void advanced() {
     if (advancing.compareAndSet(false, true)) {

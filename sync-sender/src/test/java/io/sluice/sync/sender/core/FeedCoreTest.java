@@ -18,6 +18,7 @@ import io.sluice.sync.sender.core.FeedEffect.SealSoon;
 import io.sluice.sync.sender.core.FeedEffect.Send;
 import io.sluice.sync.sender.core.FeedEffect.SendNotice;
 import io.sluice.sync.sender.core.FeedEffect.Stream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -119,6 +120,23 @@ class FeedCoreTest extends FeedFixture {
     assertThat(hear(new Frame.NoticeDone(1))).containsExactly(new Disconnect(), new Finished(true));
     nowMs += 100_000;
     assertThat(on(new FeedEvent.Tick())).isEmpty();
+  }
+
+  @Test
+  void aPipeThatNoLongerRunsLogsOneLineAndNoWarningWhileItsReceiverIsAway() {
+    for (FeedEvent end : List.of(new FeedEvent.Stop(), new FeedEvent.Drop())) {
+      on(end);
+      List<FeedEffect> effects = new ArrayList<>();
+      for (int attempt = 0; attempt < 200; attempt++) {
+        effects.addAll(core.step(new FeedEvent.Lost("refused"), nowMs));
+        nowMs += 60_000;
+        assertThat(on(new FeedEvent.Tick())).hasSize(1);
+      }
+      assertThat(effects)
+          .filteredOn(FeedEffect.Log.class::isInstance)
+          .singleElement()
+          .matches(log -> !((FeedEffect.Log) log).warn());
+    }
   }
 
   @Test

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 
 /**
  * The receiving side's rows of SHOW PIPES: many checkpoints (one per region of the sender) become
- * one row per pipe, sender address and database. Pure.
+ * one row per sending cluster, pipe, address and database. Pure.
  */
 public final class ReceivedPipeRows {
   private static final Comparator<ReceivedPipe> BY_CREATION =
@@ -27,7 +27,7 @@ public final class ReceivedPipeRows {
 
   private ReceivedPipeRows() {}
 
-  private record Key(String name, String senderAddress, String database) {}
+  private record Key(String name, String senderAddress, String clusterId, String database) {}
 
   /**
    * @param refused whether that sender is not let in any more: a pipe that it runs is in trouble
@@ -42,7 +42,8 @@ public final class ReceivedPipeRows {
                 pipe.running() ? PipeStatus.RUNNING : PipeStatus.STOP,
                 pipe.database(),
                 refused && pipe.running() ? PipeHealth.ERROR : PipeHealth.NORMAL)
-            .setNumber(checkpoint.pipeNumber());
+            .setNumber(checkpoint.pipeNumber())
+            .setClusterId(checkpoint.source().clusterId().toString());
     return pipe.subject().isEmpty() ? row : row.setSubject(pipe.subject());
   }
 
@@ -51,9 +52,12 @@ public final class ReceivedPipeRows {
    * pipe runs while any of its senders does, and is as ill as the worst.
    */
   public static List<ReceivedPipe> merge(Collection<ReceivedPipe> rows) {
+    // DataNodes of 0.1.0 and 0.2.0 do not report cluster ids.
+    boolean allIdentified = rows.stream().allMatch(ReceivedPipe::isSetClusterId);
     Map<Key, ReceivedPipe> merged = new LinkedHashMap<>();
     for (ReceivedPipe row : rows) {
-      Key key = new Key(row.getName(), row.getSenderAddress(), row.getDatabase());
+      String clusterId = allIdentified ? row.getClusterId() : "";
+      Key key = new Key(row.getName(), row.getSenderAddress(), clusterId, row.getDatabase());
       merged.merge(key, row, ReceivedPipeRows::merge);
     }
     List<ReceivedPipe> sorted = new ArrayList<>(merged.values());

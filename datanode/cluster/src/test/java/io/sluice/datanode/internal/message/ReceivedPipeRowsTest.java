@@ -14,6 +14,13 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class ReceivedPipeRowsTest {
+  @Test
+  void clustersBehindOneAddressKeepTheirOwnRows() {
+    ReceivedPipe one = row("p", 1, "nat", "root.v", PipeStatus.RUNNING).setClusterId("one");
+    ReceivedPipe two = row("p", 2, "nat", "root.v", PipeStatus.STOP).setClusterId("two");
+    assertThat(ReceivedPipeRows.merge(List.of(one, two, one))).containsExactly(one, two);
+  }
+
   private static ReceivedPipe row(
       String name, long createdAtMs, String address, String database, PipeStatus status) {
     return new ReceivedPipe(name, createdAtMs, address, status, database, PipeHealth.NORMAL);

@@ -33,13 +33,13 @@ public final class PipeSinkStatements {
   public StatementResult execute(PipeSinkStatement statement) throws StatusException {
     if (statement instanceof PipeSinkStatement.Create create) {
       CreatePipeSinkReq request = request(create);
-      checkTls(request.getOptions());
+      checkFeatures(request.getOptions());
       RemoteFailure.check(configNode.call(node -> node.createPipeSink(request)));
       return new StatementResult.Done();
     }
     if (statement instanceof PipeSinkStatement.Alter alter) {
       PipeSinkChange change = change(alter);
-      checkTls(change);
+      checkFeatures(change);
       RemoteFailure.check(configNode.call(node -> node.alterPipeSink(alter.name(), change)));
       return new StatementResult.Done();
     }
@@ -53,10 +53,13 @@ public final class PipeSinkStatements {
     return new ResultTable().text("Type").row(ONLY_TYPE).result();
   }
 
-  /** Repeats the ConfigNode's check, because a leader of 0.1.0 would silently drop the option. */
-  private void checkTls(PipeSinkChange options) throws StatusException {
+  /** Repeats the ConfigNode's check, because an older leader would silently drop the options. */
+  private void checkFeatures(PipeSinkChange options) throws StatusException {
     if (options != null && options.isTls()) {
       features.get().require(Feature.TLS_SINKS);
+    }
+    if (options != null && options.isSetHeartbeatIntervalSeconds()) {
+      features.get().require(Feature.HEARTBEAT_INTERVALS);
     }
   }
 

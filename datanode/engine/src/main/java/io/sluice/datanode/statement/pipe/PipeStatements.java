@@ -21,6 +21,7 @@ import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
+import io.sluice.datanode.statement.sender.SenderStatements;
 import io.sluice.sql.statement.PipeStatement;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ import java.util.function.Supplier;
 public final class PipeStatements {
   private final ConfigNodeClient configNode;
   private final ReceivedPipes received;
+  private final SenderStatements senders;
   private final PipeRegions sent;
   private final PipeQuarantine quarantine;
   private final Supplier<ClusterFeatures> features;
@@ -42,6 +44,7 @@ public final class PipeStatements {
   public PipeStatements(
       ConfigNodeClient configNode,
       ReceivedPipes received,
+      SenderStatements senders,
       PipeRegions sent,
       Supplier<ClusterFeatures> features) {
     this.features = features;
@@ -49,6 +52,7 @@ public final class PipeStatements {
     this.sent = sent;
     this.quarantine = new PipeQuarantine(sent);
     this.received = received;
+    this.senders = senders;
   }
 
   public StatementResult execute(PipeStatement statement, ZoneId zone) throws StatusException {
@@ -129,7 +133,7 @@ public final class PipeStatements {
     for (PipeView view : answer.getPipes()) {
       lines.add(sent(view));
     }
-    received.list().forEach(pipe -> lines.add(arriving(pipe)));
+    ReceiverRows.of(received.list(), senders.list()).forEach(row -> lines.add(arriving(row)));
     lines.removeIf(line -> name != null && !line.name.equals(name));
     if (name != null && lines.isEmpty()) {
       throw refused("PIPE [" + name + "] does not exist");
@@ -169,17 +173,15 @@ public final class PipeStatements {
         view.getHealth());
   }
 
-  private static Line arriving(ReceivedPipe pipe) {
+  private static Line arriving(ReceiverRows.Row row) {
+    ReceivedPipe pipe = row.pipe();
     return new Line(
         pipe.getCreatedAtMs(),
         pipe.getName(),
         "receiver",
         pipe.getSenderAddress(),
         pipe.getStatus(),
-        "Database='"
-            + pipe.getDatabase()
-            + (pipe.isSetSubject() ? "',Certificate='" + pipe.getSubject() : "")
-            + "'",
+        row.attributes(),
         pipe.getHealth());
   }
 

@@ -6,6 +6,7 @@ import io.sluice.common.rpc.PipeSinkInfo;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.Compression;
+import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.sql.expression.Attribute;
 import java.util.HashSet;
 import java.util.List;
@@ -20,7 +21,7 @@ record SinkAttributes(
 
   private static final String NAMES =
       "host, ip, port, user, password, ssl, trust_store_path, compression,"
-          + " rate_limit_bytes_per_second";
+          + " rate_limit_bytes_per_second, heartbeat_interval_seconds";
 
   /** With a lower limit, pauses would exceed the receiver's time-out. */
   static final long BYTES_PER_SECOND_MIN = 1_024;
@@ -48,6 +49,7 @@ record SinkAttributes(
         case "ssl" -> options.setTls(flag(value));
         case "trust_store_path" -> options.setTrustStore(value);
         case "rate_limit_bytes_per_second" -> options.setRateLimitBytesPerSecond(rate(value));
+        case "heartbeat_interval_seconds" -> options.setHeartbeatIntervalSeconds(interval(value));
         case "compression" -> options.setCompression(compression(value));
         default ->
             throw refused(
@@ -117,6 +119,16 @@ record SinkAttributes(
     return bytesPerSecond;
   }
 
+  private static int interval(String value) throws StatusException {
+    try {
+      return new HeartbeatInterval(Integer.parseInt(value)).seconds();
+    } catch (IllegalArgumentException e) {
+      throw refused(
+          "heartbeat_interval_seconds=%s is invalid. Use a whole number from 1 to %d."
+              .formatted(value, HeartbeatInterval.SECONDS_MAX));
+    }
+  }
+
   private static String compression(String value) throws StatusException {
     return Compression.ofWord(value)
         .map(Compression::word)
@@ -147,6 +159,9 @@ record SinkAttributes(
     }
     if (sink.isSetRateLimitBytesPerSecond()) {
       text.append(",rate_limit_bytes_per_second=").append(sink.getRateLimitBytesPerSecond());
+    }
+    if (sink.isSetHeartbeatIntervalSeconds()) {
+      text.append(",heartbeat_interval_seconds=").append(sink.getHeartbeatIntervalSeconds());
     }
     return text.toString();
   }

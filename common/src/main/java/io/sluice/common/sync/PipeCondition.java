@@ -1,0 +1,46 @@
+package io.sluice.common.sync;
+
+import java.util.Optional;
+
+/**
+ * What one DataNode of a sender reports about a pipe in a heartbeat.
+ *
+ * @param cause the pipe's warning or error; empty if there is none
+ * @param backlog empty if the sender does not know what the receiver has
+ */
+public record PipeCondition(State state, String cause, Optional<Unsent> backlog) {
+  /** Longer causes are truncated, because every heartbeat repeats the cause. */
+  public static final int CAUSE_CHARS_MAX = 400;
+
+  public PipeCondition {
+    cause = cause.length() <= CAUSE_CHARS_MAX ? cause : cause.substring(0, CAUSE_CHARS_MAX);
+  }
+
+  /** Whether data flows. The ids are part of the protocol. */
+  public enum State {
+    CURRENT(1),
+    BEHIND(2),
+    REFUSED(3),
+    STOPPED(4),
+    DROPPED(5);
+
+    private final int id;
+
+    State(int id) {
+      this.id = id;
+    }
+
+    /** Returns the number that stands for this state in a frame. */
+    public int id() {
+      return id;
+    }
+  }
+
+  /**
+   * The data that the receiver does not have yet.
+   *
+   * @param bytes in sealed files
+   * @param seconds the age of the oldest of these files
+   */
+  public record Unsent(long bytes, int unsealedRows, int seconds) {}
+}

@@ -1,0 +1,137 @@
+package io.sluice.confignode.senders;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.common.feature.Feature;
+import io.sluice.common.rpc.DeviceOverwrite;
+import io.sluice.common.rpc.SenderInfo;
+import io.sluice.common.rpc.SendersReport;
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.WallClock;
+import io.sluice.confignode.core.command.Command;
+import io.sluice.confignode.core.command.SaveSenders;
+import io.sluice.confignode.core.metadata.ClusterImage;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the table of senders for one term of a leader, and keeps it stored. Thread-safe. */
+public final class SenderMonitor implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(SenderMonitor.class);
+
+  private static final int ROWS_MAX = 20_000;
+
+  /** A longer time between two ticks means that this process was paused. */
+  private static final long TICK_GAP_MS_MAX = 10_000;
+
+  private static final long SAVE_MS_MAX = 20_000;
+
+  private final Supplier<ClusterImage> image;
+  private final Function<Command, CompletableFuture<?>> decide;
+  private final MonotonicClock clock;
+  private final WallClock wallClock;
+  private final SenderTable table;
+  private final SavePlan plan;
+  private final SenderMeters meters;
+
+  private CompletableFuture<Void> saving = CompletableFuture.completedFuture(null);
+  private long tickedAtMs;
+
+  /** Restores the table from the image, which must include all entries of earlier terms. */
+  public SenderMonitor(
+      Supplier<ClusterImage> image,
+      Function<Command, CompletableFuture<?>> decide,
+      MeterRegistry registry,
+      MonotonicClock clock,
+      WallClock wallClock) {
+    this.image = image;
+    this.decide = decide;
+    this.clock = clock;
+    this.wallClock = wallClock;
+    this.tickedAtMs = clock.nowMs();
+    this.table = new SenderTable(image.get().senders().values(), ROWS_MAX, tickedAtMs);
+    this.plan = new SavePlan(tickedAtMs);
+    this.meters = new SenderMeters(registry);
+    meters.update(table.list());
+  }
+
+  /** Applies a DataNode's report, and returns what it is to tell senders, by channel. */
+  public synchronized Map<String, DeviceOverwrite> report(SendersReport report) {
+    return table.report(report, new ClockReading(clock.nowMs(), wallClock.nowMs()));
+  }
+
+  /** Returns the rows, including the retired ones, with problems first. */
+  public synchronized List<SenderInfo> list() {
+    return table.list();
+  }
+
+  /**
+   * Applies the time-outs, updates the metrics and begins to store the changes.
+   *
+   * @param listening whether any DataNode is up, so that senders can be heard
+   */
+  public synchronized void tick(boolean listening) {
+    long nowMs = clock.nowMs();
+    if (!listening || nowMs - tickedAtMs > TICK_GAP_MS_MAX) {
+      table.notListening(nowMs);
+    }
+    tickedAtMs = nowMs;
+    table.advance(nowMs);
+    meters.update(table.list());
+    if (saving.isDone()) {
+      saving =
+          save()
+              .exceptionally(
+                  error -> {
+                    LOG.debug("The senders were not stored, which will be retried", error);
+                    return null;
+                  });
+    }
+  }
+
+  private CompletableFuture<Void> save() {
+    ClusterImage stored = image.get();
+    if (stored.featureLevel() < Feature.SENDER_TABLE.level()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return CompletableFuture.allOf(
+        plan.next(table.snapshot(), stored.senders(), clock.nowMs()).stream()
+            .map(decide)
+            .toArray(CompletableFuture<?>[]::new));
+  }
+
+  /**
+   * Runs DROP SENDER, and returns when its result is stored.
+   *
+   * @param sender the name or the id of a cluster
+   * @param pipe the name of one of its pipes, or empty for all
+   */
+  public void drop(String sender, String pipe) throws StatusException, InterruptedException {
+    CompletableFuture<?> stored;
+    synchronized (this) {
+      stored = decide.apply(new SaveSenders(table.drop(sender, pipe), List.of()));
+    }
+    try {
+      stored.get(SAVE_MS_MAX, TimeUnit.MILLISECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      throw new StatusException(
+          StatusCode.EXECUTE_ERROR,
+          "DROP SENDER may not have been stored, because the ConfigNodes did not confirm it. Check"
+              + " SHOW SENDERS, and repeat the statement if the sender is listed.",
+          e);
+    }
+  }
+
+  @Override
+  public void close() {
+    meters.close();
+  }
+}

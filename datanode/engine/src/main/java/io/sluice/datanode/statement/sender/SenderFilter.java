@@ -1,0 +1,162 @@
+package io.sluice.datanode.statement.sender;
+
+import io.sluice.common.rpc.SenderInfo;
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.status.StatusException;
+import io.sluice.datanode.query.expression.TextMatch;
+import io.sluice.sql.expression.Comparison;
+import io.sluice.sql.expression.Expression;
+import io.sluice.sql.expression.Literal;
+import io.sluice.sql.time.TimeContext;
+import java.math.BigDecimal;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+import java.util.stream.Collectors;
+
+/**
+ * Compiles the WHERE clause of SHOW SENDERS, in which columns are compared with constants. As in
+ * SQL, a comparison with an unknown value is neither true nor false, so negations are moved down to
+ * the comparisons.
+ */
+final class SenderFilter {
+  private final TimeContext dates;
+
+  private SenderFilter(ZoneId zone) {
+    this.dates = new TimeContext(zone, 0);
+  }
+
+  static Predicate<SenderInfo> of(Expression where, ZoneId zone) throws StatusException {
+    return where == null ? row -> true : new SenderFilter(zone).rows(where, true);
+  }
+
+  /** Returns the rows for which a condition has the given truth value. */
+  private Predicate<SenderInfo> rows(Expression condition, boolean truth) throws StatusException {
+    if (condition instanceof Expression.Not not) {
+      return rows(not.value(), !truth);
+    } else if (condition instanceof Expression.And and) {
+      return combine(and.parts(), truth, truth);
+    } else if (condition instanceof Expression.Or or) {
+      return combine(or.parts(), truth, !truth);
+    } else if (condition instanceof Expression.Between between) {
+      List<Expression> bounds =
+          List.of(
+              new Expression.Compare(between.value(), Comparison.GREATER_OR_EQUAL, between.from()),
+              new Expression.Compare(between.value(), Comparison.LESS_OR_EQUAL, between.to()));
+      return rows(new Expression.And(bounds), truth != between.negated());
+    } else if (condition instanceof Expression.In in) {
+      List<Expression> options = new ArrayList<>();
+      in.options()
+          .forEach(
+              option -> options.add(new Expression.Compare(in.value(), Comparison.EQUAL, option)));
+      return rows(new Expression.Or(options), truth != in.negated());
+    } else if (condition instanceof Expression.IsNull isNull) {
+      SenderColumn column = column(isNull.value());
+      return row -> (column.value().apply(row) == null) == (truth != isNull.negated());
+    } else if (condition instanceof Expression.Matches matches) {
+      return matching(matches, truth != matches.negated());
+    } else if (condition instanceof Expression.Compare compare) {
+      return compare.left() instanceof Expression.Constant
+          ? comparing(column(compare.right()), compare.operator().turned(), compare.left(), truth)
+          : comparing(column(compare.left()), compare.operator(), compare.right(), truth);
+    }
+    throw invalid("each condition must compare a column with a constant, as in State = 'SILENT'");
+  }
+
+  private Predicate<SenderInfo> combine(List<Expression> parts, boolean truth, boolean all)
+      throws StatusException {
+    List<Predicate<SenderInfo>> tests = new ArrayList<>();
+    for (Expression part : parts) {
+      tests.add(rows(part, truth));
+    }
+    return all
+        ? row -> tests.stream().allMatch(test -> test.test(row))
+        : row -> tests.stream().anyMatch(test -> test.test(row));
+  }
+
+  private static Predicate<SenderInfo> matching(Expression.Matches matches, boolean truth)
+      throws StatusException {
+    SenderColumn column = column(matches.value());
+    if (column.type() != SenderColumn.Type.TEXT) {
+      throw invalid("LIKE and REGEXP need a text column, and " + column.name() + " is not one");
+    }
+    try {
+      Pattern pattern =
+          matches.regexp() ? Pattern.compile(matches.pattern()) : TextMatch.like(matches.pattern());
+      return row ->
+          column.value().apply(row) instanceof String text && pattern.matcher(text).find() == truth;
+    } catch (PatternSyntaxException e) {
+      throw invalid("the regular expression is malformed: " + e.getDescription());
+    }
+  }
+
+  private Predicate<SenderInfo> comparing(
+      SenderColumn column, Comparison operator, Expression operand, boolean truth)
+      throws StatusException {
+    Literal literal = operand instanceof Expression.Constant constant ? constant.value() : null;
+    if (column.type() == SenderColumn.Type.TEXT) {
+      String wanted = text(column, literal);
+      return row ->
+          column.value().apply(row) instanceof String text
+              && operator.holds(text.compareTo(wanted)) == truth;
+    }
+    BigDecimal wanted = number(column, literal);
+    return row ->
+        column.value().apply(row) instanceof Long number
+            && operator.holds(BigDecimal.valueOf(number).compareTo(wanted)) == truth;
+  }
+
+  private static String text(SenderColumn column, Literal literal) throws StatusException {
+    if (!(literal instanceof Literal.Text text)) {
+      throw invalid(column.name() + " must be compared with a text in quotes");
+    }
+    boolean keyword = column.name().equals("State") || column.name().equals("Status");
+    return keyword ? text.value().toUpperCase(Locale.ROOT) : text.value();
+  }
+
+  private BigDecimal number(SenderColumn column, Literal literal) throws StatusException {
+    boolean time = column.type() == SenderColumn.Type.TIME;
+    if (literal instanceof Literal.Number number
+        && Double.isFinite(Double.parseDouble(number.text()))) {
+      return number.whole()
+          ? new BigDecimal(number.text())
+          : BigDecimal.valueOf(Double.parseDouble(number.text()));
+    } else if (time && literal instanceof Literal.Time moment) {
+      return BigDecimal.valueOf(moment.epochMs());
+    }
+    OptionalLong date =
+        time && literal instanceof Literal.Text text
+            ? dates.date(text.value())
+            : OptionalLong.empty();
+    if (date.isEmpty()) {
+      throw invalid(
+          column.name()
+              + " must be compared with "
+              + (time ? "a time, such as now() - 1h" : "a number"));
+    }
+    return BigDecimal.valueOf(date.getAsLong());
+  }
+
+  private static SenderColumn column(Expression operand) throws StatusException {
+    String name = operand instanceof Expression.Path path ? String.join(".", path.nodes()) : null;
+    for (SenderColumn column : SenderColumn.ALL) {
+      if (column.name().equalsIgnoreCase(name)) {
+        return column;
+      }
+    }
+    throw invalid(
+        (name == null ? "each condition must name a column" : "there is no column " + name)
+            + ". The columns are "
+            + SenderColumn.ALL.stream().map(SenderColumn::name).collect(Collectors.joining(", ")));
+  }
+
+  private static StatusException invalid(String reason) {
+    return new StatusException(
+        StatusCode.SEMANTIC_ERROR, "Invalid WHERE clause in SHOW SENDERS: " + reason + ".");
+  }
+}

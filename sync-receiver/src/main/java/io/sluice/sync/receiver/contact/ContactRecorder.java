@@ -1,0 +1,262 @@
+package io.sluice.sync.receiver.contact;
+
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
+import io.sluice.common.feature.FeatureLevels;
+import io.sluice.common.rpc.DeviceOverwrite;
+import io.sluice.common.rpc.PipeStatus;
+import io.sluice.common.rpc.RefusedPeer;
+import io.sluice.common.rpc.SenderBacklog;
+import io.sluice.common.rpc.SenderContact;
+import io.sluice.common.rpc.SenderPeer;
+import io.sluice.common.rpc.SenderPipe;
+import io.sluice.common.rpc.SenderState;
+import io.sluice.common.sync.PipeCondition;
+import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.sync.frame.Opening;
+import io.sluice.common.sync.frame.Refusal;
+import java.net.InetSocketAddress;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/**
+ * Observes the frames of one connection in both directions and records who is at the other end.
+ * What a peer says counts as a contact only after the receiver has accepted it. Runs on the
+ * channel's event loop.
+ */
+public final class ContactRecorder extends ChannelDuplexHandler {
+  private static final int NAME_CHARS_MAX = 256;
+  private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]");
+
+  /** A busy data connection is recorded at most once in this time. */
+  private static final long RECORD_INTERVAL_MS = 500;
+
+  private static final long NO_FILE = Long.MAX_VALUE;
+
+  private final SenderContacts contacts;
+  private final Supplier<String> verifiedSubject;
+  private final Supplier<String> presentedSubject;
+  private final SenderPeer peer = new SenderPeer("", "", "", "");
+
+  private boolean sendsHeartbeats;
+  private boolean greeted;
+  private boolean authenticated;
+
+  /** Whether the connection was refused or has closed. */
+  private boolean ended;
+
+  /** The pipe that the peer claims to send; null before HELLO or INTRODUCTION. */
+  private SenderPipe pipe;
+
+  private String channelId;
+  private PipeCondition condition;
+  private Frame.Notice notice;
+
+  /** Whether the receiver has accepted the pipe's HELLO or heartbeat, and no NOTICE since. */
+  private boolean accepted;
+
+  private long recordedAtMs;
+
+  /** The ends of the first and the last announced file that are not known to be applied. */
+  private long firstFileEnd = NO_FILE;
+
+  private long lastFileEnd;
+
+  /**
+   * Creates a recorder for a new connection.
+   *
+   * @param verifiedSubject the subject of the peer's certificate if that is valid, otherwise empty
+   * @param presentedSubject the subject of any certificate that the peer has presented
+   */
+  public ContactRecorder(
+      SenderContacts contacts,
+      Supplier<String> verifiedSubject,
+      Supplier<String> presentedSubject) {
+    this.contacts = contacts;
+    this.verifiedSubject = verifiedSubject;
+    this.presentedSubject = presentedSubject;
+  }
+
+  @Override
+  public void channelRead(ChannelHandlerContext ctx, Object message) {
+    if (message instanceof Opening opening) {
+      opened(opening, (InetSocketAddress) ctx.channel().remoteAddress());
+    } else if (greeted && !ended) {
+      received(message);
+    }
+    ctx.fireChannelRead(message);
+  }
+
+  private void opened(Opening opening, InetSocketAddress address) {
+    peer.setAddress(address == null ? "" : address.getAddress().getHostAddress());
+    sendsHeartbeats = opening.highestVersion() >= Opening.VERSION_4;
+    if (opening.highestVersion() == Opening.VERSION_MIN) {
+      // These releases do not name their version, but they offer different ranges.
+      boolean first = opening.lowestVersion() < Opening.VERSION_MIN;
+      peer.setVersion(
+          FeatureLevels.version(first ? FeatureLevels.OF_0_1_0 : FeatureLevels.OF_0_2_0));
+    }
+  }
+
+  private void received(Object message) {
+    if (message instanceof Frame.Identify identify && peer.getUser().isEmpty()) {
+      peer.setUser(name(identify.user()));
+    } else if (message instanceof Frame.Hello hello && pipe == null) {
+      channelId = hello.source().regionId().toString();
+      pipe =
+          pipe(hello.source().clusterId(), hello.pipeName(), hello.pipeNumber())
+              .setCreatedAtMs(hello.pipeCreatedAtMs());
+    } else if (message instanceof Frame.Introduction sender && pipe == null) {
+      channelId = UUID.randomUUID().toString();
+      peer.setVersion(name(sender.version()));
+      pipe =
+          pipe(sender.clusterId(), sender.pipeName(), sender.pipeNumber())
+              .setCreatedAtMs(sender.pipeCreatedAtMs())
+              .setClusterName(name(sender.clusterName()))
+              .setPrefix(name(sender.prefix()))
+              .setHeartbeatIntervalSeconds(sender.interval().seconds());
+    } else if (message instanceof Frame.Heartbeat heartbeat) {
+      condition = heartbeat.condition();
+    } else if (message instanceof Frame.Notice told) {
+      notice = told;
+    } else if (message instanceof Frame.FileBegin file) {
+      firstFileEnd = Math.min(firstFileEnd, file.end());
+      lastFileEnd = file.end();
+    } else if (accepted
+        && condition == null
+        && contacts.nowMs() - recordedAtMs >= RECORD_INTERVAL_MS) {
+      contacts.add(heard());
+    }
+  }
+
+  @Override
+  @SuppressWarnings("FutureReturnValueIgnored") // The caller has the promise.
+  public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
+    if (!ended) {
+      sent(message, ctx);
+    }
+    ctx.write(message, promise);
+  }
+
+  private void sent(Object message, ChannelHandlerContext ctx) {
+    if (message instanceof Frame.Greeting) {
+      greeted = true;
+      peer.setCertificate(name(verifiedSubject.get()));
+    } else if (message instanceof Frame.Believed) {
+      authenticated = true;
+    } else if (message instanceof Frame.Welcome) {
+      accepted = true;
+      contacts.add(heard());
+    } else if (message instanceof Frame.HeartbeatAck) {
+      accepted = true;
+      contacts.opened(channelId, ctx.channel());
+      contacts.add(heartbeat());
+    } else if (message instanceof Frame.Applied applied && applied.end() >= firstFileEnd) {
+      firstFileEnd = applied.end() < lastFileEnd ? applied.end() + 1 : NO_FILE;
+      contacts.add(heard().setDataAtMs(contacts.nowMs()));
+    } else if (message instanceof Frame.Shared shared && condition == null) {
+      contacts.add(
+          new DeviceOverwrite(
+              shared.otherClusterId().toString(), shared.device(), pipe.getClusterId()));
+    } else if (message instanceof Frame.NoticeDone) {
+      noticeDone();
+    } else if (message instanceof Frame.Refused refusal) {
+      ended = true;
+      if (needsOperator(refusal.code())) {
+        refused(refusal);
+      }
+    }
+  }
+
+  private SenderContact heartbeat() {
+    SenderContact contact = heard().setCause(text(condition.cause(), Integer.MAX_VALUE));
+    condition
+        .backlog()
+        .map(left -> new SenderBacklog(left.bytes(), left.unsealedRows(), left.seconds()))
+        .ifPresent(contact::setBacklog);
+    return switch (condition.state()) {
+      case CURRENT -> contact.setState(SenderState.ONLINE);
+      case BEHIND -> contact.setState(SenderState.BEHIND);
+      case REFUSED -> contact.setState(SenderState.REFUSED);
+      case STOPPED -> contact.setState(SenderState.BEHIND).setStatus(PipeStatus.STOP);
+      case DROPPED -> contact.setState(SenderState.SILENT).setStatus(PipeStatus.DROP);
+    };
+  }
+
+  private void noticeDone() {
+    accepted = false;
+    boolean dropped = notice.what() == Frame.Notice.What.DROP;
+    contacts.add(
+        new SenderContact(
+                notice.source().regionId().toString(),
+                pipe(notice.source().clusterId(), "", notice.pipeNumber()),
+                new SenderPeer(peer),
+                dropped ? PipeStatus.DROP : PipeStatus.STOP,
+                false)
+            .setHeardAtMs(contacts.nowMs()));
+  }
+
+  private static boolean needsOperator(Refusal code) {
+    return switch (code) {
+      case TOO_MANY_CONNECTIONS, SHAKE_AGAIN, UNAVAILABLE, CHECKSUM, PROTOCOL, STOPPING -> false;
+      case SAME_CLUSTER -> false; // The pipe is this cluster's own, so SHOW PIPES reports it.
+      default -> true;
+    };
+  }
+
+  private void refused(Frame.Refused refusal) {
+    String cause = text(refusal.text(), PipeCondition.CAUSE_CHARS_MAX);
+    boolean admittedWithoutUser =
+        greeted
+            && peer.getUser().isEmpty()
+            && refusal.code() != Refusal.CREDENTIALS
+            && refusal.code() != Refusal.WHITE_LIST;
+    if (accepted || authenticated || admittedWithoutUser) {
+      if (pipe != null) {
+        contacts.add(heard().setOpen(false).setRefusal(cause));
+      }
+    } else if (!greeted
+        || !sendsHeartbeats
+        || (pipe != null && pipe.getHeartbeatIntervalSeconds() > 0)) {
+      // The data connections of a sender with heartbeats would only repeat its refusal.
+      SenderPeer claimed = new SenderPeer(peer).setCertificate(name(presentedSubject.get()));
+      boolean byAddress = refusal.code() == Refusal.WHITE_LIST;
+      contacts.add(new RefusedPeer(claimed, cause, contacts.nowMs(), byAddress).setClaimed(pipe));
+    }
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext ctx) {
+    if (accepted) {
+      contacts.closed(channelId);
+      contacts.add(contact().setOpen(false));
+    }
+    // Changesets that are still being applied must not make the connection look open again.
+    ended = true;
+    ctx.fireChannelInactive();
+  }
+
+  private SenderContact heard() {
+    recordedAtMs = contacts.nowMs();
+    return contact().setHeardAtMs(recordedAtMs);
+  }
+
+  private SenderContact contact() {
+    return new SenderContact(channelId, pipe, new SenderPeer(peer), PipeStatus.RUNNING, true);
+  }
+
+  private static SenderPipe pipe(UUID clusterId, String name, long number) {
+    return new SenderPipe(clusterId.toString(), "", name(name), number, 0, "", 0);
+  }
+
+  private static String name(String untrusted) {
+    return text(untrusted, NAME_CHARS_MAX);
+  }
+
+  private static String text(String untrusted, int charsMax) {
+    String truncated = untrusted.substring(0, Math.min(untrusted.length(), charsMax));
+    return CONTROL.matcher(truncated).replaceAll("?");
+  }
+}

@@ -1,0 +1,118 @@
+package io.sluice.sync.receiver.contact;
+
+import io.netty.channel.Channel;
+import io.sluice.common.collect.LastUsed;
+import io.sluice.common.rpc.DeviceOverwrite;
+import io.sluice.common.rpc.RefusedPeer;
+import io.sluice.common.rpc.SenderContact;
+import io.sluice.common.rpc.SendersReport;
+import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.time.MonotonicClock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Collects observations of senders between two reports. Of each connection, only the latest state
+ * is kept, and refused peers cannot displace authenticated ones. Thread-safe.
+ */
+public final class SenderContacts {
+  private static final int CONTACTS_MAX = 20_000;
+  private static final int REFUSED_MAX = 200;
+  private static final int OVERWRITES_MAX = 1_000;
+
+  private final MonotonicClock clock;
+  private final Map<List<?>, SenderContact> contacts = new LastUsed<>(CONTACTS_MAX);
+  private final Map<List<?>, RefusedPeer> refused = new LastUsed<>(REFUSED_MAX);
+  private final Map<String, DeviceOverwrite> overwrites = new LastUsed<>(OVERWRITES_MAX);
+  private final Map<String, Channel> heartbeatChannels = new ConcurrentHashMap<>();
+
+  public SenderContacts(MonotonicClock clock) {
+    this.clock = clock;
+  }
+
+  long nowMs() {
+    return clock.nowMs();
+  }
+
+  synchronized void add(SenderContact contact) {
+    contacts.merge(key(contact), contact, SenderContacts::merge);
+  }
+
+  synchronized void add(RefusedPeer peer) {
+    refused.put(key(peer), peer);
+  }
+
+  synchronized void add(DeviceOverwrite overwrite) {
+    overwrites.put(overwrite.getClusterId(), overwrite);
+  }
+
+  private static List<?> key(SenderContact contact) {
+    return List.of(contact.getChannel(), contact.getPipe());
+  }
+
+  private static List<?> key(RefusedPeer peer) {
+    return List.of(peer.getPeer(), Optional.ofNullable(peer.getClaimed()));
+  }
+
+  private static SenderContact merge(SenderContact earlier, SenderContact later) {
+    if (!later.isSetHeardAtMs()) {
+      return earlier.setOpen(false);
+    }
+    return earlier.isSetDataAtMs() && !later.isSetDataAtMs()
+        ? later.setDataAtMs(earlier.getDataAtMs())
+        : later;
+  }
+
+  void opened(String id, Channel heartbeatChannel) {
+    heartbeatChannels.put(id, heartbeatChannel);
+  }
+
+  void closed(String id) {
+    heartbeatChannels.remove(id);
+  }
+
+  /** Removes and returns the observations since the last call, if there are any. */
+  public synchronized Optional<SendersReport> take() {
+    if (contacts.isEmpty() && refused.isEmpty() && overwrites.isEmpty()) {
+      return Optional.empty();
+    }
+    var report =
+        new SendersReport(
+            clock.nowMs(),
+            new ArrayList<>(contacts.values()),
+            new ArrayList<>(refused.values()),
+            new ArrayList<>(overwrites.values()));
+    contacts.clear();
+    refused.clear();
+    overwrites.clear();
+    return Optional.of(report);
+  }
+
+  /** Keeps a report that could not be delivered for the next {@link #take}. */
+  public synchronized void putBack(SendersReport report) {
+    Optional<SendersReport> later = take();
+    addAll(report);
+    later.ifPresent(this::addAll);
+  }
+
+  private void addAll(SendersReport report) {
+    report.getContacts().forEach(this::add);
+    report.getRefused().forEach(this::add);
+    report.getOverwrites().forEach(this::add);
+  }
+
+  /** Tells a sender that another one has written its device, if it is still connected. */
+  @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the channel.
+  public void tell(String channelId, DeviceOverwrite overwrite) {
+    Channel channel = heartbeatChannels.get(channelId);
+    if (channel != null) {
+      channel.writeAndFlush(
+          new Frame.Shared(overwrite.getDevice(), UUID.fromString(overwrite.getByClusterId())),
+          channel.voidPromise());
+    }
+  }
+}

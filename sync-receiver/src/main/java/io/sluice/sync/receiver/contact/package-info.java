@@ -1,0 +1,8 @@
+/**
+ * Records which senders are in contact with this DataNode, for SHOW SENDERS.
+ *
+ * <p>A {@code ContactRecorder} observes the frames of one connection and never changes them. {@code
+ * SenderContacts} keeps the latest observation of each connection until the host reports it to the
+ * leading ConfigNode.
+ */
+package io.sluice.sync.receiver.contact;

@@ -1,0 +1,83 @@
+package io.sluice.sync.receiver.net;
+
+import io.netty.channel.Channel;
+import io.netty.handler.timeout.IdleStateHandler;
+import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.sync.frame.Refusal;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Answers the heartbeats on one connection. Runs on the channel's event loop, so that workers that
+ * are busy with files cannot make a sender look silent.
+ */
+final class HeartbeatResponder {
+  private final SessionHost host;
+  private final Channel channel;
+  private final Replies replies;
+  private final ReceiverSession session;
+  private final Frame.Introduction sender;
+  private boolean holdsSlot;
+
+  HeartbeatResponder(
+      SessionHost host,
+      Channel channel,
+      Replies replies,
+      ReceiverSession session,
+      Frame.Introduction sender) {
+    this.host = host;
+    this.channel = channel;
+    this.replies = replies;
+    this.session = session;
+    this.sender = sender;
+  }
+
+  /** Answers one heartbeat, and returns whether the connection stays open for the next one. */
+  boolean answer() {
+    Frame.Refused refused = refusal();
+    if (refused != null) {
+      replies.sendAndClose(refused);
+      return false;
+    }
+    if (holdsSlot) {
+      replies.send(new Frame.HeartbeatAck(List.of()));
+      return true;
+    }
+    Frame.HeartbeatAck first = new Frame.HeartbeatAck(host.cluster().clientAddresses());
+    holdsSlot = host.heartbeatSlots().tryAcquire();
+    if (holdsSlot) {
+      extendIdleTimeout();
+      replies.send(first);
+    } else {
+      // The remaining connections are for data. This sender connects again for each heartbeat.
+      replies.sendAndClose(first);
+    }
+    return holdsSlot;
+  }
+
+  private Frame.Refused refusal() {
+    if (sender.clusterId().equals(host.cluster().clusterId())) {
+      return new Frame.Refused(Refusal.SAME_CLUSTER, "the sender and the receiver are one cluster");
+    }
+    if (sender.pipeName().isEmpty()) {
+      return new Frame.Refused(Refusal.PROTOCOL, "the INTRODUCTION names no pipe");
+    }
+    return session.missingCredentials();
+  }
+
+  private void extendIdleTimeout() {
+    long timeoutMs = sender.interval().timeoutMs() + host.options().silenceMsMax();
+    channel
+        .pipeline()
+        .replace(
+            IdleStateHandler.class,
+            "heartbeat-timeout",
+            new IdleStateHandler(timeoutMs, 0, 0, TimeUnit.MILLISECONDS));
+  }
+
+  void disconnected() {
+    if (holdsSlot) {
+      host.heartbeatSlots().release();
+    }
+  }
+}

@@ -1,0 +1,195 @@
+package io.sluice.sync.sender;
+
+import io.netty.channel.EventLoopGroup;
+import io.sluice.common.config.HostPort;
+import io.sluice.common.sync.PathPrefix;
+import io.sluice.common.sync.PipeCondition;
+import io.sluice.common.sync.PipeCondition.State;
+import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.thread.DaemonThreads;
+import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.WallClock;
+import io.sluice.sync.sender.config.PipeSpec;
+import io.sluice.sync.sender.core.Health;
+import io.sluice.sync.sender.net.CurrentTerms;
+import io.sluice.sync.sender.net.HeartbeatLink;
+import io.sluice.sync.sender.net.KnownReceivers;
+import io.sluice.sync.sender.port.SourceRegion;
+import io.sluice.sync.sender.port.SourceRegions;
+import io.sluice.sync.sender.report.FeedReport;
+import io.sluice.sync.sender.report.PipeConditions;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Consumer;
+
+/**
+ * Keeps one {@link HeartbeatLink} for each pipe, whether or not this node leads a region. A pipe
+ * that has never run does not contact its sink. Guarded by its {@link SyncSender}.
+ */
+final class PipeHeartbeats {
+  private final SyncSender sender;
+  private final SourceRegions regions;
+  private final KnownReceivers receivers;
+  private final EventLoopGroup loops;
+  private final MonotonicClock clock;
+
+  /** Measuring a backlog may wait for a region, but must not wait for files that are being cut. */
+  private final ExecutorService measurements =
+      Executors.newSingleThreadExecutor(DaemonThreads.named("sync-heartbeat"));
+
+  private final Map<Long, MonitoredPipe> pipes = new HashMap<>();
+
+  /** Null until heartbeats are enabled. */
+  private String clusterName;
+
+  private String version;
+
+  PipeHeartbeats(
+      SyncSender sender,
+      SourceRegions regions,
+      KnownReceivers receivers,
+      EventLoopGroup loops,
+      MonotonicClock clock) {
+    this.sender = sender;
+    this.regions = regions;
+    this.receivers = receivers;
+    this.loops = loops;
+    this.clock = clock;
+  }
+
+  void enable(String clusterName, String version) {
+    this.clusterName = clusterName;
+    this.version = version;
+    pipes.values().forEach(MonitoredPipe::connect);
+  }
+
+  /** Follows a pipe that was started, stopped or altered. */
+  void update(PipeSpec spec, CurrentTerms terms, boolean running) {
+    MonitoredPipe before = pipes.get(spec.number());
+    if (before == null && !running && !receivers.hasAnswered(sink(spec))) {
+      return;
+    }
+    if (before != null && before.spec.equals(spec) && before.terms == terms) {
+      before.running = running;
+      return;
+    }
+    if (before != null) {
+      before.disconnect();
+    }
+    MonitoredPipe pipe = new MonitoredPipe(spec, terms, running);
+    pipes.put(spec.number(), pipe);
+    pipe.connect();
+  }
+
+  /** Makes the pipe's link report the drop and end. */
+  void drop(long pipeNumber) {
+    MonitoredPipe pipe = pipes.remove(pipeNumber);
+    if (pipe != null) {
+      pipe.dropped = true;
+    }
+  }
+
+  void close() {
+    clusterName = null;
+    pipes.values().forEach(MonitoredPipe::disconnect);
+    measurements.shutdown();
+  }
+
+  private static HostPort sink(PipeSpec spec) {
+    return new HostPort(spec.host(), spec.port());
+  }
+
+  private final class MonitoredPipe implements HeartbeatLink.Pipe {
+    private final PipeSpec spec;
+    private final CurrentTerms terms;
+    private volatile boolean running;
+    private volatile boolean dropped;
+    private HeartbeatLink link;
+
+    MonitoredPipe(PipeSpec spec, CurrentTerms terms, boolean running) {
+      this.spec = spec;
+      this.terms = terms;
+      this.running = running;
+    }
+
+    void connect() {
+      if (clusterName == null) {
+        return;
+      }
+      PathPrefix prefix = spec.scope().prefix();
+      var introduction =
+          new Frame.Introduction(
+              regions.clusterId(),
+              clusterName,
+              version,
+              spec.name(),
+              spec.number(),
+              spec.createdAtMs(),
+              prefix.isNone() ? "" : prefix.toString(),
+              spec.terms().heartbeatInterval());
+      link =
+          new HeartbeatLink(introduction, sink(spec), terms, receivers, this, loops.next(), clock);
+      link.start();
+    }
+
+    void disconnect() {
+      if (link != null) {
+        link.close();
+      }
+    }
+
+    @Override
+    public State state() {
+      if (dropped) {
+        return State.DROPPED;
+      }
+      if (!running) {
+        return State.STOPPED;
+      }
+      boolean failing = sender.health(spec.number()).level() == Health.Level.ERROR;
+      return failing ? State.BEHIND : State.CURRENT;
+    }
+
+    @Override
+    public void measure(Consumer<PipeCondition> result) {
+      if (!measurements.isShutdown()) {
+        measurements.execute(() -> result.accept(condition()));
+      }
+    }
+
+    private PipeCondition condition() {
+      if (dropped) {
+        return new PipeCondition(State.DROPPED, "", Optional.empty());
+      }
+      long number = spec.number();
+      List<SourceRegion> shipped =
+          regions.led().stream().filter(region -> region.shippedBy(number)).toList();
+      List<FeedReport> feeds =
+          sender.reports().stream().filter(feed -> feed.pipeNumber() == number).toList();
+      PipeConditions conditions = new PipeConditions(clock.nowMs(), WallClock.SYSTEM.nowMs());
+      // A region without a feed has no known position.
+      boolean complete = feeds.size() >= shipped.size();
+      if (!running) {
+        return new PipeCondition(
+            State.STOPPED, "", complete ? conditions.backlog(feeds) : Optional.empty());
+      }
+      boolean heldBack =
+          sender.resting() || shipped.stream().anyMatch(region -> region.quarantined(number) > 0);
+      PipeCondition condition =
+          conditions.running(
+              feeds, sender.health(number), heldBack, spec.terms().heartbeatInterval());
+      return complete
+          ? condition
+          : new PipeCondition(condition.state(), condition.cause(), Optional.empty());
+    }
+
+    @Override
+    public void overwritten(Frame.Shared shared) {
+      sender.overwritten(spec.number(), shared);
+    }
+  }
+}

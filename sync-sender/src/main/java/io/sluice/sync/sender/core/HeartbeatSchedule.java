@@ -1,0 +1,95 @@
+package io.sluice.sync.sender.core;
+
+import io.sluice.common.sync.HeartbeatInterval;
+
+/**
+ * Decides when a pipe sends its next heartbeat, and when an unanswered one has failed. A heartbeat
+ * includes connecting, if there is no connection. Owned by one thread.
+ */
+public final class HeartbeatSchedule {
+  /** The time for the answer to a heartbeat on an open connection. */
+  static final long ANSWER_MS_MAX = 20_000;
+
+  /** The time for TCP, TLS, the credentials and the first answer, which are six round trips. */
+  public static final int CONNECT_MS_MAX = 60_000;
+
+  private static final long RETRY_MS_FIRST = 1_000;
+
+  /** The receiver forgets a refused peer that has not tried again for two minutes. */
+  private static final long RETRY_MS_MAX = 60_000;
+
+  private static final int DOUBLINGS_MAX = 6;
+
+  /** How often a receiver without heartbeats is asked whether it has been upgraded. */
+  static final long OLD_RECEIVER_RETRY_MS = 600_000;
+
+  /** Limits the traffic of a pipe whose condition keeps changing. */
+  static final long SPACING_MS_MIN = 2_000;
+
+  private boolean underWay;
+  private long begunAtMs;
+  private long deadlineMs;
+  private long dueAtMs;
+  private int failures;
+
+  /** Creates a schedule whose first heartbeat is due now. */
+  public HeartbeatSchedule(long nowMs) {
+    dueAtMs = nowMs;
+  }
+
+  /**
+   * Returns whether to begin a heartbeat.
+   *
+   * @param changed whether the receiver should learn something before the interval is over
+   */
+  public boolean due(boolean changed, long nowMs) {
+    boolean early = changed && failures == 0 && nowMs - begunAtMs >= SPACING_MS_MIN;
+    return !underWay && (early || nowMs >= dueAtMs);
+  }
+
+  /** Records that a heartbeat has begun, on an open connection or with a new one. */
+  public void begin(boolean connected, long nowMs) {
+    underWay = true;
+    begunAtMs = nowMs;
+    deadlineMs = nowMs + (connected ? ANSWER_MS_MAX : CONNECT_MS_MAX);
+  }
+
+  /** Returns whether the heartbeat that is under way has timed out. */
+  public boolean overdue(long nowMs) {
+    return underWay && nowMs >= deadlineMs;
+  }
+
+  /** Returns whether a heartbeat has begun and is neither answered nor failed. */
+  public boolean underWay() {
+    return underWay;
+  }
+
+  /** Records the receiver's answer. */
+  public void answered(HeartbeatInterval interval) {
+    underWay = false;
+    failures = 0;
+    dueAtMs = begunAtMs + interval.ms();
+  }
+
+  /** Records a failure. The delay doubles each time that all addresses have been tried. */
+  public void failed(HeartbeatInterval interval, int addresses, long nowMs) {
+    long delayMs = RETRY_MS_FIRST << Math.min(failures / addresses, DOUBLINGS_MAX);
+    retryAfter(Math.min(delayMs, Math.min(interval.ms(), RETRY_MS_MAX)), nowMs);
+  }
+
+  /** Records that the receiver is too old for heartbeats. */
+  public void unsupported(long nowMs) {
+    retryAfter(OLD_RECEIVER_RETRY_MS, nowMs);
+  }
+
+  private void retryAfter(long delayMs, long nowMs) {
+    underWay = false;
+    failures++;
+    dueAtMs = nowMs + delayMs;
+  }
+
+  /** Returns the number of failures since the last answer. */
+  public int failures() {
+    return failures;
+  }
+}

@@ -1,0 +1,225 @@
+package io.sluice.sync.sender.net;
+
+import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.ScheduledFuture;
+import io.sluice.common.config.HostPort;
+import io.sluice.common.sync.PipeCondition;
+import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.sync.frame.Refusal;
+import io.sluice.common.thread.RepeatedTask;
+import io.sluice.common.time.MonotonicClock;
+import io.sluice.sync.sender.core.FeedEvent;
+import io.sluice.sync.sender.core.HeartbeatSchedule;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends the heartbeats of one pipe from this DataNode. The connection stays open and is silent
+ * between heartbeats. Failures do not affect the pipe's health. Runs on one event loop.
+ */
+public final class HeartbeatLink {
+  private static final Logger LOG = LoggerFactory.getLogger("sync.sender");
+
+  private static final long TICK_MS = 250;
+
+  /** For TCP, and again for TLS. After it, the next address is tried. */
+  private static final int STEP_MS_MAX = 20_000;
+
+  /** The link of a dropped pipe ends after this many attempts to report the drop. */
+  private static final int DROP_ATTEMPTS_MAX = 20;
+
+  /** The pipe whose heartbeats are sent. Its methods must not block. */
+  public interface Pipe {
+    /** Returns the state as far as it is known without measuring the backlog. */
+    PipeCondition.State state();
+
+    /** Measures the condition, and passes it to {@code result} on any thread. */
+    void measure(Consumer<PipeCondition> result);
+
+    /** Handles the news that another sender has written one of the pipe's devices. */
+    void overwritten(Frame.Shared shared);
+  }
+
+  private final Frame.Introduction introduction;
+  private final HostPort sink;
+  private final CurrentTerms terms;
+  private final KnownReceivers receivers;
+  private final Pipe pipe;
+  private final EventLoop loop;
+  private final MonotonicClock clock;
+  private final HeartbeatSchedule schedule;
+
+  private ScheduledFuture<?> ticks;
+  private int addressIndex;
+
+  /** Null while there is no connection. */
+  private FeedConnection connection;
+
+  /** The cluster at the other end; null until the connection is authenticated. */
+  private UUID receiver;
+
+  /** The state when the latest heartbeat was sent; null before the first one. */
+  private PipeCondition.State sentState;
+
+  private boolean first = true;
+  private boolean provisional;
+  private volatile boolean closed;
+
+  /** Creates a link, which does nothing until it is started. */
+  public HeartbeatLink(
+      Frame.Introduction introduction,
+      HostPort sink,
+      CurrentTerms terms,
+      KnownReceivers receivers,
+      Pipe pipe,
+      EventLoop loop,
+      MonotonicClock clock) {
+    this.introduction = introduction;
+    this.sink = sink;
+    this.terms = terms;
+    this.receivers = receivers;
+    this.pipe = pipe;
+    this.loop = loop;
+    this.clock = clock;
+    this.schedule = new HeartbeatSchedule(clock.nowMs());
+  }
+
+  /** Sends the first heartbeat soon. Any thread. */
+  public void start() {
+    Runnable tick = new RepeatedTask("the heartbeat of a pipe", this::tick);
+    loop.execute(
+        () -> ticks = loop.scheduleWithFixedDelay(tick, TICK_MS, TICK_MS, TimeUnit.MILLISECONDS));
+  }
+
+  /** Ends the link with its next tick, without telling the receiver. Any thread. */
+  public void close() {
+    closed = true;
+  }
+
+  private void tick() {
+    long nowMs = clock.nowMs();
+    if (closed) {
+      ticks.cancel(false);
+      disconnect();
+    } else if (schedule.overdue(nowMs)) {
+      failed("the receiver did not answer in time");
+    } else if (schedule.due(provisional || pipe.state() != sentState, nowMs)) {
+      schedule.begin(receiver != null, nowMs);
+      if (receiver == null) {
+        connect();
+      } else {
+        sendHeartbeat();
+      }
+    }
+  }
+
+  private void connect() {
+    List<HostPort> addresses = receivers.addresses(sink);
+    HostPort address = addresses.get(addressIndex % addresses.size());
+    FeedConnection[] made = new FeedConnection[1];
+    made[0] =
+        new FeedConnection(
+            event -> on(made[0], () -> handle(event)),
+            new ProtocolVersionCheck(),
+            new SenderIntroduction(introduction, cluster -> isReceiver(address, cluster)));
+    connection = made[0];
+    connection.connect(
+        loop, address, STEP_MS_MAX, terms.tls(address, STEP_MS_MAX), terms.credentials());
+  }
+
+  /** An address that the receiver has named may lead to another cluster from here. */
+  private boolean isReceiver(HostPort address, UUID cluster) {
+    FeedEvent.Learned known = receivers.behind(sink);
+    return address.equals(sink) || (known != null && known.clusterId().equals(cluster));
+  }
+
+  /** Runs a task on the loop, unless the connection has been replaced by then. */
+  private void on(FeedConnection expected, Runnable task) {
+    if (!loop.isShuttingDown()) {
+      loop.execute(
+          () -> {
+            if (connection == expected) {
+              task.run();
+            }
+          });
+    }
+  }
+
+  private void sendHeartbeat() {
+    FeedConnection current = connection;
+    sentState = pipe.state();
+    pipe.measure(condition -> on(current, () -> send(condition)));
+  }
+
+  private void send(PipeCondition condition) {
+    // The first heartbeat can precede the handshakes of the feeds. Then it is repeated soon.
+    provisional = first && condition.backlog().isEmpty();
+    first = false;
+    connection.send(new Frame.Heartbeat(condition));
+  }
+
+  private void handle(FeedEvent event) {
+    if (event instanceof FeedEvent.Received received) {
+      received(received.frame());
+    } else if (event instanceof FeedEvent.Lost lost && schedule.underWay()) {
+      failed(lost.text());
+    } else if (event instanceof FeedEvent.Lost) {
+      disconnect();
+    }
+  }
+
+  private void received(Frame.FromReceiver frame) {
+    if (frame instanceof Frame.Greeting greeting && receiver == null) {
+      receiver = greeting.clusterId();
+      sendHeartbeat();
+    } else if (frame instanceof Frame.HeartbeatAck ack && receiver != null) {
+      answered(ack);
+    } else if (frame instanceof Frame.Shared shared && receiver != null) {
+      pipe.overwritten(shared);
+    } else if (frame instanceof Frame.Refused refused && refused.code() == Refusal.VERSION) {
+      giveUp(refused.text());
+      schedule.unsupported(clock.nowMs());
+    } else if (frame instanceof Frame.Refused refused) {
+      failed(refused.text());
+    }
+  }
+
+  private void answered(Frame.HeartbeatAck ack) {
+    schedule.answered(introduction.interval());
+    FeedEvent.Learned known = receivers.behind(sink);
+    if (!ack.receivers().isEmpty() && (known == null || known.clusterId().equals(receiver))) {
+      receivers.learned(sink, receiver, ack.receivers());
+    }
+    if (sentState == PipeCondition.State.DROPPED) {
+      close();
+    }
+  }
+
+  private void failed(String reason) {
+    giveUp(reason);
+    schedule.failed(introduction.interval(), receivers.addresses(sink).size(), clock.nowMs());
+  }
+
+  private void giveUp(String reason) {
+    if (schedule.failures() == 0) {
+      LOG.info("pipe {}: cannot deliver a heartbeat: {}", introduction.pipeName(), reason);
+    }
+    if (pipe.state() == PipeCondition.State.DROPPED && schedule.failures() >= DROP_ATTEMPTS_MAX) {
+      close();
+    }
+    disconnect();
+    addressIndex = (addressIndex + 1) % receivers.addresses(sink).size();
+  }
+
+  private void disconnect() {
+    if (connection != null) {
+      connection.close();
+    }
+    connection = null;
+    receiver = null;
+  }
+}

@@ -1,0 +1,43 @@
+package io.sluice.sync.sender.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.common.sync.HeartbeatInterval;
+import org.junit.jupiter.api.Test;
+
+class HeartbeatScheduleTest {
+  private static final HeartbeatInterval INTERVAL = HeartbeatInterval.DEFAULT;
+
+  private final HeartbeatSchedule schedule = new HeartbeatSchedule(0);
+
+  @Test
+  void roundTripsOfEightSecondsNeitherFailNorStretchTheInterval() {
+    schedule.begin(false, 0);
+    assertThat(schedule.overdue(6 * 8_000)).isFalse();
+    schedule.answered(INTERVAL);
+    schedule.begin(true, 50_000);
+    assertThat(schedule.overdue(58_000)).isFalse();
+    schedule.answered(INTERVAL);
+    assertThat(schedule.due(false, 79_999)).isFalse();
+    assertThat(schedule.due(false, 80_000)).isTrue();
+  }
+
+  @Test
+  void aChangeIsSentEarlyButDoesNotShortenTheDelayAfterAFailure() {
+    schedule.begin(true, 0);
+    schedule.answered(INTERVAL);
+    assertThat(schedule.due(true, HeartbeatSchedule.SPACING_MS_MIN - 1)).isFalse();
+    assertThat(schedule.due(true, HeartbeatSchedule.SPACING_MS_MIN)).isTrue();
+    for (int i = 0; i < 100; i++) {
+      schedule.failed(INTERVAL, 1, 0);
+    }
+    assertThat(schedule.due(true, INTERVAL.ms() - 1)).isFalse();
+    assertThat(schedule.due(false, INTERVAL.ms())).isTrue();
+  }
+
+  @Test
+  void anUnansweredHeartbeatFailsInTimeForAnotherConnection() {
+    schedule.begin(true, INTERVAL.ms());
+    assertThat(schedule.overdue(INTERVAL.timeoutMs() / 2)).isTrue();
+  }
+}
