@@ -208,6 +208,8 @@ struct PipeSinkInfo {
   10: optional string trustStore
   /** Absent: the default. */
   11: optional i32 heartbeatIntervalSeconds
+  /** The UUID of the only cluster that may receive; absent until the sink is moved. */
+  12: optional string receiverCluster
 }
 
 /** What a pipe sends, apart from its start time. Requires feature level 3. */
@@ -514,6 +516,10 @@ struct PipeSinkChange {
   /** Goes with tls, see PipeSinkInfo. */
   6: optional string trustStore
   10: optional i32 heartbeatIntervalSeconds
+  /** The new host and port. Requires feature level 3. */
+  11: optional Endpoint address
+  /** Goes with address, see PipeSinkInfo. */
+  12: optional string receiverCluster
 }
 struct CreatePipeSinkReq {
   1: required string name

@@ -16,6 +16,7 @@ public enum Feature {
   REPLICATED_BASELINES(3, "pipe baselines in the log of a region"),
   SENDER_TABLE(3, "SHOW SENDERS and DROP SENDER"),
   HEARTBEAT_INTERVALS(3, "the sink attribute heartbeat_interval_seconds"),
+  SINK_MOVES(3, "changes of a pipe sink's host or port"),
   PIPE_SCOPES(3, "pipes with a selection, a prefix or SyncProperties");
 
   private final int level;

@@ -52,7 +52,9 @@ final class RecordPayload {
     } else if (record instanceof MetadataRecord.RegionGone) {
       return REGION_GONE;
     } else if (record instanceof MetadataRecord.PipeSinkSet set) {
-      return SinkPayload.type(set.sink());
+      return set.sink().receiverCluster().isPresent()
+          ? MovedSinkPayload.MOVED_PIPE_SINK_SET
+          : SinkPayload.type(set.sink());
     } else if (record instanceof MetadataRecord.PipeSinkGone) {
       return PIPE_SINK_GONE;
     } else if (record instanceof MetadataRecord.PipeSet set) {
@@ -143,6 +145,9 @@ final class RecordPayload {
       FieldBytes.write(out, set.region());
     } else if (record instanceof MetadataRecord.RegionGone gone) {
       out.writeInt(gone.regionId());
+    } else if (record instanceof MetadataRecord.PipeSinkSet set
+        && set.sink().receiverCluster().isPresent()) {
+      MovedSinkPayload.write(out, set.sink());
     } else if (record instanceof MetadataRecord.PipeSinkSet set) {
       SinkPayload.write(out, set.sink());
     } else if (record instanceof MetadataRecord.PipeSinkGone gone) {
@@ -258,6 +263,8 @@ final class RecordPayload {
           SinkPayload.PIPE_SINK_WITH_TLS_SET,
           SinkPayload.PIPE_SINK_WITH_HEARTBEAT_SET ->
           new MetadataRecord.PipeSinkSet(SinkPayload.read(in, type));
+      case MovedSinkPayload.MOVED_PIPE_SINK_SET ->
+          new MetadataRecord.PipeSinkSet(MovedSinkPayload.read(in));
       case PIPE_SINK_GONE -> new MetadataRecord.PipeSinkGone(FieldBytes.readText(in));
       case PipePayload.PIPE_SET, PipePayload.PIPE_WITH_SCOPE_SET ->
           new MetadataRecord.PipeSet(PipePayload.read(in, type));

@@ -315,7 +315,9 @@ public final class ConfigNodeHandler extends RightsCalls {
 
   @Override
   public Status alterPipeSink(String name, PipeSinkChange change) {
-    return withOptions(change, options -> new PipeSinkCommand.AlterPipeSink(name, options));
+    return withOptions(
+        change,
+        options -> new PipeSinkCommand.AlterPipeSink(name, options, SinkConverter.move(change)));
   }
 
   private Status withOptions(PipeSinkChange change, Function<SinkOptions.Change, Command> command) {

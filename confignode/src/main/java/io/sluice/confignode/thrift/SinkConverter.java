@@ -9,6 +9,7 @@ import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.confignode.core.metadata.PipeSink;
 import io.sluice.confignode.core.metadata.SinkOptions;
 import java.util.Optional;
+import java.util.UUID;
 
 /** Sinks in the words of {@code cluster.thrift}. */
 public final class SinkConverter {
@@ -30,6 +31,7 @@ public final class SinkConverter {
     if (!options.heartbeatInterval().equals(HeartbeatInterval.DEFAULT)) {
       info.setHeartbeatIntervalSeconds(options.heartbeatInterval().seconds());
     }
+    sink.receiverCluster().map(UUID::toString).ifPresent(info::setReceiverCluster);
     return info;
   }
 
@@ -60,6 +62,18 @@ public final class SinkConverter {
         change.isSetHeartbeatIntervalSeconds()
             ? Optional.of(new HeartbeatInterval(change.getHeartbeatIntervalSeconds()))
             : Optional.empty());
+  }
+
+  /** Returns the new address in a change, if it has one. */
+  public static Optional<PipeSink.Move> move(PipeSinkChange change) {
+    return Optional.ofNullable(change)
+        .map(PipeSinkChange::getAddress)
+        .map(
+            address ->
+                new PipeSink.Move(
+                    address.getHost(),
+                    address.getPort(),
+                    Optional.ofNullable(change.getReceiverCluster()).map(UUID::fromString)));
   }
 
   private static Optional<SinkOptions.Login> login(PipeSinkChange change) {

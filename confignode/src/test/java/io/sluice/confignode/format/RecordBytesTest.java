@@ -405,6 +405,20 @@ class RecordBytesTest {
     assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
   }
 
+  @Test
+  void aMovedSinkKeepsItsReceivingCluster() throws IOException {
+    PipeSink.Move move = new PipeSink.Move("new", 7, Optional.of(ID));
+    List<MetadataRecord> moved =
+        Stream.concat(RECORDS.stream(), SINKS_WITH_TLS.stream())
+            .filter(MetadataRecord.PipeSinkSet.class::isInstance)
+            .map(set -> ((MetadataRecord.PipeSinkSet) set).sink().moved(move))
+            .<MetadataRecord>map(MetadataRecord.PipeSinkSet::new)
+            .toList();
+    Proposal proposal = new Proposal(ID, 5, 36, moved);
+    assertThat(Proposal.fromBytes(ByteBuffer.wrap(proposal.toBytes()), "entry"))
+        .isEqualTo(proposal);
+  }
+
   /** Bug put back and seen: a snapshot without TTLs. */
   @Test
   void recordsOfTtlsAreTheGoldenBytes() throws IOException {

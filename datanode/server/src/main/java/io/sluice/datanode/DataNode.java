@@ -177,6 +177,7 @@ public final class DataNode implements AutoCloseable {
                 nodeId,
                 node.options.membership(cluster.processId).internal()),
             new PipeVerifier(pipes.receivers(), pipes.rowsFiles(), regions.expiry, node.clock),
+ pipes.sinkProbe(),
             new ScrubbedCluster(nodeId, catalog, regions.host, regions.routes, node.clock)::scrub,
             tasks,
             new ClusterTasks(nodeId, catalog, regions.routes, tasks),

@@ -72,11 +72,11 @@ statement
   | REMOVE CONFIGNODE INT                                                                 # removeConfigNode
   | SHOW PIPESINKTYPE                                                                     # showPipeSinkTypes
   | SHOW (PIPESINKS | PIPESINK identifier?)                                               # showPipeSinks
-  | CREATE PIPESINK name=identifier AS type=identifier
+  | CREATE PIPESINK (IF NOT EXISTS)? name=identifier AS type=identifier
       (LPAREN sinkAttribute (COMMA? sinkAttribute)* RPAREN)?                              # createPipeSink
   | ALTER PIPESINK name=identifier SET?
       LPAREN sinkAttribute (COMMA? sinkAttribute)* RPAREN                                 # alterPipeSink
-  | DROP PIPESINK identifier                                                              # dropPipeSink
+  | DROP PIPESINK (IF EXISTS)? identifier                                                 # dropPipeSink
   | SHOW (PIPES | PIPE identifier?) limits                                                # showPipes
   | SHOW PIPE identifier DETAILS (OF DATABASE? path (COMMA path)*)? limits                # showPipeDetails
   | SHOW PIPE identifier QUARANTINE                                                       # showPipeQuarantine
@@ -88,11 +88,11 @@ statement
   | SHOW TASKS                                                                            # showTasks
   | SHOW TASK INT                                                                         # showTask
   | STOP TASK INT                                                                         # stopTask
-  | CREATE PIPE name=identifier TO sink=identifier (FROM LPAREN select RPAREN)?
+  | CREATE PIPE (IF NOT EXISTS)? name=identifier TO sink=identifier (FROM LPAREN select RPAREN)?
       (WITH attribute (COMMA? attribute)*)?                                               # createPipe
   | START PIPE identifier                                                                 # startPipe
   | STOP PIPE identifier                                                                  # stopPipe
-  | DROP PIPE identifier                                                                  # dropPipe
+  | DROP PIPE (IF EXISTS)? identifier                                                     # dropPipe
   | CREATE USER userName password=STRING                                                  # createUser
   | DROP USER userName                                                                    # dropUser
   | ALTER USER userName SET PASSWORD password=STRING                                      # setPassword
@@ -207,8 +207,8 @@ keyword
   : ADD | ALIAS | ALIGN | ALIGNED | ALL | ALTER | AND | AS | ASC | ATTRIBUTES | AVAILABLE | BEGIN | BETWEEN | BLOCKED
   | BOUNDARY | BY | CACHE | CASE | CHILD | CLEAR | CLUSTER | CLUSTERID | CONFIGNODE | CONFIGNODES | CONFIGURATION
   | CONTAINS | CONTINUOUS | COUNT | CQ | CQS | CREATE | DATA | DATABASE | DATABASES | DATANODE | DATANODES | DEACTIVATE
-  | DELETE | DESC | DETACHED | DETAILS | DEVICE | DEVICES | DISABLE | DISCARD | DROP | ELSE | END | EVERY | EXPLAIN
-  | EXTEND | FALSE | FILL | FLUSH | FROM | FULL | FUNCTION | FUNCTIONS | GRANT | GROUP | HAVING | IN | INSERT | INTO
+  | DELETE | DESC | DETACHED | DETAILS | DEVICE | DEVICES | DISABLE | DISCARD | DROP | ELSE | END | EVERY | EXISTS | EXPLAIN
+  | EXTEND | FALSE | FILL | FLUSH | FROM | FULL | FUNCTION | FUNCTIONS | GRANT | GROUP | HAVING | IF | IN | INSERT | INTO
   | IS | KILL | LAST | LATEST | LEVEL | LIKE | LIMIT | LIST | LOAD | LOCAL | MERGE | MIGRATE | NAN | NODES | NOT | NOW
   | NULL | NULLS | OF | OFFSET | ON | OR | ORDER | PASSWORD | PATHS | PIPE | PIPES | PIPESERVER | PIPESINK | PIPESINKS
   | PIPESINKTYPE | POLICY | PRIVILEGES | PROCESSLIST | QUARANTINE | QUERIES | QUERY | RANGE | REGEXP | REGION | REGIONS

@@ -255,10 +255,12 @@ public final class StatementBuilder extends ClusterBuilder {
 
   @Override
   public Statement visitCreatePipeSink(SqlGrammar.CreatePipeSinkContext context) {
-    return new PipeSinkStatement.Create(
-        Words.name(context.name),
-        Words.name(context.type),
-        Words.sinkAttributes(context.sinkAttribute()));
+    PipeSinkStatement.Create create =
+        new PipeSinkStatement.Create(
+            Words.name(context.name),
+            Words.name(context.type),
+            Words.sinkAttributes(context.sinkAttribute()));
+    return context.EXISTS() == null ? create : new PipeSinkStatement.CreateIfAbsent(create);
   }
 
   @Override
@@ -269,7 +271,10 @@ public final class StatementBuilder extends ClusterBuilder {
 
   @Override
   public Statement visitDropPipeSink(SqlGrammar.DropPipeSinkContext context) {
-    return new PipeSinkStatement.Drop(Words.name(context.identifier()));
+    String name = Words.name(context.identifier());
+    return context.EXISTS() == null
+        ? new PipeSinkStatement.Drop(name)
+        : new PipeSinkStatement.DropIfPresent(name);
   }
 
   @Override
@@ -325,7 +330,8 @@ public final class StatementBuilder extends ClusterBuilder {
 
   @Override
   public Statement visitCreatePipe(SqlGrammar.CreatePipeContext context) {
-    return new PipeBuilder(moment).create(context);
+    PipeStatement.Create create = new PipeBuilder(moment).create(context);
+    return context.EXISTS() == null ? create : new PipeStatement.CreateIfAbsent(create);
   }
 
   @Override
@@ -356,7 +362,10 @@ public final class StatementBuilder extends ClusterBuilder {
 
   @Override
   public Statement visitDropPipe(SqlGrammar.DropPipeContext context) {
-    return new PipeStatement.Drop(Words.name(context.identifier()));
+    String name = Words.name(context.identifier());
+    return context.EXISTS() == null
+        ? new PipeStatement.Drop(name)
+        : new PipeStatement.DropIfPresent(name);
   }
 
   // ---- users

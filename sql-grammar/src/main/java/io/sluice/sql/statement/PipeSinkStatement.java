@@ -9,6 +9,12 @@ public sealed interface PipeSinkStatement extends Statement {
   record Create(String name, String type, List<Attribute> attributes)
       implements PipeSinkStatement {}
 
+  /** CREATE PIPESINK IF NOT EXISTS. */
+  record CreateIfAbsent(Create create) implements PipeSinkStatement {}
+
+  /** DROP PIPESINK IF EXISTS name. */
+  record DropIfPresent(String name) implements PipeSinkStatement {}
+
   /** ALTER PIPESINK name [SET] (attribute ...). */
   record Alter(String name, List<Attribute> attributes) implements PipeSinkStatement {}
 

@@ -21,6 +21,12 @@ public sealed interface PipeStatement extends Statement {
    */
   record Selection(List<List<String>> patterns, TimeRange times) {}
 
+  /** CREATE PIPE IF NOT EXISTS. */
+  record CreateIfAbsent(Create create) implements PipeStatement {}
+
+  /** DROP PIPE IF EXISTS name. */
+  record DropIfPresent(String name) implements PipeStatement {}
+
   /** START PIPE name. */
   record Start(String name) implements PipeStatement {}
 

@@ -70,7 +70,7 @@ final class PipeHeartbeats {
   /** Follows a pipe that was started, stopped or altered. */
   void update(PipeSpec spec, CurrentTerms terms, boolean running) {
     MonitoredPipe before = pipes.get(spec.number());
-    if (before == null && !running && !receivers.hasAnswered(sink(spec))) {
+    if (before == null && !running && !hasRun(spec)) {
       return;
     }
     if (before != null && before.spec.equals(spec) && before.terms == terms) {
@@ -97,6 +97,10 @@ final class PipeHeartbeats {
     clusterName = null;
     pipes.values().forEach(MonitoredPipe::disconnect);
     measurements.shutdown();
+  }
+
+  private boolean hasRun(PipeSpec spec) {
+    return spec.receiverCluster().isPresent() || receivers.clusterAt(sink(spec)).isPresent();
   }
 
   private static HostPort sink(PipeSpec spec) {

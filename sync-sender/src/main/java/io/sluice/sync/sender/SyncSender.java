@@ -6,10 +6,12 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.sync.Compression;
 import io.sluice.common.thread.DaemonThreads;
 import io.sluice.common.thread.ThreadPool;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.sender.config.PipeSpec;
+import io.sluice.sync.sender.config.SinkTerms;
 import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.core.Health;
 import io.sluice.sync.sender.net.CurrentTerms;
@@ -32,6 +34,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
@@ -144,12 +147,34 @@ public final class SyncSender implements AutoCloseable {
 
   private PipeFeeds known(PipeSpec spec) {
     PipeFeeds pipe = pipes.computeIfAbsent(spec.number(), number -> newFeeds(spec));
+    if (!pipe.spec().hasDestinationOf(spec)) {
+      return moved(pipe, spec);
+    }
     pipe.terms().change(spec.terms());
     return pipe;
   }
 
+  /** Replaces the feeds of a pipe whose sink has moved. The receiver knows their positions. */
+  private PipeFeeds moved(PipeFeeds old, PipeSpec spec) {
+    old.all().forEach(RegionFeed::close);
+    claims.rests(spec.number());
+    PipeFeeds pipe = newFeeds(spec);
+    // What was once learned through the new address may lead back to the old one.
+    if (!sinksInUse().contains(pipe.sink())) {
+      receivers.forget(pipe.sink());
+    }
+    pipes.put(spec.number(), pipe);
+    if (!sinksInUse().contains(old.sink())) {
+      receivers.forget(old.sink());
+    }
+    collectRunning();
+    LOG.info("pipe {}: its sink has moved from {} to {}", spec.name(), old.sink(), pipe.sink());
+    return pipe;
+  }
+
   private PipeFeeds newFeeds(PipeSpec spec) {
-    CurrentTerms terms = new CurrentTerms(spec.terms(), contexts, handshakes);
+    CurrentTerms terms =
+        new CurrentTerms(spec.terms(), spec.receiverCluster(), contexts, handshakes);
     return new PipeFeeds(spec, terms, this::newFeed);
   }
 
@@ -300,6 +325,25 @@ public final class SyncSender implements AutoCloseable {
         },
         address -> DigestLink.open(loops.next(), address, pipe.terms(), options, clock),
         clock);
+  }
+
+  /** Returns the cluster that last accepted a pipe of this node through a sink's address. */
+  public Optional<UUID> lastClusterAt(HostPort sink) {
+    return receivers.clusterAt(sink);
+  }
+
+  /**
+   * Connects without credentials and returns the cluster that answers. Blocks.
+   *
+   * @param trustStore see {@link SinkTerms#trustStore}
+   * @throws IOException if nothing answers or the connection is rejected
+   */
+  public UUID clusterAt(HostPort address, Optional<String> trustStore) throws IOException {
+    SinkTerms anonymous = new SinkTerms(null, Compression.NONE, 0, trustStore);
+    CurrentTerms terms = new CurrentTerms(anonymous, contexts, handshakes);
+    try (DigestLink link = DigestLink.open(loops.next(), address, terms, options, clock)) {
+      return link.receiver();
+    }
   }
 
   /** Changes {@link SyncSenderOptions#retriesMax} of all senders at once. */

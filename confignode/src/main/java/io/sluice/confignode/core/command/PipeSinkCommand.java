@@ -67,16 +67,22 @@ public sealed interface PipeSinkCommand extends Command {
   }
 
   /** Pipes that use the sink change with it, so that DataNodes come to hear of it. */
-  record AlterPipeSink(String name, SinkOptions.Change change) implements PipeSinkCommand {
+  record AlterPipeSink(String name, SinkOptions.Change change, Optional<PipeSink.Move> move)
+      implements PipeSinkCommand {
+    /** Keeps the address. */
+    public AlterPipeSink(String name, SinkOptions.Change change) {
+      this(name, change, Optional.empty());
+    }
 
     @Override
     public Optional<Feature> requiredFeature() {
-      return featureOf(change);
+      return move.isPresent() ? Optional.of(Feature.SINK_MOVES) : featureOf(change);
     }
 
     @Override
     public List<MetadataRecord> decide(ClusterImage image, long nowMs) throws StatusException {
-      PipeSink sink = existing(image, name);
+      PipeSink before = existing(image, name);
+      PipeSink sink = move.map(before::moved).orElse(before);
       List<MetadataRecord> records = new ArrayList<>();
       records.add(new MetadataRecord.PipeSinkSet(sink.with(sink.options().with(change))));
       long version = image.pipes().version() + 1;

@@ -8,6 +8,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.membership.ConfigNodeClient;
+import io.sluice.datanode.pipe.SinkProbe;
 import io.sluice.datanode.query.plan.ColumnOrder;
 import io.sluice.datanode.query.user.CatalogFunctions;
 import io.sluice.datanode.result.StatementResult;
@@ -22,6 +23,7 @@ import io.sluice.datanode.statement.pipe.PipeSinkStatements;
 import io.sluice.datanode.statement.pipe.PipeStatements;
 import io.sluice.datanode.statement.pipe.PipeVerification;
 import io.sluice.datanode.statement.pipe.ReceivedPipes;
+import io.sluice.datanode.statement.pipe.SinkMove;
 import io.sluice.datanode.statement.running.QueryStatements;
 import io.sluice.datanode.statement.running.RunningQueries;
 import io.sluice.datanode.statement.sender.SenderStatements;
@@ -82,6 +84,7 @@ public final class StatementExecutor {
    * @param received pipes of other clusters that send to this one
    * @param configuration for LOAD CONFIGURATION ON LOCAL
    * @param verifier for VERIFY PIPE
+   * @param sinkProbe for ALTER PIPESINK
    * @param scrub for SCRUB REGIONS
    * @param tasks runs what may take hours
    * @param clusterTasks for SHOW TASKS
@@ -93,6 +96,7 @@ public final class StatementExecutor {
       ReceivedPipes received,
       NodeConfiguration configuration,
       PipeVerifier verifier,
+      SinkProbe sinkProbe,
       ClusterScrub scrub,
       BackgroundTasks tasks,
       TaskTable clusterTasks,
@@ -157,7 +161,11 @@ public final class StatementExecutor {
     this.cluster =
         new ClusterStatements(
             ports.configNode(), ports.configuration(), options.version(), functions);
-    this.pipeSinks = new PipeSinkStatements(ports.configNode(), ports.regions()::features);
+    this.pipeSinks =
+        new PipeSinkStatements(
+            ports.configNode(),
+            ports.regions()::features,
+            new SinkMove(ports.configNode(), ports.regions(), ports.sinkProbe()));
     PipeRegions sent = new PipeRegions(ports.configNode(), ports.regions(), ports.received());
     this.senders = new SenderStatements(ports.configNode(), ports.regions()::features);
     this.pipes =

@@ -111,6 +111,8 @@ public final class FakeCluster implements ClusterRegions {
         true);
   }
 
+  final FakeSinkProbe sinkProbe = new FakeSinkProbe();
+
   public Engine engine() {
     return engine(StatementExecutor.Options.defaults(functionJars));
   }
@@ -123,6 +125,7 @@ public final class FakeCluster implements ClusterRegions {
             () -> List.copyOf(received),
             this::reload,
             verifier(),
+            sinkProbe,
             (regions, onlyHere, progress) -> {
               scrubs.add(regions + (onlyHere ? " here" : ""));
               progress.report("all of them");

@@ -223,7 +223,7 @@ public final class FakePipesConfigNode extends FakeConfigNode {
   @Override
   public Status dropPipe(String name) {
     Status found = change(name, PipeStatus.DROP);
-    pipes.removeIf(pipe -> pipe.getName().equals(name));
+    pipes.removeIf(pipe -> pipe.getStatus() == PipeStatus.DROP && pipe.getName().equals(name));
     return found;
   }
 

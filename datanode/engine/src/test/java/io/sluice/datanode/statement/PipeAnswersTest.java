@@ -77,8 +77,7 @@ class PipeAnswersTest extends ExecutedStatements {
             + "|1106: ssl='yes' is neither 'true' nor 'false'.",
         "CREATE PIPESINK b AS IoTDB (trust_store_path='ca.pem')"
             + "|1106: Attribute trust_store_path requires ssl='true'.",
-        "ALTER PIPESINK a (port=6668)|1106: You cannot change the host or port of a"
-            + " PIPESINK. Create another PIPESINK.",
+        "ALTER PIPESINK none (port=6668)|1106: PIPESINK [none] does not exist",
         "ALTER PIPESINK a (speed=1)|1106: There is No attribute speed in IoTDB pipeSink." + SINK,
         "CREATE PIPESINK b AS IoTDB (host='999.1.1.1')"
             + "|1106: host='999.1.1.1' is neither a DNS name nor an IP address.",

@@ -18,6 +18,7 @@ import io.sluice.sync.sender.config.SinkTerms;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /** Converts between the pipe table and the structs of {@code cluster.thrift}. */
 public final class PipeConverter {
@@ -58,7 +59,8 @@ public final class PipeConverter {
         pipe.getCreatedAtMs(),
         PipeScopeConverter.of(pipe),
         pipe.isSyncDeletions(),
-        terms(sink));
+        terms(sink),
+        Optional.ofNullable(sink.getReceiverCluster()).map(UUID::fromString));
   }
 
   private static SinkTerms terms(PipeSinkInfo sink) {

@@ -22,11 +22,12 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
 
 /** Connects to receivers of this cluster's pipes, in the same way as their senders. Thread-safe. */
-final class PipeReceivers implements Receiver.Reaching {
+final class PipeReceivers implements Receiver.Reaching, SinkProbe {
   private final UUID clusterId;
   private final SyncSender sender;
 
@@ -45,6 +46,16 @@ final class PipeReceivers implements Receiver.Reaching {
     } catch (IOException e) {
       throw refused(e);
     }
+  }
+
+  @Override
+  public Optional<UUID> lastClusterAt(HostPort sink) {
+    return sender.lastClusterAt(sink);
+  }
+
+  @Override
+  public UUID clusterAt(HostPort address, Optional<String> trustStore) throws IOException {
+    return sender.clusterAt(address, trustStore);
   }
 
   private static StatusException refused(IOException e) {

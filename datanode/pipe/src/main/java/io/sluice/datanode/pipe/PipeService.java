@@ -168,6 +168,11 @@ public final class PipeService implements AutoCloseable {
     return new PipeReceivers(sources.clusterId(), sender);
   }
 
+  /** Identifies the clusters behind the addresses of sinks. */
+  public SinkProbe sinkProbe() {
+    return new PipeReceivers(sources.clusterId(), sender);
+  }
+
   /** Writes the rows that are sent for receivers' corrupt files. */
   public RowsFiles rowsFiles() {
     return outgoingRows;

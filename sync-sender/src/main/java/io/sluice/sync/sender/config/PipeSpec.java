@@ -1,6 +1,8 @@
 package io.sluice.sync.sender.config;
 
 import io.sluice.common.sync.PipeScope;
+import java.util.Optional;
+import java.util.UUID;
 
 /**
  * What senders need to know of one pipe.
@@ -10,6 +12,7 @@ import io.sluice.common.sync.PipeScope;
  * @param createdAtMs epoch milliseconds, for the receiver's SHOW PIPES
  * @param scope what the pipe sends
  * @param terms with its sink
+ * @param receiverCluster the only cluster that may receive; empty for any
  */
 public record PipeSpec(
     String name,
@@ -19,7 +22,27 @@ public record PipeSpec(
     long createdAtMs,
     PipeScope scope,
     boolean syncDeletions,
-    SinkTerms terms) {
+    SinkTerms terms,
+    Optional<UUID> receiverCluster) {
+  /** For whichever cluster answers at the sink's address. */
+  public PipeSpec(
+      String name,
+      long number,
+      String host,
+      int port,
+      long createdAtMs,
+      PipeScope scope,
+      boolean syncDeletions,
+      SinkTerms terms) {
+    this(name, number, host, port, createdAtMs, scope, syncDeletions, terms, Optional.empty());
+  }
+
+  /** Returns whether both have the same sink address and admit the same receivers. */
+  public boolean hasDestinationOf(PipeSpec other) {
+    return host.equals(other.host)
+        && port == other.port
+        && receiverCluster.equals(other.receiverCluster);
+  }
 
   /** With the default terms. */
   public PipeSpec(

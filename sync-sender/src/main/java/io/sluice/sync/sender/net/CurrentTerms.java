@@ -5,6 +5,8 @@ import io.sluice.sync.sender.config.SinkCredentials;
 import io.sluice.sync.sender.config.SinkTerms;
 import io.sluice.sync.sender.core.RateLimit;
 import io.sluice.sync.sender.port.TlsContexts;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.Executor;
 
 /** A pipe's terms as they are now; one for all of its feeds here. Thread-safe. */
@@ -12,6 +14,7 @@ public final class CurrentTerms {
   private final RateLimit limit;
   private final TlsContexts contexts;
   private final Executor handshakes;
+  private final Optional<UUID> receiverCluster;
   private volatile SinkTerms terms;
 
   /**
@@ -19,6 +22,13 @@ public final class CurrentTerms {
    *     file to read. Never behind the files of changesets, or nobody could connect for minutes
    */
   public CurrentTerms(SinkTerms terms, TlsContexts contexts, Executor handshakes) {
+    this(terms, Optional.empty(), contexts, handshakes);
+  }
+
+  /** Creates terms whose connections accept only {@code receiverCluster}, if it is present. */
+  public CurrentTerms(
+      SinkTerms terms, Optional<UUID> receiverCluster, TlsContexts contexts, Executor handshakes) {
+    this.receiverCluster = receiverCluster;
     this.terms = terms;
     this.contexts = contexts;
     this.handshakes = handshakes;
@@ -58,6 +68,10 @@ public final class CurrentTerms {
         .trustStore()
         .map(trustStore -> new TlsOpening(contexts, trustStore, address, timeoutMs, handshakes))
         .orElse(null);
+  }
+
+  Optional<UUID> receiverCluster() {
+    return receiverCluster;
   }
 
   SinkTerms now() {

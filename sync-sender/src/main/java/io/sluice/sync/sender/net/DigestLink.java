@@ -83,9 +83,7 @@ public final class DigestLink implements AutoCloseable {
 
   private void connect(CurrentTerms terms) throws IOException {
     int timeoutMs = Math.toIntExact(options.connectMsMax());
-    TlsOpening tls = terms.tls(address, timeoutMs);
-    CredentialsExchange exchange = terms.credentials();
-    loop.execute(() -> connection.connect(loop, address, timeoutMs, tls, exchange));
+    loop.execute(() -> connection.connect(loop, address, timeoutMs, terms));
     // The proof of a password takes a while at both ends.
     Frame said = next(2 * options.connectMsMax(), 2 * options.connectMsMax());
     if (!(said instanceof Frame.Greeting greeting)) {
@@ -189,7 +187,7 @@ public final class DigestLink implements AutoCloseable {
   }
 
   /** The cluster at the other end. */
-  UUID receiver() {
+  public UUID receiver() {
     return receiver;
   }
 

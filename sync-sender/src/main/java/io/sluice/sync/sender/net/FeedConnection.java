@@ -21,6 +21,8 @@ import io.sluice.common.sync.frame.FrameEncoder;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.tls.TlsFailure;
 import io.sluice.sync.sender.core.FeedEvent;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
 
@@ -31,6 +33,7 @@ import javax.net.ssl.SSLException;
 final class FeedConnection {
   private final Consumer<FeedEvent> events;
   private final ChannelHandler[] greetingChecks;
+  private Optional<UUID> expectedCluster = Optional.empty();
   private Channel channel;
 
   private boolean closed;
@@ -47,6 +50,12 @@ final class FeedConnection {
   FeedConnection(Consumer<FeedEvent> events, ChannelHandler... greetingChecks) {
     this.events = events;
     this.greetingChecks = greetingChecks;
+  }
+
+  /** Connects with the TLS settings, the credentials and the expected cluster of a pipe. */
+  void connect(EventLoop loop, HostPort address, int timeoutMs, CurrentTerms terms) {
+    expectedCluster = terms.receiverCluster();
+    connect(loop, address, timeoutMs, terms.tls(address, timeoutMs), terms.credentials());
   }
 
   /**
@@ -75,8 +84,9 @@ final class FeedConnection {
                   made.pipeline().addLast(tls);
                 }
                 made.pipeline()
-                    .addLast(new FrameDecoder(false), new FrameEncoder())
-                    .addLast(greetingChecks);
+.addLast(new FrameDecoder(false), new FrameEncoder());
+expectedCluster.ifPresent(id -> made.pipeline().addLast(new ReceiverClusterCheck(address, id)));
+made.pipeline().addLast(greetingChecks);
                 if (exchange != null) {
                   made.pipeline().addLast(exchange);
                 }

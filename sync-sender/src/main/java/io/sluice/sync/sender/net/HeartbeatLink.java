@@ -128,7 +128,7 @@ public final class HeartbeatLink {
             new SenderIntroduction(introduction, cluster -> isReceiver(address, cluster)));
     connection = made[0];
     connection.connect(
-        loop, address, STEP_MS_MAX, terms.tls(address, STEP_MS_MAX), terms.credentials());
+        loop, address, STEP_MS_MAX, terms);
   }
 
   /** An address that the receiver has named may lead to another cluster from here. */

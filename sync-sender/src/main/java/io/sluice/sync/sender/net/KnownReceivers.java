@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -60,6 +61,18 @@ public final class KnownReceivers {
     }
   }
 
+  /** Forgets what was learned through a sink's address. */
+  public void forget(HostPort sink) {
+    if (bySink.remove(sink) != null) {
+      save();
+    }
+  }
+
+  /** Returns the cluster that last accepted a feed through a sink's address. */
+  public Optional<UUID> clusterAt(HostPort sink) {
+    return Optional.ofNullable(behind(sink)).map(FeedEvent.Learned::clusterId);
+  }
+
   private void save() {
     if (file != null) {
       writer.execute(this::write);
@@ -78,11 +91,6 @@ public final class KnownReceivers {
       all.addAll(known.receivers());
     }
     return List.copyOf(all);
-  }
-
-  /** Returns whether a receiver at this sink has ever accepted a connection of this node. */
-  public boolean hasAnswered(HostPort sink) {
-    return bySink.containsKey(sink);
   }
 
   /** Null when nothing is known. */

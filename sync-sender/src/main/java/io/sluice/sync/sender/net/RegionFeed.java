@@ -313,9 +313,7 @@ public final class RegionFeed {
     FeedConnection[] made = new FeedConnection[1];
     made[0] = new FeedConnection(event -> loop.execute(() -> fromConnection(made[0], event)));
     connection = made[0];
-    int timeoutMs = (int) options.connectMsMax();
-    connection.connect(
-        loop, address, timeoutMs, terms.tls(address, timeoutMs), terms.credentials());
+    connection.connect(loop, address, (int) options.connectMsMax(), terms);
   }
 
   private void probe(HostPort address) {

@@ -1,11 +1,13 @@
 package io.sluice.datanode.statement.pipe;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.rpc.CreatePipeSinkReq;
 import io.sluice.common.rpc.PipeSinkChange;
 import io.sluice.common.rpc.PipeSinkInfo;
 import io.sluice.common.rpc.PipeSinksResp;
+import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.membership.ConfigNodeClient;
@@ -14,6 +16,7 @@ import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.sql.statement.PipeSinkStatement;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** CREATE, ALTER, DROP and SHOW PIPESINK. Thread-safe. */
@@ -24,23 +27,39 @@ public final class PipeSinkStatements {
   private static final String ONLY_TYPE = "IoTDB";
   private final ConfigNodeClient configNode;
   private final Supplier<ClusterFeatures> features;
+  private final SinkMove move;
 
-  public PipeSinkStatements(ConfigNodeClient configNode, Supplier<ClusterFeatures> features) {
+  public PipeSinkStatements(
+      ConfigNodeClient configNode, Supplier<ClusterFeatures> features, SinkMove move) {
+    this.move = move;
     this.configNode = configNode;
     this.features = features;
   }
 
   public StatementResult execute(PipeSinkStatement statement) throws StatusException {
     if (statement instanceof PipeSinkStatement.Create create) {
-      CreatePipeSinkReq request = request(create);
-      checkFeatures(request.getOptions());
-      RemoteFailure.check(configNode.call(node -> node.createPipeSink(request)));
+      RemoteFailure.check(create(create));
+      return new StatementResult.Done();
+    }
+    if (statement instanceof PipeSinkStatement.CreateIfAbsent conditional) {
+      String name = conditional.create().name();
+      Status answer = create(conditional.create());
+      if (answer.getCode() == StatusCode.PIPESINK_ERROR && find(name).isPresent()) {
+        return new StatementResult.Done(
+            "PIPESINK [" + name + "] already exists and was not changed.");
+      }
+      RemoteFailure.check(answer);
       return new StatementResult.Done();
     }
     if (statement instanceof PipeSinkStatement.Alter alter) {
-      PipeSinkChange change = change(alter);
-      checkFeatures(change);
-      RemoteFailure.check(configNode.call(node -> node.alterPipeSink(alter.name(), change)));
+      return alter(alter);
+    }
+    if (statement instanceof PipeSinkStatement.DropIfPresent conditional) {
+      Status answer = configNode.call(node -> node.dropPipeSink(conditional.name()));
+      if (answer.getCode() == StatusCode.PIPESINK_ERROR && find(conditional.name()).isEmpty()) {
+        return new StatementResult.Done("PIPESINK [" + conditional.name() + "] does not exist.");
+      }
+      RemoteFailure.check(answer);
       return new StatementResult.Done();
     }
     if (statement instanceof PipeSinkStatement.Drop drop) {
@@ -79,12 +98,36 @@ public final class PipeSinkStatements {
     return request;
   }
 
-  private static PipeSinkChange change(PipeSinkStatement.Alter alter) throws StatusException {
+  private Status create(PipeSinkStatement.Create create) throws StatusException {
+    CreatePipeSinkReq request = request(create);
+    checkFeatures(request.getOptions());
+    return configNode.call(node -> node.createPipeSink(request));
+  }
+
+  private StatementResult alter(PipeSinkStatement.Alter alter) throws StatusException {
     SinkAttributes given = SinkAttributes.of(alter.attributes());
+    PipeSinkChange change = given.options().orElseGet(PipeSinkChange::new);
+    checkFeatures(change);
+    String warning = "";
     if (given.host().isPresent() || given.port().isPresent()) {
-      throw refused("You cannot change the host or port of a PIPESINK. Create another PIPESINK.");
+      PipeSinkInfo sink =
+          find(alter.name())
+              .orElseThrow(() -> refused("PIPESINK [" + alter.name() + "] does not exist"));
+      HostPort address =
+          new HostPort(given.host().orElse(sink.getHost()), given.port().orElse(sink.getPort()));
+      warning = move.addTo(change, sink, address);
     }
-    return given.options().orElseThrow();
+    RemoteFailure.check(configNode.call(node -> node.alterPipeSink(alter.name(), change)));
+    // A row, since few clients show the text of a success.
+    return warning.isEmpty()
+        ? new StatementResult.Done()
+        : new ResultTable().text("Warning").row(warning).result();
+  }
+
+  private Optional<PipeSinkInfo> find(String name) throws StatusException {
+    PipeSinksResp answer = configNode.call(node -> node.getPipeSinks(""));
+    RemoteFailure.check(answer.getStatus());
+    return answer.getSinks().stream().filter(sink -> sink.getName().equals(name)).findFirst();
   }
 
   private StatementResult show(String name) throws StatusException {

@@ -12,6 +12,7 @@ import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.rpc.PipeView;
 import io.sluice.common.rpc.PipesResp;
 import io.sluice.common.rpc.ReceivedPipe;
+import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PipeScope;
@@ -27,6 +28,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -94,6 +96,12 @@ public final class PipeStatements {
     if (statement instanceof PipeStatement.RetryQuarantine retry) {
       return quarantine.retry(retry.name());
     }
+    if (statement instanceof PipeStatement.CreateIfAbsent conditional) {
+      return createIfAbsent(conditional.create());
+    }
+    if (statement instanceof PipeStatement.DropIfPresent conditional) {
+      return dropIfPresent(conditional.name());
+    }
     if (statement instanceof PipeStatement.Create create) {
       CreatePipeReq request = request(create);
       RemoteFailure.check(configNode.call(node -> node.createPipe(request)));
@@ -105,6 +113,39 @@ public final class PipeStatements {
       RemoteFailure.check(configNode.call(node -> node.dropPipe(drop.name())));
     }
     return new StatementResult.Done();
+  }
+
+  /** Asks for the pipe only after a refusal, so that concurrent statements both succeed. */
+  private StatementResult createIfAbsent(PipeStatement.Create create) throws StatusException {
+    CreatePipeReq request = request(create);
+    Status answer = configNode.call(node -> node.createPipe(request));
+    if (answer.getCode() == StatusCode.PIPE_ERROR
+        && status(create.name()).filter(status -> status != PipeStatus.DROP).isPresent()) {
+      return new StatementResult.Done(
+          "PIPE [" + create.name() + "] already exists and was not changed.");
+    }
+    RemoteFailure.check(answer);
+    return new StatementResult.Done();
+  }
+
+  private StatementResult dropIfPresent(String name) throws StatusException {
+    Status answer = configNode.call(node -> node.dropPipe(name));
+    if (answer.getCode() == StatusCode.PIPE_ERROR && status(name).isEmpty()) {
+      return new StatementResult.Done("PIPE [" + name + "] does not exist.");
+    }
+    RemoteFailure.check(answer);
+    return new StatementResult.Done();
+  }
+
+  /** Returns the status of this cluster's pipe, or empty if it has no such pipe. */
+  private Optional<PipeStatus> status(String name) throws StatusException {
+    PipesResp answer = configNode.call(node -> node.getPipes(""));
+    RemoteFailure.check(answer.getStatus());
+    return answer.getPipes().stream()
+        .map(PipeView::getPipe)
+        .filter(pipe -> pipe.getName().equals(name))
+        .map(PipeInfo::getStatus)
+        .findFirst();
   }
 
   private CreatePipeReq request(PipeStatement.Create create) throws StatusException {

@@ -1,0 +1,26 @@
+package io.sluice.datanode.statement;
+
+import io.sluice.common.config.HostPort;
+import io.sluice.datanode.pipe.SinkProbe;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Receiving clusters by port. */
+final class FakeSinkProbe implements SinkProbe {
+  final Map<Integer, UUID> remembered = new HashMap<>();
+  final Map<Integer, UUID> answering = new HashMap<>();
+
+  @Override
+  public Optional<UUID> lastClusterAt(HostPort sink) {
+    return Optional.ofNullable(remembered.get(sink.port()));
+  }
+
+  @Override
+  public UUID clusterAt(HostPort address, Optional<String> trustStore) throws IOException {
+    return Optional.ofNullable(answering.get(address.port()))
+        .orElseThrow(() -> new IOException("Connection refused"));
+  }
+}

@@ -1,0 +1,20 @@
+package io.sluice.datanode.pipe;
+
+import io.sluice.common.config.HostPort;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Finds out which cluster receives at an address. Thread-safe. */
+public interface SinkProbe {
+  /** Returns the cluster that last accepted a pipe of this DataNode through a sink's address. */
+  Optional<UUID> lastClusterAt(HostPort sink);
+
+  /**
+   * Connects to the address and returns the cluster that answers. Sends no credentials.
+   *
+   * @param trustStore as in the sink's settings; empty for a plain connection
+   * @throws IOException if nothing answers or the connection is rejected
+   */
+  UUID clusterAt(HostPort address, Optional<String> trustStore) throws IOException;
+}
