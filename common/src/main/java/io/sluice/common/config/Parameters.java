@@ -305,6 +305,15 @@ public final class Parameters {
           "The directory for the jars of user-defined functions. Their code runs"
               + " inside the DataNode without a sandbox, so only administrators should have"
               + " write access.");
+  public static final Parameter<String> DN_PROVISIONING_SCRIPT =
+      listed(
+          "dn_provisioning_script",
+          DATANODE,
+          Parameter.text("a file of SQL statements"),
+          "",
+          AT_RESTART,
+          "A script that the node runs once, as root, before it first accepts clients. The"
+              + " script can refer to environment variables. See docs/fleet.md.");
   public static final Parameter<Integer> DN_CLIENTS_MAX =
       listed(
           "dn_rpc_max_concurrent_client_num",

@@ -86,6 +86,9 @@ public final class Main {
     Settings settings;
     try {
       settings = source.read();
+      for (String name : roles) {
+        role(name).check(settings);
+      }
       for (String role : roles) {
         settings.savePlacement(role);
       }

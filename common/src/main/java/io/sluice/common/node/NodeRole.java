@@ -11,6 +11,12 @@ public interface NodeRole {
   String name();
 
   /**
+   * Rejects settings with which the role could not start. Called before any role of the process has
+   * written anything, so that the operator can still correct values such as the cluster's name.
+   */
+  default void check(Settings settings) throws NodeStartException {}
+
+  /**
    * Starts it and returns when it serves.
    *
    * @param fault for what is noticed while it serves

@@ -30,10 +30,13 @@ import io.sluice.datanode.pipe.ExpiredFiles;
 import io.sluice.datanode.pipe.PipeService;
 import io.sluice.datanode.pipe.SenderReporter;
 import io.sluice.datanode.pipe.TsFileTools;
+import io.sluice.datanode.provision.Provisioning;
+import io.sluice.datanode.provision.ProvisioningException;
 import io.sluice.datanode.replication.RegionHost;
 import io.sluice.datanode.rpc.ClientServer;
 import io.sluice.datanode.rpc.ProtocolSwitch;
 import io.sluice.datanode.session.Sessions;
+import io.sluice.datanode.statement.StatementContext;
 import io.sluice.datanode.statement.StatementExecutor;
 import io.sluice.datanode.statement.cluster.ServerVersion;
 import io.sluice.datanode.statement.running.RunningQueries;
@@ -44,6 +47,7 @@ import io.sluice.storage.tsfile.cut.ChunkCutter;
 import io.sluice.storage.tsfile.write.SealOptions;
 import io.sluice.storage.tsfile.write.TsFileSealer;
 import java.io.IOException;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -77,7 +81,7 @@ public final class DataNode implements AutoCloseable {
       ClusterCertificates others,
       Reconfiguration reconfiguration,
       NodeFault fault)
-      throws IOException, StatusException, InterruptedException {
+      throws IOException, StatusException, InterruptedException, ProvisioningException {
     Resources resources = new Resources();
     boolean started = false;
     try {
@@ -93,7 +97,7 @@ public final class DataNode implements AutoCloseable {
     }
   }
 
-  private void serve() throws IOException, InterruptedException {
+  private void serve() throws IOException, InterruptedException, ProvisioningException {
     Users users = new Users(new CatalogUsers(cluster.catalog), node.clock);
     PipeService pipes = startPipes(users);
     UnknownRegions unknown =
@@ -103,6 +107,7 @@ public final class DataNode implements AutoCloseable {
     Engine engine = engine(pipes, tasks);
     QueryMemory memory = new QueryMemory(node.options.queries());
     serveNodes(pipes, tasks, resources.add(engine.continuousRuns(memory, node.clock)));
+    provision(engine.statements());
     Sessions sessions =
         engine.sessions(
             users, node.options.clients().sessions(), memory, node.metrics.registry(), node.clock);
@@ -112,6 +117,18 @@ public final class DataNode implements AutoCloseable {
         "DataNode {} serves clients on port {}",
         cluster.nodeId(),
         node.settings.get(Parameters.DN_RPC_PORT));
+  }
+
+  /** Runs before the client port opens, so that no client sees a half-provisioned node. */
+  private void provision(StatementExecutor statements) throws IOException, ProvisioningException {
+    Optional<Provisioning> pending = Provisioning.pending(node.settings, System.getenv());
+    if (pending.isPresent()) {
+      pending
+          .get()
+          .run(
+              (statement, zone) ->
+                  statements.execute(statement, new StatementContext("root", zone)));
+    }
   }
 
   private PipeService startPipes(Users users) throws IOException {
@@ -177,7 +194,7 @@ public final class DataNode implements AutoCloseable {
                 nodeId,
                 node.options.membership(cluster.processId).internal()),
             new PipeVerifier(pipes.receivers(), pipes.rowsFiles(), regions.expiry, node.clock),
- pipes.sinkProbe(),
+            pipes.sinkProbe(),
             new ScrubbedCluster(nodeId, catalog, regions.host, regions.routes, node.clock)::scrub,
             tasks,
             new ClusterTasks(nodeId, catalog, regions.routes, tasks),

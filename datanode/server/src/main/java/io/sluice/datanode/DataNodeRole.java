@@ -8,6 +8,8 @@ import io.sluice.common.node.NodeRole;
 import io.sluice.common.node.NodeStartException;
 import io.sluice.common.node.Reconfiguration;
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.provision.Provisioning;
+import io.sluice.datanode.provision.ProvisioningException;
 import java.io.IOException;
 
 /** Starts a DataNode with the process's settings. */
@@ -18,12 +20,21 @@ public final class DataNodeRole implements NodeRole {
   }
 
   @Override
+  public void check(Settings settings) throws NodeStartException {
+    try {
+      Provisioning.pending(settings, System.getenv());
+    } catch (IOException | ProvisioningException e) {
+      throw new NodeStartException(FileTrouble.textOf(e), e);
+    }
+  }
+
+  @Override
   public AutoCloseable start(Settings settings, Reconfiguration reconfiguration, NodeFault fault)
       throws NodeStartException {
     ClusterCertificates certificates = ClusterCertificates.open(settings, reconfiguration);
     try {
       return DataNode.start(settings, certificates, reconfiguration, fault);
-    } catch (IOException | StatusException e) {
+    } catch (IOException | StatusException | ProvisioningException e) {
       throw new NodeStartException(FileTrouble.textOf(e), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
