@@ -83,10 +83,10 @@ final class FeedConnection {
                 if (tls != null) {
                   made.pipeline().addLast(tls);
                 }
-                made.pipeline()
-.addLast(new FrameDecoder(false), new FrameEncoder());
-expectedCluster.ifPresent(id -> made.pipeline().addLast(new ReceiverClusterCheck(address, id)));
-made.pipeline().addLast(greetingChecks);
+                made.pipeline().addLast(new FrameDecoder(false), new FrameEncoder());
+                expectedCluster.ifPresent(
+                    id -> made.pipeline().addLast(new ReceiverClusterCheck(address, id)));
+                made.pipeline().addLast(greetingChecks);
                 if (exchange != null) {
                   made.pipeline().addLast(exchange);
                 }

@@ -127,8 +127,7 @@ public final class HeartbeatLink {
             new ProtocolVersionCheck(),
             new SenderIntroduction(introduction, cluster -> isReceiver(address, cluster)));
     connection = made[0];
-    connection.connect(
-        loop, address, STEP_MS_MAX, terms);
+    connection.connect(loop, address, STEP_MS_MAX, terms);
   }
 
   /** An address that the receiver has named may lead to another cluster from here. */
