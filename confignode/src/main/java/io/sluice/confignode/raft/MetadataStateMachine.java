@@ -1,6 +1,7 @@
 package io.sluice.confignode.raft;
 
 import io.sluice.common.file.DurableFiles;
+import io.sluice.common.raft.log.LiveLog.Position;
 import io.sluice.common.raft.log.LogFolderSync;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.format.Proposal;
@@ -12,8 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Matcher;
-import java.util.stream.Stream;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.Message;
@@ -24,7 +23,6 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.server.storage.RaftStorageDirectory;
 import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
@@ -105,22 +103,7 @@ final class MetadataStateMachine extends BaseStateMachine {
 
   /** Of a group that is not open: up to which log index its latest snapshot goes; -1 for none. */
   static long snapshotIndex(Path groupFolder) throws IOException {
-    Path folder = groupFolder.resolve(RaftStorageDirectory.STATE_MACHINE_DIR_NAME);
-    if (!Files.isDirectory(folder)) {
-      return -1;
-    }
-    try (Stream<Path> files = Files.list(folder)) {
-      return files
-          .map(file -> SimpleStateMachineStorage.SNAPSHOT_MD5_REGEX.matcher(name(file)))
-          .filter(Matcher::matches)
-          .mapToLong(name -> Long.parseLong(name.group(2)))
-          .max()
-          .orElse(-1);
-    }
-  }
-
-  private static String name(Path file) {
-    return file.getFileName().toString();
+    return StoredMetadata.latestSnapshot(groupFolder).orElse(Position.NONE).index();
   }
 
   private void loadSnapshot() throws IOException {

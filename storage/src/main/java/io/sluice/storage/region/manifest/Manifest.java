@@ -14,8 +14,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,6 +60,23 @@ public final class Manifest {
   /** Whether {@code folder} has a manifest. */
   public static boolean existsIn(Path folder) throws IOException {
     return !generations(folder).isEmpty();
+  }
+
+  /** Returns the manifest that counts in {@code folder}, if there is one. */
+  public static Optional<Path> newestIn(Path folder) throws IOException {
+    return generations(folder).stream().max(Long::compare).map(newest -> file(folder, newest));
+  }
+
+  /**
+   * Assigns the region in {@code folder} to another cluster, atomically and durably. The region
+   * must not be open.
+   */
+  public static void changeCluster(Path folder, Path files, UUID clusterId) throws IOException {
+    long newest = Collections.max(generations(folder));
+    ManifestReader.Contents contents = ManifestReader.read(file(folder, newest), files);
+    ManifestIdentity old = contents.identity();
+    var identity = new ManifestIdentity(clusterId, old.regionId(), old.database());
+    new Manifest(folder, identity, newest).roll(contents.image());
   }
 
   /** Writes a new region's manifest, durable on return. The folder must exist. */

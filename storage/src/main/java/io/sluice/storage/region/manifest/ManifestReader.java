@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /**
@@ -46,12 +47,17 @@ final class ManifestReader {
   }
 
   static Contents read(Path file, Path files) throws IOException {
+    return read(file, files, change -> {});
+  }
+
+  /** Also passes each change to {@code observer}, including those of an incomplete last group. */
+  static Contents read(Path file, Path files, Consumer<Change> observer) throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-      return new ManifestReader(file, channel).read(files);
+      return new ManifestReader(file, channel).read(files, observer);
     }
   }
 
-  private Contents read(Path files) throws IOException {
+  private Contents read(Path files, Consumer<Change> observer) throws IOException {
     readFileHeader();
     ByteBuffer first = nextRecord();
     if (first == null) {
@@ -72,6 +78,7 @@ final class ManifestReader {
         break;
       }
       Change change = parsed(start, record, in -> ManifestRecords.read(in, files));
+      observer.accept(change);
       group.add(change, offset - start);
       if (change instanceof Change.Advanced) {
         // A group is only written once the one before it, or the base, is durable.

@@ -55,7 +55,13 @@ final class LoadedFiles {
     if (!whole(target, load.lengthBytes(), load.crc32c())) {
       Files.deleteIfExists(target);
       if (!known(load) && !whole(staged, load.lengthBytes(), load.crc32c())) {
-        missing.fetch(index, load, staged);
+        // A backup has no staged name for a file that became durable while it was taken.
+        Path unlisted = new UnlistedFiles(folder).pathOf(target);
+        if (whole(unlisted, load.lengthBytes(), load.crc32c())) {
+          staged = unlisted;
+        } else {
+          missing.fetch(index, load, staged);
+        }
       }
       Files.createLink(target, staged);
     }

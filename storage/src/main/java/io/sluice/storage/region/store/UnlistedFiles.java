@@ -30,7 +30,12 @@ final class UnlistedFiles {
   void keep(Path file) throws IOException {
     LOG.info("Moving {} to {}: it is newer than the manifest", file, directory);
     Files.createDirectories(directory);
-    Files.move(file, directory.resolve(file.getFileName()), StandardCopyOption.ATOMIC_MOVE);
+    Files.move(file, pathOf(file), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /** Returns the path at which {@link #keep} keeps one of the region's files. */
+  Path pathOf(Path file) {
+    return directory.resolve(file.getFileName());
   }
 
   /** Deletes the files whose ranges the manifest lists by now. */
