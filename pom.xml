@@ -17,6 +17,7 @@
     <module>sync-sender</module>
     <module>sync-receiver</module>
     <module>datanode</module>
+    <module>maintenance</module>
     <module>cli</module>
     <module>cluster-tools</module>
     <module>docker</module>
@@ -80,6 +81,7 @@
       <dependency><groupId>io.sluice</groupId><artifactId>sluice-common</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.sluice</groupId><artifactId>sluice-sql-grammar</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.sluice</groupId><artifactId>sluice-confignode</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.sluice</groupId><artifactId>sluice-maintenance</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.sluice</groupId><artifactId>sluice-sync-sender</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.sluice</groupId><artifactId>sluice-sync-receiver</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.sluice</groupId><artifactId>sluice-storage</artifactId><version>${project.version}</version></dependency>

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # What a container of the image runs: ROLE [ARGUMENT]..., ROLE being standalone, confignode, datanode, cli (arguments are
-# those of ./sluice cli), reset-password, or health, which the engine calls. Any other first word is run as a command.
+# those of ./sluice cli), reset-password, backup, check-backup, restore, new-identity, or health, which the engine calls.
+# Any other first word is run as a command.
 #
 # Values come from SLUICE_<key> in the environment, else from a folder mounted at /conf, else from the image's. A value that
 # would be wrong in a container (an address that is the container's own loopback, memory beyond the container's) is
@@ -155,6 +156,10 @@ case "$role" in
     ;;
   cli) exec /opt/sluice/sluice cli "$@" ;;
   reset-password) exec /opt/sluice/sluice reset-password --home "$home" --conf "$conf" ;;
+  backup | new-identity) exec /opt/sluice/sluice "$role" --home "$home" --conf "$conf" "$@" ;;
+  # A container does not read the configuration in its volume, which is where the backup's copy goes.
+  restore) exec /opt/sluice/sluice restore --home "$home" "$@" ;;
+  check-backup) exec /opt/sluice/sluice check-backup "$@" ;;
   health) health ;;
   *) exec "$role" "$@" ;;
 esac

@@ -9,6 +9,7 @@
   <dependencies>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-confignode</artifactId></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode</artifactId></dependency>
+    <dependency><groupId>io.sluice</groupId><artifactId>sluice-maintenance</artifactId></dependency>
     <!-- Only for the order of the build: its own libraries are laid out apart. -->
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-cluster-tools</artifactId><scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
   </dependencies>

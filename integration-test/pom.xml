@@ -15,6 +15,7 @@
   <dependencies>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-confignode</artifactId></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode</artifactId></dependency>
+    <dependency><groupId>io.sluice</groupId><artifactId>sluice-maintenance</artifactId></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-common</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <!-- Processes on loopback for the tests: see io.sluice.tools.local. -->
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-cluster-tools</artifactId><scope>test</scope></dependency>

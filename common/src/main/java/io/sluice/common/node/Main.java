@@ -85,6 +85,7 @@ public final class Main {
     Reconfiguration.Source source = () -> Settings.read(conf, home, System.getenv());
     Settings settings;
     try {
+      new UnfinishedCommand(home).requireNone();
       settings = source.read();
       for (String name : roles) {
         role(name).check(settings);

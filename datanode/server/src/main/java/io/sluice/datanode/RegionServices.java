@@ -72,6 +72,8 @@ final class RegionServices {
     host.findSharedBy(region -> catalog.index().sharedLog(region));
     resources.add(new SealAtStop(host, SealAtStop.WAIT_MAX));
     expectRegions(cluster.joined, host);
+    resources.add(
+        new RestoreCleanup(node.settings.folder(Parameters.DN_SYSTEM_DIR), host, catalog::index));
 
     RegionReader reader = new MergingRegionReader(files, ReadOptions.DEFAULT);
     CorruptFileReplacement replacement =

@@ -1,0 +1,58 @@
+package io.sluice.maintenance;
+
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** The options of a command, each given as {@code --name value} or {@code --name=value}. */
+final class Arguments {
+  private final Map<String, String> values = new HashMap<>();
+
+  /** The operator has made a mistake on the command line. */
+  static final class UsageException extends Exception {
+    UsageException(String message) {
+      super(message + "; ./sluice help lists the commands");
+    }
+  }
+
+  Arguments(List<String> words, String... allowed) throws UsageException {
+    Deque<String> rest = new ArrayDeque<>(words);
+    while (!rest.isEmpty()) {
+      String[] option = rest.remove().split("=", 2);
+      if (!List.of(allowed).contains(option[0])) {
+        throw new UsageException("unknown argument " + option[0]);
+      }
+      String value = option.length == 2 ? option[1] : rest.poll();
+      if (value == null || value.isEmpty()) {
+        throw new UsageException(option[0] + " requires a value");
+      }
+      values.put(option[0], value);
+    }
+  }
+
+  /** Returns an absolute path. */
+  Optional<Path> path(String name) {
+    return Optional.ofNullable(values.get(name))
+        .map(path -> Path.of(path).toAbsolutePath().normalize());
+  }
+
+  Path requiredPath(String name) throws UsageException {
+    return path(name).orElseThrow(() -> new UsageException(name + " DIR is required"));
+  }
+
+  OptionalInt number(String name, int min) throws UsageException {
+    String value = values.get(name);
+    if (value == null) {
+      return OptionalInt.empty();
+    }
+    if (!value.matches("\\d{1,9}") || Integer.parseInt(value) < min) {
+      throw new UsageException(name + " requires a number of at least " + min);
+    }
+    return OptionalInt.of(Integer.parseInt(value));
+  }
+}

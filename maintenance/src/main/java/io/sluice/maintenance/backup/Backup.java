@@ -1,0 +1,151 @@
+package io.sluice.maintenance.backup;
+
+import io.sluice.common.file.FileTrouble;
+import io.sluice.common.node.UnfinishedCommand;
+import io.sluice.common.raft.log.CorruptLogException;
+import io.sluice.common.time.WallClock;
+import io.sluice.maintenance.home.NodeHome;
+import io.sluice.maintenance.store.BackupDirectory;
+import io.sluice.maintenance.store.BackupIndex;
+import io.sluice.maintenance.store.ClusterState;
+import io.sluice.maintenance.store.NodeBackup;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * {@code ./sluice backup}: copies one home directory into a backup directory. The backup is
+ * complete when every DataNode of the cluster has been copied, and after them every ConfigNode.
+ */
+public final class Backup {
+  private static final int ATTEMPTS_MAX = 5;
+
+  private final NodeHome home;
+  private final BackupDirectory target;
+  private final WallClock clock;
+  private final PrintStream out;
+
+  private Backup(NodeHome home, BackupDirectory target, WallClock clock, PrintStream out) {
+    this.home = home;
+    this.target = target;
+    this.clock = clock;
+    this.out = out;
+  }
+
+  /**
+   * Runs the command. A failure leaves the earlier backups as they are.
+   *
+   * @param keep how many backups remain if this one is completed
+   */
+  public static void run(NodeHome home, Path directory, int keep, WallClock clock, PrintStream out)
+      throws IOException {
+    new UnfinishedCommand(home.directory()).requireNone();
+    for (Path source : NodeCopy.sources(home)) {
+      if (directory.startsWith(source)) {
+        throw new IOException(
+            "%s is inside the node's directory %s. Choose another one."
+                .formatted(directory, source));
+      }
+    }
+    try (BackupDirectory target = BackupDirectory.forWriting(directory, home.clusterId())) {
+      try {
+        if (new Backup(home, target, clock, out).copyUntilConsistent()) {
+          target.keepLatest(keep).forEach(number -> out.println("Removed backup " + number + "."));
+        }
+      } finally {
+        target.deleteUnusedChunks();
+      }
+    }
+  }
+
+  /** Returns whether this has completed a backup. */
+  private boolean copyUntilConsistent() throws IOException {
+    List<NodeBackup> pending = target.pending();
+    List<NodeBackup> earlier = new ArrayList<>(pending);
+    target.latestReadable().ifPresent(index -> earlier.addAll(index.nodes()));
+    FileCopier copier = new FileCopier(target.chunks(), earlier);
+    long startedAtMs = clock.nowMs();
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return add(new NodeCopy(home, copier).take(startedAtMs), pending);
+      } catch (NodeChangedException | NoSuchFileException | CorruptLogException e) {
+        if (attempt == ATTEMPTS_MAX) {
+          throw new IOException(
+              ("Cannot copy the node consistently in %d attempts: %s. If SHOW REGIONS reports a"
+                      + " failed replica, see docs/recovery.md. Otherwise try again while the node"
+                      + " is running.")
+                  .formatted(attempt, causeOf(e)),
+              e);
+        }
+      }
+    }
+  }
+
+  private static String causeOf(IOException e) {
+    return e instanceof CorruptLogException corrupt
+        ? corrupt.damage().replaceFirst("\\.$", "")
+        : FileTrouble.textOf(e);
+  }
+
+  private boolean add(NodeBackup node, List<NodeBackup> pending) throws IOException {
+    List<NodeBackup> nodes = new ArrayList<>(pending);
+    nodes.removeIf(other -> other.hasNode(node.configNodeId()) || other.hasNode(node.dataNodeId()));
+    // The metadata must not be older than any data.
+    nodes.removeIf(other -> node.hasDataNode() && !other.hasDataNode());
+    nodes.add(node);
+    BackupIndex index = new BackupIndex(home.clusterId(), nodes);
+    if (!node.hasConfigNode()) {
+      return postpone(index, node, "the remaining DataNodes, and then every ConfigNode");
+    }
+    ClusterState cluster = new ClusterState(index, target.chunks());
+    if (!cluster.missingDataNodes().isEmpty()) {
+      String missing = "the DataNodes " + cluster.missingDataNodes();
+      if (!node.hasDataNode()) {
+        throw new IOException(
+            "Back up " + missing + " into this directory before the ConfigNodes.");
+      }
+      return postpone(index, node, missing + ", and then every ConfigNode");
+    }
+    if (!cluster.missingConfigNodes().isEmpty()) {
+      return postpone(index, node, "the ConfigNodes " + cluster.missingConfigNodes());
+    }
+    requireMatch(cluster, nodes.size());
+    int number = target.complete(index);
+    out.printf(
+        Locale.ROOT,
+        "Backup %d is complete: %,d bytes as of %s, of which this command copied %,d.%n",
+        number,
+        index.sizeBytes(),
+        index.startTime(),
+        target.chunks().writtenBytes());
+    return true;
+  }
+
+  private static void requireMatch(ClusterState cluster, int homes) throws IOException {
+    Optional<String> mismatch = cluster.mismatch();
+    if (mismatch.isPresent() && homes == 1) {
+      throw new NodeChangedException(mismatch.get());
+    } else if (mismatch.isPresent()) {
+      throw new IOException(
+          ("The copies of the DataNodes do not match the metadata: %s. Wait until SHOW REGIONS"
+                  + " lists every region as Running, and back up all nodes again.")
+              .formatted(mismatch.get()));
+    }
+  }
+
+  private boolean postpone(BackupIndex index, NodeBackup node, String next) throws IOException {
+    target.savePending(index);
+    out.printf(
+        Locale.ROOT,
+        "Copied %,d bytes of %s. To complete the backup, back up %s.%n",
+        target.chunks().writtenBytes(),
+        node.nodeNames(),
+        next);
+    return false;
+  }
+}

@@ -1,0 +1,66 @@
+package io.sluice.maintenance.home;
+
+import io.sluice.common.config.Parameters;
+import io.sluice.common.config.Settings;
+import io.sluice.common.config.SettingsException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * A home directory with a ConfigNode, a DataNode or both.
+ *
+ * @param conf the configuration directory
+ */
+public record NodeHome(
+    Path directory,
+    Path conf,
+    Settings settings,
+    Optional<IdentityFile> configNode,
+    Optional<IdentityFile> dataNode) {
+  /**
+   * Reads the configuration and the identity files.
+   *
+   * @throws IOException if no node has ever started there
+   */
+  public static NodeHome read(Path directory, Path conf, Map<String, String> environment)
+      throws IOException {
+    Settings settings;
+    try {
+      settings = Settings.read(conf, directory, environment);
+    } catch (SettingsException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+    NodeHome home =
+        new NodeHome(
+            directory,
+            conf,
+            settings,
+            IdentityFile.read(settings.folder(Parameters.CN_SYSTEM_DIR).resolve("identity")),
+            IdentityFile.read(
+                settings.folder(Parameters.DN_SYSTEM_DIR).resolve("system.properties")));
+    if (home.configNode().isEmpty() && home.dataNode().isEmpty()) {
+      throw new IOException(
+          directory + " holds no node. Pass the --home and --conf with which the node is started.");
+    }
+    return home;
+  }
+
+  /** Returns the ID of the cluster, and fails if the two roles disagree about it. */
+  public UUID clusterId() throws IOException {
+    UUID id = configNode.or(() -> dataNode).orElseThrow().clusterId();
+    if (dataNode.isPresent() && !dataNode.get().clusterId().equals(id)) {
+      throw new IOException(
+          "The ConfigNode and the DataNode in %s belong to different clusters. See docs/recovery.md."
+              .formatted(directory));
+    }
+    return id;
+  }
+
+  /** Returns the Raft directory that the ConfigNode of the given cluster has. */
+  public Path metadataLog(UUID clusterId) {
+    return settings.folder(Parameters.CN_SYSTEM_DIR).resolve("raft").resolve(clusterId.toString());
+  }
+}

@@ -1,0 +1,166 @@
+package io.sluice.maintenance.identity;
+
+import io.sluice.common.config.Parameters;
+import io.sluice.common.file.DurableFiles;
+import io.sluice.common.file.UuidDirectories;
+import io.sluice.common.node.UnfinishedCommand;
+import io.sluice.common.raft.log.LiveLog;
+import io.sluice.common.raft.log.LogRecovery;
+import io.sluice.confignode.core.metadata.ClusterImage;
+import io.sluice.confignode.core.metadata.Identity;
+import io.sluice.confignode.core.metadata.MetadataRecord;
+import io.sluice.confignode.core.metadata.NodesImage;
+import io.sluice.confignode.core.metadata.Pipe;
+import io.sluice.confignode.raft.StoredMetadata;
+import io.sluice.maintenance.home.NodeHome;
+import io.sluice.maintenance.home.StoppedNode;
+import io.sluice.storage.region.manifest.Manifest;
+import io.sluice.storage.region.manifest.ManifestListing;
+import io.sluice.storage.region.store.RegionFolder;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * {@code ./sluice new-identity}: replaces the cluster ID in every file of a stopped standalone
+ * node, and stops its pipes. Each step is atomic and idempotent, so the command can be repeated
+ * after an interruption.
+ */
+public final class NewIdentity {
+  private static final String COMMAND = "new-identity";
+
+  private final NodeHome home;
+  private final UUID oldId;
+  private final UUID newId;
+
+  private NewIdentity(NodeHome home, UUID oldId, UUID newId) {
+    this.home = home;
+    this.oldId = oldId;
+    this.newId = newId;
+  }
+
+  /** Runs the command. If it is interrupted, the node does not start until it is run again. */
+  public static void run(NodeHome home, PrintStream out) throws IOException {
+    if (home.configNode().isEmpty() || home.dataNode().isEmpty()) {
+      throw notStandalone(home);
+    }
+    List<Path> locked =
+        Stream.of(Parameters.CN_SYSTEM_DIR, Parameters.DN_DATA_DIR)
+            .map(home.settings()::folder)
+            .toList();
+    try (StoppedNode stopped = StoppedNode.require(home.directory(), locked)) {
+      UnfinishedCommand marker = new UnfinishedCommand(home.directory());
+      Optional<List<String>> ids = marker.resume(COMMAND);
+      NewIdentity change =
+          ids.isPresent()
+              ? new NewIdentity(
+                  home, UUID.fromString(ids.get().get(0)), UUID.fromString(ids.get().get(1)))
+              : new NewIdentity(home, home.clusterId(), UUID.randomUUID());
+      change.report(change.apply(marker), out);
+    }
+  }
+
+  private static IOException notStandalone(NodeHome home) {
+    return new IOException(
+        ("The node in %s is one of several in its cluster. Only a standalone node can get a new"
+                + " identity. Set up a new cluster, and import the data.")
+            .formatted(home.directory()));
+  }
+
+  private ClusterImage apply(UnfinishedCommand marker) throws IOException {
+    // Everything is read first, so that a damaged node is left as it is.
+    Path log = home.metadataLog(Files.exists(home.metadataLog(newId)) ? newId : oldId);
+    StoredMetadata metadata = readMetadata(log);
+    List<RegionFolder> regions = readRegions();
+
+    marker.begin(COMMAND, List.of(oldId.toString(), newId.toString()));
+    metadata.replace(metadata.image().replay(changes(metadata.image())));
+    Files.move(log, home.metadataLog(newId), StandardCopyOption.ATOMIC_MOVE);
+    DurableFiles.syncFolder(log.getParent());
+    for (RegionFolder region : regions) {
+      Manifest.changeCluster(region.root(), region.files(), newId);
+    }
+    // Pipes that were dropped before are the original's to announce.
+    DurableFiles.deleteTree(home.settings().folder(Parameters.DN_SYNC_DIR).resolve("dropped"));
+    home.configNode().orElseThrow().changeCluster(newId);
+    home.dataNode().orElseThrow().changeCluster(newId);
+    marker.finish();
+    return metadata.image();
+  }
+
+  private StoredMetadata readMetadata(Path log) throws IOException {
+    long snapshotIndex = StoredMetadata.latestSnapshot(log).orElse(LiveLog.Position.NONE).index();
+    if (!LogRecovery.recover(log, snapshotIndex)) {
+      LogRecovery.dropUpTo(log, snapshotIndex);
+    }
+    StoredMetadata metadata = new StoredMetadata(log);
+    if (metadata.image().identity().isEmpty()) {
+      throw new IOException("The metadata log in " + log + " is missing. See docs/recovery.md.");
+    }
+    NodesImage nodes = metadata.image().nodes();
+    if (nodes.configNodes().size() > 1 || nodes.dataNodes().size() > 1) {
+      throw notStandalone(home);
+    }
+    return metadata;
+  }
+
+  /** Returns the directories of all logs and regions, after checking their manifests. */
+  private List<RegionFolder> readRegions() throws IOException {
+    List<RegionFolder> regions = new ArrayList<>();
+    readRegions(home.settings().folder(Parameters.DN_DATA_DIR), regions);
+    return regions;
+  }
+
+  private static void readRegions(Path parent, List<RegionFolder> regions) throws IOException {
+    Path directory = parent.resolve("regions");
+    for (UUID id : Files.isDirectory(directory) ? UuidDirectories.in(directory) : List.<UUID>of()) {
+      RegionFolder region = new RegionFolder(directory.resolve(id.toString()));
+      Optional<Path> manifest = Manifest.newestIn(region.root());
+      if (manifest.isPresent()) {
+        ManifestListing.read(manifest.get(), region.files());
+        regions.add(region);
+      }
+      readRegions(region.root(), regions);
+    }
+  }
+
+  private List<MetadataRecord> changes(ClusterImage image) {
+    Identity old = image.identity().orElseThrow();
+    List<MetadataRecord> records = new ArrayList<>();
+    records.add(
+        new MetadataRecord.ClusterFounded(
+            new Identity(newId, old.clusterName(), old.seriesSlotNum(), old.foundedAtMs())));
+    // Undoing an interrupted STOP PIPE would start the pipe again.
+    image
+        .pipes()
+        .procedures()
+        .keySet()
+        .forEach(id -> records.add(new MetadataRecord.ProcedureGone(id)));
+    long version = image.pipes().version() + 1;
+    for (Pipe pipe : image.pipes().pipes().values()) {
+      Pipe.Status status = pipe.status() == Pipe.Status.RUNNING ? Pipe.Status.STOP : pipe.status();
+      records.add(new MetadataRecord.PipeSet(pipe.with(status, version)));
+    }
+    return records;
+  }
+
+  private void report(ClusterImage image, PrintStream out) {
+    out.println("This node now has the cluster ID " + newId + " instead of " + oldId + ".");
+    List<String> pipes = image.pipes().pipes().values().stream().map(Pipe::name).toList();
+    if (!pipes.isEmpty()) {
+      out.println("Its pipes are stopped: " + String.join(", ", pipes) + ".");
+      out.println(
+          """
+          Do not start them: they would write into the series of the original node. Give this node its own
+          name and credentials. Then drop each pipe, and create it again with its own prefix and a start time.
+          See "Give a clone a new identity" in docs/backup.md.""");
+    }
+  }
+}

@@ -1,0 +1,195 @@
+package io.sluice.maintenance.restore;
+
+import io.sluice.common.config.Parameters;
+import io.sluice.common.file.DurableFiles;
+import io.sluice.common.node.DroppedRegionsFile;
+import io.sluice.common.node.UnfinishedCommand;
+import io.sluice.maintenance.home.StoppedNode;
+import io.sluice.maintenance.store.BackupDirectory;
+import io.sluice.maintenance.store.BackupIndex;
+import io.sluice.maintenance.store.ChunkStore;
+import io.sluice.maintenance.store.ClusterState;
+import io.sluice.maintenance.store.NodeBackup;
+import io.sluice.maintenance.store.PrivateFiles;
+import io.sluice.maintenance.store.StoredFile;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * {@code ./sluice restore}: writes the files of one node into a home directory. It changes nothing
+ * before it has verified the backup and the home.
+ */
+public final class Restore {
+  private static final String COMMAND = "restore";
+
+  private final Request request;
+  private final ChunkStore chunks;
+  private final PrintStream out;
+
+  /** Where the files go, by the first part of their names. */
+  private final Map<String, Path> roots = new HashMap<>();
+
+  /** Of the roots, those that must be empty. The others hold configuration. */
+  private final Map<String, Path> dataRoots = new TreeMap<>();
+
+  /**
+   * What to restore, and where.
+   *
+   * @param backup the number of the backup; by default the latest one
+   * @param node the ID of a node in the backup; required for a cluster
+   * @param environment {@code SLUICE_<key>} overrides a directory, as it does for a node
+   */
+  public record Request(
+      Path from,
+      Path home,
+      Path conf,
+      OptionalInt backup,
+      OptionalInt node,
+      Map<String, String> environment) {}
+
+  private Restore(Request request, NodeBackup node, ChunkStore chunks, PrintStream out) {
+    this.request = request;
+    this.chunks = chunks;
+    this.out = out;
+    node.directories()
+        .forEach(
+            (key, path) ->
+                roots.put(
+                    key,
+                    request
+                        .home()
+                        .resolve(request.environment().getOrDefault("SLUICE_" + key, path))
+                        .normalize()));
+    dataRoots.putAll(roots);
+    dataRoots.remove(Parameters.DN_FUNCTION_DIR.key());
+    roots.put(NodeBackup.CONF, request.conf());
+    roots.put(NodeBackup.HOME, request.home());
+  }
+
+  /** Runs the command. If it is interrupted, no node starts in the home until it is run again. */
+  public static void run(Request request, PrintStream out) throws IOException {
+    try (BackupDirectory source = BackupDirectory.forReading(request.from())) {
+      int number = request.backup().orElse(Collections.max(source.numbers()));
+      BackupIndex index = source.index(number);
+      NodeBackup node = select(index, request.node());
+      new Restore(request, node, source.chunks(), out)
+          .restore(new ClusterState(index, source.chunks()), node);
+      out.printf(
+          Locale.ROOT,
+          "Restored %s to %s from backup %d, as of %s.%n",
+          node.nodeNames(),
+          request.home(),
+          number,
+          index.startTime());
+    }
+  }
+
+  private static NodeBackup select(BackupIndex index, OptionalInt id) throws IOException {
+    List<NodeBackup> matching =
+        index.nodes().stream().filter(node -> id.isEmpty() || node.hasNode(id.getAsInt())).toList();
+    if (matching.size() != 1) {
+      throw new IOException(
+          "The backup contains %s. Select one of them with --node ID."
+              .formatted(
+                  index.nodes().stream()
+                      .map(NodeBackup::nodeNames)
+                      .collect(Collectors.joining(", "))));
+    }
+    return matching.get(0);
+  }
+
+  private void restore(ClusterState cluster, NodeBackup node) throws IOException {
+    UnfinishedCommand marker = new UnfinishedCommand(request.home());
+    List<String> directories = dataRoots.values().stream().map(Path::toString).toList();
+    try (StoppedNode stopped = StoppedNode.require(request.home(), dataRoots.values())) {
+      List<String> unfinished = marker.resume(COMMAND).orElse(List.of());
+      for (Path directory : dataRoots.values()) {
+        if (!unfinished.contains(directory.toString())) {
+          requireEmpty(directory);
+        }
+      }
+      Map<String, StoredFile> files = cluster.filesOf(node);
+      new BackupCheck(chunks).verify(files);
+
+      PrivateFiles.createDirectories(request.home());
+      marker.begin(COMMAND, directories);
+      for (Path directory : dataRoots.values()) {
+        for (Path entry : entries(directory)) {
+          DurableFiles.deleteTree(entry);
+        }
+      }
+      write(files);
+      if (node.hasDataNode()) {
+        new DroppedRegionsFile(roots.get(Parameters.DN_SYSTEM_DIR.key()))
+            .write(cluster.droppedRegions(files.keySet()));
+        for (String subdirectory : List.of("raft", "regions")) {
+          PrivateFiles.createDirectories(
+              roots.get(Parameters.DN_DATA_DIR.key()).resolve(subdirectory));
+        }
+      }
+      marker.finish();
+    }
+  }
+
+  private static void requireEmpty(Path directory) throws IOException {
+    if (!entries(directory).isEmpty()) {
+      throw new IOException(
+          ("%s is not empty, and a restore never replaces data. Move the node's data directories"
+                  + " away, or choose another home.")
+              .formatted(directory));
+    }
+  }
+
+  /** Lists a directory, which may be missing or be the root of a file system. */
+  private static List<Path> entries(Path directory) throws IOException {
+    if (!Files.exists(directory)) {
+      return List.of();
+    }
+    try (Stream<Path> entries = Files.list(directory)) {
+      return entries.filter(entry -> !entry.endsWith("lost+found")).toList();
+    }
+  }
+
+  private void write(Map<String, StoredFile> files) throws IOException {
+    Set<Path> changed = new HashSet<>();
+    for (Map.Entry<String, StoredFile> file : files.entrySet()) {
+      String[] name = file.getKey().split("/", 2);
+      Path target = roots.get(name[0]).resolve(name[1]);
+      if (!dataRoots.containsKey(name[0]) && Files.exists(target)) {
+        if (Files.size(target) == file.getValue().lengthBytes()
+            && DurableFiles.crc32c(target) == file.getValue().crc32c()) {
+          continue;
+        }
+        keepAside(target);
+      }
+      chunks.extract(file.getValue(), file.getKey(), target);
+      changed.add(target.getParent());
+    }
+    for (Path directory : changed) {
+      DurableFiles.syncFolder(directory);
+    }
+  }
+
+  private void keepAside(Path file) throws IOException {
+    Path kept = file;
+    while (Files.exists(kept, LinkOption.NOFOLLOW_LINKS)) {
+      kept = kept.resolveSibling(kept.getFileName() + ".before-restore");
+    }
+    Files.move(file, kept);
+    out.println("Renamed " + file + " to " + kept.getFileName() + ".");
+  }
+}

@@ -1,0 +1,165 @@
+package io.sluice.maintenance.store;
+
+import io.sluice.common.file.ChecksummedText;
+import io.sluice.common.raft.log.LiveLog.Position;
+import io.sluice.common.time.ShownTime;
+import io.sluice.maintenance.store.StoredFile.Chunk;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The table of contents of one backup, and its text format. */
+public record BackupIndex(UUID clusterId, List<NodeBackup> nodes) {
+  private static final String VERSION = "version 1";
+  private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
+
+  /** Returns the time before which every acknowledged write is in the backup, in the local zone. */
+  public String startTime() {
+    long startedAtMs = nodes.stream().mapToLong(NodeBackup::startedAtMs).min().orElseThrow();
+    return ShownTime.of(startedAtMs, ZoneId.systemDefault());
+  }
+
+  /** Returns the size of the files of all nodes. */
+  public long sizeBytes() {
+    return files().mapToLong(StoredFile::lengthBytes).sum();
+  }
+
+  Stream<StoredFile> files() {
+    return nodes.stream().flatMap(node -> node.files().values().stream());
+  }
+
+  byte[] toBytes() {
+    StringBuilder text = new StringBuilder(VERSION + "\n");
+    line(text, List.of(), "cluster", clusterId);
+    for (NodeBackup node : nodes) {
+      line(text, List.of(), "node", node.configNodeId(), node.dataNodeId(), node.startedAtMs());
+      node.directories()
+          .forEach((key, path) -> line(text, List.of(), "directory", key, escape(path)));
+      node.logs()
+          .forEach(
+              (id, log) ->
+                  line(
+                      text,
+                      log.members(),
+                      "log",
+                      id,
+                      log.end().term(),
+                      log.end().index(),
+                      log.votedFor()));
+      node.files()
+          .forEach(
+              (name, file) ->
+                  line(
+                      text,
+                      chunkFields(file),
+                      "file",
+                      escape(name),
+                      Integer.toHexString(file.crc32c())));
+    }
+    return ChecksummedText.seal(text.toString());
+  }
+
+  private static List<String> chunkFields(StoredFile file) {
+    return file.chunks().stream().map(chunk -> chunk.hash() + " " + chunk.lengthBytes()).toList();
+  }
+
+  private static void line(StringBuilder text, List<?> lastFields, Object... firstFields) {
+    Stream<?> fields = Stream.concat(Arrays.stream(firstFields), lastFields.stream());
+    text.append(fields.map(String::valueOf).collect(Collectors.joining(" ", "", "\n")));
+  }
+
+  private static String escape(String path) {
+    return URLEncoder.encode(path, StandardCharsets.UTF_8).replace("%2F", "/");
+  }
+
+  /**
+   * Reads an index.
+   *
+   * @throws IOException if the file is damaged or has an unknown version
+   */
+  static BackupIndex read(Path file) throws IOException {
+    String damaged = "The backup is damaged. " + file + " was truncated or altered: ";
+    List<String> lines =
+        ChecksummedText.open(Files.readString(file, StandardCharsets.ISO_8859_1))
+            .orElseThrow(() -> new IOException(damaged + "it does not match its checksum."))
+            .lines()
+            .toList();
+    if (lines.indexOf(VERSION) != 0) {
+      throw new IOException(file + " was written by a newer version of Sluice. Use that version.");
+    }
+    try {
+      List<NodeBackup> nodes = new ArrayList<>();
+      lines.subList(2, lines.size()).forEach(line -> parse(line.split(" ", -1), nodes));
+      return new BackupIndex(UUID.fromString(lines.get(1).substring("cluster ".length())), nodes);
+    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+      throw new IOException(damaged + e.getMessage(), e);
+    }
+  }
+
+  private static void parse(String[] fields, List<NodeBackup> nodes) {
+    if (fields[0].equals("node")) {
+      nodes.add(
+          new NodeBackup(
+              Integer.parseInt(fields[1]),
+              Integer.parseInt(fields[2]),
+              Long.parseLong(fields[3]),
+              new TreeMap<>(),
+              new TreeMap<>(),
+              new TreeMap<>()));
+      return;
+    }
+    NodeBackup node = nodes.get(nodes.size() - 1);
+    switch (fields[0]) {
+      case "directory" ->
+          node.directories().put(fields[1], URLDecoder.decode(fields[2], StandardCharsets.UTF_8));
+      case "log" -> node.logs().put(UUID.fromString(fields[1]), parseLog(fields));
+      case "file" -> node.files().put(parseName(fields[1], node), parseFile(fields));
+      default -> throw new IllegalArgumentException("unknown line " + fields[0]);
+    }
+  }
+
+  private static LogState parseLog(String[] fields) {
+    return new LogState(
+        new Position(Long.parseLong(fields[2]), Long.parseLong(fields[3])),
+        Integer.parseInt(fields[4]),
+        Arrays.stream(fields, 5, fields.length).map(Integer::valueOf).toList());
+  }
+
+  /** Rejects a name that would be restored outside the node's directories. */
+  private static String parseName(String field, NodeBackup node) {
+    String name = URLDecoder.decode(field, StandardCharsets.UTF_8);
+    List<String> parts = List.of(name.split("/", -1));
+    String root = parts.get(0);
+    boolean known =
+        root.equals(NodeBackup.CONF)
+            || root.equals(NodeBackup.HOME)
+            || node.directories().containsKey(root);
+    if (!known || parts.size() < 2 || parts.contains("..") || parts.contains("")) {
+      throw new IllegalArgumentException("invalid file name " + field);
+    }
+    return name;
+  }
+
+  private static StoredFile parseFile(String[] fields) {
+    List<Chunk> chunks = new ArrayList<>();
+    for (int i = 3; i < fields.length; i += 2) {
+      if (!HASH.matcher(fields[i]).matches()) {
+        throw new IllegalArgumentException("invalid hash " + fields[i]);
+      }
+      chunks.add(new Chunk(fields[i], Integer.parseInt(fields[i + 1])));
+    }
+    return new StoredFile(Integer.parseUnsignedInt(fields[2], 16), List.copyOf(chunks));
+  }
+}
