@@ -89,6 +89,11 @@ public final class Bench implements Callable<Integer> {
       description = "compares uploads with TLS and without instead; with --help, its options")
   private boolean tls;
 
+  @CommandLine.Option(
+      names = SendersBench.FLAG,
+      description = "measures SHOW SENDERS with so many senders instead; with --help, its options")
+  private int senders;
+
   public static void main(String[] arguments) {
     System.exit(new CommandLine(asked(List.of(arguments))).execute(arguments));
   }
@@ -99,6 +104,9 @@ public final class Bench implements Callable<Integer> {
     }
     if (arguments.contains(TlsBench.FLAG)) {
       return new TlsBench();
+    }
+    if (arguments.stream().anyMatch(one -> one.split("=")[0].equals(SendersBench.FLAG))) {
+      return new SendersBench();
     }
     boolean fleet = arguments.stream().anyMatch(one -> one.split("=")[0].equals(FleetBench.FLAG));
     return fleet ? new FleetBench() : new Bench();

@@ -143,7 +143,7 @@ public final class RegionFeed {
 
   /** Warns of a shared device, if it belongs to this region's database. Any thread. */
   public void overwritten(Frame.Shared shared) {
-    String device = shared.device();
+    String device = pipe.scope().prefix().unmap(shared.device());
     if ((device + ".").startsWith(region.database() + ".")) {
       post(new FeedEvent.Overwritten(new Frame.Shared(device, shared.otherClusterId())));
     }
