@@ -117,6 +117,10 @@ class SendersIT {
     cloud.kill9();
     cloud.start();
     assertThat(states()).containsExactly("doomed SILENT", "idle ONLINE");
+    soon(
+        () ->
+            assertThat(show(cloud, "SHOW SENDERS WHERE Name = 'idle'", "Cause").get(0))
+                .doesNotContain("not heard yet"));
     run(cloud, "DROP SENDER doomed");
     assertThat(states()).containsExactly("idle ONLINE");
   }

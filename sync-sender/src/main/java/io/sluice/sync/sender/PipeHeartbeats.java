@@ -181,11 +181,10 @@ final class PipeHeartbeats {
         return new PipeCondition(
             State.STOPPED, "", complete ? conditions.backlog(feeds) : Optional.empty());
       }
-      boolean heldBack =
-          sender.resting() || shipped.stream().anyMatch(region -> region.quarantined(number) > 0);
+      boolean quarantined = shipped.stream().anyMatch(region -> region.quarantined(number) > 0);
+      Health paused = sender.resting() ? sender.health(number) : Health.NORMAL;
       PipeCondition condition =
-          conditions.running(
-              feeds, sender.health(number), heldBack, spec.terms().heartbeatInterval());
+          conditions.running(feeds, paused, quarantined, spec.terms().heartbeatInterval());
       return complete
           ? condition
           : new PipeCondition(condition.state(), condition.cause(), Optional.empty());

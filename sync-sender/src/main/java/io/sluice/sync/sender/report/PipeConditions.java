@@ -18,17 +18,23 @@ public record PipeConditions(long monotonicMs, long epochMs) {
   /**
    * Returns the condition of a running pipe.
    *
-   * @param health of the whole pipe
-   * @param heldBack whether the pipe is paused or has quarantined series
+   * @param paused why all feeds of the pipe are paused, or {@link Health#NORMAL}
+   * @param quarantined whether the pipe has quarantined series
    */
   public PipeCondition running(
-      List<FeedReport> feeds, Health health, boolean heldBack, HeartbeatInterval interval) {
+      List<FeedReport> feeds, Health paused, boolean quarantined, HeartbeatInterval interval) {
     Optional<PipeCondition.Unsent> backlog = backlog(feeds);
+    Health health = paused;
     for (FeedReport feed : feeds) {
       if (isRefused(feed)) {
         return new PipeCondition(State.REFUSED, feed.lastTrouble().text(), backlog);
       }
+      // A feed that is still reconnecting after a restart of the receiver may have nothing to send.
+      if (feed.connected() || feed.backlog().files() > 0 || feed.backlog().unsealedRows() > 0) {
+        health = health.worse(feed.health());
+      }
     }
+    boolean heldBack = quarantined || !paused.equals(Health.NORMAL);
     long seconds = backlog.map(PipeCondition.Unsent::seconds).orElse(0);
     boolean late = seconds * 1_000 > interval.timeoutMs();
     boolean behind = late || heldBack || health.level() == Health.Level.ERROR;

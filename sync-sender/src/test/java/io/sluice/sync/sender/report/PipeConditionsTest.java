@@ -7,6 +7,7 @@ import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.common.sync.PipeCondition;
 import io.sluice.common.sync.PipeCondition.State;
 import io.sluice.sync.sender.core.Health;
+import io.sluice.sync.sender.core.Trouble;
 import io.sluice.sync.sender.port.Backlog;
 import java.util.List;
 import java.util.Map;
@@ -17,14 +18,20 @@ class PipeConditionsTest {
   private static final long NOW_MS = 10_000_000;
 
   private static FeedReport feed(boolean connected, long fileAgeMs, long caughtUpAtMs) {
-    var backlog = new Backlog(1, 500, NOW_MS - fileAgeMs, 3);
+    return feed(connected, new Backlog(1, 500, NOW_MS - fileAgeMs, 3), caughtUpAtMs, null);
+  }
+
+  private static FeedReport feed(
+      boolean connected, Backlog backlog, long caughtUpAtMs, Trouble trouble) {
+    Health health =
+        trouble == null ? Health.NORMAL : new Health(Health.Level.ERROR, trouble.text());
     var receiver = new HostPort("127.0.0.1", 1);
     return new FeedReport(
         "p",
         1,
         new UUID(0, 0),
         "root.a",
-        Health.NORMAL,
+        health,
         receiver,
         connected,
         0,
@@ -36,7 +43,7 @@ class PipeConditionsTest {
         0,
         false,
         Map.of(),
-        null,
+        trouble,
         0);
   }
 
@@ -51,6 +58,15 @@ class PipeConditionsTest {
     PipeCondition behind = of(feed(true, 90_000, 0), feed(true, 110_000, 0));
     assertThat(behind.state()).isEqualTo(State.BEHIND);
     assertThat(behind.backlog()).contains(new PipeCondition.Unsent(1_000, 6, 110));
+  }
+
+  @Test
+  void aFeedThatCannotConnectIsBehindOnlyIfItHasSomethingToSend() {
+    Trouble down = new Trouble(Trouble.Cause.UNREACHABLE, "down");
+    PipeCondition idle = of(feed(false, Backlog.NONE, 0, down));
+    assertThat(idle.state()).isEqualTo(State.CURRENT);
+    assertThat(idle.cause()).isEmpty();
+    assertThat(of(feed(false, new Backlog(0, 0, 0, 1), 0, down)).state()).isEqualTo(State.BEHIND);
   }
 
   @Test
