@@ -60,13 +60,16 @@ final class SendersBench implements Callable<Integer> {
     round(node);
     long revisionBefore = metadataRevision(node);
     List<Double> querySeconds = new ArrayList<>();
+    double queryCpuSeconds = 0;
     long startNs = System.nanoTime();
     for (int round = 0; round < rounds; round++) {
       round(node);
       for (int query = 0; query < QUERIES_PER_ROUND; query++) {
+        double cpuFrom = node.cpuSeconds();
         long fromNs = System.nanoTime();
         long online = client.rows("SHOW SENDERS WHERE State = 'ONLINE'");
         querySeconds.add((System.nanoTime() - fromNs) / 1e9);
+        queryCpuSeconds += node.cpuSeconds() - cpuFrom;
         if (online != senders) {
           System.err.println(
               "bench: no figures: " + online + " of " + senders + " senders are online");
@@ -79,10 +82,12 @@ final class SendersBench implements Callable<Integer> {
     System.out.printf(
         Locale.ROOT,
         "{%n  \"senders\": %d,%n  \"show_senders_median_s\": %.3f,%n"
-            + "  \"show_senders_max_s\": %.3f,%n  \"metadata_entries_per_minute\": %.1f%n}%n",
+            + "  \"show_senders_max_s\": %.3f,%n  \"show_senders_node_cpu_s\": %.3f,%n"
+            + "  \"metadata_entries_per_minute\": %.1f%n}%n",
         senders,
         querySeconds.get(querySeconds.size() / 2),
         querySeconds.get(querySeconds.size() - 1),
+        queryCpuSeconds / querySeconds.size(),
         (metadataRevision(node) - revisionBefore) / minutes);
     return 0;
   }
