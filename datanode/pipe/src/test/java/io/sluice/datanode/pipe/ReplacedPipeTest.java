@@ -224,6 +224,8 @@ class ReplacedPipeTest extends ConnectedClusters {
     awaitAtCloud("s 5");
     edge.setTtl("root.plant", Duration.ofDays(7).toMillis());
     operate(PipeOperation.DROP, 1);
+    edge.confirmPipes();
+    await().atMost(PATIENCE).until(() -> edge.regions().get(0).figures().files() == 0);
     operate(PipeOperation.CREATE, 2);
     await().atMost(PATIENCE).until(() -> edge.regions().get(0).image().knowsPipe(2));
     edge.flush();
