@@ -48,6 +48,11 @@ public record SeriesProperties(
     return new SeriesProperties(now, tags, attributes, deadband);
   }
 
+  /** Returns what a pipe may send. */
+  public SeriesProperties withoutDeadband() {
+    return deadband.isEmpty() ? this : new SeriesProperties(alias, tags, attributes, Map.of());
+  }
+
   public SeriesProperties with(Map<String, String> nowTags, Map<String, String> nowAttributes) {
     return new SeriesProperties(alias, nowTags, nowAttributes, deadband);
   }

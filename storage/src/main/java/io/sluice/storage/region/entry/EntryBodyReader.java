@@ -2,6 +2,7 @@ package io.sluice.storage.region.entry;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.AppliedPosition;
+import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SyncBytes;
@@ -39,6 +40,8 @@ final class EntryBodyReader {
   static final int CREATE_DESCRIBED_SERIES = 30;
   static final int ALTER_SERIES = 31;
   static final int SET_BASELINE = 40;
+  static final int START_PROPERTY_JOURNAL = 34;
+  static final int LOAD_PROPERTIES = 35;
 
   private EntryBodyReader() {}
 
@@ -59,6 +62,14 @@ final class EntryBodyReader {
         String device = EntryFields.readText(in);
         SeriesKey altered = new SeriesKey(device, EntryFields.readText(in));
         return new LogEntry.AlterSeries(altered, PropertyFields.readChange(in));
+      case START_PROPERTY_JOURNAL:
+        return new LogEntry.StartPropertyJournal();
+      case LOAD_PROPERTIES:
+        return new LogEntry.LoadProperties(
+            SyncBytes.readSource(sync),
+            PropertyPosition.read(sync),
+            PropertyPosition.read(sync),
+            PropertyUpdateFields.read(in));
       case DELETE_SERIES:
         return new LogEntry.DeleteSeries(EntryFields.readPatterns(in));
       case DELETE_DATA:

@@ -2,11 +2,13 @@ package io.sluice.storage.region.entry;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.AppliedPosition;
+import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.time.TimeRange;
+import io.sluice.storage.point.PropertyUpdate;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
@@ -83,6 +85,17 @@ public sealed interface LogEntry {
    * @param series its measurement or its alias
    */
   record AlterSeries(SeriesKey series, PropertyChange change) implements LogEntry {}
+
+  /** Starts to record changes of properties for pipes. Without effect the second time. */
+  record StartPropertyJournal() implements LogEntry {}
+
+  /**
+   * Applies a source's tags, attributes and aliases, by compare-and-set on its property position.
+   * Creates the missing series that have any.
+   */
+  record LoadProperties(
+      Source source, PropertyPosition expect, PropertyPosition set, List<PropertyUpdate> updates)
+      implements LogEntry {}
 
   /** Removes the matching series from the schema and hides all their points. */
   record DeleteSeries(List<PathPattern> patterns) implements LogEntry {}

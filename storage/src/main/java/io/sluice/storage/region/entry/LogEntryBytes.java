@@ -200,6 +200,10 @@ public final class LogEntryBytes {
           : EntryBodyReader.CREATE_SERIES;
     } else if (entry instanceof AlterSeries) {
       return EntryBodyReader.ALTER_SERIES;
+    } else if (entry instanceof LogEntry.StartPropertyJournal) {
+      return EntryBodyReader.START_PROPERTY_JOURNAL;
+    } else if (entry instanceof LogEntry.LoadProperties) {
+      return EntryBodyReader.LOAD_PROPERTIES;
     } else if (entry instanceof DeleteSeries) {
       return EntryBodyReader.DELETE_SERIES;
     } else if (entry instanceof DeleteData) {
@@ -259,6 +263,11 @@ public final class LogEntryBytes {
       EntryFields.writeText(out, alter.series().device());
       EntryFields.writeText(out, alter.series().measurement());
       PropertyFields.write(out, alter.change());
+    } else if (entry instanceof LogEntry.LoadProperties load) {
+      SyncBytes.write(out, load.source());
+      load.expect().write(out);
+      load.set().write(out);
+      PropertyUpdateFields.write(out, load.updates());
     } else if (entry instanceof DeleteSeries delete) {
       EntryFields.writePatterns(out, delete.patterns());
     } else if (entry instanceof DeleteData delete) {

@@ -1,10 +1,30 @@
 package io.sluice.storage.region.entry;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** What ALTER TIMESERIES does to the alias, tags and attributes of a series. */
 public sealed interface PropertyChange {
+  /** Returns the keys of the tags and attributes that this change gives a value. */
+  default Set<String> keysSet() {
+    Set<String> keys = new HashSet<>();
+    if (this instanceof Rename rename) {
+      keys.add(rename.to());
+    } else if (this instanceof SetValues set) {
+      keys.addAll(set.values().keySet());
+    } else if (this instanceof AddTags add) {
+      keys.addAll(add.tags().keySet());
+    } else if (this instanceof AddAttributes add) {
+      keys.addAll(add.attributes().keySet());
+    } else if (this instanceof Upsert upsert) {
+      keys.addAll(upsert.tags().keySet());
+      keys.addAll(upsert.attributes().keySet());
+    }
+    return keys;
+  }
+
   /** Of a tag or an attribute. Refused when the new name is taken. */
   record Rename(String from, String to) implements PropertyChange {}
 

@@ -1,8 +1,10 @@
 package io.sluice.storage.region.image;
 
 import io.sluice.common.sync.AppliedPosition;
+import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
+import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesProperties;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.Baseline;
@@ -27,6 +29,20 @@ public sealed interface Change {
   /** Sets alias, tags and attributes of a series. */
   record PropertiesSet(String device, String measurement, SeriesProperties properties)
       implements Change {}
+
+  /** A change that occurs only in regions whose properties a pipe sends or brings. */
+  sealed interface OfReplicatedProperties extends Change {}
+
+  record PropertyJournalStarted() implements OfReplicatedProperties {}
+
+  record PropertiesRevised(PropertyJournal.Revision revision) implements OfReplicatedProperties {}
+
+  /** Sets where the properties of a series come from; {@link PropertiesSet} has the result. */
+  record PropertySourcesSet(SeriesKey series, PropertySources sources)
+      implements OfReplicatedProperties {}
+
+  record PropertyPositionSet(Source source, PropertyPosition position)
+      implements OfReplicatedProperties {}
 
   /** Hides points of these series. */
   record PointsHidden(String device, List<String> measurements, Hidden hidden) implements Change {}

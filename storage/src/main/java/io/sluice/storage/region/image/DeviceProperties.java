@@ -1,9 +1,8 @@
 package io.sluice.storage.region.image;
 
+import io.sluice.common.collect.PersistentMap;
 import io.sluice.storage.point.SeriesProperties;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.Map;
 
 /**
  * Aliases, tags and attributes of a device's series. Immutable; devices without any share {@link
@@ -14,44 +13,37 @@ import java.util.Map;
  * @param heapBytes the estimated heap of both
  */
 public record DeviceProperties(
-    Map<String, SeriesProperties> series, Map<String, String> aliases, long heapBytes) {
-  public static final DeviceProperties NONE = new DeviceProperties(Map.of(), Map.of(), 0);
+    PersistentMap<String, SeriesProperties> series,
+    PersistentMap<String, String> aliases,
+    long heapBytes) {
+  public static final DeviceProperties NONE =
+      new DeviceProperties(PersistentMap.empty(), PersistentMap.empty(), 0);
 
   SeriesProperties of(String measurement) {
     return series.getOrDefault(measurement, SeriesProperties.NONE);
   }
 
   DeviceProperties with(String measurement, SeriesProperties properties) {
-    Map<String, SeriesProperties> all = new HashMap<>(series);
-    if (properties.isEmpty()) {
-      all.remove(measurement);
-    } else {
-      all.put(measurement, properties);
+    SeriesProperties old = of(measurement);
+    PersistentMap<String, SeriesProperties> all =
+        properties.isEmpty() ? series.without(measurement) : series.with(measurement, properties);
+    if (all.isEmpty()) {
+      return NONE;
     }
-    long grownBytes = HeapSizes.ofProperties(properties) - HeapSizes.ofProperties(of(measurement));
-    return of(all, heapBytes + grownBytes);
+    PersistentMap<String, String> names =
+        old.alias() == null ? aliases : aliases.without(old.alias());
+    if (properties.alias() != null) {
+      names = names.with(properties.alias(), measurement);
+    }
+    long grownBytes = HeapSizes.ofProperties(properties) - HeapSizes.ofProperties(old);
+    return new DeviceProperties(all, names, heapBytes + grownBytes);
   }
 
   DeviceProperties without(Collection<String> measurements) {
-    if (series.isEmpty()) {
-      return this;
+    DeviceProperties rest = this;
+    for (String measurement : measurements) {
+      rest = rest.with(measurement, SeriesProperties.NONE);
     }
-    Map<String, SeriesProperties> rest = new HashMap<>(series);
-    rest.keySet().removeAll(measurements);
-    return of(rest, rest.values().stream().mapToLong(HeapSizes::ofProperties).sum());
-  }
-
-  private static DeviceProperties of(Map<String, SeriesProperties> series, long heapBytes) {
-    if (series.isEmpty()) {
-      return NONE;
-    }
-    Map<String, String> aliases = new HashMap<>();
-    series.forEach(
-        (measurement, properties) -> {
-          if (properties.alias() != null) {
-            aliases.put(properties.alias(), measurement);
-          }
-        });
-    return new DeviceProperties(series, aliases, heapBytes);
+    return rest;
   }
 }

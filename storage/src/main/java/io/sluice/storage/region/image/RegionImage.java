@@ -33,6 +33,8 @@ import java.util.function.Consumer;
  * @param schema by device
  * @param schemaBytes the estimated heap of {@code schema} and {@code tags}
  * @param tags the schema's series by their tags
+ * @param propertyJournal the order in which properties changed, for pipes that send them
+ * @param receivedProperties the properties that pipes have brought
  * @param hidden deletions by series
  * @param appliedPositions last applied changeset by source
  * @param quarantine series that pipes have quarantined, and rows that they send again
@@ -53,6 +55,8 @@ public record RegionImage(
     PersistentMap<String, DeviceSchema> schema,
     long schemaBytes,
     TagIndex tags,
+    PropertyJournal propertyJournal,
+    ReceivedProperties receivedProperties,
     Tombstones hidden,
     Map<Source, AppliedPosition> appliedPositions,
     Map<Source, SourceCheckpoint> checkpoints,
@@ -83,6 +87,8 @@ public record RegionImage(
           PersistentMap.empty(),
           0,
           TagIndex.EMPTY,
+          PropertyJournal.NOT_STARTED,
+          ReceivedProperties.NONE,
           Tombstones.NONE,
           Map.of(),
           Map.of(),
@@ -119,10 +125,20 @@ public record RegionImage(
       return withDevice(extended(added));
     } else if (change instanceof Change.SeriesRemoved removed) {
       DeviceSchema rest = schema.get(removed.device()).without(removed.measurements());
-      return withTagsOf(rest).withDevice(rest);
+      ReceivedProperties received =
+          receivedProperties.without(removed.device(), removed.measurements());
+      return withTagsOf(rest, removed.measurements()).withDevice(rest).withReceived(received);
     } else if (change instanceof Change.PropertiesSet set) {
       DeviceSchema device = schema.get(set.device()).with(set.measurement(), set.properties());
-      return withTagsOf(device).withDevice(device);
+      return withTagsOf(device, List.of(set.measurement())).withDevice(device);
+    } else if (change instanceof Change.PropertyJournalStarted) {
+      return with(copy -> copy.propertyJournal = propertyJournal.start());
+    } else if (change instanceof Change.PropertiesRevised revised) {
+      return with(copy -> copy.propertyJournal = propertyJournal.with(revised.revision()));
+    } else if (change instanceof Change.PropertySourcesSet set) {
+      return withReceived(receivedProperties.with(set.series(), set.sources()));
+    } else if (change instanceof Change.PropertyPositionSet set) {
+      return withReceived(receivedProperties.with(set.source(), set.position()));
     } else if (change instanceof Change.PointsHidden points) {
       return withHidden(hidden.with(List.of(points)));
     } else if (change instanceof Change.DeviceWritten written) {
@@ -165,7 +181,10 @@ public record RegionImage(
 
   /** Returns the estimated heap of the schema, including the deletions of its series. */
   public long schemaHeapBytes() {
-    return schemaBytes + hidden.heapBytes();
+    return schemaBytes
+        + hidden.heapBytes()
+        + propertyJournal.heapBytes()
+        + receivedProperties.heapBytes();
   }
 
   /** Returns whether the region holds state that must be removed when the pipe is dropped. */
@@ -281,11 +300,15 @@ public record RegionImage(
         });
   }
 
-  /** Updates the tag index for a changed device. */
-  private RegionImage withTagsOf(DeviceSchema now) {
+  /** Updates the tag index for the changed series of a device. */
+  private RegionImage withTagsOf(DeviceSchema now, List<String> measurements) {
     DeviceProperties before = schema.get(now.device()).properties();
-    TagIndex all = tags.replaced(now.device(), before, now.properties());
+    TagIndex all = tags.replaced(now.device(), measurements, before, now.properties());
     return all == tags ? this : with(copy -> copy.tags = all);
+  }
+
+  private RegionImage withReceived(ReceivedProperties now) {
+    return with(copy -> copy.receivedProperties = now);
   }
 
   private RegionImage withHidden(Tombstones now) {
@@ -358,6 +381,8 @@ public record RegionImage(
     private PersistentMap<String, DeviceSchema> schema;
     private long schemaBytes;
     private TagIndex tags;
+    private PropertyJournal propertyJournal;
+    private ReceivedProperties receivedProperties;
     private Tombstones hidden;
     private Map<Source, AppliedPosition> appliedPositions;
     private Map<Source, SourceCheckpoint> checkpoints;
@@ -377,6 +402,8 @@ public record RegionImage(
       schema = image.schema;
       schemaBytes = image.schemaBytes;
       tags = image.tags;
+      propertyJournal = image.propertyJournal;
+      receivedProperties = image.receivedProperties;
       hidden = image.hidden;
       appliedPositions = image.appliedPositions;
       checkpoints = image.checkpoints;
@@ -398,6 +425,8 @@ public record RegionImage(
           schema,
           schemaBytes,
           tags,
+          propertyJournal,
+          receivedProperties,
           hidden,
           appliedPositions,
           checkpoints,

@@ -37,6 +37,13 @@ public final class SchemaGrowth {
       load.series().forEach(growth::addSeries);
     } else if (entry instanceof LogEntry.AlterSeries alter) {
       PropertyRules.alter(image, image.index() + 1, alter).changes().forEach(growth::addProperties);
+    } else if (entry instanceof LogEntry.LoadProperties load) {
+      RegionImage after =
+          image.replay(ReplicatedPropertyRules.decide(image, image.index() + 1, load).changes());
+      load.updates().stream()
+          .filter(update -> !update.layers().isEmpty())
+          .forEach(update -> growth.addSeries(update.series()));
+      growth.heapBytes = after.schemaHeapBytes() - image.schemaHeapBytes();
     }
     return growth;
   }

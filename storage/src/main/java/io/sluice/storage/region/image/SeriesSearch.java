@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -83,12 +84,13 @@ final class SeriesSearch {
   /** Measurements whose aliases the patterns name. */
   private static Set<String> named(
       DeviceSchema device, List<String> path, List<PathPattern> patterns) {
-    if (device.properties().aliases().isEmpty()) {
+    Map<String, String> aliases = device.properties().aliases();
+    if (aliases.isEmpty()) {
       return Set.of();
     }
     Set<String> named = new HashSet<>();
     for (PathPattern pattern : patterns) {
-      String measurement = device.properties().aliases().get(pattern.lastNode());
+      String measurement = aliases.get(pattern.lastNode());
       path.set(path.size() - 1, pattern.lastNode());
       if (measurement != null && pattern.matches(path)) {
         named.add(measurement);

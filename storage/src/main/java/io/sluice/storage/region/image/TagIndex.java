@@ -4,10 +4,8 @@ import io.sluice.common.collect.PersistentMap;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.TagFilter;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** An index of a region's series by their tags. Immutable; derived from the schema. */
 public final class TagIndex {
@@ -54,12 +52,11 @@ public final class TagIndex {
   }
 
   /**
-   * Updates the index after a device's properties have changed; either is {@link
+   * Updates the index after the properties of these series have changed; either is {@link
    * DeviceProperties#NONE} for none.
    */
-  TagIndex replaced(String device, DeviceProperties before, DeviceProperties now) {
-    Set<String> measurements = new HashSet<>(before.series().keySet());
-    measurements.addAll(now.series().keySet());
+  TagIndex replaced(
+      String device, List<String> measurements, DeviceProperties before, DeviceProperties now) {
     PersistentMap<Tagged, SeriesKey> all = series;
     for (String measurement : measurements) {
       Map<String, String> old = before.of(measurement).tags();

@@ -35,6 +35,8 @@ final class ManifestBase {
                   .sorted()
                   .forEach(origin -> changes.add(new Change.DeviceWritten(name, origin)));
             });
+    changes.addAll(image.propertyJournal().asChanges());
+    changes.addAll(image.receivedProperties().asChanges());
     changes.addAll(image.hidden().asChanges());
     for (var entry : image.appliedPositions().entrySet()) {
       AppliedPosition record = entry.getValue();

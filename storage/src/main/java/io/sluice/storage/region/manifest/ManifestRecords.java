@@ -86,6 +86,8 @@ final class ManifestRecords {
       EntryFields.writeText(out, set.device());
       EntryFields.writeText(out, set.measurement());
       PropertyFields.write(out, set.properties());
+    } else if (change instanceof Change.OfReplicatedProperties properties) {
+      PropertyRecords.write(out, properties);
     } else if (change instanceof Change.PointsHidden hidden) {
       writeHidden(out, hidden);
     } else if (change instanceof Change.DeviceWritten written) {
@@ -175,6 +177,11 @@ final class ManifestRecords {
         String describedDevice = EntryFields.readText(in);
         String described = EntryFields.readText(in);
         return new Change.PropertiesSet(describedDevice, described, PropertyFields.read(in));
+      case PropertyRecords.JOURNAL_STARTED:
+      case PropertyRecords.REVISED:
+      case PropertyRecords.SOURCES_SET:
+      case PropertyRecords.POSITION_SET:
+        return PropertyRecords.read(kind, in, sync);
       case POINTS_HIDDEN:
         String hiddenDevice = EntryFields.readText(in);
         List<String> measurements = readTexts(in);

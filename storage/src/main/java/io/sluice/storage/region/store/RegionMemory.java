@@ -146,6 +146,7 @@ final class RegionMemory {
     open.countRows(rows);
     budget.take(open.bytes() - bytesBefore);
     if (!created.isEmpty()) {
+      created.addAll(image.propertyJournal().revisionsFor(created, index));
       synchronized (lock) {
         replay(created);
       }

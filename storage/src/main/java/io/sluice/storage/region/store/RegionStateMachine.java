@@ -10,6 +10,7 @@ import io.sluice.storage.region.image.Change;
 import io.sluice.storage.region.image.DeviceSchema;
 import io.sluice.storage.region.image.EntryRules;
 import io.sluice.storage.region.image.RegionImage;
+import io.sluice.storage.region.image.ReplicatedPropertyRules;
 import io.sluice.storage.region.image.SchemaDraft;
 import io.sluice.storage.region.image.WritePart;
 import io.sluice.storage.region.memtable.MalformedTabletException;
@@ -115,7 +116,7 @@ final class RegionStateMachine {
   }
 
   private ApplyResult decide(long term, long index, LogEntry entry) throws IOException {
-    EntryRules.Decision decision = EntryRules.decide(memory.applied(), index, entry);
+    EntryRules.Decision decision = ReplicatedPropertyRules.decide(memory.applied(), index, entry);
     List<Change> decided = new ArrayList<>(decision.changes());
     List<String> stagedNames = List.of();
     if (entry instanceof LogEntry.LoadFile load && decision.changesData()) {
