@@ -955,6 +955,8 @@ struct RegionSyncStateResp {
   1: required Status status
   2: optional binary record      // encoded; absent: none
   3: optional binary ledger      // encoded; absent: none
+  4: optional binary propertyPosition  // encoded; absent: none
+  5: optional string propertyWarning   // set together with propertyPosition
 }
 
 /** One row of SHOW PIPES on the receiver's side, from one ledger. */

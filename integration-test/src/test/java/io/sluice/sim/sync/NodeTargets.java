@@ -1,6 +1,7 @@
 package io.sluice.sim.sync;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.sync.Source;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.pipe.incoming.DeletionPart;
 import io.sluice.datanode.pipe.incoming.RoutedTarget;
@@ -19,6 +20,7 @@ import io.sluice.sync.receiver.port.CorruptFiles;
 import io.sluice.sync.receiver.port.DeviceSeries;
 import io.sluice.sync.receiver.port.TargetCluster;
 import io.sluice.sync.receiver.port.TargetDigests;
+import io.sluice.sync.receiver.port.TargetProperties;
 import io.sluice.sync.receiver.port.TargetRegion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -159,6 +161,11 @@ final class NodeTargets implements TargetCluster, ChangesetSplitter {
   @Override
   public TargetDigests digests(UUID sender) {
     throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public TargetProperties properties(Source source, String database) {
+    throw new UnsupportedOperationException("these senders send no properties");
   }
 
   @Override

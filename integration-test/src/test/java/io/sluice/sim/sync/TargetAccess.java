@@ -2,6 +2,7 @@ package io.sluice.sim.sync;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.PropertyState;
 import io.sluice.common.sync.Source;
 import io.sluice.datanode.request.RegionRequest;
 import io.sluice.datanode.request.SyncStateRequest;
@@ -44,7 +45,7 @@ final class TargetAccess implements RegionAccess {
     ReceivingRegion region = cluster.reach(id);
     return (T)
         new SyncStateRequest.SyncState(
-            region.record(source), region.image().checkpoints().get(source));
+            region.record(source), region.image().checkpoints().get(source), PropertyState.NONE);
   }
 
   /** Blocks the caller during a call to the leader, while the rest of the simulation continues. */

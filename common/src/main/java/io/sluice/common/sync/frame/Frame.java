@@ -6,6 +6,7 @@ import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.common.sync.PipeCondition;
+import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.Source;
@@ -17,6 +18,7 @@ import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.sync.repair.RowsPart;
 import io.sluice.common.time.TimeRange;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;
 
@@ -51,6 +53,32 @@ public sealed interface Frame {
       implements FromSender {
     public static final int PRECISION_MS = 1;
   }
+
+  /** A frame that replicates tags, attributes and aliases. Since version 4. */
+  sealed interface OfProperties extends Frame {}
+
+  /** Follows WELCOME if the pipe sends properties. */
+  record PropertiesOffered() implements FromSender, OfProperties {}
+
+  /**
+   * Asks for the next batch of properties.
+   *
+   * @param positions the distinct positions of the receiving regions
+   */
+  record PropertyPositions(List<PropertyPosition> positions) implements FromReceiver, OfProperties {
+    public PropertyPositions {
+      positions = List.copyOf(positions);
+    }
+  }
+
+  /** A batch of properties, which brings the receiving regions to {@code position}. */
+  record Properties(PropertyPosition position, ByteBuffer content)
+      implements FromSender, OfProperties {
+    public static final int CONTENT_BYTES_MAX = 512 << 10;
+  }
+
+  /** Why properties are skipped or cannot be stored. An empty text ends the warning. */
+  record PropertyWarning(String text) implements FromReceiver, OfProperties {}
 
   /** What a changeset is. */
   enum Content {

@@ -99,13 +99,15 @@ final class FrameBody {
       return SHARED;
     } else if (frame instanceof Frame.Conflict) {
       return CONFLICT;
+    } else if (frame instanceof Frame.OfProperties properties) {
+      return PropertyBody.type(properties);
     }
     int type = DigestBody.type(frame);
     return type == 0 ? RepairBody.type(frame) : type;
   }
 
   static int bytesMax(int type) {
-    return type == HELLO || type == WELCOME || type == CONFLICT
+    return type == HELLO || type == WELCOME || type == CONFLICT || type == PropertyBody.PROPERTIES
         ? FrameLimits.BODY_BYTES_MAX
         : FrameLimits.OTHER_BODY_BYTES_MAX;
   }
@@ -149,6 +151,8 @@ final class FrameBody {
       out.write(identify.nonce().toArray());
     } else if (frame instanceof Frame.Proof proof) {
       out.write(proof.proof().toArray());
+    } else if (frame instanceof Frame.OfProperties properties) {
+      PropertyBody.write(properties, out);
     } else if (frame instanceof Frame.FromReceiver answer) {
       writeAnswer(answer, out);
     }
@@ -284,6 +288,11 @@ final class FrameBody {
         yield new Frame.Shared(device, SyncBytes.readUuid(in));
       }
       case CONFLICT -> ConflictBody.read(in);
+      case PropertyBody.PROPERTIES_OFFERED,
+          PropertyBody.PROPERTY_POSITIONS,
+          PropertyBody.PROPERTIES,
+          PropertyBody.PROPERTY_WARNING ->
+          PropertyBody.read(type, in);
       default -> RepairBody.isFor(type) ? RepairBody.read(type, in) : DigestBody.read(type, in);
     };
   }

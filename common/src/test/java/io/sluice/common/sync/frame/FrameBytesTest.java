@@ -13,6 +13,7 @@ import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.common.sync.PipeCondition;
+import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.Source;
@@ -106,6 +107,11 @@ class FrameBytesTest {
         "heartbeat",
         new Frame.Heartbeat(new PipeCondition(PipeCondition.State.BEHIND, "x", backlog)));
     frames.put("heartbeat_ack", new Frame.HeartbeatAck(List.of(new HostPort("a", 6667))));
+    var position = new PropertyPosition(3, 7, 99, -5);
+    frames.put("properties_offered", new Frame.PropertiesOffered());
+    frames.put("property_positions", new Frame.PropertyPositions(List.of(position)));
+    frames.put("properties", new Frame.Properties(position, ByteBuffer.wrap(new byte[] {1, 2, 3})));
+    frames.put("property_warning", new Frame.PropertyWarning("skipped"));
     return frames;
   }
 

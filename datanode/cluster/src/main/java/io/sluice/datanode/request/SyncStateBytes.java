@@ -1,6 +1,7 @@
 package io.sluice.datanode.request;
 
 import io.sluice.common.sync.AppliedPosition;
+import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.sync.SyncBytes;
 import java.io.ByteArrayInputStream;
@@ -29,6 +30,14 @@ final class SyncStateBytes {
 
   static byte[] of(SourceCheckpoint checkpoint) {
     return written(out -> SyncBytes.write(out, checkpoint));
+  }
+
+  static byte[] of(PropertyPosition position) {
+    return written(position::write);
+  }
+
+  static PropertyPosition propertyPosition(byte[] bytes) {
+    return read("a property position", bytes, PropertyPosition::read);
   }
 
   static AppliedPosition record(byte[] bytes) {

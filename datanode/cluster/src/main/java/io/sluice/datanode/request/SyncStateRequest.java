@@ -4,6 +4,7 @@ import io.sluice.common.rpc.DataNodeService;
 import io.sluice.common.rpc.RegionSyncStateReq;
 import io.sluice.common.rpc.RegionSyncStateResp;
 import io.sluice.common.sync.AppliedPosition;
+import io.sluice.common.sync.PropertyState;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
 import java.util.UUID;
@@ -11,14 +12,16 @@ import org.apache.thrift.TException;
 
 /** Asks for the region's state of a source. */
 public record SyncStateRequest(Source source) implements RegionRequest<SyncStateRequest.SyncState> {
-  /** Either part is null when the region has none of this source. */
-  public record SyncState(AppliedPosition applied, SourceCheckpoint checkpoint) {}
+  /** Position and checkpoint are null when the region has none of this source. */
+  public record SyncState(
+      AppliedPosition applied, SourceCheckpoint checkpoint, PropertyState properties) {}
 
   @Override
   public SyncState answer(LedRegion leader) {
     return new SyncState(
         leader.region().image().appliedPositions().get(source),
-        leader.region().image().checkpoints().get(source));
+        leader.region().image().checkpoints().get(source),
+        leader.region().image().receivedProperties().state(source));
   }
 
   @Override
@@ -32,7 +35,12 @@ public record SyncStateRequest(Source source) implements RegionRequest<SyncState
         () ->
             new SyncState(
                 answer.isSetRecord() ? SyncStateBytes.record(answer.getRecord()) : null,
-                answer.isSetLedger() ? SyncStateBytes.checkpoint(answer.getLedger()) : null));
+                answer.isSetLedger() ? SyncStateBytes.checkpoint(answer.getLedger()) : null,
+                answer.isSetPropertyPosition()
+                    ? new PropertyState(
+                        SyncStateBytes.propertyPosition(answer.getPropertyPosition()),
+                        answer.getPropertyWarning())
+                    : PropertyState.NONE));
   }
 
   public static SyncStateRequest of(RegionSyncStateReq req) {
@@ -47,6 +55,10 @@ public record SyncStateRequest(Source source) implements RegionRequest<SyncState
     }
     if (state.checkpoint() != null) {
       answer.setLedger(SyncStateBytes.of(state.checkpoint()));
+    }
+    if (!state.properties().equals(PropertyState.NONE)) {
+      answer.setPropertyPosition(SyncStateBytes.of(state.properties().position()));
+      answer.setPropertyWarning(state.properties().warning());
     }
     return answer;
   }

@@ -196,6 +196,7 @@ public final class LocalRegionCall implements RegionCall {
         || entry instanceof LogEntry.InsertRows
         || entry instanceof LogEntry.CreateSeries
         || entry instanceof LogEntry.AlterSeries
+        || entry instanceof LogEntry.LoadProperties
         || entry instanceof LogEntry.LoadFile;
   }
 }

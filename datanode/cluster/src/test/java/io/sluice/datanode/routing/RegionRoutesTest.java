@@ -12,6 +12,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.EpochHistory;
+import io.sluice.common.sync.PropertyState;
 import io.sluice.common.sync.SharedDevice;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
@@ -350,7 +351,7 @@ class RegionRoutesTest {
   void syncStateComesWithRecordAndCheckpoint() throws Exception {
     Source source = new Source(UUID.randomUUID(), UUID.randomUUID());
     assertThat(toRemote().ask(new SyncStateRequest(source)))
-        .isEqualTo(new SyncStateRequest.SyncState(null, null));
+        .isEqualTo(new SyncStateRequest.SyncState(null, null, PropertyState.NONE));
     AppliedPosition record = new AppliedPosition(1, 2, 3);
     SourceCheckpoint checkpoint =
         new SourceCheckpoint(
@@ -366,7 +367,7 @@ class RegionRoutesTest {
     remote.change(
         new Change.AppliedPositionSet(source, record), new Change.CheckpointSet(checkpoint));
     assertThat(toRemote().ask(new SyncStateRequest(source)))
-        .isEqualTo(new SyncStateRequest.SyncState(record, checkpoint));
+        .isEqualTo(new SyncStateRequest.SyncState(record, checkpoint, PropertyState.NONE));
   }
 
   @Test

@@ -144,6 +144,8 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
         bytes += 16L * hello.epochs().spans().size();
       } else if (asks(frame)) {
         bytes = DigestHandler.QUESTION_BYTES;
+      } else if (frame instanceof Frame.Properties properties) {
+        bytes += properties.content().remaining();
       }
       feeds |= frame instanceof Frame.Hello || frame instanceof Frame.Notice;
       shaken |= feeds || asks(frame);

@@ -11,6 +11,7 @@ import io.sluice.sync.receiver.core.SessionEffect;
 import io.sluice.sync.receiver.core.SessionEvent;
 import io.sluice.sync.receiver.core.SessionPositions;
 import io.sluice.sync.receiver.port.DatabaseImpossibleException;
+import io.sluice.sync.receiver.port.SenderUsers;
 import io.sluice.sync.receiver.port.TargetUnavailableException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -50,8 +51,16 @@ public final class ReceiverSession {
   /** Null until a handshake has succeeded. */
   private Feeding feeding;
 
+  /** Null until the sender has offered properties. */
+  private PropertyHandler properties;
+
   /** What a session has that feeds from a source. */
-  private record Feeding(Source source, SessionCheckpoint checkpoint, ChangesetParts parts) {}
+  private record Feeding(
+      Source source,
+      String database,
+      SessionPositions positions,
+      SessionCheckpoint checkpoint,
+      ChangesetParts parts) {}
 
   /**
    * @param subject of the sender's certificate; empty for none
@@ -92,6 +101,8 @@ public final class ReceiverSession {
       say(digests.answer(frame));
     } else if (RepairHandler.isFor(frame)) {
       say(repairs.answer(frame));
+    } else if (frame instanceof Frame.OfProperties ofProperties && core.open()) {
+      properties().receive(ofProperties);
     } else {
       happened(new SessionEvent.Received(frame));
     }
@@ -107,6 +118,21 @@ public final class ReceiverSession {
       say(missing);
     }
     return missing != null;
+  }
+
+  private PropertyHandler properties() {
+    if (properties == null) {
+      properties =
+          new PropertyHandler(
+              host.cluster().properties(feeding.source(), feeding.database()),
+              series ->
+                  Optional.ofNullable(identity.lacking(series.stream(), SenderUsers.Act.WRITE))
+                      .map(Frame.Refused::text),
+              feeding.positions()::position,
+              host.clock(),
+              this::say);
+    }
+    return properties;
   }
 
   private void say(Frame.FromReceiver frame) {
@@ -142,6 +168,9 @@ public final class ReceiverSession {
     feeding.checkpoint().tick().ifPresent(why -> happened(new SessionEvent.CheckpointLost(why)));
     happened(new SessionEvent.RoomAgain());
     happened(new SessionEvent.Tick());
+    if (properties != null && core.open()) {
+      properties.tick();
+    }
   }
 
   /** From another session's lane: this one's sender has come back over another connection. */
@@ -269,6 +298,8 @@ public final class ReceiverSession {
     feeding =
         new Feeding(
             checkpoint.source(),
+            checkpoint.pipe().database(),
+            positions,
             new SessionCheckpoint(host, opened.home(), checkpoint, positions, senderAddress),
             new ChangesetParts(host, lane, identity, checkpoint, this::happened));
     Optional.ofNullable(host.feeding().put(checkpoint.source(), this))

@@ -1,6 +1,7 @@
 package io.sluice.sync.receiver.port;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.sync.Source;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -32,6 +33,9 @@ public interface TargetCluster {
    * @param sender its cluster
    */
   TargetDigests digests(UUID sender);
+
+  /** Where the tags, attributes and aliases of a source go. */
+  TargetProperties properties(Source source, String database);
 
   /** What of it is corrupt and can be restored from senders. */
   CorruptFiles corrupt();

@@ -200,6 +200,11 @@ public final class FakeTargetCluster implements TargetCluster, ChangesetSplitter
 
   /** Corrupt files, and what is said of rows that are brought. */
   @Override
+  public TargetProperties properties(Source source, String database) {
+    throw new UnsupportedOperationException("these senders send no properties");
+  }
+
+  @Override
   public CorruptFiles corrupt() {
     return corrupt;
   }

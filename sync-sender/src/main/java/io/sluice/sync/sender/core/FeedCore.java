@@ -17,6 +17,7 @@ public final class FeedCore {
   private final SyncSenderOptions options;
   private final Receivers receivers;
   private final RangeFlow ranges;
+  private final PropertyFlow properties;
   private final FeedHealth health;
   private final Watchdog watchdog;
   private final FeedLink link;
@@ -44,11 +45,19 @@ public final class FeedCore {
    * @param region decides which of the receiver's DataNodes the feed prefers
    */
   public FeedCore(SyncSenderOptions options, UUID region, HostPort sink) {
+    this(options, region, sink, false);
+  }
+
+  /**
+   * Creates a feed that also sends tags, attributes and aliases if {@code syncProperties} is set.
+   */
+  public FeedCore(SyncSenderOptions options, UUID region, HostPort sink, boolean syncProperties) {
     this.options = options;
     this.health = new FeedHealth(options);
     this.watchdog = new Watchdog(options);
     this.receivers = new Receivers(region, sink, effects);
     this.ranges = new RangeFlow(options.windowChangesets(), effects);
+    this.properties = new PropertyFlow(syncProperties, ranges, effects);
     this.link = new FeedLink(options, receivers, ranges, health, watchdog, effects);
   }
 
@@ -158,6 +167,7 @@ public final class FeedCore {
     if (frame instanceof Frame.Refused refused) {
       link.refused(refused, dropped(), nowMs);
     } else if (frame instanceof Frame.Greeting greeting) {
+      properties.greeted(greeting.version());
       greeted(greeting.clusterId());
     } else if (frame instanceof Frame.Welcome welcome) {
       welcome(welcome);
@@ -204,6 +214,7 @@ public final class FeedCore {
     health.welcomed(welcome.diverged());
     effects.add(FeedLog.connected(receivers.currentText(), welcome));
     ranges.begin(welcome.start());
+    properties.begin();
     receivers.lookForBetter(nowMs);
   }
 
@@ -215,10 +226,13 @@ public final class FeedCore {
       if (ranges.applied(applied.end(), nowMs)) {
         watchdog.moved(nowMs);
         dataFlows();
+        properties.readIfDue();
         moveWhenDrained();
       }
     } else if (frame instanceof Frame.Conflict conflict) {
       conflict(conflict);
+    } else if (frame instanceof Frame.OfProperties ofProperties) {
+      properties.received(ofProperties);
     } else if (frame instanceof Frame.Shared shared) {
       health.shared(shared, nowMs);
     }
@@ -302,7 +316,11 @@ public final class FeedCore {
   }
 
   private void keepFeeding() {
-    if (ranges.nothingLeft() && watchdog.unmovedMs(nowMs) >= options.idleMsMax()) {
+    properties.tick(nowMs);
+    if (ranges.nothingLeft()
+        && !properties.pending()
+        && !properties.reading()
+        && watchdog.unmovedMs(nowMs) >= options.idleMsMax()) {
       // A receiver of a thousand feeds need not keep connections of those with nothing to send.
       link.closeWhileIdle(nowMs);
       return;
@@ -345,6 +363,13 @@ public final class FeedCore {
       }
     } else if (event instanceof FeedEvent.OpenFailed failed && ranges.takes(failed.token())) {
       fail(Trouble.Cause.SOURCE, failed.text());
+    } else if (event instanceof FeedEvent.PropertiesRead read) {
+      if (read.batch().isPresent()) {
+        watchdog.moved(nowMs);
+      }
+      properties.read(read);
+    } else if (event instanceof FeedEvent.PropertiesReadFailed failed) {
+      properties.readFailed(failed, nowMs);
     } else if (event instanceof FeedEvent.Sent sent) {
       rate.add(nowMs, sent.bytes());
       watchdog.moved(nowMs);
@@ -371,7 +396,7 @@ public final class FeedCore {
 
   /** Always normal for a pipe that does not run. */
   public Health health() {
-    return goal == Goal.RUN ? health.health() : Health.NORMAL;
+    return goal == Goal.RUN ? health.health().worse(properties.health()) : Health.NORMAL;
   }
 
   /** The log index up to which the receiver has confirmed everything as applied. */
@@ -381,7 +406,7 @@ public final class FeedCore {
 
   /** Whether the receiver has applied all that the region held when it was last asked. */
   public boolean caughtUp() {
-    return quiet() || ranges.caughtUp();
+    return quiet() || (ranges.caughtUp() && !properties.pending());
   }
 
   /** Whether it waits without a connection for more to send. */
@@ -396,6 +421,7 @@ public final class FeedCore {
         receivers.current(),
         feeding() || quiet(),
         position(),
+        properties.completeTo(),
         ranges.announcedTo(),
         ranges.appliedAtMs(),
         caughtUp(),

@@ -1,6 +1,7 @@
 package io.sluice.sync.sender.core;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.frame.Frame;
 import java.util.List;
@@ -45,6 +46,13 @@ public sealed interface FeedEffect {
 
   /** The file is not needed any more. */
   record Release(long token) implements FeedEffect {}
+
+  /**
+   * Read the next batch of properties; answered with the same token by PropertiesRead or
+   * PropertiesReadFailed.
+   */
+  record ReadProperties(long token, List<PropertyPosition> positions, long upToIndex)
+      implements FeedEffect {}
 
   /** Have the region seal the rows in its memory soon. */
   record SealSoon() implements FeedEffect {}

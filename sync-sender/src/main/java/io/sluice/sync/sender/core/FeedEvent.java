@@ -4,6 +4,7 @@ import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.frame.Frame;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /** What happens to a feed. */
@@ -90,6 +91,11 @@ public sealed interface FeedEvent {
 
   /** Another cluster has written a device that this pipe sent earlier. */
   record Overwritten(Frame.Shared shared) implements FeedEvent {}
+
+  /** Answer to {@link FeedEffect.ReadProperties}; without a batch if nothing has changed. */
+  record PropertiesRead(long token, Optional<Frame.Properties> batch) implements FeedEvent {}
+
+  record PropertiesReadFailed(long token, String text) implements FeedEvent {}
 
   /** So many series are quarantined now. */
   record QuarantineSize(int series) implements FeedEvent {}

@@ -73,6 +73,8 @@ enum FeedPhase {
         || event instanceof FeedEvent.OpenedEmpty
         || event instanceof FeedEvent.NoRange
         || event instanceof FeedEvent.OpenFailed
+        || event instanceof FeedEvent.PropertiesRead
+        || event instanceof FeedEvent.PropertiesReadFailed
         || event instanceof FeedEvent.Sent
         || event instanceof FeedEvent.Streamed) {
       return lateBut(FEEDING);
@@ -90,6 +92,7 @@ enum FeedPhase {
     } else if (frame instanceof Frame.FileAccept
         || frame instanceof Frame.Applied
         || frame instanceof Frame.Conflict
+        || frame instanceof Frame.OfProperties
         || frame instanceof Frame.Shared) {
       // The receiver sent it before it read the notice.
       return this == NOTICE ? EventFit.LATE : only(FEEDING);

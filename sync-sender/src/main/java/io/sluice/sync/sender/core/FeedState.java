@@ -10,6 +10,7 @@ import java.util.Map;
  * @param receiver where it feeds, or tries to
  * @param connected whether a session is open, or was closed because all is sent
  * @param position all up to here is known to be applied at the receiver
+ * @param completeTo the position, or less while tags, attributes or aliases are on their way
  * @param begunTo end of the last range that was offered to the receiver; at or above the position
  * @param appliedAtMs when the receiver last said so
  * @param caughtUp everything that was in the region when it was last asked is applied
@@ -25,6 +26,7 @@ public record FeedState(
     HostPort receiver,
     boolean connected,
     long position,
+    long completeTo,
     long begunTo,
     long appliedAtMs,
     boolean caughtUp,

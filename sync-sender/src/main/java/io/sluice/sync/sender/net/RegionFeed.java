@@ -51,6 +51,7 @@ public final class RegionFeed {
   private final Runnable dropTold;
   private final FeedCore core;
   private final OpenChangesets changesets;
+  private final PropertyReader properties;
   private volatile ScheduledFuture<?> nextTick;
 
   /** Set while an Advanced waits for the loop, so that a busy region costs one event at a time. */
@@ -102,7 +103,8 @@ public final class RegionFeed {
     this.openers = openers;
     this.clock = clock;
     this.dropTold = dropTold;
-    this.core = new FeedCore(options, region.id(), sink);
+    this.core = new FeedCore(options, region.id(), sink, pipe.scope().syncProperties());
+    this.properties = new PropertyReader(pipe, region, terms, loop, clock, this::post);
     this.changesets = new OpenChangesets(pipe, region, terms, loop, clock, this::step, this::post);
     FeedEvent.Learned known = receivers.behind(sink);
     if (known != null) {
@@ -221,7 +223,7 @@ public final class RegionFeed {
         now.health().worse(finding),
         now.receiver(),
         now.connected(),
-        now.position(),
+        now.completeTo(),
         region.lastDataIndex(),
         now.appliedAtMs(),
         now.caughtUp(),
@@ -270,6 +272,9 @@ public final class RegionFeed {
     } else if (effect instanceof FeedEffect.OpenNext open) {
       UUID receivedBy = receiver;
       onOpener(() -> changesets.openNext(open, receivedBy));
+    } else if (effect instanceof FeedEffect.ReadProperties read) {
+      UUID receivedBy = receiver;
+      onOpener(() -> properties.read(read, receivedBy));
     } else if (effect instanceof FeedEffect.Stream stream) {
       stream(stream, connection);
     } else if (effect instanceof FeedEffect.Release released) {

@@ -1,7 +1,9 @@
 package io.sluice.sync.sender.port;
 
 import io.sluice.common.sync.EpochHistory;
+import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.SeriesConflict;
+import io.sluice.common.sync.frame.Frame;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +63,18 @@ public interface SourceRegion {
 
   /** Forgets what a dropped pipe had quarantined, if that can be recorded now. */
   void forgetPipe(long pipeNumber);
+
+  /**
+   * Returns the next batch of changed tags, attributes and aliases, or nothing if the receiver has
+   * all changes up to {@code upToIndex}.
+   *
+   * @param received the positions of the receiving regions
+   * @throws IOException when they cannot be read; trying again may help
+   */
+  default Optional<Frame.Properties> propertiesAfter(
+      List<PropertyPosition> received, long upToIndex, Wanted wanted) throws IOException {
+    return Optional.empty();
+  }
 
   /** A pipe waits for rows that are still in memory: seal soon after the last one. Not blocking. */
   void sealSoon();

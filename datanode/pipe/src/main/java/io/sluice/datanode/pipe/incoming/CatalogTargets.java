@@ -9,6 +9,7 @@ import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.Source;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.routing.ClusterRegions;
@@ -17,6 +18,7 @@ import io.sluice.sync.receiver.port.CorruptFiles;
 import io.sluice.sync.receiver.port.DatabaseImpossibleException;
 import io.sluice.sync.receiver.port.TargetCluster;
 import io.sluice.sync.receiver.port.TargetDigests;
+import io.sluice.sync.receiver.port.TargetProperties;
 import io.sluice.sync.receiver.port.TargetRegion;
 import io.sluice.sync.receiver.port.TargetUnavailableException;
 import java.nio.file.Path;
@@ -77,6 +79,11 @@ public final class CatalogTargets implements TargetCluster {
   @Override
   public TargetDigests digests(UUID sender) {
     return new CatalogDigests(regions, sender);
+  }
+
+  @Override
+  public TargetProperties properties(Source source, String database) {
+    return new CatalogProperties(regions, calls, source, database);
   }
 
   @Override

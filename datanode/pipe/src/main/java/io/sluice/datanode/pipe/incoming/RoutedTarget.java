@@ -30,9 +30,13 @@ public record RoutedTarget(RegionAccess region, TargetCalls calls) implements Ta
 
   @Override
   public Memory recall(Source source) throws TargetUnavailableException {
+    SyncStateRequest.SyncState state = syncState(source);
+    return new Memory(state.applied(), state.checkpoint());
+  }
+
+  SyncStateRequest.SyncState syncState(Source source) throws TargetUnavailableException {
     try (TargetCalls.Call call = calls.begin("region " + id())) {
-      SyncStateRequest.SyncState state = region.ask(new SyncStateRequest(source));
-      return new Memory(state.applied(), state.checkpoint());
+      return region.ask(new SyncStateRequest(source));
     } catch (StatusException e) {
       throw unavailable(e.getMessage(), e);
     }
@@ -51,6 +55,11 @@ public record RoutedTarget(RegionAccess region, TargetCalls calls) implements Ta
   }
 
   private boolean refused(LogEntry entry) throws TargetUnavailableException {
+    return !(propose(entry) instanceof ApplyResult.Applied);
+  }
+
+  /** Returns any result except Unavailable, which is thrown. */
+  ApplyResult propose(LogEntry entry) throws TargetUnavailableException {
     ApplyResult result;
     try (TargetCalls.Call call = calls.begin("region " + id())) {
       result = region.propose(entry).get(WRITE_MS_MAX, TimeUnit.MILLISECONDS);
@@ -65,7 +74,7 @@ public record RoutedTarget(RegionAccess region, TargetCalls calls) implements Ta
     if (result instanceof ApplyResult.Unavailable unavailable) {
       throw unavailable(unavailable.message(), null);
     }
-    return !(result instanceof ApplyResult.Applied);
+    return result;
   }
 
   private TargetUnavailableException unavailable(String text, Exception cause) {

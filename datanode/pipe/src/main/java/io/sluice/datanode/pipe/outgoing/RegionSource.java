@@ -1,8 +1,10 @@
 package io.sluice.datanode.pipe.outgoing;
 
 import io.sluice.common.sync.EpochHistory;
+import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
+import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.WallClock;
 import io.sluice.storage.point.SeriesKey;
@@ -16,6 +18,7 @@ import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
 import io.sluice.sync.sender.port.Backlog;
@@ -330,6 +333,16 @@ public final class RegionSource implements SourceRegion {
     } else if (!(result instanceof ApplyResult.Applied)) {
       throw new IOException("region " + region.id() + ": " + result);
     }
+  }
+
+  @Override
+  public Optional<Frame.Properties> propertiesAfter(
+      List<PropertyPosition> received, long upToIndex, Wanted wanted) throws IOException {
+    RegionImage image = region.image();
+    if (!image.propertyJournal().started() && !image.dropped()) {
+      propose(new LogEntry.StartPropertyJournal());
+    }
+    return PropertyExport.next(region.image(), received, upToIndex, wanted);
   }
 
   @Override

@@ -1,0 +1,146 @@
+package io.sluice.sync.sender.core;
+
+import io.sluice.common.sync.PropertyPosition;
+import io.sluice.common.sync.frame.Frame;
+import java.util.List;
+
+/**
+ * Sends the changes of tags, attributes and aliases in one session, one batch for each request of
+ * the receiver. A change is sent after the receiver has applied the changesets up to its log index,
+ * so that an older deletion cannot erase it. Pure; owned by one feed.
+ */
+final class PropertyFlow {
+  private static final int FIRST_PROTOCOL_VERSION = 4;
+  private static final long READ_RETRY_MS = 5_000;
+
+  private final boolean enabled;
+  private final RangeFlow ranges;
+  private final List<FeedEffect> effects;
+
+  private boolean receiverKnowsProperties;
+
+  /** The receiver's positions while it waits for a batch, otherwise null. */
+  private List<PropertyPosition> requested;
+
+  private long tokens;
+
+  /** The token of the batch that is being read, 0 for none. */
+  private long reading;
+
+  private long readingUpTo;
+  private long retryReadAtMs = Long.MAX_VALUE;
+
+  /** The receiver has all changes up to this log index. */
+  private long deliveredTo;
+
+  /** Whether the journal has been read since the receiver's last request. */
+  private boolean readSinceRequest;
+
+  private String receiverWarning = "";
+  private String readFailure = "";
+
+  PropertyFlow(boolean enabled, RangeFlow ranges, List<FeedEffect> effects) {
+    this.enabled = enabled;
+    this.ranges = ranges;
+    this.effects = effects;
+  }
+
+  void greeted(int protocolVersion) {
+    receiverKnowsProperties = protocolVersion >= FIRST_PROTOCOL_VERSION;
+  }
+
+  /** Starts a session. The warning of the last one remains until the receiver replaces it. */
+  void begin() {
+    requested = null;
+    reading = 0;
+    retryReadAtMs = Long.MAX_VALUE;
+    deliveredTo = Math.min(deliveredTo, ranges.position());
+    if (enabled && receiverKnowsProperties) {
+      effects.add(new FeedEffect.Send(new Frame.PropertiesOffered()));
+    } else if (enabled) {
+      receiverWarning =
+          "tags, attributes and aliases are not sent because the receiver runs a version older"
+              + " than 0.3.0. They are sent after its upgrade";
+    }
+  }
+
+  void received(Frame.OfProperties frame) {
+    if (!enabled) {
+      return;
+    }
+    if (frame instanceof Frame.PropertyWarning warning) {
+      receiverWarning = warning.text();
+    } else if (frame instanceof Frame.PropertyPositions told) {
+      requested = told.positions();
+      readSinceRequest = false;
+      readIfDue();
+    }
+  }
+
+  /** Looks for a batch if the receiver wants one and there may be a new one. */
+  void readIfDue() {
+    boolean mayHaveMore = !readSinceRequest || deliveredTo < ranges.position();
+    if (requested != null && reading == 0 && retryReadAtMs == Long.MAX_VALUE && mayHaveMore) {
+      reading = ++tokens;
+      readingUpTo = ranges.position();
+      effects.add(new FeedEffect.ReadProperties(reading, requested, readingUpTo));
+    }
+  }
+
+  void read(FeedEvent.PropertiesRead read) {
+    if (read.token() != reading) {
+      return;
+    }
+    reading = 0;
+    readFailure = "";
+    if (read.batch().isPresent()) {
+      requested = null;
+      effects.add(new FeedEffect.Send(read.batch().get()));
+    } else {
+      readSinceRequest = true;
+      deliveredTo = readingUpTo;
+      readIfDue();
+    }
+  }
+
+  void readFailed(FeedEvent.PropertiesReadFailed failed, long nowMs) {
+    if (failed.token() == reading) {
+      reading = 0;
+      readFailure = "tags, attributes and aliases cannot be sent yet: " + failed.text();
+      retryReadAtMs = nowMs + READ_RETRY_MS;
+    }
+  }
+
+  void tick(long nowMs) {
+    if (nowMs >= retryReadAtMs) {
+      retryReadAtMs = Long.MAX_VALUE;
+      readIfDue();
+    }
+  }
+
+  /** Returns whether changes may be on their way. A pipe with a warning does not wait for them. */
+  boolean pending() {
+    boolean delivered = requested != null && readSinceRequest && deliveredTo >= ranges.position();
+    return enabled && !delivered && warning().isEmpty();
+  }
+
+  /** Returns whether a batch is being read, or waits for its turn under the rate limit. */
+  boolean reading() {
+    return reading != 0;
+  }
+
+  /** Returns the log index up to which the receiver has both points and properties. */
+  long completeTo() {
+    return pending() ? Math.min(deliveredTo, ranges.position()) : ranges.position();
+  }
+
+  Health health() {
+    return warning().isEmpty()
+        ? Health.NORMAL
+        : new Health(Health.Level.WARN, "PROPERTIES: " + warning());
+  }
+
+  private String warning() {
+    return readFailure.isEmpty() ? receiverWarning : readFailure;
+  }
+}
