@@ -212,6 +212,12 @@ struct PipeSinkInfo {
   12: optional string receiverCluster
 }
 
+struct PipeSelectionInfo {
+  1: required list<string> patterns
+  2: required i64 firstTimeMs // inclusive
+  3: required i64 lastTimeMs  // inclusive
+}
+
 /** What a pipe sends, apart from its start time. Requires feature level 3. */
 struct PipeScopeInfo {
   1: required list<string> patterns
@@ -219,6 +225,8 @@ struct PipeScopeInfo {
   /** The nodes that are inserted after root. */
   3: required list<string> prefixNodes
   4: required bool syncProperties
+  /** The selections that ALTER PIPE has replaced, oldest first. */
+  5: optional list<PipeSelectionInfo> formerSelections
 }
 
 struct PipeInfo {
@@ -247,7 +255,7 @@ struct PipeTable {
   2: required list<PipeInfo> pipes
 }
 
-enum PipeOperation { CREATE = 1, START = 2, STOP = 3, DROP = 4 }
+enum PipeOperation { CREATE = 1, START = 2, STOP = 3, DROP = 4, ALTER = 5 }
 
 enum PipeHealth { NORMAL = 1, WARN = 2, ERROR = 3 }
 
@@ -646,6 +654,7 @@ service ConfigNodeService {
   PipeSinksResp getPipeSinks(1: string name)
 
   Status createPipe(1: CreatePipeReq req)
+  Status alterPipe(1: string name, 2: PipeSelectionInfo selection)
   Status startPipe(1: string name)
   Status stopPipe(1: string name)
   Status dropPipe(1: string name)

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
+import io.sluice.common.sync.PipeScope;
 import io.sluice.confignode.core.metadata.PipeProcedure.Operation;
 import io.sluice.confignode.core.statement.Milestone;
 import io.sluice.confignode.core.statement.PipeEffect.Course;
@@ -66,6 +67,9 @@ final class Kill {
     Optional<Status> said = answer.get();
     Map<String, KnownPipe.State> after = cluster.awaitEqualEverywhere();
     checkTruth(pipe, said, before, after, killed);
+    if (killed && step.operation() == Operation.ALTER) {
+      checkSelection(pipe);
+    }
     clean(pipe);
     return killed;
   }
@@ -121,6 +125,16 @@ final class Kill {
     } else {
       assertThat(is).as("%s: it is undone", step).isEqualTo(undone);
     }
+  }
+
+  /** ALTER PIPE is never undone: once it is recorded, every DataNode gets the new selection. */
+  private void checkSelection(String pipe) {
+    boolean recorded =
+        step.milestone() != Milestone.ASKED && step.milestone() != Milestone.TURN_TAKEN;
+    PipeScope expected = recorded ? PipeScope.from(0).alteredTo(Steps.ALTERED) : PipeScope.from(0);
+    assertThat(List.of(cluster.one.scope(pipe), cluster.two.scope(pipe)))
+        .as("%s", step)
+        .containsOnly(expected);
   }
 
   /**

@@ -40,7 +40,7 @@ class KilledAtEveryStepIT {
   /** With two clusters, one can be tested while a process of the other restarts. */
   private static final int CLUSTERS = 2;
 
-  /** How many of the four statements are tested for each milestone of each course. */
+  /** How many of the five statements are tested for each milestone of each course. */
   private static final int STATEMENTS_PER_MILESTONE = Integer.getInteger("sluice.kill.each", 2);
 
   /** Constant during a build, so that the rerun of a failed test uses the same seed. */

@@ -3,6 +3,7 @@ package io.sluice.failover;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.net.InternalClients;
+import io.sluice.common.pipe.PipeScopeConverter;
 import io.sluice.common.rpc.ConfigNodeService;
 import io.sluice.common.rpc.CreatePipeReq;
 import io.sluice.common.rpc.CreatePipeSinkReq;
@@ -165,6 +166,7 @@ final class KilledCluster implements AutoCloseable {
               case START -> client.startPipe(pipe);
               case STOP -> client.stopPipe(pipe);
               case DROP -> client.dropPipe(pipe);
+              case ALTER -> client.alterPipe(pipe, PipeScopeConverter.toWire(Steps.ALTERED));
             });
   }
 
@@ -188,7 +190,7 @@ final class KilledCluster implements AutoCloseable {
   static Optional<KnownPipe.State> after(Operation operation) {
     return switch (operation) {
       case CREATE, STOP -> Optional.of(KnownPipe.State.STOPPED);
-      case START -> Optional.of(KnownPipe.State.RUNNING);
+      case START, ALTER -> Optional.of(KnownPipe.State.RUNNING);
       case DROP -> Optional.empty();
     };
   }

@@ -3,6 +3,7 @@ package io.sluice.failover;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PipeScope;
+import io.sluice.common.sync.PipeSelection;
 import io.sluice.confignode.core.command.Command;
 import io.sluice.confignode.core.command.NodeCommand;
 import io.sluice.confignode.core.command.PipeCommand;
@@ -36,6 +37,9 @@ import java.util.stream.Collectors;
 
 /** Finds all steps by running the production state machine. */
 final class Steps {
+  /** The selection that ALTER PIPE sets. */
+  static final PipeSelection ALTERED = PipeSelection.from(5);
+
   private static final TreeSet<Integer> NODES = new TreeSet<>(List.of(1, 2));
 
   private final Set<Step> seen = new LinkedHashSet<>();
@@ -88,6 +92,7 @@ final class Steps {
       case START -> new PipeRequest.Start(pipe);
       case STOP -> new PipeRequest.Stop(pipe);
       case DROP -> new PipeRequest.Drop(pipe);
+      case ALTER -> new PipeRequest.Alter(pipe, ALTERED);
     };
   }
 
@@ -96,7 +101,7 @@ final class Steps {
     return switch (operation) {
       case CREATE -> List.of();
       case START -> List.of(Operation.CREATE);
-      case STOP, DROP -> List.of(Operation.CREATE, Operation.START);
+      case STOP, DROP, ALTER -> List.of(Operation.CREATE, Operation.START);
     };
   }
 

@@ -1,7 +1,9 @@
 package io.sluice.failover;
 
+import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.net.InternalServer;
 import io.sluice.common.net.NodeTls;
+import io.sluice.common.pipe.PipeScopeConverter;
 import io.sluice.common.rpc.DataNodeLocation;
 import io.sluice.common.rpc.DataNodeService;
 import io.sluice.common.rpc.Endpoint;
@@ -10,6 +12,7 @@ import io.sluice.common.rpc.PipeInfo;
 import io.sluice.common.rpc.PipeOperationReq;
 import io.sluice.common.rpc.PipeTable;
 import io.sluice.common.rpc.Status;
+import io.sluice.common.sync.PipeScope;
 import io.sluice.datanode.pipe.PipeConverter;
 import io.sluice.datanode.pipe.core.KnownPipe;
 import io.sluice.datanode.pipe.core.KnownPipes;
@@ -54,7 +57,8 @@ final class TableNode implements AutoCloseable {
   private synchronized Object answer(String method, Object[] arguments) {
     switch (method) {
       case "heartbeat":
-        return new HeartbeatResp(OK, id, known.version(), List.of(), List.of(), false);
+        return new HeartbeatResp(OK, id, known.version(), List.of(), List.of(), false)
+            .setFeatureLevel(FeatureLevels.SUPPORTED);
       case "operatePipe":
         if (refuses) {
           return new Status(1107, "No");
@@ -77,6 +81,14 @@ final class TableNode implements AutoCloseable {
 
   synchronized long version() {
     return known.version();
+  }
+
+  synchronized PipeScope scope(String name) {
+    return known.pipes().values().stream()
+        .filter(pipe -> pipe.what().getName().equals(name))
+        .map(pipe -> PipeScopeConverter.of(pipe.what()))
+        .findFirst()
+        .orElseThrow();
   }
 
   /** The state of each pipe, by name. */

@@ -4,10 +4,12 @@ import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.CreatePipeReq;
 import io.sluice.common.rpc.PipeInfo;
 import io.sluice.common.rpc.PipeScopeInfo;
+import io.sluice.common.rpc.PipeSelectionInfo;
 import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.time.TimeRange;
+import java.util.List;
 
 /** Converts a {@link PipeScope} to and from a start time and an optional {@link PipeScopeInfo}. */
 public final class PipeScopeConverter {
@@ -27,12 +29,28 @@ public final class PipeScopeConverter {
     if (info == null) {
       return PipeScope.from(startTimeMs);
     }
+    List<PipeSelectionInfo> former =
+        info.isSetFormerSelections() ? info.getFormerSelections() : List.of();
     return new PipeScope(
         new PipeSelection(
             info.getPatterns().stream().map(PathPattern::parse).toList(),
             new TimeRange(startTimeMs, info.getLastTimeMs())),
         new PathPrefix(info.getPrefixNodes()),
-        info.isSyncProperties());
+        info.isSyncProperties(),
+        former.stream().map(PipeScopeConverter::selection).toList());
+  }
+
+  /** Returns the selection that a struct describes. */
+  public static PipeSelection selection(PipeSelectionInfo info) {
+    return new PipeSelection(
+        info.getPatterns().stream().map(PathPattern::parse).toList(),
+        new TimeRange(info.getFirstTimeMs(), info.getLastTimeMs()));
+  }
+
+  /** Returns the struct for a selection. */
+  public static PipeSelectionInfo toWire(PipeSelection selection) {
+    return new PipeSelectionInfo(
+        patterns(selection), selection.times().first(), selection.times().last());
   }
 
   /** Returns the struct for a scope, or null if the start time describes the scope completely. */
@@ -41,9 +59,15 @@ public final class PipeScopeConverter {
       return null;
     }
     return new PipeScopeInfo(
-        scope.selection().patterns().stream().map(PathPattern::toString).toList(),
-        scope.selection().times().last(),
-        scope.prefix().nodes(),
-        scope.syncProperties());
+            patterns(scope.selection()),
+            scope.selection().times().last(),
+            scope.prefix().nodes(),
+            scope.syncProperties())
+        .setFormerSelections(
+            scope.formerSelections().stream().map(PipeScopeConverter::toWire).toList());
+  }
+
+  private static List<String> patterns(PipeSelection selection) {
+    return selection.patterns().stream().map(PathPattern::toString).toList();
   }
 }

@@ -3,7 +3,9 @@ package io.sluice.common.sync;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.path.PatternSet;
 import io.sluice.common.time.TimeRange;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The points that a pipe sends.
@@ -40,6 +42,18 @@ public record PipeSelection(List<PathPattern> patterns, TimeRange times) {
   /** Returns whether one pattern matches every series that the database can have. */
   public boolean includesDatabase(String database) {
     return includes(PathPattern.parse(database + ".**"));
+  }
+
+  /**
+   * Returns whether this selects every series of the database that another does; false if unsure.
+   */
+  public boolean includesSeriesOf(PipeSelection other, String database) {
+    PathPattern everySeries = PathPattern.parse(database + ".**");
+    Set<PathPattern> own = new HashSet<>(patterns);
+    return includes(everySeries)
+        || other.patterns.stream()
+            .filter(everySeries::overlaps)
+            .allMatch(pattern -> own.contains(pattern) || includes(pattern));
   }
 
   private boolean includes(PathPattern other) {

@@ -9,6 +9,7 @@ import io.sluice.confignode.core.metadata.Pipe;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The fields of a pipe. A pipe that older versions can run keeps the record type they read. */
@@ -53,11 +54,27 @@ final class PipePayload {
     writeSelection(out, scope.selection());
     FieldBytes.writeTexts(out, scope.prefix().nodes());
     out.writeBoolean(scope.syncProperties());
+    out.writeInt(scope.formerSelections().size());
+    for (PipeSelection former : scope.formerSelections()) {
+      writeSelection(out, former);
+    }
   }
 
   private static PipeScope readScope(DataInput in) throws IOException {
     return new PipeScope(
-        readSelection(in), new PathPrefix(FieldBytes.readTexts(in)), in.readBoolean());
+        readSelection(in),
+        new PathPrefix(FieldBytes.readTexts(in)),
+        in.readBoolean(),
+        readSelections(in));
+  }
+
+  private static List<PipeSelection> readSelections(DataInput in) throws IOException {
+    int count = FieldBytes.readCount(in, FieldBytes.LIST_ENTRIES_MAX);
+    List<PipeSelection> selections = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      selections.add(readSelection(in));
+    }
+    return selections;
   }
 
   private static void writeSelection(DataOutput out, PipeSelection selection) throws IOException {

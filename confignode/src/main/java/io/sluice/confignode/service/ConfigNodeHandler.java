@@ -13,6 +13,7 @@ import io.sluice.common.rpc.CreatePipeReq;
 import io.sluice.common.rpc.CreatePipeSinkReq;
 import io.sluice.common.rpc.IdentityResp;
 import io.sluice.common.rpc.PipeDetailsResp;
+import io.sluice.common.rpc.PipeSelectionInfo;
 import io.sluice.common.rpc.PipeSinkChange;
 import io.sluice.common.rpc.PipeSinksResp;
 import io.sluice.common.rpc.PipesResp;
@@ -345,6 +346,11 @@ public final class ConfigNodeHandler extends RightsCalls {
     return pipeStatement(
         new PipeRequest.Create(
             req.getName(), req.getSink(), PipeScopeConverter.of(req), req.isSyncDeletions()));
+  }
+
+  @Override
+  public Status alterPipe(String name, PipeSelectionInfo selection) {
+    return pipeStatement(new PipeRequest.Alter(name, PipeScopeConverter.selection(selection)));
   }
 
   @Override

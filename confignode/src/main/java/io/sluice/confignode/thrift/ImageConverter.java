@@ -123,6 +123,7 @@ public final class ImageConverter {
           new PipeOperationReq(PipeOperation.START, pipe(image, pipe, PipeStatus.RUNNING));
       case STOP -> new PipeOperationReq(PipeOperation.STOP, pipe(image, pipe, PipeStatus.STOP));
       case DROP -> new PipeOperationReq(PipeOperation.DROP, pipe(image, pipe, PipeStatus.DROP));
+      case ALTER -> new PipeOperationReq(PipeOperation.ALTER, pipe(image, pipe));
     };
   }
 

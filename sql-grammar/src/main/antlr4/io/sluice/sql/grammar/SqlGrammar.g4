@@ -90,6 +90,9 @@ statement
   | STOP TASK INT                                                                         # stopTask
   | CREATE PIPE (IF NOT EXISTS)? name=identifier TO sink=identifier (FROM LPAREN select RPAREN)?
       (WITH attribute (COMMA? attribute)*)?                                               # createPipe
+  | ALTER PIPE name=identifier (FROM LPAREN select RPAREN)?
+      (WITH attribute (COMMA? attribute)*)?                                               # alterPipe
+  | SHOW CREATE PIPE identifier                                                           # showCreatePipe
   | START PIPE identifier                                                                 # startPipe
   | STOP PIPE identifier                                                                  # stopPipe
   | DROP PIPE (IF EXISTS)? identifier                                                     # dropPipe

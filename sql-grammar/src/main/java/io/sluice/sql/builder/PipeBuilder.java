@@ -1,6 +1,7 @@
 package io.sluice.sql.builder;
 
 import io.sluice.sql.grammar.SqlGrammar;
+import io.sluice.sql.refusal.ParseRefusal;
 import io.sluice.sql.statement.PipeStatement;
 import io.sluice.sql.time.TimeContext;
 
@@ -20,6 +21,19 @@ final class PipeBuilder {
             ? SelectionBuilder.EVERYTHING
             : new SelectionBuilder(moment).of(context.select()),
         Words.attributes(context.attribute()));
+  }
+
+  PipeStatement.Alter alter(SqlGrammar.AlterPipeContext context) {
+    if (!context.attribute().isEmpty()) {
+      throw ParseRefusal.semantic(
+          "The prefix and the other attributes of a pipe cannot be changed, because the data that"
+              + " it has sent depends on them. Drop the pipe and create it again.");
+    }
+    if (context.select() == null) {
+      throw ParseRefusal.semantic("ALTER PIPE needs the new selection. Add FROM (SELECT ...).");
+    }
+    return new PipeStatement.Alter(
+        Words.name(context.name), new SelectionBuilder(moment).of(context.select()));
   }
 
   static String nameOrNull(SqlGrammar.IdentifierContext identifier) {

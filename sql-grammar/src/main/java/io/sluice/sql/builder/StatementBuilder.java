@@ -351,6 +351,16 @@ public final class StatementBuilder extends ClusterBuilder {
   }
 
   @Override
+  public Statement visitAlterPipe(SqlGrammar.AlterPipeContext context) {
+    return new PipeBuilder(moment).alter(context);
+  }
+
+  @Override
+  public Statement visitShowCreatePipe(SqlGrammar.ShowCreatePipeContext context) {
+    return new PipeStatement.ShowCreate(Words.name(context.identifier()));
+  }
+
+  @Override
   public Statement visitStartPipe(SqlGrammar.StartPipeContext context) {
     return new PipeStatement.Start(Words.name(context.identifier()));
   }

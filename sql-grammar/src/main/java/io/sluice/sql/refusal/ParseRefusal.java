@@ -67,7 +67,7 @@ public final class ParseRefusal extends RuntimeException {
   /** For known but unsupported clauses: {@code text}, in a pipe's SELECT after the pipe's own. */
   public static ParseRefusal notSupported(ParserRuleContext clause, String text) {
     for (ParserRuleContext at = clause; at != null; at = at.getParent()) {
-      if (at instanceof SqlGrammar.CreatePipeContext) {
+      if (at instanceof SqlGrammar.CreatePipeContext || at instanceof SqlGrammar.AlterPipeContext) {
         return inPipe(text);
       }
     }

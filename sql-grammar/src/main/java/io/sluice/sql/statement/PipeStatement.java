@@ -27,6 +27,12 @@ public sealed interface PipeStatement extends Statement {
   /** DROP PIPE IF EXISTS name. */
   record DropIfPresent(String name) implements PipeStatement {}
 
+  /** ALTER PIPE name FROM (select ...). */
+  record Alter(String name, Selection selection) implements PipeStatement {}
+
+  /** SHOW CREATE PIPE name. */
+  record ShowCreate(String name) implements PipeStatement {}
+
   /** START PIPE name. */
   record Start(String name) implements PipeStatement {}
 

@@ -60,7 +60,7 @@ final class DropNotices {
           return;
         }
         RegionFeed added =
-            told.contains(region.id()) || !pipe.selects(region) ? null : pipe.add(region);
+            told.contains(region.id()) || !pipe.everSelected(region) ? null : pipe.add(region);
         if (added != null) {
           added.drop();
         }

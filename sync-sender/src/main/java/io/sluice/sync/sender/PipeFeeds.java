@@ -18,10 +18,10 @@ import java.util.stream.Collectors;
 
 /** A pipe and its feeds, one for each region led here. Guarded by its {@link SyncSender}. */
 final class PipeFeeds {
-  private final PipeSpec spec;
   private final CurrentTerms terms;
   private final NewFeed newFeed;
   private final Map<UUID, RegionFeed> feeds = new HashMap<>();
+  private PipeSpec spec;
   private boolean running;
 
   /** The regions led here whose database the selection excludes. They get no feed. */
@@ -40,6 +40,15 @@ final class PipeFeeds {
 
   PipeSpec spec() {
     return spec;
+  }
+
+  /** Ends all feeds if the selection has changed. {@link #follow} starts new ones. */
+  void alter(PipeSpec altered) {
+    if (!altered.scope().equals(spec.scope())) {
+      spec = altered;
+      feeds.values().forEach(RegionFeed::close);
+      feeds.clear();
+    }
   }
 
   CurrentTerms terms() {
@@ -84,6 +93,11 @@ final class PipeFeeds {
             .filter(region -> !selects(region))
             .map(SourceRegion::id)
             .collect(Collectors.toSet());
+    if (spec.scope().revision() > 0) {
+      led.values().stream()
+          .filter(region -> !excludes(region.id()))
+          .forEach(region -> region.selectionChanged(spec.number(), spec.scope()));
+    }
     feeds
         .entrySet()
         .removeIf(
@@ -109,9 +123,15 @@ final class PipeFeeds {
     return !excludes(region.id()) && region.shippedBy(spec.number());
   }
 
-  /** Returns whether the selection can match series of the region's database. */
-  boolean selects(SourceRegion region) {
+  private boolean selects(SourceRegion region) {
     return spec.scope().selection().overlapsDatabase(region.database());
+  }
+
+  /** Returns whether the receiver may know the region, under this selection or a former one. */
+  boolean everSelected(SourceRegion region) {
+    return selects(region)
+        || spec.scope().formerSelections().stream()
+            .anyMatch(former -> former.overlapsDatabase(region.database()));
   }
 
   /** Returns whether the pipe needs nothing from a region that is led here. */

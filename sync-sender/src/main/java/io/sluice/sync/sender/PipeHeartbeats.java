@@ -171,7 +171,10 @@ final class PipeHeartbeats {
       }
       long number = spec.number();
       List<SourceRegion> shipped =
-          regions.led().stream().filter(region -> region.shippedBy(number)).toList();
+          regions.led().stream()
+              .filter(region -> region.shippedBy(number))
+              .filter(region -> spec.scope().selection().overlapsDatabase(region.database()))
+              .toList();
       List<FeedReport> feeds =
           sender.reports().stream().filter(feed -> feed.pipeNumber() == number).toList();
       PipeConditions conditions = new PipeConditions(clock.nowMs(), WallClock.SYSTEM.nowMs());

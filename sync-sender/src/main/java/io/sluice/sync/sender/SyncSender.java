@@ -150,6 +150,7 @@ public final class SyncSender implements AutoCloseable {
     if (!pipe.spec().hasDestinationOf(spec)) {
       return moved(pipe, spec);
     }
+    pipe.alter(spec);
     pipe.terms().change(spec.terms());
     return pipe;
   }

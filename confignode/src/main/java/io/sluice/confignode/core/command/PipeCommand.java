@@ -80,6 +80,7 @@ public sealed interface PipeCommand extends Command {
         case START -> succeeded ? Pipe.Status.RUNNING : procedure.before();
         case STOP -> succeeded ? Pipe.Status.STOP : procedure.before();
         case DROP -> Pipe.Status.DROP;
+        case ALTER -> procedure.before();
       };
     }
   }

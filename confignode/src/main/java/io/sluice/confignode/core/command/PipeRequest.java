@@ -4,6 +4,7 @@ import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PipeScope;
+import io.sluice.common.sync.PipeSelection;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.Pipe;
@@ -112,6 +113,47 @@ public sealed interface PipeRequest {
         return List.of(new MetadataRecord.PipeSet(existing));
       }
       return told(image, operation(), existing, existing.status(), targets, nowMs);
+    }
+  }
+
+  /**
+   * Changes the selection. This is never undone, because a DataNode may already have sent data
+   * under the new selection. Repeating the current selection only tells the DataNodes again.
+   */
+  record Alter(String pipe, PipeSelection selection) implements PipeRequest {
+    /** Every former selection is stored with the pipe. */
+    private static final int REVISIONS_MAX = 100;
+
+    @Override
+    public Operation operation() {
+      return Operation.ALTER;
+    }
+
+    @Override
+    public Optional<Feature> requiredFeature() {
+      return Optional.of(Feature.PIPE_SCOPES);
+    }
+
+    @Override
+    public List<MetadataRecord> begin(ClusterImage image, SortedSet<Integer> targets, long nowMs)
+        throws StatusException {
+      Pipe existing = idle(image, pipe);
+      if (existing.status() == Pipe.Status.DROP) {
+        throw pipeError("PIPE [" + pipe + "] has been dropped and cannot be altered.");
+      }
+      PipeScope scope = existing.scope();
+      if (!scope.selection().equals(selection)) {
+        if (scope.revision() >= REVISIONS_MAX) {
+          throw pipeError(
+              "The selection of PIPE ["
+                  + pipe
+                  + "] has been changed "
+                  + REVISIONS_MAX
+                  + " times, which is the limit. Drop the pipe and create it again.");
+        }
+        scope = scope.alteredTo(selection);
+      }
+      return told(image, operation(), existing.with(scope), existing.status(), targets, nowMs);
     }
   }
 

@@ -40,4 +40,9 @@ public record Pipe(
   public Pipe with(Status newStatus, long atVersion) {
     return new Pipe(number, name, sink, createdAtMs, scope, syncDeletions, newStatus, atVersion);
   }
+
+  /** Returns this pipe with another scope. */
+  public Pipe with(PipeScope newScope) {
+    return new Pipe(number, name, sink, createdAtMs, newScope, syncDeletions, status, changedAt);
+  }
 }

@@ -28,7 +28,8 @@ public record PipeProcedure(
     CREATE(1),
     START(2),
     STOP(3),
-    DROP(4);
+    DROP(4),
+    ALTER(5);
 
     private final int code;
 

@@ -115,7 +115,7 @@ final class Turn {
               ? Optional.empty()
               : Optional.of(Operation.STOP);
       case STOP -> Optional.of(Operation.START);
-      case DROP -> Optional.empty();
+      case DROP, ALTER -> Optional.empty();
     };
   }
 
@@ -143,6 +143,10 @@ final class Turn {
       case CREATE -> "Fail to create " + because;
       case START -> "Fail to start " + because;
       case STOP -> "Fail to stop " + because;
+      case ALTER ->
+          "The new selection is stored, but it could not be applied everywhere to "
+              + because
+              + " Such a DataNode uses the old selection until it is reachable. Run the statement again to confirm the change.";
       case DROP ->
           "Fail to DROP_PIPE because Fail to drop "
               + because

@@ -15,6 +15,7 @@ import io.sluice.common.rpc.DatabaseInfo;
 import io.sluice.common.rpc.Endpoint;
 import io.sluice.common.rpc.IdentityResp;
 import io.sluice.common.rpc.PipeDetailsResp;
+import io.sluice.common.rpc.PipeSelectionInfo;
 import io.sluice.common.rpc.PipeSinkChange;
 import io.sluice.common.rpc.PipeSinksResp;
 import io.sluice.common.rpc.PipeTable;
@@ -270,6 +271,11 @@ public class FakeConfigNode implements ConfigNodeService.Iface {
 
   @Override
   public Status stopPipe(String name) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Status alterPipe(String name, PipeSelectionInfo selection) {
     throw new UnsupportedOperationException();
   }
 

@@ -87,6 +87,8 @@ public final class StatementNeeds {
           Map.entry(PipeSinkStatement.Show.class, Need.of(Privilege.SHOW_PIPES)),
           Map.entry(PipeSinkStatement.ShowTypes.class, Need.of(Privilege.SHOW_PIPES)),
           Map.entry(PipeStatement.Create.class, Need.of(Privilege.CREATE_PIPE)),
+          Map.entry(PipeStatement.Alter.class, Need.of(Privilege.CREATE_PIPE)),
+          Map.entry(PipeStatement.ShowCreate.class, Need.of(Privilege.SHOW_PIPES)),
           Map.entry(PipeStatement.Start.class, Need.of(Privilege.START_PIPE)),
           Map.entry(PipeStatement.RetryQuarantine.class, Need.of(Privilege.START_PIPE)),
           Map.entry(PipeStatement.Stop.class, Need.of(Privilege.STOP_PIPE)),

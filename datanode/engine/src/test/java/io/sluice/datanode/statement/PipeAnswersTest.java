@@ -342,5 +342,6 @@ class PipeAnswersTest extends ExecutedStatements {
     refused("CREATE PIPE p TO cloud FROM (select * from root.vehicle)", rejection);
     refused("CREATE PIPE p TO cloud FROM (select ** from root where time < 5)", rejection);
     run("CREATE PIPE p TO cloud WITH SyncProperties=false");
+    refused("ALTER PIPE p FROM (select ** from root where time >= 5)", rejection);
   }
 }

@@ -5,6 +5,7 @@ import io.sluice.common.rpc.FeedDetails;
 import io.sluice.common.rpc.PipeInfo;
 import io.sluice.common.rpc.PipeOperation;
 import io.sluice.common.rpc.PipeReport;
+import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.rpc.PipeTable;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
@@ -125,6 +126,10 @@ public final class PipeTableHolder implements PipeControl {
         known.operate(PipeConverter.wanted(operation, pipe));
     if (taken.isPresent()) {
       take(taken.get());
+      if (operation == PipeOperation.ALTER && pipe.getStatus() == PipeStatus.STOP) {
+        // The state is unchanged, so there was no order.
+        sender.stop(PipeConverter.spec(pipe));
+      }
       LOG.info("pipe {} ({}): {}", pipe.getName(), pipe.getNumber(), operation);
     } else {
       LOG.info("pipe {}: {} comes late and is left out", pipe.getName(), operation);

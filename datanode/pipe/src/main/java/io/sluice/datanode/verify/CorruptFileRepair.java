@@ -3,6 +3,8 @@ package io.sluice.datanode.verify;
 import io.sluice.common.path.PatternSet;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.PipeScope;
+import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.time.TimeRange;
@@ -21,6 +23,10 @@ import java.util.function.Predicate;
  * the rows that the receiver lacks without it. Calls block, perhaps for hours. Thread-safe.
  */
 public final class CorruptFileRepair {
+  private static final String NARROWED =
+      "not restored, because it may contain rows that ALTER PIPE has removed from the selection."
+          + " Select them again, or recreate the pipe to restore only the selected rows";
+
   private final PipeVerifier verifier;
   private final Receiver.Reaching receivers;
   private final RowsFiles rows;
@@ -53,6 +59,10 @@ public final class CorruptFileRepair {
         receivers.reach(
             pipe.number(), region.id(), database, () -> progress.receivers(region.id()))) {
       for (CorruptFile file : receiver.corrupt()) {
+        if (mayHoldUnselectedRows(file, pipe.scope(), database)) {
+          outcomes.add(new Outcome(file, receiver.named(), Repaired.not(NARROWED)));
+          continue;
+        }
         long firstTimeMs = verifier.firstTimeMs(pipe.scope().startTimeMs(), database);
         TimeRange times =
             file.times()
@@ -65,6 +75,18 @@ public final class CorruptFileRepair {
       }
     }
     return outcomes;
+  }
+
+  /** A replacement would lack the rows that only a former selection included. */
+  private static boolean mayHoldUnselectedRows(CorruptFile file, PipeScope scope, String database) {
+    PipeSelection current = scope.selection();
+    return scope.formerSelections().stream()
+        .filter(
+            former -> former.overlapsDatabase(database) && former.times().overlaps(file.times()))
+        .anyMatch(
+            former ->
+                !current.times().contains(former.times().intersect(file.times()))
+                    || !current.includesSeriesOf(former, database));
   }
 
   private Repaired one(

@@ -93,6 +93,10 @@ public final class PipeVerifier {
       throws StatusException {
     Progress progress = progress(pipe.feeds());
     progress.awaitShipped(region);
+    if (pipe.scope().revision() > 0) {
+      // The pipe may have logged its backfill during the first wait.
+      progress.awaitShipped(region);
+    }
     PatternSet patterns = pipe.scope().selection().series();
     Predicate<SeriesKey> selected = key -> patterns.matches(key.path());
     List<SeriesKey> leftOut =

@@ -48,6 +48,7 @@ abstract class ConnectedClusters {
   /** Version of the pipe table after the last change. */
   long tableVersion;
 
+  private PipeStatus lastStatus;
   private final int edgeRegions;
   private final int cloudRegions;
   private InProcessCluster<PipeNode> edgeCluster;
@@ -104,7 +105,9 @@ abstract class ConnectedClusters {
           case CREATE, STOP -> PipeStatus.STOP;
           case START -> PipeStatus.RUNNING;
           case DROP -> PipeStatus.DROP;
+          case ALTER -> lastStatus;
         };
+    lastStatus = status;
     PipeSinkInfo sink = new PipeSinkInfo("s", "IoTDB", "127.0.0.1", cloud.clientPort(), 0);
     PipeInfo pipe =
         new PipeInfo("p" + number, number, sink, 5_000, sent.startTimeMs(), syncDeletions, status)

@@ -42,6 +42,7 @@ final class EntryBodyReader {
   static final int SET_BASELINE = 40;
   static final int START_PROPERTY_JOURNAL = 34;
   static final int LOAD_PROPERTIES = 35;
+  static final int ADD_SELECTION_STEP = 48;
 
   private EntryBodyReader() {}
 
@@ -103,6 +104,9 @@ final class EntryBodyReader {
         return new LogEntry.Rejoin(in.getLong());
       case FORGET_PIPE:
         return new LogEntry.ForgetPipe(in.getLong());
+      case ADD_SELECTION_STEP:
+        return new LogEntry.AddSelectionStep(
+            in.getLong(), in.getInt(), SelectionStepFields.read(in));
       case SET_BASELINE:
         return new LogEntry.SetBaseline(in.getLong(), BaselineFields.read(in));
       case COMPACT:

@@ -15,6 +15,7 @@ import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.Deletion;
 import io.sluice.storage.region.Resend;
+import io.sluice.storage.region.SelectionStep;
 import io.sluice.storage.region.UnsentDrop;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -209,6 +210,14 @@ public sealed interface LogEntry {
 
   /** Records a pipe's baseline, so that all present and future replicas use the same one. */
   record SetBaseline(long pipeNumber, Baseline baseline) implements LogEntry {}
+
+  /**
+   * ALTER PIPE: appends a step to the pipe's steps in this region.
+   *
+   * @param stepsBefore the entry has no effect unless the pipe has exactly this many steps
+   */
+  record AddSelectionStep(long pipeNumber, int stepsBefore, SelectionStep step)
+      implements LogEntry {}
 
   /** Forgets a dropped pipe's baseline and what it had quarantined. */
   record ForgetPipe(long pipeNumber) implements LogEntry {}

@@ -228,6 +228,8 @@ public final class LogEntryBytes {
       return EntryBodyReader.FORGET_PIPE;
     } else if (entry instanceof LogEntry.SetBaseline) {
       return EntryBodyReader.SET_BASELINE;
+    } else if (entry instanceof LogEntry.AddSelectionStep) {
+      return EntryBodyReader.ADD_SELECTION_STEP;
     } else if (entry instanceof Compact) {
       return EntryBodyReader.COMPACT;
     } else if (entry instanceof SendAgain) {
@@ -309,6 +311,10 @@ public final class LogEntryBytes {
     } else if (entry instanceof LogEntry.SetBaseline set) {
       out.writeLong(set.pipeNumber());
       BaselineFields.write(out, set.baseline());
+    } else if (entry instanceof LogEntry.AddSelectionStep add) {
+      out.writeLong(add.pipeNumber());
+      out.writeInt(add.stepsBefore());
+      SelectionStepFields.write(out, add.step());
     } else if (entry instanceof Compact compact) {
       out.writeLong(compact.after());
       out.writeLong(compact.last());

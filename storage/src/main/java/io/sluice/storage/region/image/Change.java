@@ -12,6 +12,7 @@ import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.RegionView.Hidden;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.SelectionStep;
 import io.sluice.storage.region.UnsentDrop;
 import java.util.List;
 import java.util.UUID;
@@ -64,6 +65,9 @@ public sealed interface Change {
 
   /** A pipe is to send rows again. */
   record ResendAsked(long pipeNumber, Resend resend) implements Change {}
+
+  /** Appends a step to those by which a pipe follows changes of its selection. */
+  record SelectionStepAdded(long pipeNumber, SelectionStep step) implements Change {}
 
   /** Sets a pipe's baseline. */
   record BaselineSet(long pipeNumber, Baseline baseline) implements Change {}

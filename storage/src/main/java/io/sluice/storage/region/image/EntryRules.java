@@ -99,6 +99,8 @@ public final class EntryRules {
       return quarantine(image, index, hold);
     } else if (entry instanceof Rejoin rejoin) {
       return rejoin(image, index, rejoin.pipeNumber());
+    } else if (entry instanceof LogEntry.AddSelectionStep add) {
+      return addSelectionStep(image, index, add);
     } else if (entry instanceof LogEntry.SetBaseline set) {
       return Decision.bookkeeping(
           index, List.of(new Change.BaselineSet(set.pipeNumber(), set.baseline())));
@@ -370,5 +372,15 @@ public final class EntryRules {
     }
     List<Change> changes = List.of(new Change.SeriesQuarantined(pipeNumber, held));
     return new Decision(new Applied(index), changes, Set.of(), true, true);
+  }
+
+  /** Seals all rows first, so that no range lies across the index. */
+  private static Decision addSelectionStep(
+      RegionImage image, long index, LogEntry.AddSelectionStep add) {
+    if (image.quarantine().selectionSteps(add.pipeNumber()).size() != add.stepsBefore()) {
+      return Decision.answer(new Applied(index));
+    }
+    Change change = new Change.SelectionStepAdded(add.pipeNumber(), add.step().at(index));
+    return new Decision(new Applied(index), List.of(change), Set.of(), true, true);
   }
 }

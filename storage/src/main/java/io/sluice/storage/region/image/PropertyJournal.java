@@ -83,6 +83,9 @@ public record PropertyJournal(
           .distinct()
           .flatMap(device -> seriesOf(device, numbers).stream())
           .toList();
+    } else if (change instanceof Change.SelectionStepAdded added && added.step().isSwitch()) {
+      // The region does not know which series the new selection adds.
+      return List.copyOf(numbers.keySet());
     }
     return List.of();
   }

@@ -4,6 +4,7 @@ import io.sluice.common.sync.SeriesConflict;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.Resend;
+import io.sluice.storage.region.SelectionStep;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -30,17 +31,23 @@ public final class Quarantine {
   /** Limit of parts in one resend. */
   public static final int RESEND_PARTS_MAX = 10_000;
 
-  public static final Quarantine EMPTY = new Quarantine(Map.of(), Map.of());
+  public static final Quarantine EMPTY = new Quarantine(Map.of(), Map.of(), Map.of());
 
   private final Map<Long, SortedMap<SeriesKey, QuarantinedSeries>> byPipe;
 
   /** By ascending index. */
   private final Map<Long, List<Resend>> resends;
 
+  /** By ascending index. All are kept, since a receiver may ask for any position again. */
+  private final Map<Long, List<SelectionStep>> selectionSteps;
+
   private Quarantine(
-      Map<Long, SortedMap<SeriesKey, QuarantinedSeries>> byPipe, Map<Long, List<Resend>> resends) {
+      Map<Long, SortedMap<SeriesKey, QuarantinedSeries>> byPipe,
+      Map<Long, List<Resend>> resends,
+      Map<Long, List<SelectionStep>> selectionSteps) {
     this.byPipe = byPipe;
     this.resends = resends;
+    this.selectionSteps = selectionSteps;
   }
 
   /** What a pipe has quarantined, ordered by series, including released series. */
@@ -54,12 +61,18 @@ public final class Quarantine {
     return resends.getOrDefault(pipeNumber, List.of());
   }
 
+  /** Returns the steps by which a pipe follows changes of its selection, by ascending index. */
+  public List<SelectionStep> selectionSteps(long pipeNumber) {
+    return selectionSteps.getOrDefault(pipeNumber, List.of());
+  }
+
   /**
    * Returns the log index up to which a pipe needs no file any more. It is below the pipe's
-   * position while the pipe has yet to send quarantined series or a resend.
+   * position while the pipe has yet to send quarantined series, a resend or added history.
    */
   public long deliveredTo(long pipeNumber, long position) {
-    if (resends(pipeNumber).stream().anyMatch(resend -> resend.index() > position)) {
+    if (resends(pipeNumber).stream().anyMatch(resend -> resend.index() > position)
+        || selectionSteps(pipeNumber).stream().anyMatch(step -> step.index() > position)) {
       return 0;
     }
     return of(pipeNumber).stream()
@@ -68,10 +81,11 @@ public final class Quarantine {
         .reduce(position, Math::min);
   }
 
-  /** Pipes with quarantined series or resends. */
+  /** Pipes with quarantined series, resends or selection steps. */
   public Collection<Long> pipes() {
     Set<Long> pipes = new HashSet<>(byPipe.keySet());
     pipes.addAll(resends.keySet());
+    pipes.addAll(selectionSteps.keySet());
     return pipes;
   }
 
@@ -81,7 +95,15 @@ public final class Quarantine {
     int from = Math.max(0, latest.size() - RESENDS_MAX);
     Map<Long, List<Resend>> all = new HashMap<>(resends);
     all.put(pipeNumber, List.copyOf(latest.subList(from, latest.size())));
-    return new Quarantine(byPipe, all);
+    return new Quarantine(byPipe, all, selectionSteps);
+  }
+
+  Quarantine with(long pipeNumber, SelectionStep step) {
+    List<SelectionStep> steps = new ArrayList<>(selectionSteps(pipeNumber));
+    steps.add(step);
+    Map<Long, List<SelectionStep>> all = new HashMap<>(selectionSteps);
+    all.put(pipeNumber, List.copyOf(steps));
+    return new Quarantine(byPipe, resends, all);
   }
 
   /** Adds or replaces these series. */
@@ -91,7 +113,7 @@ public final class Quarantine {
     of(pipeNumber).forEach(one -> held.put(one.key(), one));
     series.forEach(one -> held.put(one.key(), one));
     all.put(pipeNumber, held);
-    return new Quarantine(all, resends);
+    return new Quarantine(all, resends, selectionSteps);
   }
 
   /** Removes all that belongs to this pipe. */
@@ -100,7 +122,9 @@ public final class Quarantine {
     rest.remove(pipeNumber);
     Map<Long, List<Resend>> sent = new HashMap<>(resends);
     sent.remove(pipeNumber);
-    return new Quarantine(rest, sent);
+    Map<Long, List<SelectionStep>> steps = new HashMap<>(selectionSteps);
+    steps.remove(pipeNumber);
+    return new Quarantine(rest, sent, steps);
   }
 
   /**
@@ -147,16 +171,17 @@ public final class Quarantine {
   public boolean equals(Object other) {
     return other instanceof Quarantine quarantine
         && quarantine.byPipe.equals(byPipe)
-        && quarantine.resends.equals(resends);
+        && quarantine.resends.equals(resends)
+        && quarantine.selectionSteps.equals(selectionSteps);
   }
 
   @Override
   public int hashCode() {
-    return Objects.hash(byPipe, resends);
+    return Objects.hash(byPipe, resends, selectionSteps);
   }
 
   @Override
   public String toString() {
-    return byPipe + " " + resends;
+    return byPipe + " " + resends + " " + selectionSteps;
   }
 }

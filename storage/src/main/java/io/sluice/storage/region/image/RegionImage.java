@@ -156,6 +156,8 @@ public record RegionImage(
       return withQuarantine(quarantine.with(held.pipeNumber(), held.series()));
     } else if (change instanceof Change.ResendAsked asked) {
       return withQuarantine(quarantine.with(asked.pipeNumber(), asked.resend()));
+    } else if (change instanceof Change.SelectionStepAdded added) {
+      return withQuarantine(quarantine.with(added.pipeNumber(), added.step()));
     } else if (change instanceof Change.BaselineSet set) {
       return withBaseline(set.pipeNumber(), set.baseline());
     } else if (change instanceof Change.PipeForgotten forgotten) {

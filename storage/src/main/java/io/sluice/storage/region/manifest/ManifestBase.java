@@ -58,6 +58,10 @@ final class ManifestBase {
           .quarantine()
           .resends(pipe)
           .forEach(resend -> changes.add(new Change.ResendAsked(pipe, resend)));
+      image
+          .quarantine()
+          .selectionSteps(pipe)
+          .forEach(step -> changes.add(new Change.SelectionStepAdded(pipe, step)));
     }
     new TreeMap<>(image.baselines())
         .forEach((pipe, baseline) -> changes.add(new Change.BaselineSet(pipe, baseline)));

@@ -14,6 +14,7 @@ import io.sluice.storage.region.entry.ByteBufferStream;
 import io.sluice.storage.region.entry.EntryFields;
 import io.sluice.storage.region.entry.PropertyFields;
 import io.sluice.storage.region.entry.ResendFields;
+import io.sluice.storage.region.entry.SelectionStepFields;
 import io.sluice.storage.region.entry.UnsentDropFields;
 import io.sluice.storage.region.image.Change;
 import java.io.DataInputStream;
@@ -51,6 +52,7 @@ final class ManifestRecords {
   private static final int SERIES_DESCRIBED = 30;
   private static final int TIMES_REACHED = 31;
   private static final int BASELINE_SET = 40;
+  private static final int SELECTION_STEP_ADDED = 48;
 
   private ManifestRecords() {}
 
@@ -117,6 +119,10 @@ final class ManifestRecords {
       out.writeLong(asked.pipeNumber());
       out.writeLong(asked.resend().index());
       ResendFields.write(out, asked.resend().parts());
+    } else if (change instanceof Change.SelectionStepAdded added) {
+      out.writeByte(SELECTION_STEP_ADDED);
+      out.writeLong(added.pipeNumber());
+      SelectionStepFields.write(out, added.step());
     } else if (change instanceof Change.BaselineSet set) {
       out.writeByte(BASELINE_SET);
       out.writeLong(set.pipeNumber());
@@ -216,6 +222,8 @@ final class ManifestRecords {
         long sentBy = in.getLong();
         long resendIndex = in.getLong();
         return new Change.ResendAsked(sentBy, new Resend(resendIndex, ResendFields.read(in)));
+      case SELECTION_STEP_ADDED:
+        return new Change.SelectionStepAdded(in.getLong(), SelectionStepFields.read(in));
       case BASELINE_SET:
         return new Change.BaselineSet(in.getLong(), BaselineFields.read(in));
       case PIPE_FORGOTTEN:

@@ -18,6 +18,7 @@ import io.sluice.storage.region.RegionRefusedException;
 import io.sluice.storage.region.RegionView.Hidden;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.SelectionStep;
 import io.sluice.storage.region.UnsentDrop;
 import io.sluice.storage.region.Writes;
 import io.sluice.storage.region.image.AppliedWrites;
@@ -325,6 +326,8 @@ class ManifestTest {
                 4, List.of(new QuarantinedSeries(key, 4, 0, 6, "types differ"))),
             new Change.BaselineSet(3, new Baseline(5, 6, 4, 7, true)),
             new Change.BaselineSet(4, new Baseline(5, 6, 4, 7, false)),
+            new Change.SelectionStepAdded(5, new SelectionStep(8, 2, 7, new TimeRange(1, 2))),
+            new Change.SelectionStepAdded(4, SelectionStep.switchTo(1).at(8)),
             new Change.PipeForgotten(4),
             new Change.ResendAsked(
                 3, new Resend(9, List.of(new Resend.Part("root.x.d1", new TimeRange(1, 2))))),

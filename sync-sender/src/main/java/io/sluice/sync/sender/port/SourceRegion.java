@@ -1,6 +1,7 @@
 package io.sluice.sync.sender.port;
 
 import io.sluice.common.sync.EpochHistory;
+import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.frame.Frame;
@@ -57,6 +58,12 @@ public interface SourceRegion {
    * @throws IOException when it could not be written down; it may have been
    */
   int quarantine(long pipeNumber, long sinceIndex, List<SeriesConflict> series) throws IOException;
+
+  /**
+   * Begins to record that a pipe's selection was altered, so that later writes fall under the new
+   * one even while the pipe is not sending. Idempotent. Not blocking.
+   */
+  default void selectionChanged(long pipeNumber, PipeScope scope) {}
 
   /** How many series the pipe has quarantined of this region now. Not blocking. */
   int quarantined(long pipeNumber);

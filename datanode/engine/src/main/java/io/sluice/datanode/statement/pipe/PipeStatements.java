@@ -8,6 +8,7 @@ import io.sluice.common.rpc.CreatePipeReq;
 import io.sluice.common.rpc.PipeDetailsResp;
 import io.sluice.common.rpc.PipeHealth;
 import io.sluice.common.rpc.PipeInfo;
+import io.sluice.common.rpc.PipeSelectionInfo;
 import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.rpc.PipeView;
 import io.sluice.common.rpc.PipesResp;
@@ -75,6 +76,10 @@ public final class PipeStatements {
       return start.name();
     } else if (statement instanceof PipeStatement.Stop stop) {
       return stop.name();
+    } else if (statement instanceof PipeStatement.Alter alter) {
+      return alter.name();
+    } else if (statement instanceof PipeStatement.ShowCreate show) {
+      return show.name();
     } else if (statement instanceof PipeStatement.Drop drop) {
       return drop.name();
     }
@@ -89,6 +94,9 @@ public final class PipeStatements {
       PipeDetailsResp answer = configNode.call(node -> node.getPipeDetails(details.name()));
       RemoteFailure.check(answer.getStatus());
       return PipeDetailRows.of(answer, details, zone);
+    }
+    if (statement instanceof PipeStatement.ShowCreate show) {
+      return definition(show.name());
     }
     if (statement instanceof PipeStatement.Quarantine held) {
       return quarantine.show(held.name(), zone);
@@ -105,6 +113,10 @@ public final class PipeStatements {
     if (statement instanceof PipeStatement.Create create) {
       CreatePipeReq request = request(create);
       RemoteFailure.check(configNode.call(node -> node.createPipe(request)));
+    } else if (statement instanceof PipeStatement.Alter alter) {
+      features.get().require(Feature.PIPE_SCOPES);
+      PipeSelectionInfo selection = PipeScopeConverter.toWire(selection(alter.selection()));
+      RemoteFailure.check(configNode.call(node -> node.alterPipe(alter.name(), selection)));
     } else if (statement instanceof PipeStatement.Start start) {
       RemoteFailure.check(configNode.call(node -> node.startPipe(start.name())));
     } else if (statement instanceof PipeStatement.Stop stop) {
@@ -165,6 +177,16 @@ public final class PipeStatements {
   private static PipeSelection selection(PipeStatement.Selection parsed) {
     return new PipeSelection(
         parsed.patterns().stream().map(PathPattern::of).toList(), parsed.times());
+  }
+
+  private StatementResult definition(String name) throws StatusException {
+    PipesResp answer = configNode.call(node -> node.getPipes(name));
+    RemoteFailure.check(answer.getStatus());
+    ResultTable table = new ResultTable().text("Name", "Statement");
+    for (PipeView view : answer.getPipes()) {
+      table.row(view.getPipe().getName(), PipeDefinition.of(view.getPipe()));
+    }
+    return table.result();
   }
 
   private ResultTable show(String name, ZoneId zone) throws StatusException {

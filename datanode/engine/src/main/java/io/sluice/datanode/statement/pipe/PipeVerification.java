@@ -28,6 +28,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -145,10 +146,7 @@ public final class PipeVerification {
     try {
       return work.on(
           new VerifiedPipe(
-              pipe.getNumber(),
-              PipeScopeConverter.of(pipe),
-              region -> feed(pipe.getName(), region),
-              task),
+              pipe.getNumber(), PipeScopeConverter.of(pipe), region -> feed(pipe, region), task),
           regions.access(detail),
           detail.getDatabase());
     } catch (StatusException e) {
@@ -160,8 +158,13 @@ public final class PipeVerification {
     }
   }
 
-  private Optional<Progress.Feed> feed(String name, UUID region) throws StatusException {
-    return regions.pipe(name).getDetails().stream()
+  private Optional<Progress.Feed> feed(PipeInfo pipe, UUID region) throws StatusException {
+    PipeDetailsResp now = regions.pipe(pipe.getName());
+    if (!Objects.equals(now.getPipe().getScope(), pipe.getScope())) {
+      throw new StatusException(
+          StatusCode.PIPE_ERROR, "the pipe's selection has changed. Run the statement again.");
+    }
+    return now.getDetails().stream()
         .filter(PipeDetail::isSetFeed)
         .map(PipeDetail::getFeed)
         .filter(feed -> feed.getRegion().equals(region.toString()))

@@ -1,6 +1,7 @@
 package io.sluice.datanode.pipe.outgoing;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
@@ -41,8 +42,9 @@ final class DeletionScope {
    *
    * @param view contains the deletion
    * @param filter the points that the pipe sends
+   * @param alteredAt the log index of the last change of the selection; 0 for none
    */
-  Deletion of(RegionView view, DeletionAt at, Baseline baseline, PointFilter filter)
+  Deletion of(RegionView view, DeletionAt at, Baseline baseline, PointFilter filter, long alteredAt)
       throws IOException {
     Deletion deletion = selectedSeries(at.deletion(), filter);
     if (deletion.devices().isEmpty()) {
@@ -50,22 +52,38 @@ final class DeletionScope {
     }
     // An earlier pipe may have sent other times of a deleted series.
     TimeRange times = deletion.series() ? TimeRange.ALL : filter.times();
+    boolean repeated = at.index() < baseline.lastDataIndex();
     List<SeriesInfo> existing =
-        at.index() < baseline.lastDataIndex() ? existingSeries(view, deletion) : List.of();
-    if (!existing.isEmpty()) {
+        repeated || at.index() < alteredAt ? existingSeries(view, deletion) : List.of();
+    if (repeated && !existing.isEmpty()) {
       if (hasDroppedFiles(at.index(), baseline)) {
         // The timestamps of their points are unknown, so no range is safe to delete.
         return new Deletion(TimeRange.NONE, false, deletion.devices());
       }
       long firstMs = Math.max(baseline.firstUnexpiredMs(), region.expiredBeforeMs());
       times = times.intersect(new TimeRange(firstMs, Long.MAX_VALUE));
-      ViewPart history = new ViewPart(view, file -> file.start() < baseline.index(), false);
-      times = withoutUnselectedPoints(history, existing, times, filter.times());
     }
+    // An earlier pipe or selection may have sent the points in these files.
+    long historyEnd = Math.max(baseline.index(), alteredAt);
+    ViewPart history = new ViewPart(view, file -> file.start() < historyEnd, false);
+    times = withoutUnselectedPoints(history, existing, times, filter.times());
     return new Deletion(
         deletion.range().intersect(times),
         deletion.series() && times.equals(TimeRange.ALL),
         deletion.devices());
+  }
+
+  /**
+   * Returns an old deletion for the points that ALTER PIPE has added. It removes no series, because
+   * the backfill sends only the added points again.
+   *
+   * @param index the log index at which the deletion is repeated
+   */
+  Deletion forBackfill(RegionView view, DeletionAt at, PointFilter added, long index)
+      throws IOException {
+    Deletion points = new Deletion(at.deletion().range(), false, at.deletion().devices());
+    Baseline history = new Baseline(index, EpochHistory.NONE, index, Long.MIN_VALUE, false);
+    return of(view, new DeletionAt(at.index(), at.route(), points), history, added, 0);
   }
 
   private static Deletion selectedSeries(Deletion deletion, PointFilter filter) {

@@ -35,6 +35,11 @@ record PointFilter(TimeRange times, Optional<Predicate<SeriesKey>> series) {
     return new PointFilter(times.intersect(range), series);
   }
 
+  /** Returns the points that pass both filters. */
+  PointFilter and(PointFilter other) {
+    return other.series.map(this::only).orElse(this).within(other.times);
+  }
+
   /** Returns this filter restricted to the series that pass a further test. */
   PointFilter only(Predicate<SeriesKey> test) {
     return new PointFilter(times, Optional.of(series.map(own -> own.and(test)).orElse(test)));

@@ -1,14 +1,18 @@
 package io.sluice.datanode.pipe.outgoing;
 
 import io.sluice.common.sync.EpochHistory;
+import io.sluice.common.sync.PipeScope;
+import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.WallClock;
+import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.RegionReader;
+import io.sluice.storage.read.ViewPart;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.Deletion;
@@ -17,6 +21,7 @@ import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.SelectionStep;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.replica.LocalRegion;
@@ -50,6 +55,7 @@ public final class RegionSource implements SourceRegion {
   private final SealedFileChangeset sealedFiles;
   private final ReleasedChangeset rejoins;
   private final DeletionScope deletions;
+  private final SelectionLog selections;
   private final PipeBaselines baselines;
   private final ShippingOrder order;
   private final Path outgoing;
@@ -71,6 +77,7 @@ public final class RegionSource implements SourceRegion {
     this.sealedFiles = new SealedFileChangeset(region, cutter);
     this.rejoins = rejoins;
     this.deletions = new DeletionScope(region, reader);
+    this.selections = new SelectionLog(region);
     this.baselines = baselines;
     this.order = order;
     this.outgoing = outgoing;
@@ -142,6 +149,7 @@ public final class RegionSource implements SourceRegion {
 
   @Override
   public Optional<ReadyRange> openNextAfter(long index, Wanted wanted) throws IOException {
+    selections.complete(wanted, this::propose);
     // This view keeps the next file until it is linked or copied.
     try (RegionView pinned = region.view()) {
       Optional<SealedFile> next = region.firstSealedAfter(index);
@@ -164,33 +172,47 @@ public final class RegionSource implements SourceRegion {
     long rejoinAt = nextRejoin(held, index).orElse(Long.MAX_VALUE);
     Optional<DeletionAt> deletion =
         wanted.deletions() ? region.firstDeletionAfter(index, wanted.receiver()) : Optional.empty();
-    long cutBy = cutBy(view, held, wanted);
+    SelectionHistory history = selections.history(wanted);
+    long cutBy = Math.max(cutBy(view, held, wanted), history.alteredAt());
     long deletionAt = deletion.map(DeletionAt::index).orElse(Long.MAX_VALUE);
     Optional<Resend> resend = nextResend(wanted.pipeNumber(), index);
     long resendAt = resend.map(Resend::index).orElse(Long.MAX_VALUE);
+    Optional<SelectionStep> step = history.nextBackfill(index);
+    long stepAt = step.map(SelectionStep::index).orElse(Long.MAX_VALUE);
+    if (stepAt <= file.end() && stepAt < Math.min(rejoinAt, Math.min(deletionAt, resendAt))) {
+      cutBy = Math.max(cutBy, view.lastDeletion());
+      PointFilter added = withoutQuarantined(history.filterOf(step.get()), held, stepAt);
+      return backfilling(view, index, step.get(), cutBy, added, wanted.receiver());
+    }
     if (rejoinAt <= file.end() && rejoinAt < Math.min(deletionAt, resendAt)) {
-      return rejoining(view, held, index, rejoinAt, cutBy, wanted);
+      return rejoining(view, held, index, rejoinAt, cutBy, history.filterAt(rejoinAt));
     }
     if (resendAt <= file.end() && resendAt < deletionAt) {
       cutBy = Math.max(cutBy, view.lastDeletion());
-      return resending(view, held, index, resend.get(), cutBy, wanted);
+      PointFilter filter = withoutQuarantined(history.filterAt(resendAt), held, resendAt);
+      return resending(view, index, resend.get(), cutBy, filter);
     }
+    Baseline baseline = baselines.of(wanted.pipeNumber(), region);
     if (deletionAt <= file.end()) {
-      return deleting(view, index, deletion.get(), cutBy, wanted);
+      Deletion selected =
+          deletions.of(
+              view, deletion.get(), baseline, history.filterAt(deletionAt), history.alteredAt());
+      return deleting(index, deletionAt, cutBy, deletion.get().route(), selected);
     }
     // Files are ordered by their end; ranges without points have none.
     long start = Math.min(index, file.start());
     long firstMs = baselines.skippedBeforeMs(wanted.pipeNumber(), region, file);
-    PointFilter unexpired = filter(wanted).within(new TimeRange(firstMs, Long.MAX_VALUE));
+    PointFilter unexpired =
+        history.filterAt(file.end()).within(new TimeRange(firstMs, Long.MAX_VALUE));
     Set<SeriesKey> replaced = wanted.deletions() ? Set.of() : sealedFiles.replaced(view, file);
     cutBy = replaced.isEmpty() ? cutBy : Math.max(cutBy, view.lastDeletion());
     // A pipe without SyncDelOp sends points as they were written, unless they were deleted before
-    // the pipe existed.
+    // the pipe existed or selected this database.
     long deletedUpTo =
         wanted.deletions()
             ? view.lastDeletion()
             : Math.min(
-                view.lastDeletion(), baselines.of(wanted.pipeNumber(), region).certainIndex());
+                view.lastDeletion(), Math.max(baseline.certainIndex(), history.selectedAt()));
     cutBy = deletedUpTo > file.end() ? Math.max(cutBy, deletedUpTo) : cutBy;
     Optional<ChangesetFile> changeset =
         sealedFiles.make(
@@ -208,20 +230,50 @@ public final class RegionSource implements SourceRegion {
     return held.isEmpty() ? deletion : logEnd();
   }
 
-  private ReadyRange deleting(RegionView view, long start, DeletionAt at, long cutBy, Wanted wanted)
+  private ReadyRange deleting(long start, long end, long cutBy, Route route, Deletion deletion)
       throws IOException {
-    Baseline baseline = baselines.of(wanted.pipeNumber(), region);
-    Deletion deletion = deletions.of(view, at, baseline, filter(wanted));
     if (deletion.range().empty()) {
-      return new ReadyRange(start, at.index(), cutBy, at.route(), Optional.empty());
+      return new ReadyRange(start, end, cutBy, route, Optional.empty());
     }
     byte[] bytes = DeletionChangeset.bytes(deletion);
-    ChangesetFile changeset = OutgoingDeletion.write(fresh(at.index()), bytes);
-    return new ReadyRange(start, at.index(), cutBy, at.route(), Optional.of(changeset));
+    ChangesetFile changeset = OutgoingDeletion.write(fresh(end), bytes);
+    return new ReadyRange(start, end, cutBy, route, Optional.of(changeset));
   }
 
-  private PointFilter filter(Wanted wanted) {
-    return PointFilter.of(wanted.scope().selection(), region.database());
+  /** Returns the changeset of a step that delivers points which ALTER PIPE has added. */
+  private ReadyRange backfilling(
+      RegionView view, long start, SelectionStep step, long cutBy, PointFilter added, UUID receiver)
+      throws IOException {
+    if (step.isDeletion()) {
+      // A later deletion may have replaced it.
+      Optional<DeletionAt> at =
+          region
+              .firstDeletionAfter(step.deletionIndex() - 1, receiver)
+              .filter(found -> found.index() == step.deletionIndex());
+      if (at.isEmpty()) {
+        return new ReadyRange(start, step.index(), cutBy, Route.HERE, Optional.empty());
+      }
+      Deletion deletion = deletions.forBackfill(view, at.get(), added, step.index());
+      return deleting(start, step.index(), cutBy, at.get().route(), deletion);
+    }
+    List<SeriesKey> keys =
+        view.series(PipeSelection.ALL.patterns()).stream().map(SeriesInfo::key).toList();
+    Path target = fresh(step.index());
+    Optional<ChangesetFile> file =
+        rejoins
+            .write(ViewPart.without(view, receiver), keys, step.index(), added, target)
+            .map(facts -> new OutgoingFile(target, facts.lengthBytes(), facts.crc32c()));
+    return new ReadyRange(start, step.index(), cutBy, Route.HERE, file);
+  }
+
+  private static PointFilter withoutQuarantined(
+      PointFilter filter, List<QuarantinedSeries> held, long end) {
+    Set<SeriesKey> without =
+        held.stream()
+            .filter(one -> one.leftOutOf(end))
+            .map(QuarantinedSeries::key)
+            .collect(Collectors.toSet());
+    return filter.only(key -> !without.contains(key));
   }
 
   private static OptionalLong nextRejoin(List<QuarantinedSeries> held, long index) {
@@ -234,7 +286,7 @@ public final class RegionSource implements SourceRegion {
       long start,
       long index,
       long cutBy,
-      Wanted wanted)
+      PointFilter filter)
       throws IOException {
     List<SeriesKey> keys =
         held.stream()
@@ -244,7 +296,7 @@ public final class RegionSource implements SourceRegion {
     Path target = fresh(index);
     Optional<ChangesetFile> file =
         rejoins
-            .write(view, keys, index, filter(wanted), target)
+            .write(view, keys, index, filter, target)
             .map(facts -> new OutgoingFile(target, facts.lengthBytes(), facts.crc32c()));
     return new ReadyRange(start, index, cutBy, Route.HERE, file);
   }
@@ -260,22 +312,12 @@ public final class RegionSource implements SourceRegion {
    * receiver, which may have lost or overwritten them since.
    */
   private ReadyRange resending(
-      RegionView view,
-      List<QuarantinedSeries> held,
-      long start,
-      Resend resend,
-      long cutBy,
-      Wanted wanted)
+      RegionView view, long start, Resend resend, long cutBy, PointFilter filter)
       throws IOException {
-    Set<SeriesKey> without =
-        held.stream()
-            .filter(one -> one.leftOutOf(resend.index()))
-            .map(QuarantinedSeries::key)
-            .collect(Collectors.toSet());
     Path target = fresh(resend.index());
     Optional<ChangesetFile> file =
         rejoins
-            .write(view, resend, filter(wanted).only(key -> !without.contains(key)), target)
+            .write(view, resend, filter, target)
             .map(facts -> new OutgoingFile(target, facts.lengthBytes(), facts.crc32c()));
     return new ReadyRange(start, resend.index(), cutBy, Route.HERE, file);
   }
@@ -295,6 +337,11 @@ public final class RegionSource implements SourceRegion {
             .map(one -> new SeriesKey(one.device(), one.measurement()))
             .filter(key -> !before.contains(key))
             .count();
+  }
+
+  @Override
+  public void selectionChanged(long pipeNumber, PipeScope scope) {
+    selections.beginSwitch(pipeNumber, scope);
   }
 
   @Override
@@ -342,7 +389,11 @@ public final class RegionSource implements SourceRegion {
     if (!image.propertyJournal().started() && !image.dropped()) {
       propose(new LogEntry.StartPropertyJournal());
     }
-    return PropertyExport.next(region.image(), received, upToIndex, wanted);
+    Optional<Frame.Properties> batch =
+        PropertyExport.next(region.image(), received, upToIndex, wanted);
+    // An outdated selection must not consume the revisions that a switch makes for added series.
+    selections.requireCurrent(wanted);
+    return batch;
   }
 
   @Override

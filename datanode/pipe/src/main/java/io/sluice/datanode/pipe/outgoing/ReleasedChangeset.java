@@ -43,6 +43,9 @@ public final class ReleasedChangeset {
   /** Rows of a device that are written at a time. */
   private static final int STRETCH_ROWS = 50_000;
 
+  /** A device with many series is written in fewer rows at a time, which bounds the memory. */
+  private static final int STRETCH_VALUES = 1_000_000;
+
   private final RegionReader reader;
   private final SealedFileWriter writer;
 
@@ -212,7 +215,8 @@ public final class ReleasedChangeset {
       while (block != null) {
         blocks.add(block);
         count += block.getPositionCount();
-        block = count < STRETCH_ROWS ? rows.next() : null;
+        boolean full = count >= STRETCH_ROWS || (long) count * series.size() >= STRETCH_VALUES;
+        block = full ? null : rows.next();
       }
       if (count == 0) {
         return null;

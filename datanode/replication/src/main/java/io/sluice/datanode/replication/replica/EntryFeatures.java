@@ -27,6 +27,9 @@ public final class EntryFeatures {
         && !write.checkpoint().pipe().subject().isEmpty()) {
       return unless(Feature.SENDER_CERTIFICATES, cluster);
     }
+    if (entry instanceof LogEntry.AddSelectionStep) {
+      return unless(Feature.PIPE_SCOPES, cluster);
+    }
     if (entry instanceof LogEntry.SetBaseline) {
       return unless(Feature.REPLICATED_BASELINES, cluster);
     }

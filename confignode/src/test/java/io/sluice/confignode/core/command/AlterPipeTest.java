@@ -1,0 +1,54 @@
+package io.sluice.confignode.core.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.sluice.common.feature.Feature;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.PipeScope;
+import io.sluice.common.sync.PipeSelection;
+import io.sluice.confignode.core.metadata.ClusterImage;
+import io.sluice.confignode.core.metadata.MetadataRecord;
+import io.sluice.confignode.core.metadata.Pipe;
+import java.util.List;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+class AlterPipeTest {
+  private ClusterImage image =
+      ClusterImage.EMPTY.replay(
+          List.of(
+              new MetadataRecord.PipeSet(
+                  new Pipe(1, "p", "s", 0, PipeScope.from(0), false, Pipe.Status.RUNNING, 1))));
+
+  private static Command begin(long startTimeMs) {
+    return new PipeCommand.Begin(
+        new PipeRequest.Alter("p", PipeSelection.from(startTimeMs)), new TreeSet<>());
+  }
+
+  private Pipe alter(long startTimeMs, boolean everyNodeTold) throws StatusException {
+    long procedure = image.pipes().nextProcedureId();
+    image = image.replay(begin(startTimeMs).decide(image, 0));
+    image = image.replay(new PipeCommand.End(procedure, everyNodeTold).decide(image, 0));
+    return image.pipes().pipe("p").orElseThrow();
+  }
+
+  @Test
+  void theChangeStaysIfANodeWasNotToldAndRepeatingItAddsNoRevision() throws StatusException {
+    PipeScope altered = PipeScope.from(0).alteredTo(PipeSelection.from(5));
+    assertThat(alter(5, false).scope()).isEqualTo(altered);
+    Pipe repeated = alter(5, true);
+    assertThat(repeated.scope()).isEqualTo(altered);
+    assertThat(repeated.status()).isEqualTo(Pipe.Status.RUNNING);
+    assertThat(begin(5).requiredFeature()).contains(Feature.PIPE_SCOPES);
+  }
+
+  @Test
+  void theNumberOfChangesIsLimited() throws StatusException {
+    for (int change = 1; change <= 100; change++) {
+      alter(change, true);
+    }
+    assertThatThrownBy(() -> alter(101, true))
+        .hasMessageContaining("100 times, which is the limit");
+  }
+}
