@@ -1,8 +1,10 @@
 package io.sluice.datanode.pipe;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.pipe.PipeScopeConverter;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.DigestSpans;
@@ -30,19 +32,24 @@ import java.util.function.Supplier;
 final class PipeReceivers implements Receiver.Reaching, SinkProbe {
   private final UUID clusterId;
   private final SyncSender sender;
+  private final PipeTableFile table;
 
-  PipeReceivers(UUID clusterId, SyncSender sender) {
+  PipeReceivers(UUID clusterId, SyncSender sender, PipeTableFile table) {
     this.clusterId = clusterId;
     this.sender = sender;
+    this.table = table;
   }
 
   @Override
   public Receiver reach(
       long pipeNumber, UUID region, String database, Supplier<List<HostPort>> alsoAt)
       throws StatusException {
-    Frame.Asker asker = new Frame.Asker(new Source(clusterId, region), pipeNumber, database);
     try {
-      return new Asked(sender.compare(pipeNumber, alsoAt), asker);
+      PathPrefix prefix = prefixOf(pipeNumber);
+      Frame.Asker asker =
+          new Frame.Asker(new Source(clusterId, region), pipeNumber, prefix.map(database));
+      Receiver receiver = new Asked(sender.compare(pipeNumber, alsoAt), asker);
+      return prefix.isNone() ? receiver : new PrefixedReceiver(receiver, prefix);
     } catch (IOException e) {
       throw refused(e);
     }
@@ -56,6 +63,16 @@ final class PipeReceivers implements Receiver.Reaching, SinkProbe {
   @Override
   public UUID clusterAt(HostPort address, Optional<String> trustStore) throws IOException {
     return sender.clusterAt(address, trustStore);
+  }
+
+  /** The table is stored before a pipe starts, and a pipe's prefix never changes. */
+  private PathPrefix prefixOf(long pipeNumber) throws IOException {
+    return table.read().stream()
+        .flatMap(stored -> stored.getPipes().stream())
+        .filter(pipe -> pipe.getNumber() == pipeNumber)
+        .map(pipe -> PipeScopeConverter.of(pipe).prefix())
+        .findFirst()
+        .orElseThrow(() -> new IOException("this DataNode does not know the pipe yet"));
   }
 
   private static StatusException refused(IOException e) {

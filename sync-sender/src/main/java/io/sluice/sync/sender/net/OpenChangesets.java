@@ -3,6 +3,7 @@ package io.sluice.sync.sender.net;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslHandler;
+import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.sender.config.PipeSpec;
 import io.sluice.sync.sender.core.FeedEffect;
@@ -111,11 +112,22 @@ final class OpenChangesets {
         post.accept(
             new FeedEvent.OpenedEmpty(token, range.start(), range.end(), epoch, range.cutBy()));
       } else {
-        opened(token, range, epoch, range.file().get());
+        opened(token, range, epoch, forReceiver(range.file().get()));
       }
     } catch (IOException | RuntimeException | Error e) {
       LOG.warn("pipe {} {}: a range cannot be opened", pipe.name(), region.id(), e);
       post.accept(new FeedEvent.OpenFailed(token, String.valueOf(e.getMessage())));
+    }
+  }
+
+  /** Replaces the changeset by a copy with the pipe's prefix, if the pipe has one. */
+  private ChangesetFile forReceiver(ChangesetFile changeset) throws IOException {
+    PathPrefix prefix = pipe.scope().prefix();
+    if (prefix.isNone()) {
+      return changeset;
+    }
+    try (changeset) {
+      return changeset.withPrefix(prefix);
     }
   }
 

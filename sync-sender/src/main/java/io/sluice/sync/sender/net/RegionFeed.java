@@ -263,7 +263,8 @@ public final class RegionFeed {
     } else if (effect instanceof FeedEffect.Send send) {
       connection.send(send.frame());
     } else if (effect instanceof FeedEffect.SendNotice notice) {
-      connection.send(new Frame.Notice(source(), pipe.number(), region.database(), notice.what()));
+      connection.send(
+          new Frame.Notice(source(), pipe.number(), databaseAtReceiver(), notice.what()));
     } else if (effect instanceof FeedEffect.Claim claim) {
       receiver = claim.clusterId();
       post(answerTo(claim.clusterId()));
@@ -313,6 +314,10 @@ public final class RegionFeed {
     return new Source(clusterId, region.id());
   }
 
+  private String databaseAtReceiver() {
+    return pipe.scope().prefix().map(region.database());
+  }
+
   private void connect(HostPort address) {
     // Events are queued, not handled at once: they may come while effects are being carried out.
     FeedConnection[] made = new FeedConnection[1];
@@ -330,7 +335,7 @@ public final class RegionFeed {
 
   private void fromConnection(FeedConnection sender, FeedEvent event) {
     if (sender == connection) {
-      step(event);
+      step(SenderPaths.restore(event, pipe.scope().prefix()));
     }
   }
 
@@ -342,7 +347,7 @@ public final class RegionFeed {
             pipe.name(),
             pipe.number(),
             pipe.createdAtMs(),
-            region.database(),
+            databaseAtReceiver(),
             pipe.scope().startTimeMs(),
             pipe.syncDeletions(),
             Frame.Hello.PRECISION_MS,

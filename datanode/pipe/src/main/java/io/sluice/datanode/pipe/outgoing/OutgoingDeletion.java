@@ -1,10 +1,13 @@
 package io.sluice.datanode.pipe.outgoing;
 
+import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.storage.region.Deletion;
 import io.sluice.sync.sender.port.ChangesetFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.zip.CRC32C;
 
 /** A file with a deletion to be sent. */
@@ -43,6 +46,18 @@ record OutgoingDeletion(OutgoingFile file) implements ChangesetFile {
   @Override
   public int crc32c() {
     return file.crc32c();
+  }
+
+  @Override
+  public ChangesetFile withPrefix(PathPrefix prefix) throws IOException {
+    Deletion deletion = DeletionChangeset.read(Files.readAllBytes(path()));
+    List<Deletion.Device> devices =
+        deletion.devices().stream()
+            .map(one -> new Deletion.Device(prefix.map(one.device()), one.measurements()))
+            .toList();
+    return write(
+        file.prefixedPath(),
+        DeletionChangeset.bytes(new Deletion(deletion.range(), deletion.series(), devices)));
   }
 
   @Override

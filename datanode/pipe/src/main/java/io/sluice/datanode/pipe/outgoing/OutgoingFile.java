@@ -1,15 +1,38 @@
 package io.sluice.datanode.pipe.outgoing;
 
+import io.sluice.common.sync.PathPrefix;
+import io.sluice.storage.tsfile.cut.ChunkCutter;
+import io.sluice.storage.tsfile.cut.TsFileCutter;
+import io.sluice.storage.tsfile.write.SealOptions;
+import io.sluice.storage.tsfile.write.SealedFileWriter;
 import io.sluice.sync.sender.port.ChangesetFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A file to be sent: a hard link to a region's file, or a reduced copy. */
-record OutgoingFile(Path path, long lengthBytes, int crc32c) implements ChangesetFile {
+public record OutgoingFile(Path path, long lengthBytes, int crc32c) implements ChangesetFile {
   private static final Logger LOG = LoggerFactory.getLogger("sync.sender");
+
+  private static final TsFileCutter CUTTER = new ChunkCutter(SealOptions.DEFAULT);
+
+  /** Copies the chunks of this TsFile without decoding them (ADR 49). */
+  @Override
+  public ChangesetFile withPrefix(PathPrefix prefix) throws IOException {
+    Path target = prefixedPath();
+    SealedFileWriter.Facts facts =
+        CUTTER
+            .temporaryCopy(path, target, prefix::map, Long.MIN_VALUE, series -> List.of())
+            .orElseThrow(() -> new IOException("the outgoing file " + path + " has no points"));
+    return new OutgoingFile(target, facts.lengthBytes(), facts.crc32c());
+  }
+
+  Path prefixedPath() {
+    return path.resolveSibling("prefixed-" + path.getFileName());
+  }
 
   @Override
   public void close() {

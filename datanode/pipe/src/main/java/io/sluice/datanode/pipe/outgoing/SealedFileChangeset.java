@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * Prepares a sealed file for a pipe: a hard link when all of it is sent, otherwise a reduced copy.
@@ -142,10 +143,10 @@ final class SealedFileChangeset {
     // A copy gets a checksum of its own, which would hide that the original is corrupt.
     whole(file);
     Optional<SealedFileWriter.Facts> facts =
-        cutter.cut(
+        cutter.temporaryCopy(
             file.path(),
             target,
-            device -> true,
+            UnaryOperator.identity(),
             filter.times().first(),
             key -> omitted(key, filter, hidden));
     return facts.map(cut -> new OutgoingFile(target, cut.lengthBytes(), cut.crc32c()));
