@@ -94,6 +94,11 @@ public final class Bench implements Callable<Integer> {
       description = "measures SHOW SENDERS with so many senders instead; with --help, its options")
   private int senders;
 
+  @CommandLine.Option(
+      names = PrefixBench.FLAG,
+      description = "compares uploads with a prefix and without instead; with --help, its options")
+  private boolean prefix;
+
   public static void main(String[] arguments) {
     System.exit(new CommandLine(asked(List.of(arguments))).execute(arguments));
   }
@@ -107,6 +112,9 @@ public final class Bench implements Callable<Integer> {
     }
     if (arguments.stream().anyMatch(one -> one.split("=")[0].equals(SendersBench.FLAG))) {
       return new SendersBench();
+    }
+    if (arguments.contains(PrefixBench.FLAG)) {
+      return new PrefixBench();
     }
     boolean fleet = arguments.stream().anyMatch(one -> one.split("=")[0].equals(FleetBench.FLAG));
     return fleet ? new FleetBench() : new Bench();

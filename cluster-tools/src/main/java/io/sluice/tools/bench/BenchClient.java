@@ -30,9 +30,13 @@ record BenchClient(Session session) implements AutoCloseable {
   }
 
   long count() throws IoTDBConnectionException, StatementExecutionException {
+    return count(Workload.DATABASE);
+  }
+
+  long count(String database) throws IoTDBConnectionException, StatementExecutionException {
     long sum = 0;
     try (SessionDataSet counts =
-        session.executeQueryStatement("select count(*) from " + Workload.DATABASE + ".**")) {
+        session.executeQueryStatement("select count(*) from " + database + ".**")) {
       SessionDataSet.DataIterator at = counts.iterator();
       int columns = counts.getColumnNames().size();
       if (at.next()) {

@@ -1,185 +1,27 @@
 package io.sluice.tools.bench;
 
-import io.sluice.tools.local.LocalCluster;
-import io.sluice.tools.local.LocalNode;
-import io.sluice.tools.local.ScratchFolder;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
 
-/**
- * Uploads the same files plain and with TLS in turn, between the same nodes, so that other load
- * affects both.
- */
+/** Measures the cost of TLS for an upload. */
 @CommandLine.Command(
     name = "bench --tls",
     mixinStandardHelpOptions = true,
     description = "Compares uploads with TLS and without.")
-public final class TlsBench implements Callable<Integer> {
+public final class TlsBench extends UploadComparison {
   static final String FLAG = "--tls";
-
-  private static final long ARRIVAL_MS_MAX = 300_000;
-  private static final long POLL_MS = 10;
-  private static final int MEASUREMENTS = 10;
-  private static final int TABLET_ROWS = 1_000;
-  private static final long BYTES_PER_MBIT = 1_000_000 / Byte.SIZE;
-
-  /** The first uploads are slow while the JIT compiler works; they are shown but do not count. */
-  private static final int WARM_UPS = 5;
 
   @CommandLine.Option(names = FLAG, description = "this comparison")
   private boolean tls;
 
-  @CommandLine.Option(
-      names = "--devices",
-      defaultValue = "100",
-      description = "default ${DEFAULT-VALUE}")
-  private int devices;
-
-  @CommandLine.Option(
-      names = "--rows",
-      defaultValue = "60000",
-      description =
-          "of each device; default ${DEFAULT-VALUE}: a smaller upload is over before Java has"
-              + " compiled what it runs")
-  private int rows;
-
-  @CommandLine.Option(
-      names = "--rounds",
-      defaultValue = "15",
-      description = "uploads of each kind; default ${DEFAULT-VALUE}")
-  private int rounds;
-
-  @CommandLine.Option(
-      names = "--line",
-      defaultValue = "0",
-      description =
-          "as over a line of so many Mbit/s between the clusters; default: as fast as they can")
-  private int lineMbit;
-
-  /** Of one upload; CPU of both DataNodes together. */
-  private record Upload(double seconds, double cpuSeconds) {}
+  @Override
+  Variant variant() {
+    return new Variant("tls", ", ssl='true'", "root");
+  }
 
   @Override
-  public Integer call() throws Exception {
-    Workload workload = new Workload(devices, MEASUREMENTS, rows, TABLET_ROWS, 1);
-    try (ScratchFolder folder = new ScratchFolder("sluice-bench")) {
-      compare(workload, folder.path());
-    }
-    return 0;
-  }
-
-  private void compare(Workload workload, Path folder) throws Exception {
-    LocalNode.Launcher launcher = LocalNode.Launcher.fromSystem();
-    Map<String, String> settings = SelfSigned.in(folder).settings();
-    try (LocalCluster edge = new LocalCluster("edge", folder, launcher, settings);
-        LocalCluster cloud = new LocalCluster("cloud", folder, launcher, settings)) {
-      edge.start(1, 1);
-      cloud.start(1, 1);
-      new Ingest(workload, 2).into("127.0.0.1", edge.clientPort(0));
-      try (BenchClient at = BenchClient.at("127.0.0.1", edge.clientPort(0));
-          BenchClient there = BenchClient.at("127.0.0.1", cloud.clientPort(0))) {
-        String sink =
-            " AS IoTDB (ip='127.0.0.1', port=%d, rate_limit_bytes_per_second=%d"
-                .formatted(cloud.clientPort(0), lineMbit * BYTES_PER_MBIT);
-        at.session().executeNonQueryStatement("flush");
-        at.session().executeNonQueryStatement("CREATE PIPESINK plain" + sink + ")");
-        at.session().executeNonQueryStatement("CREATE PIPESINK tls" + sink + ", ssl='true')");
-        List<Upload> plain = new ArrayList<>();
-        List<Upload> encrypted = new ArrayList<>();
-        for (int round = -WARM_UPS; round < rounds; round++) {
-          boolean plainFirst = round % 2 == 0;
-          Upload first = upload(at, there, plainFirst ? "plain" : "tls", workload, edge, cloud);
-          Upload second = upload(at, there, plainFirst ? "tls" : "plain", workload, edge, cloud);
-          if (round >= 0) {
-            plain.add(plainFirst ? first : second);
-            encrypted.add(plainFirst ? second : first);
-          }
-        }
-        print(workload, plain, encrypted);
-      }
-    }
-  }
-
-  private static Upload upload(
-      BenchClient edge,
-      BenchClient cloud,
-      String sink,
-      Workload workload,
-      LocalCluster edgeNodes,
-      LocalCluster cloudNodes)
-      throws Exception {
-    double cpuFrom = cpuSeconds(edgeNodes) + cpuSeconds(cloudNodes);
-    long from = System.nanoTime();
-    edge.session().executeNonQueryStatement("CREATE PIPE bench TO " + sink);
-    edge.session().executeNonQueryStatement("START PIPE bench");
-    // Counting everything again and again would take a quarter of a core from the upload.
-    String lastRow =
-        "select %s from %s where time=%d"
-            .formatted(
-                Workload.measurement(0),
-                Workload.device(workload.devices() - 1),
-                Workload.timeMs(workload.rows() - 1));
-    while (!cloud.has(lastRow) || cloud.count() != workload.points()) {
-      if (seconds(from) * 1_000 > ARRIVAL_MS_MAX) {
-        throw new IllegalStateException("the cloud counts " + cloud.count() + " points");
-      }
-      TimeUnit.MILLISECONDS.sleep(POLL_MS);
-    }
-    Upload upload =
-        new Upload(seconds(from), cpuSeconds(edgeNodes) + cpuSeconds(cloudNodes) - cpuFrom);
-    System.err.printf(
-        Locale.ROOT, "%s: %.3f s, %.2f s of CPU%n", sink, upload.seconds(), upload.cpuSeconds());
-    edge.session().executeNonQueryStatement("DROP PIPE bench");
-    cloud.session().executeNonQueryStatement("DELETE DATABASE " + Workload.DATABASE);
-    return upload;
-  }
-
-  private static double cpuSeconds(LocalCluster cluster) {
-    return cluster.nodes().stream().mapToDouble(LocalNode::cpuSeconds).sum();
-  }
-
-  private static double seconds(long fromNs) {
-    return (System.nanoTime() - fromNs) / 1e9;
-  }
-
-  private static void print(Workload workload, List<Upload> plain, List<Upload> encrypted) {
-    double plainSeconds = median(plain.stream().mapToDouble(Upload::seconds).toArray());
-    double tlsSeconds = median(encrypted.stream().mapToDouble(Upload::seconds).toArray());
-    double plainCpu = median(plain.stream().mapToDouble(Upload::cpuSeconds).toArray());
-    double tlsCpu = median(encrypted.stream().mapToDouble(Upload::cpuSeconds).toArray());
-    System.out.printf(
-        Locale.ROOT,
-        """
-        {
-          "points": %d,
-          "rounds": %d,
-          "plain_upload_s": %.3f,
-          "tls_upload_s": %.3f,
-          "tls_to_plain_speed": %.3f,
-          "plain_cpu_s": %.2f,
-          "tls_cpu_s": %.2f,
-          "tls_to_plain_cpu": %.3f
-        }
-        """,
-        workload.points(),
-        plain.size(),
-        plainSeconds,
-        tlsSeconds,
-        plainSeconds / tlsSeconds,
-        plainCpu,
-        tlsCpu,
-        tlsCpu / plainCpu);
-  }
-
-  private static double median(double[] values) {
-    Arrays.sort(values);
-    return values[values.length / 2];
+  Map<String, String> settings(Path folder) throws Exception {
+    return SelfSigned.in(folder).settings();
   }
 }
