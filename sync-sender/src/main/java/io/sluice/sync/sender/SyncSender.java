@@ -6,6 +6,7 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.Compression;
+import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.thread.DaemonThreads;
 import io.sluice.common.thread.ThreadPool;
@@ -310,13 +311,7 @@ public final class SyncSender implements AutoCloseable {
    */
   public ReceiverQuestions compare(long pipeNumber, Supplier<List<HostPort>> alsoAt)
       throws IOException {
-    PipeFeeds pipe;
-    synchronized (this) {
-      pipe = pipes.get(pipeNumber);
-    }
-    if (pipe == null) {
-      throw new IOException("this DataNode does not know the pipe yet");
-    }
+    PipeFeeds pipe = existing(pipeNumber);
     HostPort sink = pipe.sink();
     return ReceiverQuestions.open(
         () -> {
@@ -345,6 +340,23 @@ public final class SyncSender implements AutoCloseable {
     try (DigestLink link = DigestLink.open(loops.next(), address, terms, options, clock)) {
       return link.receiver();
     }
+  }
+
+  /**
+   * Returns the pipe's prefix, which never changes.
+   *
+   * @throws IOException if this node does not know the pipe
+   */
+  public PathPrefix prefixOf(long pipeNumber) throws IOException {
+    return existing(pipeNumber).spec().scope().prefix();
+  }
+
+  private synchronized PipeFeeds existing(long pipeNumber) throws IOException {
+    PipeFeeds pipe = pipes.get(pipeNumber);
+    if (pipe == null) {
+      throw new IOException("this DataNode does not know the pipe yet");
+    }
+    return pipe;
   }
 
   /** Changes {@link SyncSenderOptions#retriesMax} of all senders at once. */

@@ -1,7 +1,6 @@
 package io.sluice.datanode.pipe;
 
 import io.sluice.common.config.HostPort;
-import io.sluice.common.pipe.PipeScopeConverter;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PathPrefix;
@@ -32,12 +31,10 @@ import java.util.function.Supplier;
 final class PipeReceivers implements Receiver.Reaching, SinkProbe {
   private final UUID clusterId;
   private final SyncSender sender;
-  private final PipeTableFile table;
 
-  PipeReceivers(UUID clusterId, SyncSender sender, PipeTableFile table) {
+  PipeReceivers(UUID clusterId, SyncSender sender) {
     this.clusterId = clusterId;
     this.sender = sender;
-    this.table = table;
   }
 
   @Override
@@ -45,7 +42,7 @@ final class PipeReceivers implements Receiver.Reaching, SinkProbe {
       long pipeNumber, UUID region, String database, Supplier<List<HostPort>> alsoAt)
       throws StatusException {
     try {
-      PathPrefix prefix = prefixOf(pipeNumber);
+      PathPrefix prefix = sender.prefixOf(pipeNumber);
       Frame.Asker asker =
           new Frame.Asker(new Source(clusterId, region), pipeNumber, prefix.map(database));
       Receiver receiver = new Asked(sender.compare(pipeNumber, alsoAt), asker);
@@ -63,16 +60,6 @@ final class PipeReceivers implements Receiver.Reaching, SinkProbe {
   @Override
   public UUID clusterAt(HostPort address, Optional<String> trustStore) throws IOException {
     return sender.clusterAt(address, trustStore);
-  }
-
-  /** The table is stored before a pipe starts, and a pipe's prefix never changes. */
-  private PathPrefix prefixOf(long pipeNumber) throws IOException {
-    return table.read().stream()
-        .flatMap(stored -> stored.getPipes().stream())
-        .filter(pipe -> pipe.getNumber() == pipeNumber)
-        .map(pipe -> PipeScopeConverter.of(pipe).prefix())
-        .findFirst()
-        .orElseThrow(() -> new IOException("this DataNode does not know the pipe yet"));
   }
 
   private static StatusException refused(IOException e) {

@@ -55,7 +55,6 @@ public final class PipeService implements AutoCloseable {
   private final SyncReceiver receiver;
   private final ExecutorService loaders;
   private final SyncSender sender;
-  private final PipeReceivers receivers;
   private final RegionSources sources;
   private final OutgoingRows outgoingRows;
   private final PipeBaselines baselines;
@@ -113,10 +112,9 @@ public final class PipeService implements AutoCloseable {
     sender = new SyncSender(options.sender(), sources, options.contexts(), clock);
     backlog = new PipeBacklog(sources::led, sender::shipped, clock);
     table = openTable(options, baselines, clock);
-    receivers =
-        new PipeReceivers(
-            options.clusterId(), sender, new PipeTableFile(options.folder().resolve("pipes")));
-    swaps = new SwapMonitor(localRegions, sender, files, receivers, clock);
+    swaps =
+        new SwapMonitor(
+            localRegions, sender, files, new PipeReceivers(options.clusterId(), sender), clock);
     floors =
         new PipeRetention(
             localRegions, sender::shipped, table::inForce, table::complete, backlog, swaps);
@@ -167,12 +165,12 @@ public final class PipeService implements AutoCloseable {
 
   /** Connects to receivers, to compare their data. */
   public Receiver.Reaching receivers() {
-    return receivers;
+    return new PipeReceivers(sources.clusterId(), sender);
   }
 
   /** Identifies the clusters behind the addresses of sinks. */
   public SinkProbe sinkProbe() {
-    return receivers;
+    return new PipeReceivers(sources.clusterId(), sender);
   }
 
   /** Writes the rows that are sent for receivers' corrupt files. */
