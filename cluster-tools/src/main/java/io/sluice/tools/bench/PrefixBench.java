@@ -13,6 +13,7 @@ public final class PrefixBench extends UploadComparison {
   static final String FLAG = "--prefix";
 
   @CommandLine.Option(names = FLAG, description = "this comparison")
+  @SuppressWarnings("UnusedVariable") // Bench has already acted on the flag.
   private boolean prefix;
 
   @Override

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Two edges with identical paths send to one cloud, each with its own prefix and user. */
 class PrefixedEdgesIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(120);
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final int ROWS = 1_000;
   private static final int BATCH_ROWS = 100;
   private static final int VALUE_BYTES = 1_024;
