@@ -319,6 +319,8 @@ struct PipeDetail {
   6: optional FeedDetails feed
   /** The region is there for its pipes alone: its database was dropped. */
   7: optional bool dropped
+  /** Of a row without feed: the region was never written, so the running pipe has nothing to send. */
+  8: optional bool unwritten
 }
 struct PipeDetailsResp {
   1: required Status status
@@ -615,7 +617,8 @@ service ConfigNodeService {
   VariablesResp getVariables()
 
   Status createDatabase(1: CreateDatabaseReq req)
-  Status deleteDatabases(1: list<string> names)
+  /** With force: also if an unreachable DataNode may still accept writes to them. */
+  Status deleteDatabases(1: list<string> names, 2: bool force)
   /** Of the databases that match, at least one; 0: points never expire. */
   Status setTtl(1: string pattern, 2: i64 ttlMs)
 
@@ -718,6 +721,8 @@ struct ReplicaState {
   7: required i64 durableIndex
   /** Not running: why it cannot be opened. Running: why it is being copied from another replica. */
   8: optional string failure
+  /** The estimated heap of the schemas of its regions; absent before 0.3.0. */
+  9: optional i64 schemaBytes
 }
 
 struct HeartbeatResp {
@@ -742,11 +747,15 @@ struct HeartbeatResp {
   12: optional i32 featureLevel
   /** The cluster feature level by which the node works; absent before 0.3.0. */
   13: optional i32 clusterFeatureLevel
+  /** By how much the schemas on the node may still grow; absent before 0.3.0. */
+  20: optional i64 schemaBytesFree
 }
 
 struct FeedDetailsResp {
   1: required Status status
   2: optional list<FeedDetails> feeds
+  /** UUIDs of the regions led here that were never written, and so have no feed. */
+  3: optional list<string> unwrittenRegions
 }
 
 struct PartRegionResp {

@@ -143,14 +143,14 @@ class ConfigNodeTest {
           .filteredOn("name", "root.expiring")
           .extracting("ttlMs")
           .containsExactly(5L);
-      assertThat(client.call(c -> c.deleteDatabases(List.of("root.expiring"))).getCode())
+      assertThat(client.call(c -> c.deleteDatabases(List.of("root.expiring"), false)).getCode())
           .isEqualTo(200);
 
-      assertThat(client.call(c -> c.deleteDatabases(List.of("root.vehicle"))).getCode())
+      assertThat(client.call(c -> c.deleteDatabases(List.of("root.vehicle"), false)).getCode())
           .isEqualTo(200);
       assertThat(one.regions).isEmpty();
       assertThat(node.image().databases().regions()).isEmpty();
-      assertThat(client.call(c -> c.deleteDatabases(List.of("root.nosuch"))).getMessage())
+      assertThat(client.call(c -> c.deleteDatabases(List.of("root.nosuch"), false)).getMessage())
           .isEqualTo("Path [root.nosuch] does not exist");
     }
   }
@@ -171,7 +171,8 @@ class ConfigNodeTest {
           .untilAsserted(() -> assertThat(node.image().databases().unfinishedRegions()).isEmpty());
 
       one.kill();
-      assertThat(client.call(c -> c.deleteDatabases(List.of("root.a"))).getCode()).isEqualTo(200);
+      assertThat(client.call(c -> c.deleteDatabases(List.of("root.a"), false)).getCode())
+          .isEqualTo(200);
       assertThat(client.call(c -> c.getCatalog(-1, false)).getCatalog().getRegions()).isEmpty();
       assertThat(node.image().databases().regions()).hasSize(1);
       one.comeBack();

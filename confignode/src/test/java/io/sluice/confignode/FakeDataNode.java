@@ -67,6 +67,7 @@ final class FakeDataNode implements AutoCloseable {
   final AtomicInteger heartbeats = new AtomicInteger();
   volatile List<PipeReport> reports = List.of();
   volatile List<FeedDetails> feeds = List.of();
+  volatile List<String> unwrittenRegions = List.of();
   volatile List<Long> passed = List.of();
   private final Map<Long, PipeInfo> pipes = new ConcurrentHashMap<>();
   private volatile long tableVersion = -1;
@@ -173,7 +174,7 @@ final class FakeDataNode implements AutoCloseable {
       return new PartRegionResp(OK).setPassedPipes(passed);
     }
     if (method.equals("pipeDetails")) {
-      return new FeedDetailsResp(OK).setFeeds(feeds);
+      return new FeedDetailsResp(OK).setFeeds(feeds).setUnwrittenRegions(unwrittenRegions);
     }
     switch (method) {
       case "createRegion" -> {

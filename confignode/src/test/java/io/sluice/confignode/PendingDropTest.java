@@ -58,7 +58,7 @@ class PendingDropTest {
   }
 
   private void drop() throws Exception {
-    ok(client.call(c -> c.deleteDatabases(List.of("root.a"))));
+    ok(client.call(c -> c.deleteDatabases(List.of("root.a"), false)));
   }
 
   private List<PipeDetail> details() throws Exception {
@@ -122,5 +122,17 @@ class PendingDropTest {
     assertThat(one.regions).hasSize(1);
     ok(client.call(c -> c.dropPipe("p")));
     await().untilAsserted(() -> assertThat(one.regions).isEmpty());
+  }
+
+  @Test
+  void regionThatWasNeverWrittenIsCaughtUp() throws Exception {
+    ok(client.call(c -> c.startPipe("p")));
+    assertThat(details().get(0).isUnwritten()).isFalse();
+
+    one.unwrittenRegions = List.copyOf(one.regions);
+
+    PipeDetail row = details().get(0);
+    assertThat(row.isUnwritten()).isTrue();
+    assertThat(row.getMessage()).isEmpty();
   }
 }

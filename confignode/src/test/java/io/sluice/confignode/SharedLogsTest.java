@@ -101,7 +101,8 @@ class SharedLogsTest {
   void aDroppedDatabaseIsRemovedFromItsLogs() throws Exception {
     create("root.a", 1);
     create("root.b", 1);
-    assertThat(client.call(c -> c.deleteDatabases(List.of("root.a"))).getCode()).isEqualTo(200);
+    assertThat(client.call(c -> c.deleteDatabases(List.of("root.a"), false)).getCode())
+        .isEqualTo(200);
     await().untilAsserted(() -> assertThat(node.image().databases().regions()).hasSize(6));
     assertThat(fakes).flatExtracting(fake -> fake.regions).containsAll(logs());
     assertThat(catalog().getRegions()).hasSize(3);

@@ -34,6 +34,12 @@ public record CallFailure(DataNodeMember node, String cause) {
     return failure instanceof TTransportException ? "Connection lost" : failure.toString();
   }
 
+  /** Returns whether the node's host answered that nothing listens on the port. */
+  static boolean isRefused(Throwable failure) {
+    return failure != null
+        && (failure instanceof ConnectException || isRefused(failure.getCause()));
+  }
+
   /** Empty when the answer is success. */
   static Optional<CallFailure> of(DataNodeMember node, Status answer) {
     return answer.getCode() == StatusCode.SUCCESS

@@ -1,16 +1,15 @@
 package io.sluice.confignode.controller;
 
-import io.sluice.common.node.CatalogLease;
 import io.sluice.common.rpc.Status;
+import io.sluice.confignode.controller.CatalogDelivery.Outcome;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.DataNodeMember;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.apache.thrift.TApplicationException;
 import org.apache.thrift.TException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,25 +47,14 @@ final class CatalogBroadcast {
         .join();
   }
 
-  /**
-   * Returns when each DataNode that is up has the catalog, or when the {@link CatalogLease} of
-   * those that do not answer has expired.
-   */
-  void revokeLeases() throws InterruptedException {
+  /** Starts telling every DataNode, including those that are Unknown. Does not wait. */
+  CatalogDelivery start() {
     ClusterImage now = image.get();
-    List<DataNodeMember> nodes = up(now);
-    CountDownLatch confirmed = new CountDownLatch(nodes.size());
-    for (DataNodeMember node : nodes) {
-      executor.execute(
-          () -> {
-            if (tell(node, now)) {
-              confirmed.countDown();
-            }
-          });
+    CatalogDelivery delivery = new CatalogDelivery(now.nodes().dataNodes().keySet());
+    for (DataNodeMember node : now.nodes().dataNodes().values()) {
+      executor.execute(() -> delivery.record(node.id(), tell(node, now)));
     }
-    if (!confirmed.await(CatalogLease.DURATION_MS, TimeUnit.MILLISECONDS)) {
-      LOG.debug("Waited for the catalog leases of {} DataNode(s) to expire", confirmed.getCount());
-    }
+    return delivery;
   }
 
   private List<DataNodeMember> up(ClusterImage now) {
@@ -75,17 +63,20 @@ final class CatalogBroadcast {
         .toList();
   }
 
-  /** Returns whether the node has the catalog. */
-  private boolean tell(DataNodeMember node, ClusterImage now) {
-    Optional<CallFailure> failure;
+  private Outcome tell(DataNodeMember node, ClusterImage now) {
     try {
       Status answer = calls.operate(node, client -> client.takeCatalog(now.catalogVersion()));
-      failure = CallFailure.of(node, answer);
+      Optional<CallFailure> failure = CallFailure.of(node, answer);
+      failure.ifPresent(CatalogBroadcast::late);
+      return failure.isEmpty() ? Outcome.DELIVERED : Outcome.FAILED;
     } catch (TException e) {
-      failure = Optional.of(CallFailure.of(node, e));
+      CallFailure failure = CallFailure.of(node, e);
+      late(failure);
+      if (CallFailure.isRefused(e)) {
+        return Outcome.REFUSED;
+      }
+      return e instanceof TApplicationException ? Outcome.FAILED : Outcome.UNANSWERED;
     }
-    failure.ifPresent(CatalogBroadcast::late);
-    return failure.isEmpty();
   }
 
   private static void late(CallFailure failure) {

@@ -111,6 +111,7 @@ public final class LeaderTasks implements AutoCloseable {
   private final FeatureLevelTracker featureLevels;
   private final RegionKeeper regions;
   private final PendingDropRegions pendingDrops;
+  private final DatabaseDeletion deletion;
   private final RegionChanges changes;
   private final Removals removals;
   private final MemberKeeper members;
@@ -165,6 +166,16 @@ public final class LeaderTasks implements AutoCloseable {
     this.regions = new RegionKeeper(group::image, calls, health, decider::submit);
     this.pendingDrops =
         new PendingDropRegions(group::image, calls, health, decider::submit, workers);
+    this.deletion =
+        new DatabaseDeletion(
+            group::image,
+            broadcast,
+            health,
+            pendingDrops,
+            this::decide,
+            this::settleRegions,
+            clock,
+            options.callTimeoutMs());
     this.changes =
         new RegionChanges(
             group::image, calls, health, this::decide, workers, clock, options.leadPauseMs());
@@ -302,9 +313,10 @@ public final class LeaderTasks implements AutoCloseable {
     broadcast.run();
   }
 
-  /** See {@link CatalogBroadcast#revokeLeases}. */
-  public void revokeCatalogLeases() throws InterruptedException {
-    broadcast.revokeLeases();
+  /** Runs DELETE DATABASE; see {@link DatabaseDeletion}. */
+  public void deleteDatabases(List<String> names, boolean force)
+      throws StatusException, NotLeadingException, InterruptedException {
+    deletion.run(names, force);
   }
 
   /** Returns what the cluster may use, after raising the feature level as far as possible. */

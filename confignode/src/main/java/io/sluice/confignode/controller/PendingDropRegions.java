@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -37,6 +38,7 @@ final class PendingDropRegions {
   private final Executor executor;
   private final SingleFlight<Integer> asking = new SingleFlight<>();
   private final Map<Integer, String> troubles = new ConcurrentHashMap<>();
+  private final Set<Integer> closed = ConcurrentHashMap.newKeySet();
 
   PendingDropRegions(
       Supplier<ClusterImage> image,
@@ -64,7 +66,13 @@ final class PendingDropRegions {
       }
     }
     troubles.keySet().retainAll(now.databases().pendingDrops().keySet());
+    closed.retainAll(image.get().databases().pendingDrops().keySet());
     return CompletableFuture.allOf(asked.toArray(CompletableFuture[]::new));
+  }
+
+  /** Returns whether the region's leader has confirmed that the drop is in its log. */
+  boolean isClosed(int regionId) {
+    return closed.contains(regionId);
   }
 
   private CompletableFuture<Void> ask(int regionId) {
@@ -104,6 +112,7 @@ final class PendingDropRegions {
         return List.of();
       }
       troubles.remove(regionId);
+      closed.add(regionId);
       return answer.getPassedPipes();
     } catch (TException e) {
       trouble(region, CallFailure.of(leader.get(), e).text());

@@ -13,6 +13,7 @@ import io.sluice.confignode.core.metadata.Pipe;
 import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.thrift.ImageConverter;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -157,6 +158,7 @@ public final class PipeHealthCheck {
     }
     Map<UUID, List<PipeDetail>> byRegion = new LinkedHashMap<>();
     Map<Integer, String> silent = new LinkedHashMap<>();
+    Map<UUID, DataNodeMember> unwritten = new HashMap<>();
     Map<UUID, Region> regions = new LinkedHashMap<>();
     shipped(image, pipe).forEach(region -> regions.put(region.uuid(), region));
     asked.forEach(
@@ -165,6 +167,7 @@ public final class PipeHealthCheck {
           if (feeds.failure() != null) {
             silent.put(node.id(), feeds.failure());
           }
+          feeds.unwritten().forEach(id -> unwritten.put(UUID.fromString(id), node));
           for (FeedDetails feed : feeds.feeds()) {
             Region region = regions.get(UUID.fromString(feed.getRegion()));
             if (region != null) {
@@ -181,6 +184,8 @@ public final class PipeHealthCheck {
       List<PipeDetail> shipped = byRegion.get(region.uuid());
       if (shipped != null) {
         rows.addAll(shipped);
+      } else if (pipe.status() == Pipe.Status.RUNNING && unwritten.containsKey(region.uuid())) {
+        rows.add(caughtUp(region, unwritten.get(region.uuid())));
       } else {
         rows.add(unshipped(image, region, pipe, silent, kept));
       }
@@ -191,16 +196,27 @@ public final class PipeHealthCheck {
     return rows;
   }
 
-  private record Feeds(List<FeedDetails> feeds, String failure) {}
+  private record Feeds(List<FeedDetails> feeds, List<String> unwritten, String failure) {
+    static Feeds of(FeedDetailsResp answer) {
+      return new Feeds(
+          answer.getFeeds(),
+          answer.isSetUnwrittenRegions() ? answer.getUnwrittenRegions() : List.of(),
+          null);
+    }
+
+    static Feeds failed(String failure) {
+      return new Feeds(List.of(), List.of(), failure);
+    }
+  }
 
   private Feeds ask(DataNodeMember node, long pipeNumber) {
     try {
       FeedDetailsResp answer = calls.probe(node, client -> client.pipeDetails(pipeNumber));
       return answer.getStatus().getCode() == StatusCode.SUCCESS
-          ? new Feeds(answer.getFeeds(), null)
-          : new Feeds(List.of(), answer.getStatus().getMessage());
+          ? Feeds.of(answer)
+          : Feeds.failed(answer.getStatus().getMessage());
     } catch (TException e) {
-      return new Feeds(List.of(), CallFailure.of(node, e).cause());
+      return Feeds.failed(CallFailure.of(node, e).cause());
     }
   }
 
@@ -212,6 +228,16 @@ public final class PipeHealthCheck {
             feed.getHealth(),
             joined(region, feed.getCause()))
         .setFeed(feed);
+  }
+
+  private static PipeDetail caughtUp(Region region, DataNodeMember leader) {
+    return new PipeDetail(
+            region.id(),
+            region.database(),
+            ImageConverter.location(leader),
+            PipeHealth.NORMAL,
+            joined(region, ""))
+        .setUnwritten(true);
   }
 
   private static String joined(Region region, String cause) {

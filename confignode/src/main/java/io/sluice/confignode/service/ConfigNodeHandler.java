@@ -186,13 +186,8 @@ public final class ConfigNodeHandler extends RightsCalls {
   }
 
   @Override
-  public Status deleteDatabases(List<String> names) {
-    return leading.run(
-        leader -> {
-          leader.decide(new DatabaseCommand.DeleteDatabases(names));
-          leader.revokeCatalogLeases();
-          leader.settleRegions(Set.copyOf(names));
-        });
+  public Status deleteDatabases(List<String> names, boolean force) {
+    return leading.run(leader -> leader.deleteDatabases(names, force));
   }
 
   @Override

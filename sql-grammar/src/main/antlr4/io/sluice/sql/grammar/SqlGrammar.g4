@@ -14,7 +14,8 @@ statement
   : CREATE (DATABASE | STORAGE GROUP) path (WITH attribute (COMMA? attribute)*)?          # createDatabase
   | SET STORAGE GROUP TO path (WITH attribute (COMMA? attribute)*)?                       # setStorageGroup
   | ALTER (DATABASE | STORAGE GROUP) path WITH attribute (COMMA? attribute)*              # alterDatabase
-  | (DELETE | DROP) (DATABASE | STORAGE GROUP) path (COMMA path)*                         # dropDatabases
+  | (DELETE | DROP) (DATABASE | STORAGE GROUP) path (COMMA path)*
+      ({"FORCE".equalsIgnoreCase(getCurrentToken().getText())}? force=ID)?                # dropDatabases
   | SHOW (DATABASES | STORAGE GROUP) DETAILS? path? limits                                # showDatabases
   | COUNT (DATABASES | STORAGE GROUP) path?                                               # countDatabases
   | SET TTL TO path (INT | DURATION)                                                      # setTtl

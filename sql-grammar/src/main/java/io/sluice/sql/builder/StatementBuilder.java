@@ -60,7 +60,7 @@ public final class StatementBuilder extends ClusterBuilder {
 
   @Override
   public Statement visitDropDatabases(SqlGrammar.DropDatabasesContext context) {
-    return new DatabaseStatement.Drop(Words.patterns(context.path()));
+    return new DatabaseStatement.Drop(Words.patterns(context.path()), context.force != null);
   }
 
   @Override

@@ -12,7 +12,7 @@ public sealed interface DatabaseStatement extends Statement {
   record Alter(List<String> path, List<Attribute> attributes) implements DatabaseStatement {}
 
   /** DELETE or DROP DATABASE pattern, ...; at least one. */
-  record Drop(List<List<String>> patterns) implements DatabaseStatement {}
+  record Drop(List<List<String>> patterns, boolean force) implements DatabaseStatement {}
 
   /**
    * SHOW DATABASES [DETAILS] [pattern] [LIMIT n] [OFFSET n]; without a pattern, {@code root.**}.

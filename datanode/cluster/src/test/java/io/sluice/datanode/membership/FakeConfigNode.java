@@ -205,7 +205,7 @@ public class FakeConfigNode implements ConfigNodeService.Iface {
   }
 
   @Override
-  public Status deleteDatabases(List<String> names) {
+  public Status deleteDatabases(List<String> names, boolean force) {
     throw new UnsupportedOperationException();
   }
 

@@ -94,7 +94,7 @@ public final class SessionSchema {
   /** Deletes the databases that match. */
   public void deleteDatabases(List<String> paths) throws StatusException {
     List<PathPattern> patterns = distinctPatterns(paths);
-    authorize(Privilege.DELETE_DATABASE, patterns).databases().delete(patterns);
+    authorize(Privilege.DELETE_DATABASE, patterns).databases().delete(patterns, false);
   }
 
   /** Creates a template. */

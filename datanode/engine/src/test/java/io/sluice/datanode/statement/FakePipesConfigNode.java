@@ -83,7 +83,7 @@ public final class FakePipesConfigNode extends FakeConfigNode {
   }
 
   @Override
-  public Status deleteDatabases(List<String> names) {
+  public Status deleteDatabases(List<String> names, boolean force) {
     cluster.drop(names);
     return OK;
   }

@@ -51,7 +51,7 @@ public final class DatabaseStatements {
       return alter(String.join(".", alter.path()), alter.attributes());
     }
     if (statement instanceof DatabaseStatement.Drop drop) {
-      delete(drop.patterns().stream().map(PathPattern::of).toList());
+      delete(drop.patterns().stream().map(PathPattern::of).toList(), drop.force());
       return new StatementResult.Done();
     }
     regions.refreshIfReachable();
@@ -185,7 +185,7 @@ public final class DatabaseStatements {
    *
    * @throws StatusException 508 when a pattern matches none; nothing is removed then
    */
-  public void delete(List<PathPattern> patterns) throws StatusException {
+  public void delete(List<PathPattern> patterns, boolean force) throws StatusException {
     regions.refresh();
     Set<String> names = new LinkedHashSet<>();
     for (PathPattern pattern : patterns) {
@@ -197,7 +197,7 @@ public final class DatabaseStatements {
       matching.forEach(database -> names.add(database.getName()));
     }
     try {
-      RemoteFailure.check(configNode.call(node -> node.deleteDatabases(List.copyOf(names))));
+      RemoteFailure.check(configNode.call(node -> node.deleteDatabases(List.copyOf(names), force)));
     } finally {
       types.forgetAll();
       regions.refresh();

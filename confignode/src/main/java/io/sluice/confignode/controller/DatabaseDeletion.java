@@ -1,0 +1,154 @@
+package io.sluice.confignode.controller;
+
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.time.MonotonicClock;
+import io.sluice.confignode.controller.CatalogDelivery.Outcome;
+import io.sluice.confignode.core.command.DatabaseCommand;
+import io.sluice.confignode.core.metadata.ClusterImage;
+import io.sluice.confignode.core.metadata.Region;
+import io.sluice.confignode.core.region.ReplicaSeen;
+import io.sluice.confignode.raft.NotLeadingException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Runs DELETE DATABASE so that no write to the database succeeds after it (ADR 37).
+ *
+ * <p>A DataNode that cannot reach the ConfigNodes keeps using its catalog, because it cannot tell
+ * whether they are down. The regions must therefore reject its writes, which requires a reachable
+ * leader for each of them. Thread-safe.
+ */
+final class DatabaseDeletion {
+  /** Leaves time for an election, and for a busy node to answer. */
+  private static final long WAIT_MS_MAX = 10_000;
+
+  private static final long POLL_MS = 10;
+
+  private final Supplier<ClusterImage> image;
+  private final CatalogBroadcast broadcast;
+  private final NodeHealth health;
+  private final PendingDropRegions pendingDrops;
+  private final Decisions decisions;
+  private final RegionCloser closer;
+  private final MonotonicClock clock;
+  private final long waitMs;
+
+  /** Asks the DataNodes to close the regions of dropped databases, and waits for a limited time. */
+  @FunctionalInterface
+  interface RegionCloser {
+    void close(Set<String> databases) throws InterruptedException;
+  }
+
+  DatabaseDeletion(
+      Supplier<ClusterImage> image,
+      CatalogBroadcast broadcast,
+      NodeHealth health,
+      PendingDropRegions pendingDrops,
+      Decisions decisions,
+      RegionCloser closer,
+      MonotonicClock clock,
+      long callTimeoutMs) {
+    this.image = image;
+    this.broadcast = broadcast;
+    this.health = health;
+    this.pendingDrops = pendingDrops;
+    this.decisions = decisions;
+    this.closer = closer;
+    this.clock = clock;
+    this.waitMs = Math.min(WAIT_MS_MAX, callTimeoutMs);
+  }
+
+  /**
+   * Deletes the databases.
+   *
+   * @param force whether to accept that an unreachable DataNode may still accept writes to them
+   */
+  void run(List<String> names, boolean force)
+      throws StatusException, NotLeadingException, InterruptedException {
+    List<Integer> regionIds = regionIds(names);
+    if (!force) {
+      CatalogDelivery probe = broadcast.start();
+      requireNone(
+          () -> blockingNodes(regionIds, probe),
+          "Nothing was deleted because DataNodes %s do not answer and may still accept writes to the"
+              + " database. Reconnect or stop these nodes and try again. If their machines are"
+              + " off, use DELETE DATABASE ... FORCE.");
+    }
+    decisions.decide(new DatabaseCommand.DeleteDatabases(names));
+    CatalogDelivery delivery = broadcast.start();
+    delivery.awaitLeases();
+    closer.close(Set.copyOf(names));
+    if (!force) {
+      requireNone(
+          () -> possibleWriters(regionIds, delivery),
+          "The database was removed from the catalog, but DataNodes %s have not confirmed this. Writes"
+              + " that they accept for it are deleted with it. Reconnect or stop these nodes"
+              + " before you write to the database again.");
+    }
+  }
+
+  private List<Integer> regionIds(List<String> names) {
+    return names.stream()
+        .map(image.get().databases().databases()::get)
+        .filter(Objects::nonNull)
+        .flatMap(database -> database.regionIds().stream())
+        .toList();
+  }
+
+  /** Returns the silent replicas of the regions that may be running without a reachable leader. */
+  private Set<Integer> blockingNodes(List<Integer> regionIds, CatalogDelivery probe) {
+    ClusterImage now = image.get();
+    Set<Integer> silent = probe.nodes(Outcome.UNANSWERED);
+    Set<Integer> answering = probe.nodes(Outcome.DELIVERED, Outcome.FAILED);
+    Set<Integer> blocking = new TreeSet<>();
+    for (Region region : runningRegions(now, regionIds, probe)) {
+      Region log = now.databases().logOf(region);
+      if (ReplicaSeen.leader(health.replicas(log))
+          .filter(leader -> answering.contains(leader.dataNode()))
+          .isEmpty()) {
+        log.replicas().stream().filter(silent::contains).forEach(blocking::add);
+      }
+    }
+    return blocking;
+  }
+
+  /** Returns the nodes that may have the old catalog, if a region still accepts their writes. */
+  private Set<Integer> possibleWriters(List<Integer> regionIds, CatalogDelivery delivery) {
+    return runningRegions(image.get(), regionIds, delivery).stream().allMatch(this::isClosed)
+        ? Set.of()
+        : delivery.nodes(Outcome.UNANSWERED, Outcome.FAILED);
+  }
+
+  private boolean isClosed(Region region) {
+    return region.phase() == Region.Phase.DRAINING
+        ? !region.majority(region.unconfirmed())
+        : pendingDrops.isClosed(region.id());
+  }
+
+  /** Leaves out the regions that are gone, or have no quorum because their nodes are stopped. */
+  private static List<Region> runningRegions(
+      ClusterImage now, List<Integer> regionIds, CatalogDelivery delivery) {
+    Set<Integer> running = delivery.nodes(Outcome.UNANSWERED, Outcome.FAILED, Outcome.DELIVERED);
+    return regionIds.stream()
+        .map(now.databases().regions()::get)
+        .filter(region -> region != null && now.databases().logOf(region).majority(running))
+        .toList();
+  }
+
+  /** Waits until there are no such nodes, or fails with a message that names them. */
+  private void requireNone(Supplier<Set<Integer>> nodes, String message)
+      throws StatusException, InterruptedException {
+    long deadlineMs = clock.nowMs() + waitMs;
+    for (Set<Integer> left = nodes.get(); !left.isEmpty(); left = nodes.get()) {
+      if (clock.nowMs() >= deadlineMs) {
+        throw new StatusException(StatusCode.INTERNAL_ERROR, message.formatted(left));
+      }
+      TimeUnit.MILLISECONDS.sleep(POLL_MS);
+    }
+  }
+}
