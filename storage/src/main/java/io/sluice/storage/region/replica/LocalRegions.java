@@ -25,6 +25,11 @@ public interface LocalRegions {
    */
   Optional<LocalRegion> look(UUID id);
 
+  /** Returns whether the region is led here and has never been written. */
+  default boolean leadsUnwritten(UUID id) {
+    return look(id).isPresent() && find(id).isEmpty();
+  }
+
   List<LocalRegion> all();
 
   /** The Raft logs on this node, of single regions and shared ones. */

@@ -15,6 +15,7 @@ import io.sluice.common.rpc.PartRegionResp;
 import io.sluice.common.rpc.PipeOperationReq;
 import io.sluice.common.rpc.PipeTable;
 import io.sluice.common.rpc.ReceivedPipesResp;
+import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.rpc.ScrubResp;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.rpc.TaskResultResp;
@@ -237,8 +238,16 @@ public final class InternalService extends RegionCalls {
         "pipeDetails",
         () ->
             new FeedDetailsResp(new Status(StatusCode.SUCCESS, ""))
-                .setFeeds(ports.pipes().details(number)),
+                .setFeeds(ports.pipes().details(number))
+                .setUnwrittenRegions(unwrittenRegions()),
         FeedDetailsResp::new);
+  }
+
+  private List<String> unwrittenRegions() {
+    return ports.catalog().catalog().getRegions().stream()
+        .map(RegionInfo::getUuid)
+        .filter(id -> ports.local().regions().leadsUnwritten(UUID.fromString(id)))
+        .toList();
   }
 
   @Override

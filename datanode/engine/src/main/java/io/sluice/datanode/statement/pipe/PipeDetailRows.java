@@ -76,6 +76,7 @@ final class PipeDetailRows {
   }
 
   private static Object[] withoutFeed(PipeDetail detail, String status) {
+    Long zeroOrUnknown = detail.isUnwritten() ? 0L : null;
     return new Object[] {
       detail.getRegion(),
       detail.getDatabase(),
@@ -84,14 +85,14 @@ final class PipeDetailRows {
       detail.getHealth().name(),
       detail.getMessage(),
       null,
-      null,
-      null,
-      null,
-      null,
-      null,
-      null,
-      null,
-      null,
+      zeroOrUnknown,
+      zeroOrUnknown,
+      zeroOrUnknown,
+      zeroOrUnknown,
+      zeroOrUnknown,
+      zeroOrUnknown,
+      zeroOrUnknown,
+      zeroOrUnknown,
       null,
       null
     };
