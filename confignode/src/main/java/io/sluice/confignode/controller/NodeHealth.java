@@ -6,6 +6,7 @@ import io.sluice.common.rpc.NodeStatus;
 import io.sluice.common.rpc.PipeReport;
 import io.sluice.common.rpc.ReplicaState;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.confignode.core.command.SchemaRoom;
 import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.core.region.ReplicaSeen;
 import io.sluice.confignode.thrift.ImageConverter;
@@ -56,6 +57,8 @@ public final class NodeHealth {
       boolean readOnly,
       boolean sharedLogs,
       int replicasMax,
+      long schemaBytesFree,
+      Map<UUID, Long> schemaBytes,
       Map<UUID, ReplicaSeen> replicas,
       Map<Long, PipeReport> pipes) {}
 
@@ -89,8 +92,32 @@ public final class NodeHealth {
             answer.isReadOnly(),
             answer.isSharedLogs(),
             answer.isSetReplicasMax() ? answer.getReplicasMax() : Integer.MAX_VALUE,
+            answer.isSetSchemaBytesFree() ? answer.getSchemaBytesFree() : Long.MAX_VALUE,
+            schemaBytes(answer),
             replicas,
             reports));
+  }
+
+  private static Map<UUID, Long> schemaBytes(HeartbeatResp answer) {
+    Map<UUID, Long> bytes = new HashMap<>();
+    if (answer.isSetReplicas()) {
+      answer
+          .getReplicas()
+          .forEach(state -> bytes.put(UUID.fromString(state.getRegion()), state.getSchemaBytes()));
+    }
+    return bytes;
+  }
+
+  /** Returns the schema memory of all nodes and logs, as reported last. */
+  SchemaRoom schemaRoom() {
+    Map<Integer, Long> freeBytes = new HashMap<>();
+    Map<UUID, Long> logBytes = new HashMap<>();
+    answers.forEach(
+        (node, answer) -> {
+          freeBytes.put(node, answer.schemaBytesFree());
+          answer.schemaBytes().forEach((log, bytes) -> logBytes.merge(log, bytes, Math::max));
+        });
+    return new SchemaRoom(freeBytes, logBytes);
   }
 
   private static Map<UUID, ReplicaSeen> replicas(int node, HeartbeatResp answer) {

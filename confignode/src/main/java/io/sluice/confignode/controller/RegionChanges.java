@@ -87,7 +87,8 @@ final class RegionChanges {
     return new RegionCommand.Nodes(
         Set.copyOf(health.running(now.nodes().stayingDataNodes())),
         health.up(now.nodes().dataNodes().keySet()),
-        health.sharing(now.nodes().dataNodes().keySet()));
+        health.sharing(now.nodes().dataNodes().keySet()),
+        health.schemaRoom());
   }
 
   /**

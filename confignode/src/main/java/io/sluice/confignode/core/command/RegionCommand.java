@@ -24,8 +24,14 @@ public sealed interface RegionCommand extends Command {
    * @param running may be given replicas: Running and not Removing
    * @param up answer: not Unknown
    * @param sharing know shared logs: only they may be given replicas of one
+   * @param schemas limits which replicas each of them may be given
    */
-  record Nodes(Set<Integer> running, Set<Integer> up, Set<Integer> sharing) {
+  record Nodes(Set<Integer> running, Set<Integer> up, Set<Integer> sharing, SchemaRoom schemas) {
+    /** Nodes that have not reported their schema memory. */
+    public Nodes(Set<Integer> running, Set<Integer> up, Set<Integer> sharing) {
+      this(running, up, sharing, SchemaRoom.UNLIMITED);
+    }
+
     public Nodes {
       running = Set.copyOf(running);
       up = Set.copyOf(up);
@@ -203,6 +209,14 @@ public sealed interface RegionCommand extends Command {
               + " runs version 0.1.0, which cannot hold the shared log of region "
               + regionId
               + ". Upgrade the node first.");
+    }
+    if (!nodes.schemas().fits(image, log, node)) {
+      throw refused(
+          "DataNode "
+              + node
+              + " has too little schema memory for region "
+              + regionId
+              + " and the regions that share its log. Choose another DataNode, delete series, or raise SLUICE_HEAP on that node.");
     }
     if (image.databases().stale().contains(new StaleReplica(log.uuid(), node))) {
       throw refused(

@@ -231,6 +231,10 @@ public final class RegionSteps {
           places.removeAll(region.replicas());
           places.removeIf(
               node -> image.databases().stale().contains(new StaleReplica(region.uuid(), node)));
+          // If the replica fits nowhere, the move is rejected with that reason.
+          if (places.stream().anyMatch(node -> known.schemas().fits(image, region, node))) {
+            places.removeIf(node -> !known.schemas().fits(image, region, node));
+          }
           Optional<Integer> to = placement.leastLoaded(places);
           if (to.isPresent()) {
             placement.expect(to.get());

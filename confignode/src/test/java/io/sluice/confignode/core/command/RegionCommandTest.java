@@ -114,6 +114,24 @@ class RegionCommandTest {
   }
 
   @Test
+  void replicaIsNotMovedToANodeWithoutSchemaMemoryForIt() {
+    Set<Integer> all = Images.ids(1, 2, 3, 4);
+    SchemaRoom room =
+        new SchemaRoom(
+            Map.of(4, 150L),
+            Map.of(region(ONE_EACH, 0).uuid(), 100L, region(ONE_EACH, 1).uuid(), 100L));
+    RegionCommand.Nodes nodes = new RegionCommand.Nodes(all, all, all, room);
+
+    ClusterImage firstUnderWay = after(ONE_EACH, new RegionCommand.Migrate(0, 1, 4, nodes));
+
+    refused(
+        firstUnderWay,
+        new RegionCommand.Extend(1, 4, nodes),
+        "DataNode 4 has too little schema memory for region 1 and the regions that share its log."
+            + " Choose another DataNode, delete series, or raise SLUICE_HEAP on that node.");
+  }
+
+  @Test
   void whatCannotBeMovedIsRefusedWithTheReason() {
     RegionCommand.Nodes all = running(1, 2, 3, 4);
     refused(ONE_EACH, new RegionCommand.Extend(9, 4, all), "Region 9 does not exist");

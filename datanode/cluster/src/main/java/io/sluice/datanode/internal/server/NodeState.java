@@ -4,6 +4,7 @@ import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.rpc.HeartbeatResp;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.rpc.ReplicaState;
+import io.sluice.common.status.StatusException;
 import io.sluice.datanode.request.RegionMessages;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.region.replica.LocalRegions;
@@ -29,6 +30,7 @@ record NodeState(InternalService.Identity identity, InternalService.Ports ports)
             ports.local().disk().readOnly())
         .setReplicas(replicas(ports.local().regions()))
         .setReplicasMax(ports.local().regions().replicasMax())
+        .setSchemaBytesFree(ports.local().regions().schemaBytesFree())
         .setProcessId(identity.processId())
         .setSharedLogs(true)
         .setFeatureLevel(FeatureLevels.SUPPORTED)
@@ -43,7 +45,8 @@ record NodeState(InternalService.Identity identity, InternalService.Ports ports)
   private static List<ReplicaState> replicas(LocalRegions regions) {
     List<ReplicaState> states = new ArrayList<>();
     for (io.sluice.storage.region.ReplicaState log : regions.logs()) {
-      ReplicaState state = RegionMessages.toWire(log);
+      ReplicaState state =
+          RegionMessages.toWire(log).setSchemaBytes(schemaBytes(regions, log.region()));
       regions.catchingUp(log.region()).ifPresent(state::setFailure);
       states.add(state);
     }
@@ -55,5 +58,16 @@ record NodeState(InternalService.Identity identity, InternalService.Ports ports)
                     new ReplicaState(id.toString(), false, 0, false, List.of(), 0, 0)
                         .setFailure(why)));
     return states;
+  }
+
+  private static long schemaBytes(LocalRegions regions, UUID log) {
+    try {
+      return regions.sharing(log).stream()
+          .mapToLong(region -> region.image().schemaHeapBytes())
+          .sum();
+    } catch (StatusException e) {
+      // Some regions could not be opened, so this replica cannot be copied anyway.
+      return 0;
+    }
   }
 }
