@@ -99,28 +99,24 @@ sealed interface ChangePipe extends Operation {
   }
 
   /** DROP PIPE. */
-  record Drop(NodeName via) implements ChangePipe {
+  record Drop(NodeName via) implements ChangePipe, StatementOperation {
     @Override
-    public String describe() {
-      return via + ": DROP PIPE " + PIPE;
+    public String statement() {
+      return "DROP PIPE " + PIPE;
     }
 
     @Override
     public void run(Driver driver) throws ViolationException, InterruptedException {
-      reach(driver, via, "DROP PIPE " + PIPE, "");
+      reach(driver, via, statement(), "");
       driver.model().dropPipe();
     }
   }
 
   /** START PIPE or STOP PIPE, which only delay what the cloud receives. */
-  record Switch(NodeName via, boolean start) implements ChangePipe {
-    private String statement() {
-      return (start ? "START" : "STOP") + " PIPE " + PIPE;
-    }
-
+  record Switch(NodeName via, boolean start) implements ChangePipe, StatementOperation {
     @Override
-    public String describe() {
-      return via + ": " + statement();
+    public String statement() {
+      return (start ? "START" : "STOP") + " PIPE " + PIPE;
     }
 
     @Override

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** SET TTL or UNSET TTL at the edge. Ends when every DataNode shows the change. */
-record ChangeTtl(NodeName via, String database, boolean set) implements Operation {
+record ChangeTtl(NodeName via, String database, boolean set) implements StatementOperation {
   private static final String TTL_MS = "86400000";
 
   /** Draws UNSET TTL, or a write of old points and a TTL that expires them before they are sent. */
@@ -22,23 +22,15 @@ record ChangeTtl(NodeName via, String database, boolean set) implements Operatio
     return List.of(WritePoints.draw(mix, mix.edgeNode(), WriteCall.TABLET, device, fromMs), change);
   }
 
-  private String statement() {
+  @Override
+  public String statement() {
     return set ? "SET TTL TO " + database + " " + TTL_MS : "UNSET TTL TO " + database;
   }
 
   @Override
-  public String describe() {
-    return via + ": " + statement();
-  }
-
-  @Override
   public void run(Driver driver) throws ViolationException, InterruptedException {
-    driver.ensure(
-        via,
-        Statuses.accepting(
-            Statuses.DATABASE_ALREADY_EXISTS,
-            client -> client.execute("CREATE DATABASE " + database)));
-    driver.ensure(via, client -> client.execute(statement()));
+    driver.execute(via, "CREATE DATABASE " + database, Statuses.DATABASE_ALREADY_EXISTS);
+    driver.execute(via, statement());
     if (set) {
       driver.model().setTtl(database);
     } else {

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** DELETE DATABASE at the edge, repeated until it is acknowledged or the database is gone. */
-record DeleteDatabase(NodeName via, String database) implements Operation {
+record DeleteDatabase(NodeName via, String database) implements StatementOperation {
   /**
    * Draws a deletion and a write that creates the database again. Often a wildcard deletion follows
    * immediately at another DataNode, which may not have heard of the new database yet.
@@ -29,19 +29,14 @@ record DeleteDatabase(NodeName via, String database) implements Operation {
     return steps;
   }
 
-  private String statement() {
+  @Override
+  public String statement() {
     return "DELETE DATABASE " + database;
   }
 
   @Override
-  public String describe() {
-    return via + ": " + statement();
-  }
-
-  @Override
   public void run(Driver driver) throws ViolationException, InterruptedException {
-    driver.ensure(
-        via, Statuses.accepting(Statuses.PATH_NOT_EXIST, client -> client.execute(statement())));
+    driver.execute(via, statement(), Statuses.PATH_NOT_EXIST);
     driver.model().dropDatabase(database);
   }
 }

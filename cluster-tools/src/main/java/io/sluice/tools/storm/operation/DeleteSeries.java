@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** DELETE TIMESERIES at the edge, repeated until it is acknowledged or nothing matches. */
-record DeleteSeries(NodeName via, String pattern) implements Operation {
+record DeleteSeries(NodeName via, String pattern) implements StatementOperation {
   /** Draws a deletion and a write that creates series again, sometimes with another type. */
   static List<Operation> drawRecreation(Mix mix) {
     String device = mix.device();
@@ -22,19 +22,14 @@ record DeleteSeries(NodeName via, String pattern) implements Operation {
     return steps;
   }
 
-  private String statement() {
+  @Override
+  public String statement() {
     return "DELETE TIMESERIES " + pattern;
   }
 
   @Override
-  public String describe() {
-    return via + ": " + statement();
-  }
-
-  @Override
   public void run(Driver driver) throws ViolationException, InterruptedException {
-    driver.ensure(
-        via, Statuses.accepting(Statuses.PATH_NOT_EXIST, client -> client.execute(statement())));
+    driver.execute(via, statement(), Statuses.PATH_NOT_EXIST);
     driver.model().deleteSeries(pattern);
   }
 }

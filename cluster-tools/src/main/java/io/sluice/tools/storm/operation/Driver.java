@@ -134,6 +134,17 @@ public final class Driver implements AutoCloseable {
     ask(via, acknowledged(request));
   }
 
+  /** Repeats an idempotent statement until it is acknowledged. */
+  void execute(NodeName via, String statement) throws ViolationException, InterruptedException {
+    ensure(via, client -> client.execute(statement));
+  }
+
+  /** Repeats a statement until it is acknowledged or fails with the status that means "done". */
+  void execute(NodeName via, String statement, int doneStatus)
+      throws ViolationException, InterruptedException {
+    ensure(via, Statuses.accepting(doneStatus, client -> client.execute(statement)));
+  }
+
   /** Repeats an idempotent query until it has a result. */
   <T> T ask(NodeName via, Query<T> query) throws ViolationException, InterruptedException {
     long deadlineMs = ElapsedClock.SYSTEM.nowMs() + RECOVERY_MS_MAX;

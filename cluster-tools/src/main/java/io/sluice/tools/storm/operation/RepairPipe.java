@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** REPAIR PIPE, which restores the points that are missing or changed at the cloud. */
-record RepairPipe(NodeName via) implements Operation {
+record RepairPipe(NodeName via) implements StatementOperation {
   private static final int EDITED_ROWS_MAX = 2_000;
 
   /** Draws a write or a deletion by a client of the cloud, a comparison and often a repair. */
@@ -35,15 +35,15 @@ record RepairPipe(NodeName via) implements Operation {
   }
 
   @Override
-  public String describe() {
-    return via + ": REPAIR PIPE " + ChangePipe.PIPE;
+  public String statement() {
+    return "REPAIR PIPE " + ChangePipe.PIPE;
   }
 
   @Override
   public void run(Driver driver) throws ViolationException, IOException, InterruptedException {
     driver.alone(
         () -> {
-          driver.ask(via, client -> client.rows("REPAIR PIPE " + ChangePipe.PIPE));
+          driver.ask(via, client -> client.rows(statement()));
           driver.model().sendAgain("root.**");
         });
   }

@@ -89,9 +89,7 @@ record WritePoints(
           batch.aligned()
               ? "CREATE ALIGNED TIMESERIES " + device + "(" + column.measurement() + type + ")"
               : "CREATE TIMESERIES " + batch.series(column) + type;
-      driver.ensure(
-          via,
-          Statuses.accepting(Statuses.SERIES_ALREADY_EXISTS, client -> client.execute(statement)));
+      driver.execute(via, statement, Statuses.SERIES_ALREADY_EXISTS);
     }
   }
 }
