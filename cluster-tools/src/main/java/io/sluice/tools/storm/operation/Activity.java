@@ -19,7 +19,8 @@ public enum Activity {
   KILL_AFTER_WRITE(Scope.NO_FAULT, 1),
   KILL(Scope.NO_FAULT, 1),
   PAUSE(Scope.NO_FAULT, 1),
-  PARTITION(Scope.NO_FAULT, 1);
+  PARTITION(Scope.NO_FAULT, 1),
+  NEW_DATABASE(Scope.NO_FAULT, 2);
 
   /** The worst conditions under which the model can predict an activity, from best to worst. */
   enum Scope {
@@ -63,6 +64,7 @@ public enum Activity {
       case KILL -> List.of(Disruption.drawKill(mix));
       case PAUSE -> List.of(Disruption.drawPause(mix));
       case PARTITION -> List.of(Disruption.drawPartition(mix));
+      case NEW_DATABASE -> ReadPoints.drawInNewDatabase(mix);
     };
   }
 

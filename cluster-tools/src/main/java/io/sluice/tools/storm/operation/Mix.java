@@ -46,6 +46,7 @@ public final class Mix {
   private final int alignedPercent;
   private final int textPercent;
   private final int pastPercent;
+  private int newDatabases;
 
   /** Creates the choices of a seed; writes are always among the activities. */
   public Mix(long seed, Topology topology, Set<Activity> activities) {
@@ -121,6 +122,12 @@ public final class Mix {
   String device() {
     String kind = percent(alignedPercent) ? WriteBatch.ALIGNED_PREFIX : "plain";
     return "root.db" + random.nextInt(databases) + "." + kind + random.nextInt(devices);
+  }
+
+  /** Returns a device with this device's name in a database that no earlier step has used. */
+  String inNewDatabase(String device) {
+    newDatabases++;
+    return "root.new" + newDatabases + device.substring(device.lastIndexOf('.'));
   }
 
   static String databaseOf(String device) {

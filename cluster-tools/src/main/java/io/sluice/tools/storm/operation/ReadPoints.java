@@ -2,6 +2,7 @@ package io.sluice.tools.storm.operation;
 
 import io.sluice.tools.storm.cluster.NodeName;
 import io.sluice.tools.storm.cluster.StormClient;
+import io.sluice.tools.storm.model.Interval;
 import io.sluice.tools.storm.model.SeriesComparison;
 import io.sluice.tools.storm.model.StormModel;
 import io.sluice.tools.storm.model.ViolationException;
@@ -23,6 +24,29 @@ record ReadPoints(NodeName via, String pattern) implements Operation {
     WritePoints write = WritePoints.draw(mix, mix.device());
     return List.of(
         write, new ReadPoints(mix.edgeNodeOtherThan(write.via()), mix.pattern(write.device())));
+  }
+
+  /**
+   * Draws the first write to a database, and immediately a wildcard query or deletion at another
+   * DataNode. The pattern also matches a series that this DataNode knows, because an empty match
+   * would reveal to it that its list of databases may be outdated.
+   */
+  static List<Operation> drawInNewDatabase(Mix mix) {
+    NodeName creator = mix.edgeNode();
+    NodeName other = mix.edgeNodeOtherThan(creator);
+    String known = mix.device();
+    String pattern = Mix.inEveryDatabase(known);
+    long timeMs = mix.timeMs();
+    List<Operation> steps = new ArrayList<>();
+    steps.add(WritePoints.draw(mix, other, WriteCall.RECORD, known, timeMs));
+    steps.add(WritePoints.draw(mix, creator, WriteCall.RECORD, mix.inNewDatabase(known), timeMs));
+    if (mix.percent(50)) {
+      steps.add(new DeletePoints(other, pattern, Interval.of(timeMs, 1)));
+      steps.add(new ReadPoints(creator, pattern));
+    } else {
+      steps.add(new ReadPoints(other, pattern));
+    }
+    return steps;
   }
 
   private String query() {
