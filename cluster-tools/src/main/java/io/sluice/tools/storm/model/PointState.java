@@ -23,8 +23,11 @@ final class PointState {
   /** Other values that the cloud may have until the pipe has caught up. */
   private final Set<WriteVersion> inTransit = new HashSet<>();
 
-  /** What the edge's files may still contain, including overwritten values and deletions. */
+  /** What the edge's files may still contain, including overwritten and deleted values. */
   private final Set<WriteVersion> stored = new HashSet<>();
+
+  /** The stored values that no acknowledged deletion has followed. */
+  private final Set<WriteVersion> undeleted = new HashSet<>();
 
   /** Values from the cloud's own clients. A pipe can overwrite them but cannot delete them. */
   private final Set<WriteVersion> writtenAtCloud = new HashSet<>();
@@ -34,14 +37,19 @@ final class PointState {
 
   private boolean editedAtCloud;
 
+  /** Whether the current pipe has ever selected this point while the database stored it. */
+  private boolean selected;
+
   PointState copy() {
     PointState copy = new PointState();
     copy.pairs = pairs;
     copy.inTransit.addAll(inTransit);
     copy.stored.addAll(stored);
+    copy.undeleted.addAll(undeleted);
     copy.writtenAtCloud.addAll(writtenAtCloud);
     copy.expired = expired;
     copy.editedAtCloud = editedAtCloud;
+    copy.selected = selected;
     return copy;
   }
 
@@ -49,19 +57,25 @@ final class PointState {
     return pairs.equals(other.pairs)
         && inTransit.equals(other.inTransit)
         && stored.equals(other.stored)
+        && undeleted.equals(other.undeleted)
         && writtenAtCloud.equals(other.writtenAtCloud)
         && expired == other.expired
-        && editedAtCloud == other.editedAtCloud;
+        && editedAtCloud == other.editedAtCloud
+        && selected == other.selected;
   }
 
   void write(WriteVersion version, boolean certain, boolean sent) {
     stored.add(version);
+    undeleted.add(version);
     expired &= !certain;
     advance(certain, pair -> Stream.of(new Pair(version, sent ? version : pair.cloud())));
   }
 
   void delete(boolean certain, boolean sent) {
     stored.add(DELETED);
+    if (certain) {
+      undeleted.clear();
+    }
     advance(
         certain,
         pair -> {
@@ -77,6 +91,8 @@ final class PointState {
   /** The edge's database is gone, and with it everything that a later pipe could send. */
   void dropDatabase() {
     stored.clear();
+    undeleted.clear();
+    selected = false;
     expired = false;
     advance(true, pair -> Stream.of(new Pair(NONE, pair.cloud())));
   }
@@ -97,31 +113,63 @@ final class PointState {
     inTransit.clear();
   }
 
-  /** A new pipe sends the edge's files in the order in which they were written. */
-  void sendHistory(boolean syncDeletions, boolean certain) {
-    Set<WriteVersion> passing = new HashSet<>(stored);
-    if (passing.remove(DELETED) && syncDeletions) {
-      passing.add(NONE);
-      passing.addAll(writtenAtCloud);
+  /**
+   * A pipe begins to select this point, and sends the edge's files in the order in which they were
+   * written. It skips what was deleted. It normally skips what has expired, but need not.
+   */
+  void sendHistory(boolean syncDeletions) {
+    send(syncDeletions, true, pair -> pair.edge().hasValues() ? undeleted : Set.of());
+  }
+
+  /**
+   * Like {@link #sendHistory}, but the sender cannot tell what happened before the pipe existed.
+   */
+  void sendEverythingStored(boolean syncDeletions, boolean certain) {
+    Set<WriteVersion> sent = new HashSet<>(stored);
+    sent.remove(DELETED);
+    send(syncDeletions, certain, pair -> sent);
+  }
+
+  private void send(
+      boolean syncDeletions, boolean certain, Function<Pair, Set<WriteVersion>> values) {
+    Set<WriteVersion> afterDeletion = new HashSet<>();
+    if (syncDeletions && stored.contains(DELETED)) {
+      afterDeletion.add(NONE);
+      afterDeletion.addAll(writtenAtCloud);
     }
     advance(
         certain,
         pair -> {
+          Set<WriteVersion> passing = new HashSet<>(values.apply(pair));
+          passing.addAll(afterDeletion);
+          inTransit.addAll(passing);
           if (pair.edge().hasValues() && !expired) {
             return Stream.of(new Pair(pair.edge(), pair.edge()));
           }
-          if (pair.edge().equals(DELETED) && syncDeletions && !expired) {
+          if (pair.edge().equals(DELETED) && syncDeletions && selected && !expired) {
             return deleteThroughPipe(pair);
           }
-          // Deleted values are sent unless a merge has removed them. Expired history is optional.
+          // A merge or the TTL may have removed any of the values.
           return Stream.concat(Stream.of(pair), withCloud(pair, passing));
         });
-    inTransit.addAll(passing);
+  }
+
+  /** Only for a point that it has selected must a pipe send the deletions that it has missed. */
+  void setSelected(boolean selected) {
+    this.selected = selected && !stored.isEmpty();
+  }
+
+  /** A new pipe has another prefix, below which the cloud has nothing yet. */
+  void changePrefix() {
+    advance(true, pair -> Stream.of(new Pair(pair.edge(), NONE)));
+    inTransit.clear();
+    writtenAtCloud.clear();
+    editedAtCloud = false;
   }
 
   /**
-   * A new pipe with SyncDelOp starts after this point. It may send an earlier deletion of the whole
-   * series, but that must not remove a value that the edge still has.
+   * A new pipe with SyncDelOp selects only other times. It may send an earlier deletion of the
+   * whole series, but that must not remove a value that the edge still has.
    */
   void sendSeriesDeletions() {
     if (stored.contains(DELETED)) {
@@ -134,7 +182,7 @@ final class PointState {
   /** After a failure a sender may repeat files, which undoes what the cloud's clients changed. */
   void mayRepeatHistory(boolean syncDeletions) {
     if (editedAtCloud) {
-      sendHistory(syncDeletions, false);
+      sendEverythingStored(syncDeletions, false);
     }
   }
 

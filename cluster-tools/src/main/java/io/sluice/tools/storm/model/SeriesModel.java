@@ -23,6 +23,14 @@ final class SeriesModel {
     states.put(Long.MIN_VALUE, new PointState());
   }
 
+  /** Returns an independent model with the same states. */
+  SeriesModel copy() {
+    SeriesModel copy = new SeriesModel(type);
+    states.forEach((timeMs, state) -> copy.states.put(timeMs, state.copy()));
+    copy.versions.addAll(versions);
+    return copy;
+  }
+
   TSDataType type() {
     return type;
   }

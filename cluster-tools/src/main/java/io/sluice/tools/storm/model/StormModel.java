@@ -7,13 +7,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
 
 /**
  * The model of an edge, a cloud and at most one pipe between them. Operations apply to the edge
- * unless their name says otherwise. A database is the first two nodes of a path. Thread-safe.
+ * unless their name says otherwise. They take the edge's paths, and comparisons take the paths of
+ * their side. A database is the first two nodes of a path. Thread-safe.
  */
 public final class StormModel {
   /** The first timestamp of the points that expire under any TTL; in the year 2001. */
@@ -39,9 +41,19 @@ public final class StormModel {
   private static final Interval EXPIRING = Interval.before(FUTURE_MS);
 
   private final Map<String, SeriesModel> seriesByPath = new TreeMap<>();
+
+  /**
+   * Shares the models of the edge's series below the current prefix, and has copies below others.
+   */
+  private final Map<String, SeriesModel> seriesByCloudPath = new TreeMap<>();
+
+  private final SchemaModel schema = new SchemaModel();
   private final Set<String> databasesWithTtl = new HashSet<>();
   private final List<String> devicesByLastWrite = new ArrayList<>();
   private Optional<PipeSettings> pipe = Optional.empty();
+
+  /** Of the current pipe, or else of the last one. */
+  private Prefix prefix = Prefix.NONE;
 
   /** Whether every DELETE TIMESERIES so far also removes the series at the cloud. */
   private boolean cloudFollowsSchema = true;
@@ -58,6 +70,7 @@ public final class StormModel {
                   String path = device + "." + measurement;
                   int salt = (origin + " " + path).hashCode();
                   WriteVersion version = series(path).newVersion(origin, salt, textLength);
+                  offer(path);
                   return new WriteBatch.Column(measurement, version);
                 })
             .toList();
@@ -67,31 +80,36 @@ public final class StormModel {
   /** Applies a write. If it was not acknowledged, any subset of its points may exist. */
   public synchronized void write(WriteBatch batch, boolean acknowledged) {
     for (WriteBatch.Column column : batch.columns()) {
-      SeriesModel series = series(batch.series(column));
-      Interval times = batch.times();
-      series.update(
-          times.intersect(unsentTimes()),
-          state -> state.write(column.version(), acknowledged, false));
-      series.update(
-          times.intersect(sentTimes()), state -> state.write(column.version(), acknowledged, true));
-      if (hasTtl(batch.device())) {
-        series.update(times.intersect(EXPIRING), PointState::expire);
+      String path = batch.series(column);
+      updateBySelection(
+          path, batch.times(), (state, sent) -> state.write(column.version(), acknowledged, sent));
+      if (hasTtl(path)) {
+        series(path).update(batch.times().intersect(EXPIRING), PointState::expire);
       }
     }
   }
 
   /** Applies DELETE FROM. If it was not acknowledged, any subset of the points may be gone. */
   public synchronized void deletePoints(String pattern, Interval times, boolean acknowledged) {
-    update(pattern, times.intersect(unsentTimes()), state -> state.delete(acknowledged, false));
-    update(
-        pattern,
-        times.intersect(sentTimes()),
-        state -> state.delete(acknowledged, syncDeletions()));
+    for (String path : seriesMatching(pattern)) {
+      updateBySelection(
+          path, times, (state, sent) -> state.delete(acknowledged, sent && syncDeletions()));
+    }
   }
 
-  /** Applies DELETE TIMESERIES, which a pipe with SyncDelOp sends regardless of its start time. */
+  /** Applies DELETE TIMESERIES, which a pipe with SyncDelOp sends regardless of its time range. */
   public synchronized void deleteSeries(String pattern) {
-    update(pattern, Interval.ALL, state -> state.delete(true, syncDeletions()));
+    for (String path : seriesMatching(pattern)) {
+      boolean sent = syncDeletions() && !sentTimes(path).isEmpty();
+      series(path).update(Interval.ALL, state -> state.delete(true, sent));
+      schema.deleteSeries(path);
+    }
+  }
+
+  /** Applies a change to the tags of an existing series, given as SHOW TIMESERIES shows them. */
+  public synchronized void setTags(String path, String tags) {
+    schema.setTag(path, tags);
+    offer(path);
   }
 
   /** Applies DELETE DATABASE. */
@@ -133,6 +151,7 @@ public final class StormModel {
     cloudFollowsSchema = false;
     for (WriteBatch.Column column : batch.columns()) {
       update(batch.series(column), batch.times(), state -> state.editAtCloud(column.version()));
+      schema.createAtCloud(prefix.atCloud(batch.series(column)));
     }
   }
 
@@ -141,13 +160,62 @@ public final class StormModel {
     update(pattern, times, state -> state.editAtCloud(WriteVersion.NONE));
   }
 
-  /** Applies CREATE PIPE and the first START PIPE. */
-  public synchronized void createPipe(PipeSettings settings) {
+  /**
+   * Applies CREATE PIPE and the first START PIPE. A prefix must not return after another one.
+   *
+   * @param allReachable false if a DataNode may have been unreachable, so that it can send points
+   *     that had been deleted
+   */
+  public synchronized void createPipe(PipeSettings settings, boolean allReachable) {
+    if (!settings.prefix().equals(prefix)) {
+      changePrefix(settings.prefix());
+    }
     pipe = Optional.of(settings);
     cloudFollowsSchema &= settings.syncDeletions();
-    update("root.**", sentTimes(), state -> state.sendHistory(settings.syncDeletions(), true));
-    if (settings.syncDeletions()) {
-      update("root.**", unsentTimes(), PointState::sendSeriesDeletions);
+    for (String path : seriesByPath.keySet()) {
+      series(path).update(Interval.ALL, state -> state.setSelected(false));
+      series(path).update(sentTimes(path), state -> state.setSelected(true));
+      startSending(path, List.of(sentTimes(path)), allReachable);
+    }
+  }
+
+  private void changePrefix(Prefix next) {
+    seriesByPath.forEach(
+        (path, series) -> {
+          seriesByCloudPath.put(prefix.atCloud(path), series.copy());
+          series.update(Interval.ALL, PointState::changePrefix);
+          seriesByCloudPath.put(next.atCloud(path), series);
+        });
+    prefix = next;
+  }
+
+  /** Applies ALTER PIPE. Points that both selections include are not affected. */
+  public synchronized void alterPipe(Selection selection) {
+    Selection former = pipe().selection();
+    pipe = Optional.of(pipe().with(selection));
+    cloudFollowsSchema = false;
+    for (String path : seriesByPath.keySet()) {
+      series(path).update(former.timesOf(path), state -> state.setSelected(true));
+      // The backlog can also have a deletion of the whole series, at times that were never
+      // selected.
+      for (Interval unsent : Interval.ALL.without(sentTimes(path))) {
+        series(path).update(unsent, PointState::abandonTransfer);
+      }
+      startSending(path, sentTimes(path).without(former.timesOf(path)), true);
+    }
+  }
+
+  private void startSending(String path, List<Interval> added, boolean allReachable) {
+    offer(path);
+    Consumer<PointState> send =
+        allReachable
+            ? state -> state.sendHistory(syncDeletions())
+            : state -> state.sendEverythingStored(syncDeletions(), true);
+    added.forEach(times -> series(path).update(times, send));
+    if (syncDeletions() && !sentTimes(path).isEmpty()) {
+      for (Interval unsent : Interval.ALL.without(sentTimes(path))) {
+        series(path).update(unsent, PointState::sendSeriesDeletions);
+      }
     }
   }
 
@@ -161,12 +229,12 @@ public final class StormModel {
 
   /** Applies RETRY PIPE or REPAIR PIPE to the matching series. */
   public synchronized void sendAgain(String pattern) {
-    update(pattern, sentTimes(), PointState::sendCurrentValue);
+    updateSent(pattern, PointState::sendCurrentValue);
   }
 
   /** Records that a node or a network link has failed. */
   public synchronized void faultInjected() {
-    update("root.**", sentTimes(), state -> state.mayRepeatHistory(syncDeletions()));
+    updateSent("root.**", state -> state.mayRepeatHistory(syncDeletions()));
   }
 
   /** Records that the pipe has nothing left to send. */
@@ -182,23 +250,44 @@ public final class StormModel {
 
   /** Starts to compare a query result; at the cloud, only after the pipe has caught up. */
   public synchronized SeriesComparison compare(Side side, String path) throws ViolationException {
-    SeriesModel series = seriesByPath.get(path);
+    SeriesModel series = seriesAt(side).get(path);
     if (series == null) {
       throw new ViolationException("the " + side + " has " + path + ", which was never written");
     }
     return new SeriesComparison(path, series, side, hasTtl(path));
   }
 
-  /** Returns the matching series that have ever been written, including deleted ones. */
-  public synchronized List<String> seriesMatching(String pattern) {
-    Pattern regex =
-        Pattern.compile(pattern.replace(".", "\\.").replace("**", ".+").replace("*", "[^.]+"));
-    return seriesByPath.keySet().stream().filter(regex.asMatchPredicate()).toList();
+  /**
+   * Checks the list of all series of one side; at the cloud, only after the pipe has caught up.
+   *
+   * @param tagsByPath the empty string for a series without tags
+   */
+  public synchronized void compareSchema(Side side, Map<String, String> tagsByPath)
+      throws ViolationException {
+    if (side == Side.EDGE) {
+      schema.checkEdge(tagsByPath);
+    } else {
+      schema.checkCloud(pipe(), tagsByPath);
+    }
   }
 
-  /** Returns all devices that have ever been written, the most recently written first. */
-  public synchronized List<String> devicesByLastWrite() {
-    return List.copyOf(devicesByLastWrite);
+  /** Returns the matching series that have ever been written, including deleted ones. */
+  public synchronized List<String> seriesMatching(Side side, String pattern) {
+    return seriesAt(side).keySet().stream().filter(Selection.matcher(pattern)).toList();
+  }
+
+  private List<String> seriesMatching(String pattern) {
+    return seriesMatching(Side.EDGE, pattern);
+  }
+
+  /** Returns all devices that one side can have, the most recently written first. */
+  public synchronized List<String> devicesByLastWrite(Side side) {
+    Stream<String> current =
+        devicesByLastWrite.stream()
+            .map(device -> side == Side.EDGE ? device : prefix.atCloud(device));
+    Stream<String> all =
+        seriesAt(side).keySet().stream().map(path -> path.substring(0, path.lastIndexOf('.')));
+    return Stream.concat(current, all).distinct().toList();
   }
 
   /** Returns whether the edge's database of a device or series has a TTL. */
@@ -211,28 +300,47 @@ public final class StormModel {
     return pipe.orElseThrow();
   }
 
+  private Map<String, SeriesModel> seriesAt(Side side) {
+    return side == Side.EDGE ? seriesByPath : seriesByCloudPath;
+  }
+
   private SeriesModel series(String path) {
-    int digit = Character.digit(path.charAt(path.length() - 1), TYPE_BY_DIGIT.size());
-    return seriesByPath.computeIfAbsent(path, key -> new SeriesModel(TYPE_BY_DIGIT.get(digit)));
+    if (!seriesByPath.containsKey(path)) {
+      int digit = Character.digit(path.charAt(path.length() - 1), TYPE_BY_DIGIT.size());
+      SeriesModel series = new SeriesModel(TYPE_BY_DIGIT.get(digit));
+      seriesByPath.put(path, series);
+      seriesByCloudPath.put(prefix.atCloud(path), series);
+    }
+    return seriesByPath.get(path);
+  }
+
+  private void offer(String path) {
+    pipe.ifPresent(settings -> schema.offer(settings, path));
   }
 
   private void update(String pattern, Interval times, Consumer<PointState> change) {
-    seriesMatching(pattern).forEach(path -> seriesByPath.get(path).update(times, change));
+    seriesMatching(pattern).forEach(path -> series(path).update(times, change));
+  }
+
+  private void updateSent(String pattern, Consumer<PointState> change) {
+    seriesMatching(pattern).forEach(path -> series(path).update(sentTimes(path), change));
+  }
+
+  /** Tells the change of each point whether the pipe selects it. */
+  private void updateBySelection(
+      String path, Interval times, BiConsumer<PointState, Boolean> change) {
+    Interval sent = sentTimes(path);
+    series(path).update(times.intersect(sent), state -> change.accept(state, true));
+    for (Interval unsent : times.without(sent)) {
+      series(path).update(unsent, state -> change.accept(state, false));
+    }
   }
 
   private boolean syncDeletions() {
     return pipe.map(PipeSettings::syncDeletions).orElse(false);
   }
 
-  private Interval sentTimes() {
-    return Interval.from(firstSentMs());
-  }
-
-  private Interval unsentTimes() {
-    return Interval.before(firstSentMs());
-  }
-
-  private long firstSentMs() {
-    return pipe.map(PipeSettings::startTimeMs).orElse(Long.MAX_VALUE);
+  private Interval sentTimes(String path) {
+    return pipe.map(settings -> settings.timesOf(Side.EDGE, path)).orElse(Interval.NONE);
   }
 }

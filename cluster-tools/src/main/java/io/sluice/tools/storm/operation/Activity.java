@@ -20,7 +20,15 @@ public enum Activity {
   KILL(Scope.NO_FAULT, 1),
   PAUSE(Scope.NO_FAULT, 1),
   PARTITION(Scope.NO_FAULT, 1),
-  NEW_DATABASE(Scope.NO_FAULT, 2);
+  NEW_DATABASE(Scope.NO_FAULT, 4),
+  /** Replaces the pipe. In a seed with this activity, every new pipe selects series and times. */
+  SELECT(Scope.BRIEF_FAULT, 1),
+  /** Replaces the pipe. In a seed with this activity, a new pipe often has a new prefix. */
+  PREFIX(Scope.BRIEF_FAULT, 1),
+  ALTER_PIPE(Scope.NO_FAULT, 2),
+  MOVE_SINK(Scope.NO_FAULT, 1),
+  /** Sets a tag. In a seed with this activity, most new pipes have SyncProperties. */
+  TAGS(Scope.ANY_FAULT, 2);
 
   /** The worst conditions under which the model can predict an activity, from best to worst. */
   enum Scope {
@@ -56,7 +64,7 @@ public enum Activity {
       case TTL -> ChangeTtl.draw(mix);
       case FLUSH -> List.of(new FlushMemtables(mix.edgeNode()));
       case STOP_PIPE -> ChangePipe.drawStop(mix);
-      case REPLACE_PIPE -> ChangePipe.drawReplacement(mix);
+      case REPLACE_PIPE, SELECT, PREFIX -> ChangePipe.drawReplacement(mix);
       case AWAIT_PIPE -> List.of(AwaitPipe.draw(mix));
       case READ -> ReadPoints.drawAfterWrite(mix);
       case EDIT_CLOUD -> RepairPipe.drawAfterEdit(mix);
@@ -65,6 +73,9 @@ public enum Activity {
       case PAUSE -> List.of(Disruption.drawPause(mix));
       case PARTITION -> List.of(Disruption.drawPartition(mix));
       case NEW_DATABASE -> ReadPoints.drawInNewDatabase(mix);
+      case ALTER_PIPE -> ChangePipe.drawAlteration(mix);
+      case MOVE_SINK -> List.of(new ChangePipe.MoveSink(mix.edgeNode(), mix.cloudNode()));
+      case TAGS -> SetTag.draw(mix);
     };
   }
 

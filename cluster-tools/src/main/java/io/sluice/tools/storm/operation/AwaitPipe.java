@@ -99,10 +99,8 @@ record AwaitPipe(NodeName edge, NodeName cloud) implements Operation {
         throw new ViolationException("the pipe holds back data without a type conflict: " + row);
       }
       driver.note(path + " is quarantined; deleting it at the cloud and sending it again");
-      driver.ensure(
-          cloud,
-          Statuses.accepting(
-              Statuses.PATH_NOT_EXIST, client -> client.execute("DELETE TIMESERIES " + path)));
+      String atCloud = driver.model().pipe().prefix().atCloud(path);
+      driver.execute(cloud, "DELETE TIMESERIES " + atCloud, Statuses.PATH_NOT_EXIST);
       driver.model().deleteAtCloud(path, Interval.ALL);
       driver.model().sendAgain(path);
     }

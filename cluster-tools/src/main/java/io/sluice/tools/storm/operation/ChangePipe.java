@@ -3,7 +3,10 @@ package io.sluice.tools.storm.operation;
 import io.sluice.tools.local.LocalNode;
 import io.sluice.tools.storm.cluster.NodeName;
 import io.sluice.tools.storm.cluster.StormClient;
+import io.sluice.tools.storm.model.Interval;
 import io.sluice.tools.storm.model.PipeSettings;
+import io.sluice.tools.storm.model.Prefix;
+import io.sluice.tools.storm.model.Selection;
 import io.sluice.tools.storm.model.Side;
 import io.sluice.tools.storm.model.ViolationException;
 import java.util.ArrayList;
@@ -14,16 +17,54 @@ import org.apache.iotdb.rpc.IoTDBConnectionException;
 import org.apache.iotdb.rpc.StatementExecutionException;
 
 /**
- * The statements on the pipe that carries the data. Each is repeated until SHOW PIPES has the
- * resulting status, because a pipe statement is rejected while any Running DataNode is unreachable.
+ * The statements on the pipe that carries the data. One that changes the status is repeated until
+ * SHOW PIPES has the result, because a pipe statement is rejected while any Running DataNode is
+ * unreachable.
  */
 sealed interface ChangePipe extends Operation {
   String PIPE = "storm";
   String SINK = "cloud";
 
   static Operation drawCreation(Mix mix) {
-    long startTimeMs = mix.percent(50) ? 0 : mix.timeMs();
-    return new Create(mix.edgeNode(), new PipeSettings(startTimeMs, mix.percent(65)));
+    Selection selection = drawSelection(mix);
+    NodeName via = mix.edgeNode();
+    boolean syncDeletions = mix.percent(65);
+    boolean syncProperties = mix.has(Activity.TAGS) && mix.percent(75);
+    return new Create(
+        via, new PipeSettings(selection, mix.nextPrefix(), syncDeletions, syncProperties));
+  }
+
+  /** Draws a start time, and in a seed with selections also series and an end time. */
+  private static Selection drawSelection(Mix mix) {
+    Interval times = mix.percent(50) ? Interval.ALL : Interval.from(mix.timeMs());
+    if (!mix.has(Activity.SELECT) && !mix.has(Activity.ALTER_PIPE)) {
+      return Selection.ofTimes(times);
+    }
+    long endMs = mix.timeMs();
+    if (mix.percent(50) && endMs > times.fromMs()) {
+      times = new Interval(times.fromMs(), endMs);
+    }
+    List<String> measurements = mix.percent(40) ? List.of("*") : mix.someOf(mix.measurements());
+    String device = mix.device();
+    List<String> sources =
+        List.of(
+            "root.**",
+            "root.storm.*",
+            Mix.databaseOf(mix.device()) + ".**",
+            device,
+            Mix.namesakes(mix.device()));
+    return new Selection(measurements, mix.someOf(sources), times);
+  }
+
+  /** Draws a new selection, often for a stopped pipe with a backlog. */
+  static List<Operation> drawAlteration(Mix mix) {
+    Operation alter = new Alter(mix.edgeNode(), drawSelection(mix));
+    if (mix.percent(50)) {
+      return List.of(alter);
+    }
+    List<Operation> steps = drawStop(mix);
+    steps.add(steps.size() - 1, alter);
+    return steps;
   }
 
   /** Draws DROP PIPE, a few steps without a pipe, and a new pipe. */
@@ -63,17 +104,32 @@ sealed interface ChangePipe extends Operation {
         });
   }
 
+  private static String address(Driver driver, NodeName cloudNode, String attribute) {
+    LocalNode node = driver.deployment().node(cloudNode);
+    return "("
+        + attribute
+        + "='"
+        + node.place().front()
+        + "',port="
+        + node.port("dn_rpc_port")
+        + ")";
+  }
+
   /** CREATE PIPE and START PIPE. */
   record Create(NodeName via, PipeSettings settings) implements ChangePipe {
     private String statement() {
-      String from = " FROM (select ** from root where time >= " + settings.startTimeMs() + ")";
+      Selection selection = settings.selection();
       return "CREATE PIPE "
           + PIPE
           + " TO "
           + SINK
-          + (settings.startTimeMs() == 0 ? "" : from)
+          + (selection.equals(Selection.ofTimes(Interval.ALL)) ? "" : " FROM (" + selection + ")")
           + " WITH SyncDelOp="
-          + settings.syncDeletions();
+          + settings.syncDeletions()
+          + (settings.syncProperties() ? ", SyncProperties=true" : "")
+          + (settings.prefix().equals(Prefix.NONE)
+              ? ""
+              : ", prefix='" + settings.prefix().path() + "'");
     }
 
     @Override
@@ -83,8 +139,12 @@ sealed interface ChangePipe extends Operation {
 
     @Override
     public void run(Driver driver) throws ViolationException, InterruptedException {
-      LocalNode sink = driver.deployment().cluster(Side.CLOUD).dataNodes().get(0);
-      String address = "(ip='" + sink.place().front() + "',port=" + sink.port("dn_rpc_port") + ")";
+      boolean allReachable =
+          !driver.mayFail()
+              && driver.ask(via, client -> client.rows("SHOW DATANODES")).stream()
+                  .allMatch(node -> node.get("Status").equals("Running"));
+      String address =
+          address(driver, driver.deployment().topology().dataNodesOf(Side.CLOUD).get(0), "ip");
       driver.ensure(
           via,
           client -> {
@@ -94,7 +154,34 @@ sealed interface ChangePipe extends Operation {
           });
       reach(driver, via, statement(), "STOP");
       reach(driver, via, "START PIPE " + PIPE, "RUNNING");
-      driver.model().createPipe(settings);
+      driver.model().createPipe(settings, allReachable);
+    }
+  }
+
+  /** ALTER PIPE, which replaces the selection. */
+  record Alter(NodeName via, Selection selection) implements ChangePipe, StatementOperation {
+    @Override
+    public String statement() {
+      return "ALTER PIPE " + PIPE + " FROM (" + selection + ")";
+    }
+
+    @Override
+    public void run(Driver driver) throws ViolationException, InterruptedException {
+      driver.execute(via, statement());
+      driver.model().alterPipe(selection);
+    }
+  }
+
+  /** ALTER PIPESINK to a DataNode of the same cloud. The pipe must neither skip nor repeat data. */
+  record MoveSink(NodeName via, NodeName cloudNode) implements ChangePipe {
+    @Override
+    public String describe() {
+      return via + ": ALTER PIPESINK " + SINK + " to " + cloudNode;
+    }
+
+    @Override
+    public void run(Driver driver) throws ViolationException, InterruptedException {
+      driver.execute(via, "ALTER PIPESINK " + SINK + " " + address(driver, cloudNode, "host"));
     }
   }
 

@@ -1,6 +1,8 @@
 package io.sluice.tools.storm.operation;
 
 import io.sluice.tools.storm.cluster.NodeName;
+import io.sluice.tools.storm.model.Interval;
+import io.sluice.tools.storm.model.Side;
 import io.sluice.tools.storm.model.StormModel;
 import io.sluice.tools.storm.model.ViolationException;
 import java.io.IOException;
@@ -12,9 +14,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Compares every point of both sides with the model, and VERIFY PIPE with what both sides returned.
- * The cloud is read first and only once, so a pipe that reports too early that it has nothing left
- * is a violation.
+ * Compares every point and series of both sides with the model, and VERIFY PIPE with what both
+ * sides returned. The cloud is read first and only once, so a pipe that reports too early that it
+ * has nothing left is a violation.
  */
 record CompareSides(AwaitPipe await) implements Operation {
   static CompareSides draw(Mix mix) {
@@ -33,6 +35,8 @@ record CompareSides(AwaitPipe await) implements Operation {
           await.run(driver);
           Map<String, SeriesFingerprint> cloud = readAll(driver, await.cloud());
           Map<String, SeriesFingerprint> edge = readAll(driver, await.edge());
+          compareSchema(driver, await.cloud());
+          compareSchema(driver, await.edge());
           checkVerifyPipe(driver, edge, cloud);
         });
   }
@@ -40,10 +44,19 @@ record CompareSides(AwaitPipe await) implements Operation {
   private static Map<String, SeriesFingerprint> readAll(Driver driver, NodeName via)
       throws ViolationException, InterruptedException {
     Map<String, SeriesFingerprint> found = new TreeMap<>();
-    for (String device : driver.model().devicesByLastWrite()) {
+    for (String device : driver.model().devicesByLastWrite(via.side())) {
       found.putAll(new ReadPoints(via, device + ".*").read(driver));
     }
     return found;
+  }
+
+  private static void compareSchema(Driver driver, NodeName via)
+      throws ViolationException, InterruptedException {
+    Map<String, String> tagsByPath = new TreeMap<>();
+    for (Map<String, String> row : driver.ask(via, client -> client.rows("SHOW TIMESERIES"))) {
+      tagsByPath.put(row.get("Timeseries"), Objects.requireNonNullElse(row.get("Tags"), ""));
+    }
+    driver.model().compareSchema(via.side(), tagsByPath);
   }
 
   /**
@@ -54,13 +67,13 @@ record CompareSides(AwaitPipe await) implements Operation {
       Driver driver, Map<String, SeriesFingerprint> edge, Map<String, SeriesFingerprint> cloud)
       throws ViolationException, InterruptedException {
     StormModel model = driver.model();
-    SeriesFingerprint empty = new SeriesFingerprint(0);
+    SeriesFingerprint empty = new SeriesFingerprint(Interval.ALL);
     Set<String> required = new TreeSet<>();
     Set<String> allowed = new TreeSet<>();
-    for (String path : model.seriesMatching("root.**")) {
+    for (String path : model.seriesMatching(Side.EDGE, "root.**")) {
       String device = path.substring(0, path.lastIndexOf('.'));
       SeriesFingerprint atEdge = edge.getOrDefault(path, empty);
-      SeriesFingerprint atCloud = cloud.getOrDefault(path, empty);
+      SeriesFingerprint atCloud = cloud.getOrDefault(model.pipe().prefix().atCloud(path), empty);
       if (atEdge.differsFrom(atCloud, false)) {
         allowed.add(device);
       }

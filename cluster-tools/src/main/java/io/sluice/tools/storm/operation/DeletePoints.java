@@ -5,7 +5,7 @@ import io.sluice.tools.storm.model.Interval;
 import io.sluice.tools.storm.model.Side;
 import io.sluice.tools.storm.model.ViolationException;
 
-/** DELETE FROM, at the edge or at the cloud. */
+/** DELETE FROM, at the edge or below the pipe's prefix at the cloud. */
 record DeletePoints(NodeName via, String pattern, Interval times) implements StatementOperation {
   static DeletePoints draw(Mix mix, NodeName via, String device) {
     return new DeletePoints(via, mix.pattern(device), mix.deletedTimes());
@@ -21,7 +21,8 @@ record DeletePoints(NodeName via, String pattern, Interval times) implements Sta
   public void run(Driver driver) throws ViolationException, InterruptedException {
 
     if (via.side() == Side.CLOUD) {
-      driver.execute(via, statement());
+      String atCloud = driver.model().pipe().prefix().atCloud(pattern);
+      driver.execute(via, new DeletePoints(via, atCloud, times).statement());
       driver.model().deleteAtCloud(pattern, times);
     } else {
       boolean acknowledged = driver.attempt(via, client -> client.execute(statement()));

@@ -197,7 +197,8 @@ public final class Driver implements AutoCloseable {
     return Optional.empty();
   }
 
-  private boolean mayFail() {
+  /** Returns whether a DataNode of the edge may be unreachable, so that any request may fail. */
+  boolean mayFail() {
     return regionsMove || injector.map(active -> active.fault().affectsEdge()).orElse(false);
   }
 

@@ -3,6 +3,7 @@ package io.sluice.tools.storm.operation;
 import io.sluice.tools.storm.cluster.NodeName;
 import io.sluice.tools.storm.cluster.Topology;
 import io.sluice.tools.storm.model.Interval;
+import io.sluice.tools.storm.model.Prefix;
 import io.sluice.tools.storm.model.Side;
 import io.sluice.tools.storm.model.StormModel;
 import io.sluice.tools.storm.model.WriteBatch;
@@ -47,6 +48,7 @@ public final class Mix {
   private final int textPercent;
   private final int pastPercent;
   private int newDatabases;
+  private int prefixes;
 
   /** Creates the choices of a seed; writes are always among the activities. */
   public Mix(long seed, Topology topology, Set<Activity> activities) {
@@ -98,6 +100,21 @@ public final class Mix {
     List<Activity> killing =
         Stream.of(Activity.KILL, Activity.KILL_AFTER_WRITE).filter(weighted::contains).toList();
     return killing.isEmpty() ? Activity.KILL : oneOf(killing);
+  }
+
+  boolean has(Activity activity) {
+    return weighted.contains(activity);
+  }
+
+  /** Returns the prefix of the next pipe: that of the previous pipe, or one that is new. */
+  Prefix nextPrefix() {
+    if (has(Activity.PREFIX) && percent(prefixes == 0 ? 75 : 35)) {
+      prefixes++;
+    }
+    if (prefixes == 0) {
+      return Prefix.NONE;
+    }
+    return new Prefix((prefixes % 2 == 0 ? "root.fleet.site" : "root.site") + prefixes);
   }
 
   Topology topology() {
@@ -153,7 +170,12 @@ public final class Mix {
 
   /** Returns a pattern for the series of all devices with this device's name. */
   static String inEveryDatabase(String device) {
-    return "root.*" + device.substring(device.lastIndexOf('.')) + ".*";
+    return namesakes(device) + ".*";
+  }
+
+  /** Returns a pattern for all devices with this device's name. */
+  static String namesakes(String device) {
+    return "root.*" + device.substring(device.lastIndexOf('.'));
   }
 
   long timeMs() {
@@ -199,6 +221,12 @@ public final class Mix {
 
   <T> T oneOf(List<T> choices) {
     return choices.get(random.nextInt(choices.size()));
+  }
+
+  /** Returns at least one of the choices, and about half of them. */
+  <T> List<T> someOf(List<T> choices) {
+    T certain = oneOf(choices);
+    return choices.stream().filter(choice -> choice.equals(certain) || percent(35)).toList();
   }
 
   /** Returns each of the choices once, in random order, before it repeats any. */

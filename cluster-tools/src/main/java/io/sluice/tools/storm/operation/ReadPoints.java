@@ -78,7 +78,7 @@ record ReadPoints(NodeName via, String pattern) implements Operation {
       List<String> paths = result.getColumnNames().stream().skip(1).toList();
       for (String path : paths) {
         comparisons.add(model.compare(via.side(), path));
-        found.put(path, new SeriesFingerprint(model.pipe().startTimeMs()));
+        found.put(path, new SeriesFingerprint(model.pipe().timesOf(via.side(), path)));
       }
       SessionDataSet.DataIterator row = result.iterator();
       while (row.next()) {
@@ -92,7 +92,7 @@ record ReadPoints(NodeName via, String pattern) implements Operation {
         }
       }
     }
-    for (String path : model.seriesMatching(pattern)) {
+    for (String path : model.seriesMatching(via.side(), pattern)) {
       if (!found.containsKey(path)) {
         comparisons.add(model.compare(via.side(), path));
       }

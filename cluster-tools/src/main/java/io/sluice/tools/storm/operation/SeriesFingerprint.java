@@ -1,21 +1,22 @@
 package io.sluice.tools.storm.operation;
 
+import io.sluice.tools.storm.model.Interval;
 import io.sluice.tools.storm.model.StormModel;
 
-/** A hash of the points that one side returned for a series, from the pipe's start time on. */
+/** A hash of the points that one side returned for a series, at the times that the pipe selects. */
 final class SeriesFingerprint {
   private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
-  private final long startTimeMs;
+  private final Interval times;
   private long all;
   private long neverExpiring;
 
-  SeriesFingerprint(long startTimeMs) {
-    this.startTimeMs = startTimeMs;
+  SeriesFingerprint(Interval times) {
+    this.times = times;
   }
 
   void add(long timeMs, Object value) {
-    if (timeMs >= startTimeMs) {
+    if (times.contains(timeMs)) {
       all = extend(all, timeMs, value);
       if (timeMs >= StormModel.FUTURE_MS) {
         neverExpiring = extend(neverExpiring, timeMs, value);

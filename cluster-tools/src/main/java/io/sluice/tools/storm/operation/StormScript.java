@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 
 /** Draws all steps of one seed. */
 public final class StormScript {
-  /** After the start time of every pipe. Points from here on are always sent. */
+  /** After the start time of every pipe, so that every pipe without an end time selects it. */
   public static final long ALWAYS_SENT_MS = StormModel.FUTURE_MS + 1_000_000;
 
   private static final int BACKLOG_ROWS = 10_000;

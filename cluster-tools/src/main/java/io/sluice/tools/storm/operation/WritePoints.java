@@ -7,7 +7,7 @@ import io.sluice.tools.storm.model.ViolationException;
 import io.sluice.tools.storm.model.WriteBatch;
 import java.util.List;
 
-/** Writes rows to one device, at the edge or at the cloud. */
+/** Writes rows to one device, at the edge or below the pipe's prefix at the cloud. */
 record WritePoints(
     NodeName via,
     WriteCall call,
@@ -68,17 +68,27 @@ record WritePoints(
     if (call == WriteCall.SQL) {
       createSeries(driver, batch);
     }
-    Driver.Request request = client -> call.send(client, batch);
     if (via.side() == Side.CLOUD) {
-      driver.ensure(via, request);
-      driver.model().writeAtCloud(batch);
+      writeAtCloud(driver, batch);
       return;
     }
+    Driver.Request request = client -> call.send(client, batch);
     if (driver.model().hasTtl(device)) {
       // This status is a warning: the expired rows are stored.
       request = Statuses.accepting(Statuses.OUT_OF_TTL, request);
     }
     driver.model().write(batch, driver.attempt(via, request));
+  }
+
+  private void writeAtCloud(Driver driver, WriteBatch batch)
+      throws ViolationException, InterruptedException {
+    String atCloud = driver.model().pipe().prefix().atCloud(device);
+    // A write would try to create the prefix as a database, which conflicts with those of the pipe.
+    driver.execute(
+        via, "CREATE DATABASE " + Mix.databaseOf(atCloud), Statuses.DATABASE_ALREADY_EXISTS);
+    driver.ensure(
+        via, client -> call.send(client, new WriteBatch(atCloud, batch.columns(), times)));
+    driver.model().writeAtCloud(batch);
   }
 
   private void createSeries(Driver driver, WriteBatch batch)

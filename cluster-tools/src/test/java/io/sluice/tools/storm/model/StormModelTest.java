@@ -21,10 +21,14 @@ class StormModelTest {
   private static final String DATABASE = "root.db";
   private static final String DEVICE = DATABASE + ".plain";
   private static final String SERIES = DEVICE + ".s0";
+  private static final Selection EVERYTHING = Selection.ofTimes(Interval.ALL);
+  private static final Selection OTHER_SERIES =
+      new Selection(List.of("s1"), List.of("root.**"), Interval.ALL);
 
   private final StormModel model = new StormModel();
   private final Map<Character, WriteVersion> versions = new HashMap<>();
   private long firstMs = PAST_MS;
+  private String cloudSeries = SERIES;
 
   @Test
   void acknowledgedWritesAndDeletionsAllowExactlyOneResult() throws Exception {
@@ -90,10 +94,12 @@ class StormModelTest {
       model.newBatch("w", device, List.of("s0", "s1"), times(0, 1), 0);
     }
 
-    assertThat(model.seriesMatching("root.*.d.s0")).containsExactly("root.a.d.s0", "root.b.d.s0");
-    assertThat(model.seriesMatching("root.a.**")).containsExactly("root.a.d.s0", "root.a.d.s1");
-    assertThat(model.seriesMatching("root.**.s1")).hasSize(3);
-    assertThat(model.seriesMatching("root.*.s1")).isEmpty();
+    assertThat(model.seriesMatching(EDGE, "root.*.d.s0"))
+        .containsExactly("root.a.d.s0", "root.b.d.s0");
+    assertThat(model.seriesMatching(EDGE, "root.a.**"))
+        .containsExactly("root.a.d.s0", "root.a.d.s1");
+    assertThat(model.seriesMatching(EDGE, "root.**.s1")).hasSize(3);
+    assertThat(model.seriesMatching(EDGE, "root.*.s1")).isEmpty();
   }
 
   @Test
@@ -119,10 +125,23 @@ class StormModelTest {
   }
 
   @Test
-  void aNewPipeWithoutSyncDelOpMaySendPointsThatWereDeletedBeforeIt() throws Exception {
+  void aNewPipeSendsNoPointsThatWereDeletedBeforeItEvenIfItIsDroppedEarly() throws Exception {
     write('a', 0, 3);
     model.deletePoints(SERIES, times(0, 2), true);
+    write('b', 1, 2);
     createPipe(0, false);
+    rejects(CLOUD, "aba", ".aa");
+
+    model.dropPipe();
+    rejects(CLOUD, "a..", ".a.");
+    sees(CLOUD, ".b.");
+  }
+
+  @Test
+  void aPipeThatADataNodeHasMissedMaySendPointsThatWereDeletedBeforeIt() throws Exception {
+    write('a', 0, 3);
+    model.deletePoints(SERIES, times(0, 2), true);
+    model.createPipe(new PipeSettings(EVERYTHING, Prefix.NONE, false, false), false);
 
     rejects(CLOUD, "a..");
     sees(CLOUD, "a.a");
@@ -284,6 +303,144 @@ class StormModelTest {
     sees(CLOUD, ".b");
   }
 
+  @Test
+  void aSelectionLimitsHistoryWritesAndDeletionsToItsTimes() throws Exception {
+    deliver('a', 4, true);
+    model.dropPipe();
+    write('b', 0, 2);
+    createPipe(new Selection(List.of("s0", "s1"), List.of("root.*.plain"), times(1, 3)), true);
+    write('c', 2, 4);
+    rejects(CLOUD, "bbca", "abcc", "aaca");
+    sees(CLOUD, "abca");
+
+    model.deletePoints(SERIES, Interval.ALL, true);
+    rejects(CLOUD, "a...", "...a");
+    sees(CLOUD, "a..a");
+  }
+
+  @Test
+  void anExcludedSeriesNeverAppearsAtTheCloud() throws Exception {
+    write('a', 0, 1);
+    createPipe(OTHER_SERIES, true);
+    write('b', 1, 2);
+    model.sendAgain(SERIES);
+
+    rejects(CLOUD, "a", ".b");
+    rejectsSchema(CLOUD, Map.of(SERIES, ""));
+    model.compareSchema(CLOUD, Map.of());
+  }
+
+  @Test
+  void theDeletionOfAnExcludedSeriesIsNotSent() throws Exception {
+    deliver('a', 1, true);
+    model.dropPipe();
+    createPipe(OTHER_SERIES, true);
+    model.deleteSeries(SERIES);
+
+    rejects(CLOUD, "");
+    sees(CLOUD, "a");
+  }
+
+  @Test
+  void aNewPrefixGetsAllDataAndTheFormerOneNoChanges() throws Exception {
+    deliver('a', 2, true);
+    model.writeAtCloud(batch('c', 2, 3));
+    model.dropPipe();
+    model.createPipe(new PipeSettings(EVERYTHING, new Prefix("root.site"), true, false), true);
+    model.deletePoints(SERIES, times(0, 1), true);
+    write('b', 3, 4);
+
+    assertThat(model.devicesByLastWrite(CLOUD)).containsExactly("root.site.db.plain", DEVICE);
+    rejects(CLOUD, ".ac", "aacb");
+    sees(CLOUD, "aac");
+    cloudSeries = "root.site.db.plain.s0";
+    rejects(CLOUD, "...b", "aa.b", ".acb");
+    sees(CLOUD, ".a.b");
+  }
+
+  @Test
+  void aWiderSelectionSendsOnlyTheAddedHistory() throws Exception {
+    write('a', 0, 4);
+    createPipe(Selection.ofTimes(times(1, 2)), false);
+    model.caughtUp();
+    model.writeAtCloud(batch('c', 1, 2));
+    model.deletePoints(SERIES, times(3, 4), true);
+    model.alterPipe(EVERYTHING);
+
+    rejects(CLOUD, "aaa", ".ca", "ac", "acaa");
+    sees(CLOUD, "aca");
+  }
+
+  @Test
+  void aSeriesThatIsSelectedAgainGetsWhatItMissed() throws Exception {
+    deliver('a', 2, true);
+    write('b', 2, 3);
+    model.alterPipe(OTHER_SERIES);
+    model.deletePoints(SERIES, times(0, 1), true);
+    write('c', 3, 4);
+    rejects(CLOUD, ".a", "aa.c");
+    sees(CLOUD, "aa");
+
+    model.alterPipe(EVERYTHING);
+    rejects(CLOUD, "aabc", ".a.c");
+    sees(CLOUD, ".abc");
+  }
+
+  @Test
+  void aNarrowerSelectionMayDiscardTheDeletionOfASeries() throws Exception {
+    deliver('a', 2, true);
+    replacePipe(1, true);
+    model.deleteSeries(SERIES);
+    model.alterPipe(OTHER_SERIES);
+
+    sees(CLOUD, "aa");
+  }
+
+  @Test
+  void aSeriesThatIsSelectedForTheFirstTimeNeedNotGetEarlierDeletions() throws Exception {
+    deliver('a', 2, true);
+    model.dropPipe();
+    model.deletePoints(SERIES, Interval.ALL, true);
+    createPipe(OTHER_SERIES, true);
+    model.alterPipe(EVERYTHING);
+
+    sees(CLOUD, "a.");
+  }
+
+  @Test
+  void aSeriesThatWasExcludedWhenItsDatabaseWasDeletedMayStayAtTheCloud() throws Exception {
+    deliver('a', 1, true);
+    model.alterPipe(OTHER_SERIES);
+    model.dropDatabase(DATABASE);
+    write('b', 0, 1);
+    model.deletePoints(SERIES, Interval.ALL, true);
+    model.alterPipe(EVERYTHING);
+
+    rejects(CLOUD, "b");
+    sees(CLOUD, "a");
+  }
+
+  @Test
+  void tagsReachTheCloudOnlyWithSyncProperties() throws Exception {
+    deliver('a', 1, true);
+    model.setTags(SERIES, "old");
+    rejectsSchema(CLOUD, Map.of(SERIES, "old"));
+    model.compareSchema(CLOUD, Map.of(SERIES, ""));
+
+    model.dropPipe();
+    model.createPipe(new PipeSettings(EVERYTHING, Prefix.NONE, true, true), true);
+    rejectsSchema(CLOUD, Map.of(SERIES, ""));
+    model.setTags(SERIES, "new");
+    for (Side side : Side.values()) {
+      rejectsSchema(side, Map.of(SERIES, "old"));
+      rejectsSchema(side, Map.of());
+      model.compareSchema(side, Map.of(SERIES, "new"));
+    }
+
+    model.deleteSeries(SERIES);
+    rejectsSchema(EDGE, Map.of(SERIES, "new"));
+  }
+
   private Interval times(int from, int to) {
     return new Interval(firstMs + from, firstMs + to);
   }
@@ -307,7 +464,16 @@ class StormModelTest {
   }
 
   private void createPipe(int start, boolean syncDeletions) {
-    model.createPipe(new PipeSettings(firstMs + start, syncDeletions));
+    createPipe(Selection.ofTimes(Interval.from(firstMs + start)), syncDeletions);
+  }
+
+  private void createPipe(Selection selection, boolean syncDeletions) {
+    model.createPipe(new PipeSettings(selection, Prefix.NONE, syncDeletions, false), true);
+  }
+
+  private void rejectsSchema(Side side, Map<String, String> tagsByPath) {
+    assertThatThrownBy(() -> model.compareSchema(side, tagsByPath))
+        .isInstanceOf(ViolationException.class);
   }
 
   private void replacePipe(int start, boolean syncDeletions) {
@@ -316,7 +482,7 @@ class StormModelTest {
   }
 
   private void sees(Side side, String result) throws ViolationException {
-    SeriesComparison comparison = model.compare(side, SERIES);
+    SeriesComparison comparison = model.compare(side, side == EDGE ? SERIES : cloudSeries);
     for (int i = 0; i < result.length(); i++) {
       if (result.charAt(i) != '.') {
         comparison.point(firstMs + i, versions.get(result.charAt(i)).valueAt(firstMs + i));
