@@ -1,6 +1,5 @@
 package io.sluice.datanode.pipe;
 
-import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.thread.DaemonThreads;
@@ -35,7 +34,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,7 +56,6 @@ public final class PipeService implements AutoCloseable {
   private final RegionSources sources;
   private final OutgoingRows outgoingRows;
   private final PipeBaselines baselines;
-  private final Supplier<ClusterFeatures> features;
   private final PipeTableHolder table;
   private final PipeBacklog backlog;
   private final SwapMonitor swaps;
@@ -94,10 +91,12 @@ public final class PipeService implements AutoCloseable {
             clock);
     ReleasedChangeset changesets = new ReleasedChangeset(files.reader(), files.writer());
     outgoingRows = new OutgoingRows(changesets, outgoing);
-    features = clusterRegions::features;
     baselines =
         new PipeBaselines(
-            options.folder().resolve("baselines"), localRegions::all, expiry::firstTimeMs);
+            options.folder().resolve("baselines"),
+            localRegions::all,
+            expiry::firstTimeMs,
+            () -> clusterRegions.features().supports(Feature.REPLICATED_BASELINES));
     sources =
         new RegionSources(
             options.clusterId(),
@@ -148,9 +147,7 @@ public final class PipeService implements AutoCloseable {
     sources.poll();
     table.checkConfirmation();
     backlog.look();
-    if (features.get().supports(Feature.REPLICATED_BASELINES)) {
-      table.pipeNumbers().forEach(baselines::replicate);
-    }
+    table.pipeNumbers().forEach(baselines::replicate);
   }
 
   /** Makes this node's pipes send heartbeats with the cluster's name and this build's version. */

@@ -253,7 +253,8 @@ public final class PipeNode extends LoopbackNode {
         new ChunkCutter(SealOptions.DEFAULT),
         reader(),
         rejoins,
-        new PipeBaselines(folder.resolve("sync/baselines"), List::of, any -> Long.MIN_VALUE),
+        new PipeBaselines(
+            folder.resolve("sync/baselines"), List::of, any -> Long.MIN_VALUE, () -> true),
         new ShippingOrder(clusterRegions::catalog),
         folder);
   }

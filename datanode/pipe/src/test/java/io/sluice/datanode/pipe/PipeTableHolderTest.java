@@ -193,6 +193,7 @@ class PipeTableHolderTest {
   }
 
   private PipeBaselines baselines() {
-    return new PipeBaselines(folder.resolve("sync/baselines"), List::of, region -> Long.MIN_VALUE);
+    return new PipeBaselines(
+        folder.resolve("sync/baselines"), List::of, region -> Long.MIN_VALUE, () -> true);
   }
 }

@@ -129,6 +129,21 @@ class ReplacedPipeTest extends ConnectedClusters {
   }
 
   @Test
+  void secondDeletionDoesNotExposePointsThatWereDeletedBeforeThePipe() throws Exception {
+    syncDeletions = false;
+    write("s", false, 5, 1L);
+    deleteSeries("s");
+    operate(PipeOperation.CREATE, 1);
+    write("s", false, 20, 2L);
+    deleteSeries("s");
+    edge.flush();
+
+    operate(PipeOperation.START, 1);
+
+    awaitAtCloud("s 20");
+  }
+
+  @Test
   void repeatedDeletionSparesLaterPointsThatWereDroppedToFreeSpace() throws Exception {
     run(1);
     write("s", false, 1, 1L);

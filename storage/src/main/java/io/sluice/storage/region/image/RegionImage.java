@@ -109,7 +109,7 @@ public record RegionImage(
       // them.
       if (change instanceof Change.PointsHidden points) {
         if (!ofDevice.isEmpty() && !ofDevice.get(0).device().equals(points.device())) {
-          image = image.withHidden(image.hidden.with(ofDevice));
+          image = image.withDeletions(ofDevice);
           ofDevice.clear();
         }
         ofDevice.add(points);
@@ -117,7 +117,7 @@ public record RegionImage(
         image = image.replay(change);
       }
     }
-    return ofDevice.isEmpty() ? image : image.withHidden(image.hidden.with(ofDevice));
+    return ofDevice.isEmpty() ? image : image.withDeletions(ofDevice);
   }
 
   public RegionImage replay(Change change) {
@@ -140,7 +140,7 @@ public record RegionImage(
     } else if (change instanceof Change.PropertyPositionSet set) {
       return withReceived(receivedProperties.with(set.source(), set.position()));
     } else if (change instanceof Change.PointsHidden points) {
-      return withHidden(hidden.with(List.of(points)));
+      return withDeletions(List.of(points));
     } else if (change instanceof Change.DeviceWritten written) {
       DeviceSchema device = schema.get(written.device());
       return withDevice(device.writtenFrom(written.origin()));
@@ -313,7 +313,8 @@ public record RegionImage(
     return with(copy -> copy.receivedProperties = now);
   }
 
-  private RegionImage withHidden(Tombstones now) {
+  private RegionImage withDeletions(List<Change.PointsHidden> ofDevice) {
+    Tombstones now = hidden.with(ofDevice, baselines.values());
     return with(copy -> copy.hidden = now);
   }
 

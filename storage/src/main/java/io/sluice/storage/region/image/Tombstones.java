@@ -2,8 +2,10 @@ package io.sluice.storage.region.image;
 
 import io.sluice.common.collect.PersistentMap;
 import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.RegionView.Hidden;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -105,8 +107,9 @@ public final class Tombstones {
    * Adds deletions in the given order. The device's entry is copied once for all of them.
    *
    * @param changes at least one, all for the same device
+   * @param baselines of the pipes that exist
    */
-  Tombstones with(List<Change.PointsHidden> changes) {
+  Tombstones with(List<Change.PointsHidden> changes, Collection<Baseline> baselines) {
     String path = changes.get(0).device();
     Device found = devices.get(path);
     Device before = found == null ? Device.EMPTY : found;
@@ -114,7 +117,8 @@ public final class Tombstones {
     for (Change.PointsHidden change : changes) {
       for (String name : change.measurements()) {
         List<Hidden> history = changed.getOrDefault(name, before.history(name));
-        changed.put(name, extended(history == null ? List.of() : history, change.hidden()));
+        changed.put(
+            name, extended(history == null ? List.of() : history, change.hidden(), baselines));
       }
     }
     Device after = merged(path, before, changed);
@@ -156,11 +160,22 @@ public final class Tombstones {
     return new Device(kept, List.copyOf(histories), namesBytes, bytes);
   }
 
-  private static List<Hidden> extended(List<Hidden> history, Hidden newer) {
+  private static List<Hidden> extended(
+      List<Hidden> history, Hidden newer, Collection<Baseline> baselines) {
     List<Hidden> more = new ArrayList<>(history);
-    more.removeIf(older -> covers(newer, older));
+    more.removeIf(older -> covers(newer, older) && !separated(older, newer, baselines));
     more.add(newer);
     return List.copyOf(more);
+  }
+
+  /**
+   * Returns whether a pipe was created between two deletions. Without SyncDelOp it ignores the
+   * newer one, and needs the older one to skip the points that were deleted before it existed.
+   */
+  private static boolean separated(Hidden older, Hidden newer, Collection<Baseline> baselines) {
+    return baselines.stream()
+        .mapToLong(Baseline::certainIndex)
+        .anyMatch(index -> older.atIndex() <= index && index < newer.atIndex());
   }
 
   /** Returns whether the newer deletion makes the older one superfluous. */

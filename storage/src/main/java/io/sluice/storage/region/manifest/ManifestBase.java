@@ -37,6 +37,9 @@ final class ManifestBase {
             });
     changes.addAll(image.propertyJournal().asChanges());
     changes.addAll(image.receivedProperties().asChanges());
+    // The baselines decide which deletions replace older ones, so they come first.
+    new TreeMap<>(image.baselines())
+        .forEach((pipe, baseline) -> changes.add(new Change.BaselineSet(pipe, baseline)));
     changes.addAll(image.hidden().asChanges());
     for (var entry : image.appliedPositions().entrySet()) {
       AppliedPosition record = entry.getValue();
@@ -63,8 +66,7 @@ final class ManifestBase {
           .selectionSteps(pipe)
           .forEach(step -> changes.add(new Change.SelectionStepAdded(pipe, step)));
     }
-    new TreeMap<>(image.baselines())
-        .forEach((pipe, baseline) -> changes.add(new Change.BaselineSet(pipe, baseline)));
+
     if (!image.writes().equals(AppliedWrites.NONE)) {
       changes.add(new Change.WritesApplied(image.writes()));
     }

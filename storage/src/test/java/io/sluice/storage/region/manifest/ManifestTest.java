@@ -305,6 +305,24 @@ class ManifestTest {
     assertThat(facts(open().image())).isEqualTo(facts(image));
   }
 
+  @Test
+  void theLastDeletionBeforeAPipeIsKeptAlsoThroughANewBase() {
+    Hidden before = new Hidden(TimeRange.ALL, 5, Route.HERE, false);
+    Hidden replaced = new Hidden(TimeRange.ALL, 6, Route.HERE, false);
+    Hidden last = new Hidden(TimeRange.ALL, 7, Route.HERE, false);
+    RegionImage image =
+        RegionImage.EMPTY
+            .replay(range(1))
+            .replay(new Change.BaselineSet(3, new Baseline(5, 6, 5, 0, false)));
+    for (Hidden deletion : List.of(before, replaced, last)) {
+      image = image.replay(new Change.PointsHidden("root.x.d1", List.of("a"), deletion));
+    }
+
+    RegionImage again = RegionImage.EMPTY.replay(ManifestBase.of(image));
+
+    assertThat(again.hidden().get(new SeriesKey("root.x.d1", "a"))).containsExactly(before, last);
+  }
+
   /** The kinds that came later than the golden bytes; see docs/formats/manifest.md. */
   @Test
   void originsDeletionsAndWhatPipesHoldAreReadBackAndStayThroughANewBase() throws Exception {

@@ -17,6 +17,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
@@ -36,6 +37,7 @@ public final class PipeBaselines {
   private final Path directory;
   private final Supplier<List<LocalRegion>> regions;
   private final ToLongFunction<LocalRegion> firstUnexpiredMs;
+  private final BooleanSupplier replicable;
   private final Map<Long, Map<UUID, Baseline>> byPipe = new ConcurrentHashMap<>();
 
   /** Regions with a proposed baseline that has not been answered yet. */
@@ -46,11 +48,14 @@ public final class PipeBaselines {
    *
    * @param regions the replicas on this node
    * @param firstUnexpiredMs the current TTL cutoff of a region; Long.MIN_VALUE for none
+   * @param replicable whether all nodes of the cluster accept a baseline in a log
    */
   public PipeBaselines(
       Path directory,
       Supplier<List<LocalRegion>> regions,
-      ToLongFunction<LocalRegion> firstUnexpiredMs) {
+      ToLongFunction<LocalRegion> firstUnexpiredMs,
+      BooleanSupplier replicable) {
+    this.replicable = replicable;
     this.directory = directory;
     this.regions = regions;
     this.firstUnexpiredMs = firstUnexpiredMs;
@@ -65,6 +70,8 @@ public final class PipeBaselines {
     if (baselines(pipeNumber).values().stream().allMatch(Baseline::late)) {
       sealExpiringRegions(regions.get());
       write(pipeNumber, false);
+      // Later deletions must follow the baseline in the log, or they replace the earlier ones.
+      replicate(pipeNumber);
     }
   }
 
@@ -116,7 +123,7 @@ public final class PipeBaselines {
    * log. Does not wait for the result; the next call repeats a proposal that has failed.
    */
   public void replicate(long pipeNumber) {
-    if (baselines(pipeNumber).isEmpty()) {
+    if (!replicable.getAsBoolean() || baselines(pipeNumber).isEmpty()) {
       return;
     }
     for (LocalRegion region : regions.get()) {
