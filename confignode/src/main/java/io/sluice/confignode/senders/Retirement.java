@@ -48,6 +48,27 @@ final class Retirement {
     }
   }
 
+  /**
+   * Returns whether nothing contradicts that one cluster has taken the place of another. Unlike
+   * {@link #apply}, this does not wait until the connections of a dead sender have timed out.
+   */
+  static boolean mayBeReplaced(Collection<TrackedSender> earlier, Collection<TrackedSender> later) {
+    return !earlier.isEmpty()
+        && earlier.stream().allMatch(row -> row.retired() || precedes(row, later));
+  }
+
+  private static boolean precedes(TrackedSender row, Collection<TrackedSender> later) {
+    String name = row.profile().clusterName();
+    // A sender has no name until its first heartbeat, which its first data can overtake.
+    return isChosen(name)
+        && later.stream()
+            .allMatch(
+                other ->
+                    other.firstContactMs() > row.lastContactMs()
+                        && (other.profile().clusterName().isEmpty()
+                            || other.profile().clusterName().equals(name)));
+  }
+
   private static boolean isChosen(String name) {
     return !name.isEmpty() && !name.equals(Parameters.CLUSTER_NAME.defaultText());
   }

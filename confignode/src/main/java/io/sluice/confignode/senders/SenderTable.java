@@ -1,5 +1,6 @@
 package io.sluice.confignode.senders;
 
+import io.sluice.common.collect.LastUsed;
 import io.sluice.common.rpc.DeviceOverwrite;
 import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.rpc.RefusedPeer;
@@ -40,16 +41,24 @@ final class SenderTable {
   private final int rowsMax;
   private final NavigableMap<String, TrackedSender> rows = new TreeMap<>();
   private final RefusedPeers refusedPeers = new RefusedPeers();
+
+  /** The warnings that presumed replacements have not got, by the cluster that they replace. */
+  private final Map<String, DeviceOverwrite> withheld;
+
   private long listeningSinceMs;
   private boolean full;
 
   SenderTable(Collection<Sender> stored, int rowsMax, long nowMs) {
     this.rowsMax = rowsMax;
+    this.withheld = new LastUsed<>(rowsMax);
     this.listeningSinceMs = nowMs;
     stored.forEach(sender -> rows.put(sender.key(), new TrackedSender(sender, nowMs)));
   }
 
-  /** Applies a DataNode's report, and returns what it is to tell senders, by channel. */
+  /**
+   * Applies a DataNode's report, and returns what it is to tell senders. The key is a heartbeat
+   * channel, or the ID of a cluster whose data connection waits for a decision.
+   */
   Map<String, DeviceOverwrite> report(SendersReport report, ClockReading now) {
     for (DeviceOverwrite overwrite : report.getOverwrites()) {
       ofCluster(overwrite.getClusterId()).forEach(row -> row.overwritten(overwrite));
@@ -62,13 +71,39 @@ final class SenderTable {
           row.dataArrived(now.minus(report.getNowMs() - contact.getDataAtMs()).epochMs());
         }
         row.takeOverwrite(contact.getChannel(), now.monotonicMs())
-            .ifPresent(notice -> notices.put(contact.getChannel(), notice));
+            .ifPresent(
+                notice -> {
+                  notices.put(contact.getChannel(), notice);
+                  warnPresumedReplacement(notice.getClusterId());
+                });
+      }
+    }
+    for (DeviceOverwrite overwrite : report.getOverwrites()) {
+      if (Retirement.mayBeReplaced(
+          ofCluster(overwrite.getClusterId()), ofCluster(overwrite.getByClusterId()))) {
+        withheld.put(overwrite.getClusterId(), reversed(overwrite));
+      } else {
+        notices.put(overwrite.getByClusterId(), reversed(overwrite));
       }
     }
     if (!report.getRefused().isEmpty()) {
       addRefused(report, now);
     }
     return notices;
+  }
+
+  /** Called when an overwritten cluster turns out to be alive. */
+  private void warnPresumedReplacement(String clusterId) {
+    DeviceOverwrite warning = withheld.remove(clusterId);
+    if (warning != null) {
+      ofCluster(warning.getClusterId()).forEach(row -> row.overwritten(warning));
+    }
+  }
+
+  /** Returns the notice for the cluster that has overwritten the other one's device. */
+  private static DeviceOverwrite reversed(DeviceOverwrite overwrite) {
+    return new DeviceOverwrite(
+        overwrite.getByClusterId(), overwrite.getDevice(), overwrite.getClusterId());
   }
 
   /** Returns the row of the contact, or null if there is none. */

@@ -291,6 +291,31 @@ class SenderTableTest {
   }
 
   @Test
+  void aReplacementIsWarnedOnlyIfTheOldSenderReturns() {
+    hear(heartbeat(1, "a"));
+    pass(1);
+    hear(heartbeat(2, "a"));
+    var overwrite = new DeviceOverwrite(id(1), "root.d", id(2));
+    assertThat(report(List.of(), List.of(), List.of(overwrite))).isEmpty();
+    assertThat(hear(heartbeat(2, "a"))).isEmpty();
+
+    var warning = new DeviceOverwrite(id(2), "root.d", id(1));
+    assertThat(hear(heartbeat(1, "a"), heartbeat(2, "a")))
+        .isEqualTo(Map.of("channel1", overwrite, "channel2", warning));
+    assertThat(hear(heartbeat(1, "a"), heartbeat(2, "a"))).isEmpty();
+    assertThat(report(List.of(), List.of(), List.of(overwrite))).isEqualTo(Map.of(id(2), warning));
+  }
+
+  @Test
+  void aSenderWithAnotherNameIsNoReplacement() {
+    hear(heartbeat(1, "a"));
+    pass(1);
+    hear(heartbeat(2, "b"));
+    var overwrite = new DeviceOverwrite(id(1), "root.d", id(2));
+    assertThat(report(List.of(), List.of(), List.of(overwrite))).containsOnlyKeys(id(2));
+  }
+
+  @Test
   void theTableAndItsWritesAreLimited() throws StatusException {
     SenderContact[] fleet =
         IntStream.rangeClosed(0, ROWS_MAX)

@@ -64,6 +64,9 @@ public final class ContactRecorder extends ChannelDuplexHandler {
 
   private long lastFileEnd;
 
+  /** A warning that the ConfigNode has decided on, and that is therefore sent at once. */
+  record Confirmed(Frame.Shared warning) {}
+
   /**
    * Creates a recorder for a new connection.
    *
@@ -134,10 +137,31 @@ public final class ContactRecorder extends ChannelDuplexHandler {
   @Override
   @SuppressWarnings("FutureReturnValueIgnored") // The caller has the promise.
   public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
+    if (message instanceof Frame.Shared shared && !ended && reportAndHoldBack(shared, ctx)) {
+      promise.trySuccess();
+      return;
+    }
     if (!ended) {
       sent(message, ctx);
     }
-    ctx.write(message, promise);
+    ctx.write(message instanceof Confirmed confirmed ? confirmed.warning() : message, promise);
+  }
+
+  /**
+   * Reports a shared device, and returns whether the warning must wait for the ConfigNode, which
+   * alone knows if this sender has replaced the other one (ADR 54).
+   */
+  private boolean reportAndHoldBack(Frame.Shared shared, ChannelHandlerContext ctx) {
+    var overwrite =
+        new DeviceOverwrite(
+            shared.otherClusterId().toString(), shared.device(), pipe.getClusterId());
+    boolean holdsBack = sendsHeartbeats && contacts.reported();
+    if (holdsBack) {
+      // The ConfigNode addresses its decision to the sending cluster.
+      contacts.opened(pipe.getClusterId(), ctx.channel());
+    }
+    contacts.add(overwrite);
+    return holdsBack;
   }
 
   private void sent(Object message, ChannelHandlerContext ctx) {
@@ -156,10 +180,6 @@ public final class ContactRecorder extends ChannelDuplexHandler {
     } else if (message instanceof Frame.Applied applied && applied.end() >= firstFileEnd) {
       firstFileEnd = applied.end() < lastFileEnd ? applied.end() + 1 : NO_FILE;
       contacts.add(heard().setDataAtMs(contacts.nowMs()));
-    } else if (message instanceof Frame.Shared shared && condition == null) {
-      contacts.add(
-          new DeviceOverwrite(
-              shared.otherClusterId().toString(), shared.device(), pipe.getClusterId()));
     } else if (message instanceof Frame.NoticeDone) {
       noticeDone();
     } else if (message instanceof Frame.Refused refusal) {
@@ -230,7 +250,8 @@ public final class ContactRecorder extends ChannelDuplexHandler {
   @Override
   public void channelInactive(ChannelHandlerContext ctx) {
     if (accepted) {
-      contacts.closed(channelId);
+      contacts.closed(channelId, ctx.channel());
+      contacts.closed(pipe.getClusterId(), ctx.channel());
       contacts.add(contact().setOpen(false));
     }
     // Changesets that are still being applied must not make the connection look open again.

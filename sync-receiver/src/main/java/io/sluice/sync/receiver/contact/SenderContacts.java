@@ -27,8 +27,9 @@ public final class SenderContacts {
   private final MonotonicClock clock;
   private final Map<List<?>, SenderContact> contacts = new LastUsed<>(CONTACTS_MAX);
   private final Map<List<?>, RefusedPeer> refused = new LastUsed<>(REFUSED_MAX);
-  private final Map<String, DeviceOverwrite> overwrites = new LastUsed<>(OVERWRITES_MAX);
-  private final Map<String, Channel> heartbeatChannels = new ConcurrentHashMap<>();
+  private final Map<List<?>, DeviceOverwrite> overwrites = new LastUsed<>(OVERWRITES_MAX);
+  private final Map<String, Channel> channels = new ConcurrentHashMap<>();
+  private volatile boolean reported;
 
   public SenderContacts(MonotonicClock clock) {
     this.clock = clock;
@@ -47,7 +48,7 @@ public final class SenderContacts {
   }
 
   synchronized void add(DeviceOverwrite overwrite) {
-    overwrites.put(overwrite.getClusterId(), overwrite);
+    overwrites.put(List.of(overwrite.getClusterId(), overwrite.getByClusterId()), overwrite);
   }
 
   private static List<?> key(SenderContact contact) {
@@ -67,16 +68,22 @@ public final class SenderContacts {
         : later;
   }
 
-  void opened(String id, Channel heartbeatChannel) {
-    heartbeatChannels.put(id, heartbeatChannel);
+  void opened(String id, Channel channel) {
+    channels.put(id, channel);
   }
 
-  void closed(String id) {
-    heartbeatChannels.remove(id);
+  void closed(String id, Channel channel) {
+    channels.remove(id, channel);
+  }
+
+  /** Returns whether somebody takes the observations and answers them with {@link #tell}. */
+  boolean reported() {
+    return reported;
   }
 
   /** Removes and returns the observations since the last call, if there are any. */
   public synchronized Optional<SendersReport> take() {
+    reported = true;
     if (contacts.isEmpty() && refused.isEmpty() && overwrites.isEmpty()) {
       return Optional.empty();
     }
@@ -108,10 +115,11 @@ public final class SenderContacts {
   /** Tells a sender that another one has written its device, if it is still connected. */
   @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the channel.
   public void tell(String channelId, DeviceOverwrite overwrite) {
-    Channel channel = heartbeatChannels.get(channelId);
+    Channel channel = channels.get(channelId);
     if (channel != null) {
       channel.writeAndFlush(
-          new Frame.Shared(overwrite.getDevice(), UUID.fromString(overwrite.getByClusterId())),
+          new ContactRecorder.Confirmed(
+              new Frame.Shared(overwrite.getDevice(), UUID.fromString(overwrite.getByClusterId()))),
           channel.voidPromise());
     }
   }
