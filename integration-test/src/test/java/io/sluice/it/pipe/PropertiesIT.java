@@ -36,22 +36,22 @@ class PropertiesIT {
         Sql cloud = clusters.atCloud()) {
       cloud.run(
           "CREATE USER box 'a-long-password'",
-          "GRANT USER box PRIVILEGES INSERT_TIMESERIES ON root.line.oven.t");
+          "GRANT USER box PRIVILEGES INSERT_TIMESERIES ON root.site17.line.oven.t");
       edge.run(
           "CREATE TIMESERIES root.line.oven.t(temp) WITH DATATYPE=DOUBLE, ENCODING=GORILLA, 'LOSS'='SDT', 'COMPDEV'='2' TAGS(unit=C, room=1) ATTRIBUTES(made=1999)",
           "CREATE TIMESERIES root.line.oven.recipe DOUBLE TAGS(secret=yes)",
           "CREATE PIPESINK s AS IoTDB (port="
               + clusters.cloud().clientPort(0)
               + ", user='box', password='a-long-password')",
-          "CREATE PIPE p TO s FROM (SELECT t FROM root.line.**) WITH SyncProperties=true",
+          "CREATE PIPE p TO s FROM (SELECT t FROM root.line.**) WITH SyncProperties=true, prefix='root.site17'",
           "START PIPE p");
       soon(
           () ->
               assertThat(properties(cloud, "root.**"))
                   .containsExactly("temp {room:1,unit:C} {made:1999}"));
-      assertThat(cloud.table("SHOW TIMESERIES root.line.oven.t").only("Deadband")).isNull();
+      assertThat(cloud.table("SHOW TIMESERIES root.site17.line.oven.t").only("Deadband")).isNull();
 
-      cloud.run("ALTER TIMESERIES root.line.oven.t UPSERT TAGS(room=cloud)");
+      cloud.run("ALTER TIMESERIES root.site17.line.oven.t UPSERT TAGS(room=cloud)");
       edge.run(
           "STOP PIPE p",
           "ALTER TIMESERIES root.line.oven.t RENAME unit TO scale",
@@ -79,6 +79,18 @@ class PropertiesIT {
               assertThat(properties(cloud, "root.**"))
                   .containsExactly("heat {scale:C,room:cloud} {serial:7}"));
       soon(() -> assertThat(edge.table("SHOW PIPES").only("Message")).isEqualTo("NORMAL"));
+
+      edge.run("ALTER PIPE p FROM (SELECT ** FROM root)");
+      soon(
+          () ->
+              assertThat(edge.table("SHOW PIPE p DETAILS").only("Cause"))
+                  .contains("PROPERTIES", "INSERT_TIMESERIES", "oven.recipe"));
+      assertThat(properties(cloud, "root.**.recipe")).isEmpty();
+      cloud.run("GRANT USER box PRIVILEGES INSERT_TIMESERIES ON root.site17.line.oven.recipe");
+      soon(
+          () ->
+              assertThat(properties(cloud, "root.**.recipe"))
+                  .containsExactly("null {secret:yes} null"));
     }
   }
 }

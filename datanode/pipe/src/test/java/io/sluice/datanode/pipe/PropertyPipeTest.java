@@ -137,14 +137,14 @@ class PropertyPipeTest extends ConnectedClusters {
 
   @Test
   void aTakenAliasWarnsAndATypeConflictWaitsForRetry() throws Exception {
-    String mapped = "root.x.d";
+    String mapped = "root.site.x.d";
     cloud.write(row(mapped, "taken", 1, 1), mapped);
     cloud.write(
         new LogEntry.CreateSeries(List.of(series(mapped, "s21", TSDataType.TEXT)), false), mapped);
     create(edge, DEVICE, "s1", tagged("taken", "1"));
     create(edge, DEVICE, "secret", tagged(null, "0"));
-    runWithProperties("root.x.d.s*1");
-    soon(() -> assertThat(causes()).contains("the alias taken of root.x.d.s1 is skipped"));
+    runWithProperties("root.x.d.s*1", "site");
+    soon(() -> assertThat(causes()).contains("the alias taken of root.site.x.d.s1 is skipped"));
     assertThat(edge.held(1)).isEmpty();
     assertThat(schema(cloud)).containsEntry(mapped + ".s1", tagged(null, "1")).hasSize(3);
 

@@ -7,6 +7,7 @@ import io.sluice.common.feature.Feature;
 import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.sync.EpochHistory;
+import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.datanode.replication.replica.RegionOptions;
@@ -52,6 +53,14 @@ class GatedEntriesTest {
                 Feature.SERIES_PROPERTIES,
                 new LogEntry.AlterSeries(
                     series.key(), new PropertyChange.AddTags(Map.of("k", "v")))),
+            new Gated(Feature.REPLICATED_PROPERTIES, new LogEntry.StartPropertyJournal()),
+            new Gated(
+                Feature.REPLICATED_PROPERTIES,
+                new LogEntry.LoadProperties(
+                    new Source(new UUID(3, 3), new UUID(4, 4)),
+                    PropertyPosition.NONE,
+                    PropertyPosition.NONE,
+                    List.of())),
             new Gated(Feature.LARGE_ENTRIES, Writes.tablet("root.x.wide", 0, 1, 10_000)),
             new Gated(Feature.SENDER_CERTIFICATES, checkpoint("CN=edge")));
     var options =

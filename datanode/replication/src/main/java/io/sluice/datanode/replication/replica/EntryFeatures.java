@@ -30,6 +30,10 @@ public final class EntryFeatures {
     if (entry instanceof LogEntry.AddSelectionStep) {
       return unless(Feature.PIPE_SCOPES, cluster);
     }
+    if (entry instanceof LogEntry.StartPropertyJournal
+        || entry instanceof LogEntry.LoadProperties) {
+      return unless(Feature.REPLICATED_PROPERTIES, cluster);
+    }
     if (entry instanceof LogEntry.SetBaseline) {
       return unless(Feature.REPLICATED_BASELINES, cluster);
     }
