@@ -15,10 +15,11 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs {@code ./sluice storm} with seeds on which version 0.2.0 fails. Each test also checks that
- * the history still has the steps for which its seed was chosen; if a change to the drawing of
- * steps removes them, choose another seed. The command runs as a separate process, since it needs
- * its own version of the client library's dependencies.
+ * Runs {@code ./sluice storm} with seeds on which version 0.2.0 fails, and with one for the
+ * features added since. Each test also checks that the history still has the steps for which its
+ * seed was chosen; if a change to the drawing of steps removes them, choose another seed. The
+ * command runs as a separate process, since it needs its own version of the client library's
+ * dependencies.
  */
 class StormIT {
   private static final long RUN_MINUTES_MAX = 10;
@@ -66,6 +67,25 @@ class StormIT {
 
     assertThat(history)
         .containsPattern("DELETE DATABASE.*\\n.* write .*\\n.* DELETE FROM root\\.\\*");
+  }
+
+  @Test
+  void onlySelectedPointsAndTagsArriveBelowEachPrefix() throws Exception {
+    String history =
+        storm(
+            SMALL
+                + "--seed=320 --steps=22 --kills=0"
+                + " --mix=select,prefix,alter-pipe,tags,move-sink,delete,edit-cloud");
+
+    assertThat(history)
+        .containsSubsequence(
+            "FROM (select s3, s4 from root.db0.** where time <",
+            "prefix='root.site1'",
+            "REPAIR PIPE",
+            "SyncProperties=true, prefix='root.fleet.site2'",
+            "UPSERT TAGS",
+            "ALTER PIPESINK",
+            "ALTER PIPE storm FROM (select * from");
   }
 
   /** Runs a storm that must find nothing, and returns its output. */
