@@ -48,9 +48,6 @@ record AwaitPipe(NodeName edge, NodeName cloud) implements Operation {
           return;
         }
         releaseQuarantine(driver);
-      } else if (regions.stream().allMatch(region -> nothingLeft(region) || !hasFeed(region))) {
-        // A region that was never written reports no progress until a FLUSH creates it.
-        driver.attempt(edge, client -> client.execute("FLUSH"));
       }
       List<String> now = regions.stream().map(region -> region.get("Position")).toList();
       if (!now.equals(positions)) {
@@ -61,10 +58,6 @@ record AwaitPipe(NodeName edge, NodeName cloud) implements Operation {
       }
       TimeUnit.MILLISECONDS.sleep(POLL_MS);
     }
-  }
-
-  private static boolean hasFeed(Map<String, String> region) {
-    return region.get("Position") != null;
   }
 
   private static boolean nothingLeft(Map<String, String> region) {
