@@ -64,6 +64,15 @@ public record EpochHistory(List<Span> spans) {
     return other.spans.size() > spans.size() && other.spans.subList(0, spans.size()).equals(spans);
   }
 
+  /**
+   * Whether a log with this history, which ends at {@code logEnd}, has kept its last epoch beyond
+   * the index at which {@code other} began the next one. A deposed leader cannot have done that, so
+   * {@code other} is the history of a copy.
+   */
+  public boolean outlives(EpochHistory other, long logEnd) {
+    return goesOnIn(other) && logEnd > other.spans.get(spans.size()).firstIndex();
+  }
+
   /** This epoch history with a new leader's number from {@code firstIndex} on. */
   public EpochHistory with(long firstIndex, long number) {
     var longer = new java.util.ArrayList<>(spans);

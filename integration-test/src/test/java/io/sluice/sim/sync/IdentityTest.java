@@ -110,19 +110,16 @@ class IdentityTest {
                 assertThat(there.get(place)).as("%s", place).isIn(value, others.get(place)));
   }
 
-  /** The original is treated like a deposed leader: it is refused, waits, and then continues. */
+  /** The original has written past the point where the copy began, so it is not deposed. */
   @Test
-  void anEdgeWhoseRunningDiskWasCopiedIsRefusedUntilItBeginsAgain() {
+  void anEdgeWhoseRunningDiskWasCopiedTakesItsSourceBack() {
     SendingCluster other = edge.flashed();
     world.runUntil(world.nowMs() + 5_000);
     write(other, 3);
     world.runUntil(world.nowMs() + 5_000);
     write(edge, 6);
     world.runUntil(world.nowMs() + 20_000);
-    assertThat(edge.caughtUp()).isFalse();
-    assertThat(edge.current().core.health().level()).isNotEqualTo(Health.Level.NORMAL);
     other.stop();
-    edge.dieNow();
     settle();
     allThere(other);
   }

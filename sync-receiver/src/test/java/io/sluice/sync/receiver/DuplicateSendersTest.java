@@ -111,7 +111,7 @@ class DuplicateSendersTest {
       passes(later, 0, 120, SECOND);
     }
     await().atMost(PATIENCE).until(() -> server.receiver().connections() == 0);
-    try (RawSender former = helloed(FIRST, 130)) {
+    try (RawSender former = helloed(FIRST, 49)) {
       assertThat(former.hear())
           .isInstanceOfSatisfying(
               Frame.Refused.class,
@@ -127,7 +127,7 @@ class DuplicateSendersTest {
   void whoPartsAgainAndAgainIsToldOfBoth() throws Exception {
     String text = null;
     EpochHistory[] histories = {FIRST.with(50, 66), SECOND};
-    for (int i = 0; i < 6 && text == null; i++) {
+    for (int i = 0; i < 10 && text == null; i++) {
       EpochHistory epochs = histories[i % 2];
       try (RawSender sender = helloed(epochs, 200)) {
         Frame answer = sender.hear();

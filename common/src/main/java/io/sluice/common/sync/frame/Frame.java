@@ -6,6 +6,7 @@ import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.common.sync.PipeCondition;
+import io.sluice.common.sync.PipeId;
 import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
@@ -166,6 +167,19 @@ public sealed interface Frame {
       receivers = List.copyOf(receivers);
     }
   }
+
+  /** Qualifies the HELLO or NOTICE that follows it. Since version 4. */
+  sealed interface Preamble extends FromSender {}
+
+  /** The sender's pipes, as its ConfigNodes have confirmed them since the last refusal. */
+  record CurrentPipes(List<PipeId> pipes) implements Preamble {
+    public CurrentPipes {
+      pipes = List.copyOf(pipes);
+    }
+  }
+
+  /** The log of the region that a NOTICE is about, as in {@link Hello}. */
+  record LogHistory(EpochHistory epochs, long logEnd) implements Preamble {}
 
   /** The pipe stopped or was dropped: the receiver's row shows it, or goes. */
   record Notice(Source source, long pipeNumber, String database, What what) implements FromSender {

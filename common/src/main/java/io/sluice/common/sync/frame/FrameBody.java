@@ -69,6 +69,8 @@ final class FrameBody {
       return HeartbeatBody.HEARTBEAT_ACK;
     } else if (frame instanceof Frame.Notice) {
       return NOTICE;
+    } else if (frame instanceof Frame.Preamble preamble) {
+      return PreambleBody.type(preamble);
     } else if (frame instanceof Frame.Greeting) {
       return GREETING;
     } else if (frame instanceof Frame.Welcome) {
@@ -107,7 +109,11 @@ final class FrameBody {
   }
 
   static int bytesMax(int type) {
-    return type == HELLO || type == WELCOME || type == CONFLICT || type == PropertyBody.PROPERTIES
+    return type == HELLO
+            || type == PreambleBody.LOG_HISTORY
+            || type == WELCOME
+            || type == CONFLICT
+            || type == PropertyBody.PROPERTIES
         ? FrameLimits.BODY_BYTES_MAX
         : FrameLimits.OTHER_BODY_BYTES_MAX;
   }
@@ -146,6 +152,8 @@ final class FrameBody {
       out.writeLong(notice.pipeNumber());
       out.writeUTF(notice.database());
       out.writeByte(notice.what().id());
+    } else if (frame instanceof Frame.Preamble preamble) {
+      PreambleBody.write(preamble, out);
     } else if (frame instanceof Frame.Identify identify) {
       out.writeUTF(identify.user());
       out.write(identify.nonce().toArray());
@@ -252,6 +260,8 @@ final class FrameBody {
       case HeartbeatBody.HEARTBEAT -> HeartbeatBody.readHeartbeat(in);
       case HeartbeatBody.HEARTBEAT_ACK -> new Frame.HeartbeatAck(readReceivers(in));
       case NOTICE -> readNotice(in);
+      case PreambleBody.CURRENT_PIPES -> PreambleBody.readCurrentPipes(in);
+      case PreambleBody.LOG_HISTORY -> new Frame.LogHistory(readEpochHistory(in), in.readLong());
       case GREETING -> {
         int version = in.readUnsignedShort();
         yield new Frame.Greeting(version, SyncBytes.readUuid(in));

@@ -76,7 +76,9 @@ public sealed interface Handshake {
         return new Dropped(applied.pipeNumber());
       }
     }
-    if (checkpoint != null && timeline.epochs().goesOnIn(checkpoint.epochs())) {
+    if (checkpoint != null
+        && timeline.epochs().goesOnIn(checkpoint.epochs())
+        && !timeline.epochs().outlives(checkpoint.epochs(), timeline.logEnd())) {
       return new Deposed();
     }
     if (checkpoint != null && overtaken(timeline, checkpoint, positions)) {

@@ -142,6 +142,10 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
       long bytes = FRAME_BYTES;
       if (frame instanceof Frame.Hello hello) {
         bytes += 16L * hello.epochs().spans().size();
+      } else if (frame instanceof Frame.LogHistory history) {
+        bytes += 16L * history.epochs().spans().size();
+      } else if (frame instanceof Frame.CurrentPipes current) {
+        bytes += 16L * current.pipes().size();
       } else if (asks(frame)) {
         bytes = DigestHandler.QUESTION_BYTES;
       } else if (frame instanceof Frame.Properties properties) {

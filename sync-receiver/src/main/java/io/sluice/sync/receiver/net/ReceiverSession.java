@@ -1,6 +1,7 @@
 package io.sluice.sync.receiver.net;
 
 import io.netty.buffer.ByteBuf;
+import io.sluice.common.sync.PipeId;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
@@ -16,6 +17,7 @@ import io.sluice.sync.receiver.port.TargetUnavailableException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.UUID;
@@ -50,6 +52,11 @@ public final class ReceiverSession {
 
   /** Null until a handshake has succeeded. */
   private Feeding feeding;
+
+  private List<PipeId> currentPipes = List.of();
+
+  /** Null unless the sender has sent it for a NOTICE. */
+  private Frame.LogHistory history;
 
   /** Null until the sender has offered properties. */
   private PropertyHandler properties;
@@ -97,6 +104,10 @@ public final class ReceiverSession {
       say(identity.prove(proof));
     } else if (refusing(identity.missing(frame))) {
       return;
+    } else if (frame instanceof Frame.CurrentPipes current) {
+      currentPipes = current.pipes();
+    } else if (frame instanceof Frame.LogHistory sent) {
+      history = sent;
     } else if (DigestHandler.isFor(frame)) {
       say(digests.answer(frame));
     } else if (RepairHandler.isFor(frame)) {
@@ -239,7 +250,7 @@ public final class ReceiverSession {
       feeding.checkpoint().writeIfChanged();
       happened(new SessionEvent.CheckpointWritten());
     } else if (effect instanceof SessionEffect.HeedNotice heed) {
-      NoticeHandler.heed(host, heed.notice(), senderAddress);
+      NoticeHandler.heed(host, heed.notice(), history, senderAddress);
       happened(new SessionEvent.NoticeHeeded(heed.notice().pipeNumber()));
     } else if (effect instanceof SessionEffect.Admit admit) {
       happened(staged.admit(feeding.source(), admit.begin()));
@@ -280,7 +291,7 @@ public final class ReceiverSession {
     try {
       SessionOpening opening =
           SessionOpening.shakeHands(
-              host, hello, sender, subject, living == null ? null : living.sender);
+              host, hello, sender, subject, living == null ? null : living.sender, currentPipes);
       if (opening instanceof SessionOpening.Refused refused) {
         happened(new SessionEvent.Failed(refused.code(), refused.text()));
       } else if (opening instanceof SessionOpening.Opened opened) {

@@ -3,6 +3,7 @@ package io.sluice.sync.receiver.net;
 import io.sluice.common.sync.Source;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.receiver.config.SyncReceiverOptions;
+import io.sluice.sync.receiver.core.FormerSenders;
 import io.sluice.sync.receiver.core.LogDivergences;
 import io.sluice.sync.receiver.port.ChangesetSplitter;
 import io.sluice.sync.receiver.port.SenderUsers;
@@ -23,6 +24,7 @@ import java.util.function.LongSupplier;
  * @param users in whose names senders come
  * @param feeding the session that feeds each source; a newer one takes its place
  * @param divergences of sources' logs
+ * @param formerSenders of sources
  * @param pendingBytes read for all senders and not yet worked off
  * @param tasksEnded by the workers, for all senders
  * @param comparing a permit for each question about what is held here that is answered at once
@@ -40,6 +42,7 @@ public record SessionHost(
     SenderUsers users,
     Map<Source, ReceiverSession> feeding,
     LogDivergences divergences,
+    FormerSenders formerSenders,
     AtomicLong pendingBytes,
     AtomicLong tasksEnded,
     Semaphore comparing,
@@ -71,6 +74,7 @@ public record SessionHost(
         users,
         new ConcurrentHashMap<>(),
         new LogDivergences(),
+        new FormerSenders(),
         new AtomicLong(),
         new AtomicLong(),
         new Semaphore(COMPARING_MAX),

@@ -2,12 +2,11 @@ package io.sluice.sync.receiver.net;
 
 import io.netty.util.NetUtil;
 import io.sluice.common.sync.AppliedPosition;
-import io.sluice.common.sync.Source;
+import io.sluice.common.sync.PipeId;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
 import io.sluice.sync.receiver.core.Handshake;
-import io.sluice.sync.receiver.core.LogDivergences;
 import io.sluice.sync.receiver.core.Timeline;
 import io.sluice.sync.receiver.port.DatabaseImpossibleException;
 import io.sluice.sync.receiver.port.TargetRegion;
@@ -17,16 +16,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
  * What became of a handshake: reads what the targets remember, decides, writes the new checkpoint.
  */
 sealed interface SessionOpening {
-  /** The remedy for a pipe number that was used before; each new pipe gets the next number. */
-  String RESTORED_SENDER =
-      ". If the sender was restored from a backup, drop the pipe and create it again, repeatedly if"
-          + " necessary.";
+  /** Dropping this pipe number removes all that a target knows of a source, and blocks no pipe. */
+  long ALL_PIPES = Long.MAX_VALUE;
 
   record Refused(Refusal code, String text) implements SessionOpening {}
 
@@ -41,13 +39,15 @@ sealed interface SessionOpening {
   /**
    * @param subject of the sender's certificate; empty for none
    * @param living where the sender is that feeds from this source here and now; null when none does
+   * @param currentPipes as the sender has confirmed them; empty if it has not
    */
   static SessionOpening shakeHands(
       SessionHost host,
       Frame.Hello hello,
       InetSocketAddress sender,
       String subject,
-      InetSocketAddress living)
+      InetSocketAddress living,
+      List<PipeId> currentPipes)
       throws TargetUnavailableException, DatabaseImpossibleException {
     String database = host.cluster().ensureDatabase(hello.database());
     List<TargetRegion> targets = host.cluster().targets(database);
@@ -69,41 +69,22 @@ sealed interface SessionOpening {
     var timeline =
         new Timeline(hello.pipeNumber(), hello.epochs(), hello.logEnd(), hello.syncDeletions());
     Handshake decided = Handshake.decide(timeline, former, ids, positions);
-    if (decided instanceof Handshake.OldPipe old) {
-      return new Refused(
-          Refusal.OLD_PIPE,
-          "pipe number "
-              + hello.pipeNumber()
-              + " is below "
-              + old.knownPipeNumber()
-              + ", which has shipped from this source"
-              + RESTORED_SENDER);
-    }
-    if (former != null
-        && former.pipeNumber() == hello.pipeNumber()
-        && former.pipe().createdAtMs() != hello.pipeCreatedAtMs()) {
+    var admission = new SourceAdmission(host, hello, sender.getAddress().getHostAddress(), former);
+    Optional<Refused> superseded = admission.superseded(decided);
+    if (superseded.isPresent()) {
+      if (!admission.isConfirmedBy(currentPipes)) {
+        return superseded.get();
+      }
       // The positions here are another pipe's, which may have left out what this one must send.
-      return new Refused(
-          Refusal.OLD_PIPE,
-          "pipe number "
-              + hello.pipeNumber()
-              + " of this source belongs to another pipe, "
-              + former.pipe().name()
-              + RESTORED_SENDER);
-    }
-    if (decided instanceof Handshake.Dropped dropped) {
-      return new Refused(
-          Refusal.OLD_PIPE,
-          "pipe number "
-              + dropped.pipeNumber()
-              + " of this source has been dropped"
-              + RESTORED_SENDER);
+      ids.forEach(id -> positions.put(id, AppliedPosition.dropped(ALL_PIPES)));
+      decided = Handshake.decide(timeline, null, ids, positions);
     }
     if (decided instanceof Handshake.Deposed) {
       return new Refused(
           Refusal.SHAKE_AGAIN,
-          "%s, a later leader of this region, has shipped already: %s is deposed, or a living copy of one cluster: then restart it"
-              .formatted(former.pipe().senderAddress(), NetUtil.toSocketAddressString(sender)));
+          "%s, a later leader of this region, has shipped already: %s is deposed, or a living copy of one cluster."
+                  .formatted(former.pipe().senderAddress(), NetUtil.toSocketAddressString(sender))
+              + SourceAdmission.CLONE_REMEDY);
     }
     if (decided instanceof Handshake.Overtaken) {
       return new Refused(
@@ -112,13 +93,16 @@ sealed interface SessionOpening {
               .formatted(NetUtil.toSocketAddressString(sender)));
     }
     Handshake.Start start = (Handshake.Start) decided;
-    if (start.diverged()) {
-      if (living != null) {
-        return duplicate(hello.source(), NetUtil.toSocketAddressString(living), sender);
+    Optional<Refused> duplicate = admission.admit(superseded.isPresent(), sender, living);
+    if (duplicate.isPresent()) {
+      return duplicate.get();
+    }
+    if (superseded.isPresent()) {
+      // The checkpoint goes last, so that an interrupted handshake is repeated in full.
+      for (int i = targets.size() - 1; i >= 0; i--) {
+        targets.get(i).forget(hello.source(), ALL_PIPES);
       }
-      if (!host.divergences().accept(hello.source(), host.clock().nowMs())) {
-        return duplicate(hello.source(), former.pipe().senderAddress(), sender);
-      }
+      former = null;
     }
     SourceCheckpoint checkpoint =
         new SourceCheckpoint(
@@ -141,21 +125,5 @@ sealed interface SessionOpening {
       return new Refused(Refusal.SHAKE_AGAIN, "another session wrote the ledger meanwhile");
     }
     return new Opened(home, timeline, start, checkpoint);
-  }
-
-  private static Refused duplicate(Source source, String other, InetSocketAddress sender) {
-    return new Refused(
-        Refusal.DUPLICATE,
-        "two senders with one cluster id: "
-            + other
-            + " and "
-            + NetUtil.toSocketAddressString(sender)
-            + " both send as region "
-            + source.regionId()
-            + " of cluster "
-            + source.clusterId()
-            + ", and their logs have diverged; end one of them, the other is let in within "
-            + LogDivergences.WINDOW_MS / 60_000
-            + " minutes");
   }
 }

@@ -1,0 +1,118 @@
+package io.sluice.sync.receiver.net;
+
+import io.netty.util.NetUtil;
+import io.sluice.common.sync.PipeId;
+import io.sluice.common.sync.Source;
+import io.sluice.common.sync.SourceCheckpoint;
+import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.sync.frame.Refusal;
+import io.sluice.sync.receiver.core.Claimant;
+import io.sluice.sync.receiver.core.Handshake;
+import io.sluice.sync.receiver.net.SessionOpening.Refused;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides whether a sender may feed a source that another pipe or another copy of the sender has
+ * fed before (ADR 53). An instance serves one handshake.
+ */
+final class SourceAdmission {
+  /** The remedy for two clusters with one ID. */
+  static final String CLONE_REMEDY =
+      " If one sender is a copy of another, stop the copy and run ./sluice new-identity on it.";
+
+  private final SessionHost host;
+  private final Source source;
+  private final Claimant claimant;
+
+  /** Null if the source has no checkpoint. */
+  private final SourceCheckpoint checkpoint;
+
+  SourceAdmission(
+      SessionHost host, Frame.Hello hello, String address, SourceCheckpoint checkpoint) {
+    this.host = host;
+    this.source = hello.source();
+    PipeId pipe = new PipeId(hello.pipeNumber(), hello.pipeCreatedAtMs());
+    this.claimant = new Claimant(pipe, hello.epochs(), hello.logEnd(), address);
+    this.checkpoint = checkpoint;
+  }
+
+  /** Returns a refusal if the receiver has seen the sender's pipe replaced or dropped. */
+  Optional<Refused> superseded(Handshake decided) {
+    String cause;
+    if (decided instanceof Handshake.OldPipe old) {
+      cause = "is below " + old.knownPipeNumber() + ", which has shipped from this source";
+    } else if (checkpoint != null
+        && checkpoint.pipeNumber() == claimant.pipe().number()
+        && !Claimant.of(checkpoint).pipe().equals(claimant.pipe())) {
+      cause = "of this source belongs to another pipe, " + checkpoint.pipe().name();
+    } else if (decided instanceof Handshake.Dropped) {
+      cause = "of this source has been dropped";
+    } else {
+      return Optional.empty();
+    }
+    String remedy =
+        ". A restored sender of version 0.3.0 or later continues automatically. With an older one,"
+            + " drop the pipe and create it again, repeatedly if necessary.";
+    String text = "pipe number " + claimant.pipe().number() + " " + cause + remedy + CLONE_REMEDY;
+    return Optional.of(new Refused(Refusal.OLD_PIPE, text));
+  }
+
+  /**
+   * Whether the sender's current metadata has its pipe, and not the one that replaced it here. The
+   * replacement then happened in a history that the sender has lost, or in a copy of the sender.
+   */
+  boolean isConfirmedBy(List<PipeId> currentPipes) {
+    return currentPipes.contains(claimant.pipe())
+        && (checkpoint == null
+            || Claimant.of(checkpoint).pipe().equals(claimant.pipe())
+            || !currentPipes.contains(Claimant.of(checkpoint).pipe()));
+  }
+
+  /**
+   * Admits the sender, unless it is the later of two copies and the other one is still active.
+   *
+   * @param reclaims whether the sender's pipe was superseded and is confirmed
+   * @param living the connection that feeds the source at this node now; null for none
+   */
+  Optional<Refused> admit(boolean reclaims, InetSocketAddress sender, InetSocketAddress living) {
+    if (checkpoint == null) {
+      return Optional.empty();
+    }
+    Claimant present = Claimant.of(checkpoint);
+    boolean rival =
+        reclaims
+            || !claimant.continues(present)
+            || host.formerSenders().contradicts(source, claimant, present);
+    if (rival && host.formerSenders().precedes(source, claimant, present)) {
+      host.formerSenders().returned(source, claimant);
+      return Optional.empty();
+    }
+    if (rival && living != null) {
+      return Optional.of(duplicate(NetUtil.toSocketAddressString(living), sender));
+    }
+    if (rival && !host.divergences().accept(source, host.clock().nowMs())) {
+      return Optional.of(duplicate(present.address(), sender));
+    }
+    if (rival
+        || !claimant.pipe().equals(present.pipe())
+        || !claimant.address().equals(present.address())) {
+      host.formerSenders().add(source, present);
+    }
+    return Optional.empty();
+  }
+
+  private Refused duplicate(String other, InetSocketAddress sender) {
+    return new Refused(
+        Refusal.DUPLICATE,
+        ("two senders with one cluster id: %s and %s both send as region %s of cluster %s, and"
+                    + " their histories differ.")
+                .formatted(
+                    other,
+                    NetUtil.toSocketAddressString(sender),
+                    source.regionId(),
+                    source.clusterId())
+            + CLONE_REMEDY);
+  }
+}
