@@ -60,8 +60,11 @@ final class RegionServices {
             files::forget);
     host =
         resources.add(
-            RegionHost.open(node.options.regions(cluster.joined, node.tls), tools, peers));
-    host.limitFeaturesTo(catalog.features()::current);
+            RegionHost.open(
+                node.options.regions(cluster.joined, node.tls),
+                tools,
+                peers,
+                catalog.features()::current));
     host.schemaMemory().setLimit(node.settings.get(Parameters.DN_SCHEMA_BYTES_MAX));
     node.reconfiguration.onReload(
         (fresh, dryRun) -> {

@@ -123,7 +123,18 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
    */
   public static RegionHost open(RegionHostOptions options, FileTools files, PeerReplicas peers)
       throws IOException {
+    return open(options, files, peers, () -> ClusterFeatures.ALL);
+  }
+
+  /** The same for a cluster that may lack features, which a new leader must know from the start. */
+  public static RegionHost open(
+      RegionHostOptions options,
+      FileTools files,
+      PeerReplicas peers,
+      Supplier<ClusterFeatures> features)
+      throws IOException {
     RegionHost host = new RegionHost(options, files, peers);
+    host.limitFeaturesTo(features);
     try {
       host.openAll();
       return host;

@@ -79,7 +79,7 @@ final class EntryBodyReader {
       case SEAL:
         return new LogEntry.Seal();
       case NEW_LEADER:
-        return new LogEntry.NewLeader(in.getLong());
+        return new LogEntry.NewLeader(in.getLong(), in.hasRemaining() ? in.getLong() : 0);
       case LOAD_FILE:
         return readLoadFile(in, sync);
       case WRITE_CHECKPOINT:

@@ -111,8 +111,14 @@ public sealed interface LogEntry {
    * First entry of every leader of this region: its number in the region's epoch history.
    *
    * @param number random, never 0
+   * @param firstIndex of the epoch, if it begins before this entry; otherwise 0
    */
-  record NewLeader(long number) implements LogEntry {}
+  record NewLeader(long number, long firstIndex) implements LogEntry {
+    /** An epoch that begins with this entry. */
+    public NewLeader(long number) {
+      this(number, 0);
+    }
+  }
 
   /**
    * Adds a TsFile staged on this node, one changeset of a source, by compare-and-set on the

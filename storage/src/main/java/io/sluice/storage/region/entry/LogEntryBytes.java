@@ -277,6 +277,9 @@ public final class LogEntryBytes {
       EntryFields.writeRange(out, delete.range());
     } else if (entry instanceof NewLeader leader) {
       out.writeLong(leader.number());
+      if (leader.firstIndex() != 0) {
+        out.writeLong(leader.firstIndex());
+      }
     } else if (entry instanceof LoadFile load) {
       SyncBytes.write(out, load.source());
       SyncBytes.write(out, load.expect());

@@ -90,7 +90,7 @@ public final class EntryRules {
     } else if (entry instanceof LoadDeletion load) {
       return deleteFrom(image, index, load);
     } else if (entry instanceof NewLeader leader) {
-      return Decision.bookkeeping(index, List.of(new Change.LeaderBegan(index, leader.number())));
+      return beginEpoch(image, index, leader);
     } else if (entry instanceof WriteCheckpoint write) {
       return writeCheckpoint(image, index, write);
     } else if (entry instanceof ForgetSource forget) {
@@ -279,6 +279,15 @@ public final class EntryRules {
 
   private static List<String> known(DeviceSchema device, List<String> measurements) {
     return measurements.stream().filter(one -> device.spec(one) != null).toList();
+  }
+
+  /** The entry's first index is outdated if another leader has begun an epoch in the meantime. */
+  private static Decision beginEpoch(RegionImage image, long index, NewLeader leader) {
+    long first = leader.firstIndex();
+    boolean usable =
+        first > 0 && image.epochs().spans().stream().allMatch(span -> span.firstIndex() < first);
+    return Decision.bookkeeping(
+        index, List.of(new Change.LeaderBegan(usable ? first : index, leader.number())));
   }
 
   private static Decision writeCheckpoint(RegionImage image, long index, WriteCheckpoint write) {

@@ -34,6 +34,17 @@ import org.junit.jupiter.api.Test;
 
 class RegionStoreTest extends StoreFixture {
   @Test
+  void anEpochCoversTheIndexesSinceTheLastEntryUnlessAnotherHasBegunThere() throws Exception {
+    apply(new NewLeader(5));
+    for (long number : List.of(6L, 7L)) {
+      index += 10;
+      apply(new NewLeader(number, 2));
+    }
+    assertThat(store.image().epochs())
+        .isEqualTo(EpochHistory.EMPTY.with(1, 5).with(2, 6).with(23, 7));
+  }
+
+  @Test
   void rowsCreateSeriesAndRefuseAnotherType() throws Exception {
     assertThat(apply(row(DEVICE, "s", 1, 10))).isEqualTo(new Applied(1));
     LogEntry doubles = tablet(DEVICE, 0, 3, 1);

@@ -39,7 +39,8 @@ record SharedRegionOpener(
                 opening.open((index, load, target) -> fetch(made, missing, index, load, target)),
             shared.peers(),
             log::others);
-    SharedLogWriter writer = new SharedLogWriter(id, batches, log.gate(), store::now, appliedBytes);
+    SharedLogWriter writer =
+        new SharedLogWriter(id, batches, log.gate(), store::now, appliedBytes, shared.features());
     made.set(new SharedRegion(new RegionReplica(store, log, writer, options, shared), writer));
     return made.get();
   }

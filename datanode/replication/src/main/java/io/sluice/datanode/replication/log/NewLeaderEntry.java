@@ -1,5 +1,7 @@
 package io.sluice.datanode.replication.log;
 
+import io.sluice.common.feature.ClusterFeatures;
+import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.replication.raft.EntryEncoder;
 import io.sluice.storage.region.entry.LogEntry;
@@ -17,9 +19,16 @@ public final class NewLeaderEntry {
     return new LogEntry.NewLeader(ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE));
   }
 
-  public static EntryEncoder.Prepared withNewEpoch() {
+  /**
+   * Returns the encoded entry. After a restore, the indexes before it may have held entries of the
+   * region that a receiver has seen. The epoch covers them, so that the receiver detects the loss.
+   *
+   * @param firstIndex the first index that the region has not used under an earlier leader
+   */
+  public static EntryEncoder.Prepared withNewEpoch(long firstIndex, ClusterFeatures cluster) {
+    long first = cluster.supports(Feature.GAPLESS_EPOCHS) ? firstIndex : 0;
     try {
-      return EntryEncoder.prepare(draw()).get(0);
+      return EntryEncoder.prepare(new LogEntry.NewLeader(draw().number(), first)).get(0);
     } catch (StatusException e) {
       throw new IllegalStateException("a number can always be written", e);
     }

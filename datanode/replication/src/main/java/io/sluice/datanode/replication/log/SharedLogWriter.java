@@ -1,5 +1,6 @@
 package io.sluice.datanode.replication.log;
 
+import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.datanode.replication.raft.EntryEncoder;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.image.WritePart;
@@ -19,6 +20,7 @@ public final class SharedLogWriter implements LogWriter {
   private final LeaderGate gate;
   private final Supplier<RegionStore> store;
   private final LongSupplier appliedBytes;
+  private final Supplier<ClusterFeatures> features;
 
   /** What the gate calls the last term in which the region had an entry from here. */
   private volatile long begunTerm = -1;
@@ -34,7 +36,9 @@ public final class SharedLogWriter implements LogWriter {
       BatchWriter batches,
       LeaderGate gate,
       Supplier<RegionStore> store,
-      LongSupplier appliedBytes) {
+      LongSupplier appliedBytes,
+      Supplier<ClusterFeatures> features) {
+    this.features = features;
     this.region = region;
     this.batches = batches;
     this.gate = gate;
@@ -55,7 +59,8 @@ public final class SharedLogWriter implements LogWriter {
     if (begunTerm == term) {
       return;
     }
-    batches.append(region, NewLeaderEntry.withNewEpoch(), null);
+    long firstIndex = store.get().image().index() + 1;
+    batches.append(region, NewLeaderEntry.withNewEpoch(firstIndex, features.get()), null);
     begunTerm = term;
   }
 

@@ -53,6 +53,9 @@ public final class RegionReplica implements LocalRegion {
   private final Compaction compaction;
   private volatile boolean closed;
 
+  /** In a log of its own: the first index of the latest term. */
+  private volatile long termStart;
+
   /** False while it lacks entries that its log has had. */
   private volatile boolean serves = true;
 
@@ -171,6 +174,9 @@ public final class RegionReplica implements LocalRegion {
    */
   public void passed(TermIndex at) {
     if (!entries.gathering()) {
+      if (at.getTerm() > image().term()) {
+        termStart = at.getIndex();
+      }
       store().passed(at.getTerm(), at.getIndex());
     }
   }
@@ -208,7 +214,7 @@ public final class RegionReplica implements LocalRegion {
   /** This node leads its log; completes when that stands there. */
   public CompletableFuture<ApplyResult> beginTerm() {
     goLive();
-    return writer.append(NewLeaderEntry.withNewEpoch(), null);
+    return writer.append(NewLeaderEntry.withNewEpoch(termStart, shared.features().get()), null);
   }
 
   /** Before anybody stages a file here: what is left in the staging folder goes. */
