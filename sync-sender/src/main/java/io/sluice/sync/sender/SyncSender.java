@@ -373,6 +373,7 @@ public final class SyncSender implements AutoCloseable {
       led().forEach(region -> led.put(region.id(), region));
     }
     pipes.values().forEach(pipe -> pipe.follow(led));
+    pipes.values().forEach(pipe -> pipe.terms().retainRegions(led.keySet()));
     if (!resting) {
       dropNotices.follow(led.values());
     }
@@ -397,6 +398,7 @@ public final class SyncSender implements AutoCloseable {
 
   private RegionFeed newFeed(PipeFeeds pipe, SourceRegion region) {
     long number = pipe.spec().number();
+    pipe.terms().addRegion(region, this::write);
     return new RegionFeed(
         options,
         pipe.spec(),

@@ -11,6 +11,7 @@ import io.sluice.datanode.internal.server.PipeControl;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.pipe.incoming.CatalogTargets;
 import io.sluice.datanode.pipe.incoming.TsFileSplitter;
+import io.sluice.datanode.pipe.outgoing.ConfigNodePipes;
 import io.sluice.datanode.pipe.outgoing.OutgoingRows;
 import io.sluice.datanode.pipe.outgoing.PipeBaselines;
 import io.sluice.datanode.pipe.outgoing.RegionSources;
@@ -106,6 +107,7 @@ public final class PipeService implements AutoCloseable {
             changesets,
             baselines,
             new ShippingOrder(clusterRegions::catalog),
+            new ConfigNodePipes(configNode),
             outgoing);
     sources.poll();
     sender = new SyncSender(options.sender(), sources, options.contexts(), clock);

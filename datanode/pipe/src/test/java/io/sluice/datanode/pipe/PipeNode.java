@@ -256,6 +256,7 @@ public final class PipeNode extends LoopbackNode {
         new PipeBaselines(
             folder.resolve("sync/baselines"), List::of, any -> Long.MIN_VALUE, () -> true),
         new ShippingOrder(clusterRegions::catalog),
+        null,
         folder);
   }
 

@@ -1,12 +1,17 @@
 package io.sluice.sync.sender.net;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.sync.Source;
 import io.sluice.sync.sender.config.SinkCredentials;
 import io.sluice.sync.sender.config.SinkTerms;
 import io.sluice.sync.sender.core.RateLimit;
+import io.sluice.sync.sender.port.SourceRegion;
 import io.sluice.sync.sender.port.TlsContexts;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
 /** A pipe's terms as they are now; one for all of its feeds here. Thread-safe. */
@@ -15,6 +20,7 @@ public final class CurrentTerms {
   private final TlsContexts contexts;
   private final Executor handshakes;
   private final Optional<UUID> receiverCluster;
+  private final Map<UUID, HandshakeRecovery> recoveries = new ConcurrentHashMap<>();
   private volatile SinkTerms terms;
 
   /**
@@ -52,6 +58,20 @@ public final class CurrentTerms {
             to.trustStore(),
             to.heartbeatInterval());
     limit.change(to.bytesPerSecondMax());
+  }
+
+  /** Lets the connections of a region's new feed recover from a restore, on {@code workers}. */
+  public void addRegion(SourceRegion region, Executor workers) {
+    recoveries.put(region.id(), new HandshakeRecovery(region, workers));
+  }
+
+  /** Forgets the regions that this node no longer leads. */
+  public void retainRegions(Set<UUID> led) {
+    recoveries.keySet().retainAll(led);
+  }
+
+  Optional<HandshakeRecovery> recovery(Source source) {
+    return Optional.ofNullable(recoveries.get(source.regionId()));
   }
 
   /**

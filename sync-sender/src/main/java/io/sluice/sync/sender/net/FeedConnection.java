@@ -38,6 +38,8 @@ final class FeedConnection {
 
   private boolean closed;
   private boolean lost;
+  private Optional<CurrentTerms> terms = Optional.empty();
+  private Optional<HandshakeRecovery> recovery = Optional.empty();
   private volatile int version;
 
   FeedConnection(Consumer<FeedEvent> events) {
@@ -54,6 +56,7 @@ final class FeedConnection {
 
   /** Connects with the TLS settings, the credentials and the expected cluster of a pipe. */
   void connect(EventLoop loop, HostPort address, int timeoutMs, CurrentTerms terms) {
+    this.terms = Optional.of(terms);
     expectedCluster = terms.receiverCluster();
     connect(loop, address, timeoutMs, terms.tls(address, timeoutMs), terms.credentials());
   }
@@ -112,6 +115,13 @@ final class FeedConnection {
   }
 
   void send(Frame.FromSender frame) {
+    if (frame instanceof Frame.Hello hello) {
+      recovery = terms.flatMap(pipe -> pipe.recovery(hello.source()));
+      recovery.ifPresent(region -> region.beforeHello(this));
+    } else if (frame instanceof Frame.Notice notice) {
+      recovery = terms.flatMap(pipe -> pipe.recovery(notice.source()));
+      recovery.ifPresent(region -> region.beforeNotice(this));
+    }
     // A failed write closes the channel, and its end is told once all that came has been read.
     channel.writeAndFlush(frame, channel.voidPromise());
   }
@@ -157,6 +167,7 @@ final class FeedConnection {
         if (frame instanceof Frame.Greeting greeting) {
           version = greeting.version();
         }
+        recovery.ifPresent(region -> region.received(frame));
         events.accept(new FeedEvent.Received(frame));
         return;
       }

@@ -1,6 +1,7 @@
 package io.sluice.sync.sender.port;
 
 import io.sluice.common.sync.EpochHistory;
+import io.sluice.common.sync.PipeId;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.SeriesConflict;
@@ -24,6 +25,23 @@ public interface SourceRegion {
   boolean shippedBy(long pipeNumber);
 
   EpochHistory epochs();
+
+  /**
+   * Makes {@link #epochs} end with an epoch of this leader. The default suits a region that begins
+   * one at the start of every term.
+   *
+   * @throws IOException if this node no longer leads the region
+   */
+  default void beginEpoch() throws IOException {}
+
+  /**
+   * Returns the cluster's pipes as of a moment after this call began. The default confirms none.
+   *
+   * @throws IOException if that cannot be determined now
+   */
+  default List<PipeId> currentPipes() throws IOException {
+    return List.of();
+  }
 
   /**
    * Last log index there is; at or above the end of every range that was ever handed out. Read it

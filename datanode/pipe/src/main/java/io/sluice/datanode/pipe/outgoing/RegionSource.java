@@ -1,6 +1,7 @@
 package io.sluice.datanode.pipe.outgoing;
 
 import io.sluice.common.sync.EpochHistory;
+import io.sluice.common.sync.PipeId;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.PropertyPosition;
@@ -58,6 +59,7 @@ public final class RegionSource implements SourceRegion {
   private final SelectionLog selections;
   private final PipeBaselines baselines;
   private final ShippingOrder order;
+  private final ConfigNodePipes pipes;
   private final Path outgoing;
 
   /**
@@ -72,6 +74,7 @@ public final class RegionSource implements SourceRegion {
       ReleasedChangeset rejoins,
       PipeBaselines baselines,
       ShippingOrder order,
+      ConfigNodePipes pipes,
       Path outgoing) {
     this.region = region;
     this.sealedFiles = new SealedFileChangeset(region, cutter);
@@ -80,6 +83,7 @@ public final class RegionSource implements SourceRegion {
     this.selections = new SelectionLog(region);
     this.baselines = baselines;
     this.order = order;
+    this.pipes = pipes;
     this.outgoing = outgoing;
   }
 
@@ -105,6 +109,18 @@ public final class RegionSource implements SourceRegion {
   @Override
   public EpochHistory epochs() {
     return region.image().epochs();
+  }
+
+  @Override
+  public void beginEpoch() throws IOException {
+    // In a shared log, the epoch precedes a leader's first entry. This one has no other effect,
+    // because no pipe has the number 0.
+    propose(new LogEntry.ForgetPipe(0));
+  }
+
+  @Override
+  public List<PipeId> currentPipes() throws IOException {
+    return pipes.currentPipes();
   }
 
   @Override

@@ -28,6 +28,7 @@ public final class RegionSources implements SourceRegions {
   private final ReleasedChangeset rejoins;
   private final PipeBaselines baselines;
   private final ShippingOrder order;
+  private final ConfigNodePipes pipes;
   private final Path outgoing;
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
@@ -53,6 +54,7 @@ public final class RegionSources implements SourceRegions {
       ReleasedChangeset rejoins,
       PipeBaselines baselines,
       ShippingOrder order,
+      ConfigNodePipes pipes,
       Path outgoing) {
     this.clusterId = clusterId;
     this.regions = regions;
@@ -61,6 +63,7 @@ public final class RegionSources implements SourceRegions {
     this.rejoins = rejoins;
     this.baselines = baselines;
     this.order = order;
+    this.pipes = pipes;
     this.outgoing = outgoing;
   }
 
@@ -86,7 +89,8 @@ public final class RegionSources implements SourceRegions {
             region.id(),
             known != null && known.region() == region
                 ? known
-                : new RegionSource(region, cutter, reader, rejoins, baselines, order, outgoing));
+                : new RegionSource(
+                    region, cutter, reader, rejoins, baselines, order, pipes, outgoing));
       }
     }
     heard.retainAll(Set.copyOf(all));

@@ -68,6 +68,7 @@ class RegionSourcesTest {
             null,
             null,
             new ShippingOrder(() -> catalog),
+            null,
             folder);
     sources.listen(
         new SourceRegions.Listener() {
