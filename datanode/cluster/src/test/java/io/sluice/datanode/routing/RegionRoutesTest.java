@@ -393,11 +393,12 @@ class RegionRoutesTest {
   void receivedPipesOfAllNodesAreOneRowEach() throws Exception {
     SourceCheckpoint.PipeFacts facts =
         new SourceCheckpoint.PipeFacts("p", 5, "10.0.0.1", "root.v", true);
+    UUID edge = UUID.randomUUID();
     for (FakeRegion region : List.of(local, remote)) {
       region.change(
           new Change.CheckpointSet(
               new SourceCheckpoint(
-                  new Source(UUID.randomUUID(), UUID.randomUUID()),
+                  new Source(edge, UUID.randomUUID()),
                   1,
                   1,
                   0,
