@@ -14,6 +14,7 @@ public enum Feature {
   WRITE_DEDUPLICATION(2, "deduplication of retried writes"),
   DROP_OLDEST(2, "sync_backlog_policy=drop_oldest"),
   GAPLESS_EPOCHS(3, "epochs that begin directly after the previous entry of a region"),
+  RESTRICTED_ENTRIES(3, "the check of aliases at the leader of a region"),
   REPLICATED_BASELINES(3, "pipe baselines in the log of a region"),
   SENDER_TABLE(3, "SHOW SENDERS and DROP SENDER"),
   HEARTBEAT_INTERVALS(3, "the sink attribute heartbeat_interval_seconds"),

@@ -192,6 +192,9 @@ public final class LocalRegionCall implements RegionCall {
 
   /** Whether an entry adds points or series; others free space or hardly need any. */
   private static boolean grows(LogEntry entry) {
+    if (entry instanceof LogEntry.Restricted restricted) {
+      return grows(restricted.entry());
+    }
     return entry instanceof LogEntry.InsertTablet
         || entry instanceof LogEntry.InsertRows
         || entry instanceof LogEntry.CreateSeries

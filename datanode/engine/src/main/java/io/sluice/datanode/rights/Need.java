@@ -26,7 +26,7 @@ public final class Need {
           });
 
   /** The privileges whose statements accept an alias in place of a measurement. */
-  private static final Set<Privilege> THROUGH_ALIASES =
+  static final Set<Privilege> THROUGH_ALIASES =
       EnumSet.of(
           Privilege.INSERT_TIMESERIES, Privilege.DELETE_TIMESERIES, Privilege.ALTER_TIMESERIES);
 

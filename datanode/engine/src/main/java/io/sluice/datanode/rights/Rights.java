@@ -69,7 +69,16 @@ public final class Rights {
     return reach(privilege, asked) || reach(privilege, PathPattern.of(below));
   }
 
-  private List<PathPattern> on(Privilege privilege) {
+  /** Returns whether a grant of the privilege covers only some series of a device. */
+  boolean splitsDevices(Privilege privilege) {
+    return !everywhere(privilege)
+        && on(privilege).stream()
+            .map(PathPattern::lastNode)
+            .anyMatch(last -> !last.equals("*") && !last.equals("**"));
+  }
+
+  /** Returns the patterns on which the privilege was granted. */
+  List<PathPattern> on(Privilege privilege) {
     return patterns.getOrDefault(privilege, List.of());
   }
 }

@@ -12,6 +12,7 @@ import io.sluice.datanode.rights.AliasResolver;
 import io.sluice.datanode.rights.AllowedRegions;
 import io.sluice.datanode.rights.CatalogRights;
 import io.sluice.datanode.rights.Need;
+import io.sluice.datanode.rights.RestrictedRegions;
 import io.sluice.datanode.rights.Rights;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.statement.running.QueryLimit;
@@ -73,9 +74,10 @@ public final class UserViews {
     TemplateDevices.ExtensionCheck check =
         (template, measurement, created) ->
             Need.extendingTemplate(template, measurement, created).check(own, aliases);
+    ClusterRegions changed = RestrictedRegions.of(regions, own);
     return view(
-        seesAll ? regions : new AllowedRegions(regions, own, need.privilege()),
-        shared.writer().restrictedBy(check));
+        seesAll ? changed : new AllowedRegions(changed, own, need.privilege()),
+        shared.writer().restrictedBy(changed, check));
   }
 
   private UserView view(ClusterRegions seen, PointWriter writer) {

@@ -57,8 +57,9 @@ public final class PointWriter {
     this.extensionCheck = (template, measurement, created) -> {};
   }
 
-  private PointWriter(PointWriter base, TemplateDevices.ExtensionCheck extensionCheck) {
-    this.regions = base.regions;
+  private PointWriter(
+      PointWriter base, ClusterRegions regions, TemplateDevices.ExtensionCheck extensionCheck) {
+    this.regions = regions;
     this.storage = base.storage;
     this.inferred = base.inferred;
     this.types = base.types;
@@ -67,9 +68,12 @@ public final class PointWriter {
     this.extensionCheck = extensionCheck;
   }
 
-  /** Returns a writer whose writes extend a template only if {@code check} accepts it. */
-  public PointWriter restrictedBy(TemplateDevices.ExtensionCheck check) {
-    return new PointWriter(this, check);
+  /**
+   * Returns a writer that writes to {@code restricted}, and extends a template only if {@code
+   * check} accepts it.
+   */
+  public PointWriter restrictedBy(ClusterRegions restricted, TemplateDevices.ExtensionCheck check) {
+    return new PointWriter(this, restricted, check);
   }
 
   /** Encodings and compression of series that a write creates. */

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.rpc.PathGrant;
 import io.sluice.common.rpc.RoleInfo;
@@ -157,8 +158,13 @@ class UserRightsTest {
     as("ann", "INSERT INTO root.c.d(time, open) VALUES (1, 1)");
     cluster.grant("ann", "root.b.e.s", changing);
     if (as("ann", sql) instanceof StatementResult.Rows rows) {
-      rows.blocks().close();
+      assertThat(PrintedTable.of(rows)).contains("root.b.");
     }
+    assertThat(
+            cluster.databases.get("root.b").stream()
+                .flatMap(region -> region.restrictions.stream()))
+        .as("the leader is told which series an alias may stand for")
+        .anyMatch(granted -> granted.contains(PathPattern.parse("root.b.e.s")));
   }
 
   @Test

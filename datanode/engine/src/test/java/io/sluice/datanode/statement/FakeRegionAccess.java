@@ -32,6 +32,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.tsfile.read.common.block.TsBlock;
@@ -68,6 +69,9 @@ public final class FakeRegionAccess implements RegionAccess {
   /** Whether it rejects entries that create series. */
   public volatile boolean schemaFull;
 
+  /** The patterns of each restricted entry. They are recorded, but not enforced. */
+  public final List<List<PathPattern>> restrictions = new CopyOnWriteArrayList<>();
+
   /** Runs before each proposal; entries it proposes come first in the log. */
   public Runnable beforeEach = () -> {};
 
@@ -87,7 +91,11 @@ public final class FakeRegionAccess implements RegionAccess {
   @Override
   public CompletableFuture<ApplyResult> propose(LogEntry entry) {
     beforeEach.run(); // may ask this region, on other threads
-    ApplyResult result = take(entry);
+    if (entry instanceof LogEntry.Restricted restricted) {
+      restrictions.add(restricted.granted());
+    }
+    ApplyResult result =
+        take(entry instanceof LogEntry.Restricted restricted ? restricted.entry() : entry);
     return onDisk.thenApply(now -> result);
   }
 

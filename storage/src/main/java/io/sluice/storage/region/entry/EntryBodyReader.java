@@ -40,6 +40,7 @@ final class EntryBodyReader {
   static final int CREATE_DESCRIBED_SERIES = 30;
   static final int ALTER_SERIES = 31;
   static final int SET_BASELINE = 40;
+  static final int RESTRICTED = 41;
   static final int START_PROPERTY_JOURNAL = 34;
   static final int LOAD_PROPERTIES = 35;
   static final int ADD_SELECTION_STEP = 48;
@@ -107,6 +108,8 @@ final class EntryBodyReader {
       case ADD_SELECTION_STEP:
         return new LogEntry.AddSelectionStep(
             in.getLong(), in.getInt(), SelectionStepFields.read(in));
+      case RESTRICTED:
+        return readRestricted(in);
       case SET_BASELINE:
         return new LogEntry.SetBaseline(in.getLong(), BaselineFields.read(in));
       case COMPACT:
@@ -126,6 +129,17 @@ final class EntryBodyReader {
       default:
         throw new CorruptLogEntryException("log entry of unknown kind " + kind);
     }
+  }
+
+  private static LogEntry readRestricted(ByteBuffer in) throws IOException {
+    List<PathPattern> granted = EntryFields.readPatterns(in);
+    ByteBuffer inner = in.slice();
+    in.position(in.limit());
+    if (inner.remaining() < LogEntryBytes.HEADER_BYTES || LogEntryBytes.isKind(inner, RESTRICTED)) {
+      throw new CorruptLogEntryException(
+          "a restricted entry must contain an entry of another kind");
+    }
+    return new LogEntry.Restricted(granted, LogEntryBytes.decode(inner));
   }
 
   /** Reads series, then the properties of each in the same order. */

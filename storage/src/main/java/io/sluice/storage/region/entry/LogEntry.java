@@ -104,6 +104,12 @@ public sealed interface LogEntry {
   /** Hides points of the matching series, as they are when this is applied, within the range. */
   record DeleteData(List<PathPattern> patterns, TimeRange range) implements LogEntry {}
 
+  /**
+   * An entry whose aliases may stand only for series that a pattern matches. The leader checks this
+   * and logs only the inner entry.
+   */
+  record Restricted(List<PathPattern> granted, LogEntry entry) implements LogEntry {}
+
   /** Closes the memtable: a logical boundary, the same on every replica. */
   record Seal() implements LogEntry {}
 

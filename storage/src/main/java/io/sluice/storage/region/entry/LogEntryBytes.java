@@ -76,7 +76,7 @@ public final class LogEntryBytes {
       return finish(all);
     }
     byte[] body = head.toByteArray();
-    if (body.length >= DEFLATE_FROM_BYTES) {
+    if (body.length >= DEFLATE_FROM_BYTES && kind != EntryBodyReader.RESTRICTED) {
       body = deflate(body);
       kind |= DEFLATED;
     }
@@ -122,6 +122,11 @@ public final class LogEntryBytes {
     } catch (IOException e) {
       throw new CorruptLogEntryException("log entry of kind " + kind + " cannot be read", e);
     }
+  }
+
+  /** Returns whether the header at the start of the buffer names this kind. */
+  static boolean isKind(ByteBuffer entry, int kind) {
+    return (entry.get(3) & 0xFF & ~DEFLATED) == kind;
   }
 
   private static ByteBuffer begin(int kind, int bodyBytes) {
@@ -228,6 +233,8 @@ public final class LogEntryBytes {
       return EntryBodyReader.FORGET_PIPE;
     } else if (entry instanceof LogEntry.SetBaseline) {
       return EntryBodyReader.SET_BASELINE;
+    } else if (entry instanceof LogEntry.Restricted) {
+      return EntryBodyReader.RESTRICTED;
     } else if (entry instanceof LogEntry.AddSelectionStep) {
       return EntryBodyReader.ADD_SELECTION_STEP;
     } else if (entry instanceof Compact) {
@@ -311,6 +318,9 @@ public final class LogEntryBytes {
       out.writeLong(rejoin.pipeNumber());
     } else if (entry instanceof ForgetPipe forget) {
       out.writeLong(forget.pipeNumber());
+    } else if (entry instanceof LogEntry.Restricted restricted) {
+      EntryFields.writePatterns(out, restricted.granted());
+      out.write(encode(restricted.entry()));
     } else if (entry instanceof LogEntry.SetBaseline set) {
       out.writeLong(set.pipeNumber());
       BaselineFields.write(out, set.baseline());

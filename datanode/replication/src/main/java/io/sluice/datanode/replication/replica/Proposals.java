@@ -49,6 +49,7 @@ public final class Proposals {
   private final Supplier<RegionStore> store;
   private final Supplier<ClusterFeatures> features;
   private final WritesUnderWay writes;
+  private final AliasGuard aliases;
 
   /** Of this region's entries alone. */
   private final AtomicLong inFlightBytes = new AtomicLong();
@@ -86,6 +87,7 @@ public final class Proposals {
     this.store = store;
     this.features = features;
     this.writes = new WritesUnderWay(() -> store.get().image());
+    this.aliases = new AliasGuard(() -> store.get().image(), options.writeWaitMs());
   }
 
   void close() {
@@ -95,14 +97,11 @@ public final class Proposals {
   /** See {@link io.sluice.storage.region.replica.LocalRegion#propose}. */
   CompletableFuture<ApplyResult> propose(LogEntry entry, WriteId write) {
     try {
-      Unavailable no = admit(entry);
+      Unavailable no = admit(AliasGuard.unrestricted(entry));
       if (no != null) {
         return CompletableFuture.completedFuture(no);
       }
-      SchemaGrowth growth = SchemaGrowth.of(store.get().image(), entry);
-      return growth.heapBytes() > 0
-          ? proposeGrowing(entry, write, growth)
-          : proposeAdmitted(entry, write);
+      return aliases.append(entry, allowed -> proposeAllowed(allowed, write));
     } catch (StatusException e) {
       // A pipe keeps an Unavailable changeset and retries it until there is room for its series.
       boolean waits = e.code() == StatusCode.SERIES_LIMIT && entry instanceof LogEntry.LoadFile;
@@ -118,6 +117,14 @@ public final class Proposals {
       return CompletableFuture.completedFuture(
           new Unavailable(StatusCode.WRITE_REJECTED, "interrupted while waiting to write"));
     }
+  }
+
+  private CompletableFuture<ApplyResult> proposeAllowed(LogEntry entry, WriteId write)
+      throws StatusException, IOException, InterruptedException {
+    SchemaGrowth growth = SchemaGrowth.of(store.get().image(), entry);
+    return growth.heapBytes() > 0
+        ? proposeGrowing(entry, write, growth)
+        : proposeAdmitted(entry, write);
   }
 
   /** Holds the memory for the entry's new series until they are counted as part of the schema. */
