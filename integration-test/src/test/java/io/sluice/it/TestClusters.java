@@ -11,6 +11,7 @@ import io.sluice.tools.proxy.ProxyNetwork;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -52,6 +53,16 @@ public final class TestClusters
   /** Like {@link #named(String)}, with settings that replace the shipped ones. */
   public LocalCluster named(String name, Map<String, String> settings) {
     return named(name, settings, Place.LOOPBACK);
+  }
+
+  /** Like {@link #named(String, Map)}, with more environment variables for every node. */
+  public LocalCluster withEnvironment(
+      String name, Map<String, String> settings, Map<String, String> variables) {
+    LocalNode.Launcher usual = Build.launcher();
+    Map<String, String> environment = new HashMap<>(usual.environment());
+    environment.putAll(variables);
+    var launcher = new LocalNode.Launcher(usual.script(), usual.confFolder(), environment);
+    return added(new LocalCluster(name, folder.path(), launcher, settings));
   }
 
   /** Creates a cluster in {@link #network}, with settings that replace the shipped ones. */

@@ -195,6 +195,7 @@ public final class DataNode implements AutoCloseable {
                 node.options.membership(cluster.processId).internal()),
             new PipeVerifier(pipes.receivers(), pipes.rowsFiles(), regions.expiry, node.clock),
             pipes.sinkProbe(),
+            pipes.history(),
             new ScrubbedCluster(nodeId, catalog, regions.host, regions.routes, node.clock)::scrub,
             tasks,
             new ClusterTasks(nodeId, catalog, regions.routes, tasks),

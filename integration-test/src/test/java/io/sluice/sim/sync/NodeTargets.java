@@ -20,6 +20,7 @@ import io.sluice.sync.receiver.port.CorruptFiles;
 import io.sluice.sync.receiver.port.DeviceSeries;
 import io.sluice.sync.receiver.port.TargetCluster;
 import io.sluice.sync.receiver.port.TargetDigests;
+import io.sluice.sync.receiver.port.TargetHistory;
 import io.sluice.sync.receiver.port.TargetProperties;
 import io.sluice.sync.receiver.port.TargetRegion;
 import java.io.IOException;
@@ -170,6 +171,11 @@ final class NodeTargets implements TargetCluster, ChangesetSplitter {
 
   @Override
   public CorruptFiles corrupt() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public TargetHistory history() {
     throw new UnsupportedOperationException();
   }
 }

@@ -86,6 +86,7 @@ statement
   | REPAIR PIPE identifier DETACHED?                                                      # repairPipe
   | SHOW SENDERS (WHERE condition)? limits                                                # showSenders
   | DROP SENDER (sender=identifier | STRING) (PIPE pipe=identifier)?                      # dropSender
+  | FETCH PIPE identifier WHERE condition DETACHED?                                       # fetchPipe
   | SHOW TASKS                                                                            # showTasks
   | SHOW TASK INT                                                                         # showTask
   | STOP TASK INT                                                                         # stopTask
@@ -212,7 +213,7 @@ keyword
   | BOUNDARY | BY | CACHE | CASE | CHILD | CLEAR | CLUSTER | CLUSTERID | CONFIGNODE | CONFIGNODES | CONFIGURATION
   | CONTAINS | CONTINUOUS | COUNT | CQ | CQS | CREATE | DATA | DATABASE | DATABASES | DATANODE | DATANODES | DEACTIVATE
   | DELETE | DESC | DETACHED | DETAILS | DEVICE | DEVICES | DISABLE | DISCARD | DROP | ELSE | END | EVERY | EXISTS | EXPLAIN
-  | EXTEND | FALSE | FILL | FLUSH | FROM | FULL | FUNCTION | FUNCTIONS | GRANT | GROUP | HAVING | IF | IN | INSERT | INTO
+  | EXTEND | FALSE | FETCH | FILL | FLUSH | FROM | FULL | FUNCTION | FUNCTIONS | GRANT | GROUP | HAVING | IF | IN | INSERT | INTO
   | IS | KILL | LAST | LATEST | LEVEL | LIKE | LIMIT | LIST | LOAD | LOCAL | MERGE | MIGRATE | NAN | NODES | NOT | NOW
   | NULL | NULLS | OF | OFFSET | ON | OR | ORDER | PASSWORD | PATHS | PIPE | PIPES | PIPESERVER | PIPESINK | PIPESINKS
   | PIPESINKTYPE | POLICY | PRIVILEGES | PROCESSLIST | QUARANTINE | QUERIES | QUERY | RANGE | REGEXP | REGION | REGIONS

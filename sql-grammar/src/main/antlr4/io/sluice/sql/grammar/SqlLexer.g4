@@ -56,6 +56,7 @@ EXISTS        : 'EXISTS' ;
 EXPLAIN       : 'EXPLAIN' ;
 EXTEND        : 'EXTEND' ;
 FALSE         : 'FALSE' ;
+FETCH         : 'FETCH' ;
 FILL          : 'FILL' ;
 FLUSH         : 'FLUSH' ;
 FROM          : 'FROM' ;

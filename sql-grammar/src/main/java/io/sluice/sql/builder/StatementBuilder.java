@@ -301,6 +301,18 @@ public final class StatementBuilder extends ClusterBuilder {
   }
 
   @Override
+  public Statement visitFetchPipe(SqlGrammar.FetchPipeContext context) {
+    Where where = Where.of(new ExpressionBuilder(moment).of(context.condition()));
+    if (where.rows() != null || where.times().empty()) {
+      throw ParseRefusal.semantic(
+          "The condition of FETCH PIPE must be one time range that is not empty, such as"
+              + " time >= 2026-01-01 AND time < 2026-02-01");
+    }
+    return new TaskStatement.FetchPipe(
+        Words.name(context.identifier()), where.times(), context.DETACHED() != null);
+  }
+
+  @Override
   public Statement visitShowTasks(SqlGrammar.ShowTasksContext context) {
     return new TaskStatement.ShowAll();
   }

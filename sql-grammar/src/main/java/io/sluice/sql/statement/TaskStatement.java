@@ -1,5 +1,6 @@
 package io.sluice.sql.statement;
 
+import io.sluice.common.time.TimeRange;
 import java.util.List;
 
 /** Statements that may run for hours, as background tasks, and those about such tasks. */
@@ -26,6 +27,14 @@ public sealed interface TaskStatement extends Statement {
     @Override
     public String text() {
       return "REPAIR PIPE " + name;
+    }
+  }
+
+  /** FETCH PIPE name WHERE condition [DETACHED]; the condition is a time range. */
+  record FetchPipe(String name, TimeRange times, boolean detached) implements Run {
+    @Override
+    public String text() {
+      return "FETCH PIPE " + name + " WHERE time BETWEEN " + times.first() + " AND " + times.last();
     }
   }
 

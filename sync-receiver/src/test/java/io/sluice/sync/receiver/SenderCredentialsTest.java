@@ -1,6 +1,7 @@
 package io.sluice.sync.receiver;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.netty.buffer.Unpooled;
@@ -13,6 +14,7 @@ import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.Source;
+import io.sluice.common.sync.StoredSeries;
 import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.frame.Frame;
@@ -33,6 +35,7 @@ import io.sluice.sync.sender.config.SinkCredentials;
 import io.sluice.sync.sender.config.SinkTerms;
 import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.core.Health;
+import io.sluice.sync.sender.net.ReceiverQuestions;
 import io.sluice.sync.sender.port.FakeSourceRegion;
 import io.sluice.sync.sender.port.FakeSourceRegions;
 import java.nio.ByteBuffer;
@@ -48,6 +51,9 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.CRC32C;
+import org.apache.tsfile.enums.TSDataType;
+import org.apache.tsfile.file.metadata.enums.CompressionType;
+import org.apache.tsfile.file.metadata.enums.TSEncoding;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -171,6 +177,46 @@ class SenderCredentialsTest {
   private void awaitArrived(SyncSender sender) {
     await().atMost(PATIENCE).until(() -> cluster.points().size() == 1);
     await().atMost(PATIENCE).until(() -> sender.health(1).equals(Health.NORMAL));
+  }
+
+  private static StoredSeries stored(String device) {
+    return new StoredSeries(
+        device, "s", false, TSDataType.INT32, TSEncoding.PLAIN, CompressionType.LZ4);
+  }
+
+  @Test
+  void historyIsServedOnlyToAUserAndWithinItsGrant() throws Exception {
+    users.set("edge", "secret");
+    users.deniedDevices.put(SenderUsers.Act.COMPARE, "root.a.hidden");
+    for (int i = 0; i < 2_000; i++) {
+      cluster.storedSeries.add(stored("root.a.d" + i));
+    }
+    cluster.storedSeries.add(stored("root.a.hidden"));
+    ReceiverServer server = receiver();
+    var list = new Frame.SeriesWanted("root.a", "");
+    try (ReceiverQuestions anonymous = started(server, null, null).compare(1, List::of)) {
+      assertThatThrownBy(() -> anonymous.ask(list, Frame.Series.class))
+          .hasMessageContaining("only a sender with a user");
+    }
+    try (ReceiverQuestions edge = started(server, "edge", "secret").compare(1, List::of)) {
+      Frame.Series page = edge.ask(list, Frame.Series.class);
+      assertThat(page.complete()).isFalse();
+      List<StoredSeries> listed = new ArrayList<>(page.series());
+      while (!page.complete()) {
+        String last = listed.get(listed.size() - 1).path();
+        page = edge.ask(new Frame.SeriesWanted("root.a", last), Frame.Series.class);
+        listed.addAll(page.series());
+      }
+      assertThat(listed)
+          .hasSize(2_000)
+          .doesNotHaveDuplicates()
+          .doesNotContain(stored("root.a.hidden"));
+      var allowed = new Frame.PointsWanted(stored("root.a.d1"), TimeRange.ALL);
+      assertThat(edge.ask(allowed, Frame.Points.class).points().remaining()).isEqualTo(3);
+      var denied = new Frame.PointsWanted(stored("root.a.hidden"), TimeRange.ALL);
+      assertThatThrownBy(() -> edge.ask(denied, Frame.Points.class))
+          .hasMessageContaining("COMPARE on root.a.hidden");
+    }
   }
 
   @Test

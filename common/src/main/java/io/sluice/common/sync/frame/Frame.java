@@ -11,6 +11,7 @@ import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.Source;
+import io.sluice.common.sync.StoredSeries;
 import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.digest.RangeHash;
@@ -319,6 +320,25 @@ public sealed interface Frame {
       files = List.copyOf(files);
     }
   }
+
+  /** A question or an answer of FETCH PIPE. Since version 4. */
+  sealed interface History extends Frame {}
+
+  /** Asks for the readable series below {@code prefix} whose paths sort after {@code afterPath}. */
+  record SeriesWanted(String prefix, String afterPath) implements FromSender, History {}
+
+  /** Answers {@link SeriesWanted} in the order of the paths; more follow unless it is complete. */
+  record Series(List<StoredSeries> series, boolean complete) implements FromReceiver, History {
+    public Series {
+      series = List.copyOf(series);
+    }
+  }
+
+  /** Asks for the first points of a series in a time range. */
+  record PointsWanted(StoredSeries series, TimeRange times) implements FromSender, History {}
+
+  /** Answers {@link PointsWanted}; later points follow unless it is complete. */
+  record Points(ByteBuffer points, boolean complete) implements FromReceiver, History {}
 
   /** Answers each {@link Repair}. A WAIT instead: send that part again. */
   record RepairAnswer(Repaired repaired) implements FromReceiver {}

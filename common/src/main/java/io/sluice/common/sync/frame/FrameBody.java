@@ -101,6 +101,8 @@ final class FrameBody {
       return SHARED;
     } else if (frame instanceof Frame.Conflict) {
       return CONFLICT;
+    } else if (frame instanceof Frame.History history) {
+      return HistoryBody.type(history);
     } else if (frame instanceof Frame.OfProperties properties) {
       return PropertyBody.type(properties);
     }
@@ -113,6 +115,7 @@ final class FrameBody {
             || type == PreambleBody.LOG_HISTORY
             || type == WELCOME
             || type == CONFLICT
+            || type == HistoryBody.POINTS
             || type == PropertyBody.PROPERTIES
         ? FrameLimits.BODY_BYTES_MAX
         : FrameLimits.OTHER_BODY_BYTES_MAX;
@@ -161,6 +164,8 @@ final class FrameBody {
       out.write(proof.proof().toArray());
     } else if (frame instanceof Frame.OfProperties properties) {
       PropertyBody.write(properties, out);
+    } else if (frame instanceof Frame.History history) {
+      HistoryBody.write(history, out);
     } else if (frame instanceof Frame.FromReceiver answer) {
       writeAnswer(answer, out);
     }
@@ -241,6 +246,9 @@ final class FrameBody {
    * @throws IOException when the body is too short or holds an impossible value
    */
   static Frame read(int type, DataInput in) throws IOException {
+    if (HistoryBody.isFor(type)) {
+      return HistoryBody.read(type, in);
+    }
     return switch (type) {
       case HELLO -> readHello(in);
       case FILE_BEGIN -> readFileBegin(in, Frame.Content.POINTS);

@@ -9,6 +9,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.pipe.SinkProbe;
+import io.sluice.datanode.pipe.fetch.ReceiverHistory;
 import io.sluice.datanode.query.plan.ColumnOrder;
 import io.sluice.datanode.query.user.CatalogFunctions;
 import io.sluice.datanode.result.StatementResult;
@@ -18,6 +19,7 @@ import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.statement.cluster.ClusterStatements;
 import io.sluice.datanode.statement.cluster.ServerVersion;
 import io.sluice.datanode.statement.load.FileLoads;
+import io.sluice.datanode.statement.pipe.PipeFetch;
 import io.sluice.datanode.statement.pipe.PipeRegions;
 import io.sluice.datanode.statement.pipe.PipeSinkStatements;
 import io.sluice.datanode.statement.pipe.PipeStatements;
@@ -85,6 +87,7 @@ public final class StatementExecutor {
    * @param configuration for LOAD CONFIGURATION ON LOCAL
    * @param verifier for VERIFY PIPE
    * @param sinkProbe for ALTER PIPESINK
+   * @param history for FETCH PIPE
    * @param scrub for SCRUB REGIONS
    * @param tasks runs what may take hours
    * @param clusterTasks for SHOW TASKS
@@ -97,6 +100,7 @@ public final class StatementExecutor {
       NodeConfiguration configuration,
       PipeVerifier verifier,
       SinkProbe sinkProbe,
+      ReceiverHistory history,
       ClusterScrub scrub,
       BackgroundTasks tasks,
       TaskTable clusterTasks,
@@ -176,6 +180,7 @@ public final class StatementExecutor {
             ports.tasks(),
             ports.clusterTasks(),
             new PipeVerification(sent, ports.verifier()),
+            new PipeFetch(sent, ports.history()),
             ports.scrub());
     this.openQueries = new QueryStatements(ports.running());
     this.users = new UserStatements(ports.configNode(), ports.regions());

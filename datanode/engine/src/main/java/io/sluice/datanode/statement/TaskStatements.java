@@ -5,6 +5,7 @@ import io.sluice.common.time.ShownTime;
 import io.sluice.datanode.result.ResultColumn;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
+import io.sluice.datanode.statement.pipe.PipeFetch;
 import io.sluice.datanode.statement.pipe.PipeVerification;
 import io.sluice.datanode.task.BackgroundTasks;
 import io.sluice.datanode.task.TaskInfo;
@@ -21,13 +22,14 @@ import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
 
 /**
- * Executes VERIFY PIPE, REPAIR PIPE and SCRUB as background tasks, whether their client waits or
- * not, and statements about tasks. Thread-safe.
+ * Executes VERIFY PIPE, REPAIR PIPE, FETCH PIPE and SCRUB as background tasks, whether their client
+ * waits or not, and statements about tasks. Thread-safe.
  */
 final class TaskStatements {
   private final BackgroundTasks tasks;
   private final TaskTable clusterTasks;
   private final PipeVerification verification;
+  private final PipeFetch fetch;
   private final ClusterScrub scrub;
 
   /**
@@ -37,7 +39,9 @@ final class TaskStatements {
       BackgroundTasks tasks,
       TaskTable clusterTasks,
       PipeVerification verification,
+      PipeFetch fetch,
       ClusterScrub scrub) {
+    this.fetch = fetch;
     this.tasks = tasks;
     this.clusterTasks = clusterTasks;
     this.verification = verification;
@@ -81,6 +85,9 @@ final class TaskStatements {
     }
     if (run instanceof TaskStatement.RepairPipe repair) {
       return verification.repair(repair.name(), zone, progress);
+    }
+    if (run instanceof TaskStatement.FetchPipe history) {
+      return fetch.execute(history, progress);
     }
     TaskStatement.Scrub wanted = (TaskStatement.Scrub) run;
     return ScrubRows.of(scrub.scrub(wanted.regions(), wanted.local(), progress));

@@ -126,6 +126,9 @@ public final class FakeCluster implements ClusterRegions {
             this::reload,
             verifier(),
             sinkProbe,
+            (pipe, scope, times, progress) -> {
+              throw new StatusException(StatusCode.PIPE_ERROR, "nobody receives here");
+            },
             (regions, onlyHere, progress) -> {
               scrubs.add(regions + (onlyHere ? " here" : ""));
               progress.report("all of them");

@@ -9,6 +9,8 @@ import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.catalog.Expiry;
 import io.sluice.datanode.internal.server.PipeControl;
 import io.sluice.datanode.membership.ConfigNodeClient;
+import io.sluice.datanode.pipe.fetch.HistoryFetch;
+import io.sluice.datanode.pipe.fetch.ReceiverHistory;
 import io.sluice.datanode.pipe.incoming.CatalogTargets;
 import io.sluice.datanode.pipe.incoming.TsFileSplitter;
 import io.sluice.datanode.pipe.outgoing.ConfigNodePipes;
@@ -56,6 +58,7 @@ public final class PipeService implements AutoCloseable {
   private final SyncSender sender;
   private final RegionSources sources;
   private final OutgoingRows outgoingRows;
+  private final ReceiverHistory history;
   private final PipeBaselines baselines;
   private final PipeTableHolder table;
   private final PipeBacklog backlog;
@@ -111,6 +114,7 @@ public final class PipeService implements AutoCloseable {
             outgoing);
     sources.poll();
     sender = new SyncSender(options.sender(), sources, options.contexts(), clock);
+    history = new HistoryFetch(sender, clusterRegions, files.writer(), parts);
     backlog = new PipeBacklog(sources::led, sender::shipped, clock);
     table = openTable(options, baselines, clock);
     swaps =
@@ -165,6 +169,11 @@ public final class PipeService implements AutoCloseable {
   /** Connects to receivers, to compare their data. */
   public Receiver.Reaching receivers() {
     return new PipeReceivers(sources.clusterId(), sender);
+  }
+
+  /** Fetches data back from the receivers. */
+  public ReceiverHistory history() {
+    return history;
   }
 
   /** Identifies the clusters behind the addresses of sinks. */

@@ -184,7 +184,9 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
   }
 
   private static boolean asks(Frame.FromSender frame) {
-    return DigestHandler.isFor(frame) || RepairHandler.isFor(frame);
+    return DigestHandler.isFor(frame)
+        || RepairHandler.isFor(frame)
+        || frame instanceof Frame.History;
   }
 
   private void opening(Opening opening) {

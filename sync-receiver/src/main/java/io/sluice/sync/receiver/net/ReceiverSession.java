@@ -110,6 +110,8 @@ public final class ReceiverSession {
       history = sent;
     } else if (DigestHandler.isFor(frame)) {
       say(digests.answer(frame));
+    } else if (frame instanceof Frame.History question) {
+      say(new HistoryHandler(host, identity).answer(question));
     } else if (RepairHandler.isFor(frame)) {
       say(repairs.answer(frame));
     } else if (frame instanceof Frame.OfProperties ofProperties && core.open()) {

@@ -167,7 +167,13 @@ final class SenderIdentity {
     return toWrite == null && deletes ? lacking(feeds.database(), Act.DELETE) : toWrite;
   }
 
-  private Frame.Refused lacking(String database, Act act) {
+  /** Returns whether the sender has proved that it knows a user's password. */
+  boolean hasUser() {
+    return proven;
+  }
+
+  /** Returns the refusal if the user has the privilege for nothing below a path, or null. */
+  Frame.Refused lacking(String database, Act act) {
     return users
         .lacks(challenge.user(), database, act)
         .map(lack -> refused(challenge.user(), lack))

@@ -34,6 +34,9 @@ public interface TargetCluster {
    */
   TargetDigests digests(UUID sender);
 
+  /** Returns the stored series and points, for senders that fetch their history. */
+  TargetHistory history();
+
   /** Where the tags, attributes and aliases of a source go. */
   TargetProperties properties(Source source, String database);
 

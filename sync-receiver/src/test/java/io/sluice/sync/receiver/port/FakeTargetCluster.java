@@ -7,13 +7,16 @@ import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.SharedDevice;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
+import io.sluice.common.sync.StoredSeries;
 import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.digest.RangeHash;
 import io.sluice.common.sync.digest.RowDigest;
 import io.sluice.common.sync.digest.RowPage;
+import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.time.TimeRange;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +29,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 
@@ -34,6 +38,9 @@ import java.util.zip.CRC32C;
  * of lines {@code device time value}. Counts how often each point was applied.
  */
 public final class FakeTargetCluster implements TargetCluster, ChangesetSplitter {
+  /** What {@link #history} lists. */
+  public final List<StoredSeries> storedSeries = new CopyOnWriteArrayList<>();
+
   private final UUID clusterId = UUID.randomUUID();
   private final int regionsPerDatabase;
   private final Map<String, List<Region>> databases = new LinkedHashMap<>();
@@ -413,5 +420,20 @@ public final class FakeTargetCluster implements TargetCluster, ChangesetSplitter
         checkpoints.remove(source);
       }
     }
+  }
+
+  @Override
+  public TargetHistory history() {
+    return new TargetHistory() {
+      @Override
+      public List<StoredSeries> seriesBelow(String prefix) {
+        return List.copyOf(storedSeries);
+      }
+
+      @Override
+      public Frame.FromReceiver points(StoredSeries series, TimeRange times) {
+        return new Frame.Points(ByteBuffer.allocate(3), true);
+      }
+    };
   }
 }

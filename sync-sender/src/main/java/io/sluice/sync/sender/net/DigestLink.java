@@ -5,6 +5,7 @@ import io.netty.util.concurrent.ScheduledFuture;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.FrameEncoder;
+import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.core.FeedEvent;
@@ -159,6 +160,9 @@ public final class DigestLink implements AutoCloseable {
    * @throws IOException when another one comes
    */
   <T extends Frame> T ask(Frame.FromSender question, Class<T> answer) throws IOException {
+    if (question instanceof Frame.History && connection.version() < Opening.VERSION_4) {
+      throw new IOException(named() + " is older than version 0.3.0. Upgrade the receiver.");
+    }
     long deadlineMs = clock.nowMs() + ANSWER_MS_MAX;
     while (true) {
       connection.send(question);

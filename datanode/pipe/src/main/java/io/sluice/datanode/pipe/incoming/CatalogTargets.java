@@ -18,6 +18,7 @@ import io.sluice.sync.receiver.port.CorruptFiles;
 import io.sluice.sync.receiver.port.DatabaseImpossibleException;
 import io.sluice.sync.receiver.port.TargetCluster;
 import io.sluice.sync.receiver.port.TargetDigests;
+import io.sluice.sync.receiver.port.TargetHistory;
 import io.sluice.sync.receiver.port.TargetProperties;
 import io.sluice.sync.receiver.port.TargetRegion;
 import io.sluice.sync.receiver.port.TargetUnavailableException;
@@ -84,6 +85,11 @@ public final class CatalogTargets implements TargetCluster {
   @Override
   public TargetProperties properties(Source source, String database) {
     return new CatalogProperties(regions, calls, source, database);
+  }
+
+  @Override
+  public TargetHistory history() {
+    return new CatalogHistory(regions);
   }
 
   @Override

@@ -1,0 +1,108 @@
+package io.sluice.common.sync.frame;
+
+import io.sluice.common.sync.StoredSeries;
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.tsfile.enums.TSDataType;
+import org.apache.tsfile.file.metadata.enums.CompressionType;
+import org.apache.tsfile.file.metadata.enums.TSEncoding;
+
+/** Types and bodies of the frames with which a sender fetches its history. */
+final class HistoryBody {
+  private static final int SERIES_WANTED = 0x3A;
+  private static final int SERIES = 0x3B;
+  private static final int POINTS_WANTED = 0x3C;
+  static final int POINTS = 0x3D;
+
+  private HistoryBody() {}
+
+  static boolean isFor(int type) {
+    return type >= SERIES_WANTED && type <= POINTS;
+  }
+
+  static int type(Frame.History frame) {
+    if (frame instanceof Frame.SeriesWanted) {
+      return SERIES_WANTED;
+    } else if (frame instanceof Frame.Series) {
+      return SERIES;
+    }
+    return frame instanceof Frame.PointsWanted ? POINTS_WANTED : POINTS;
+  }
+
+  static void write(Frame.History frame, DataOutput out) throws IOException {
+    if (frame instanceof Frame.SeriesWanted wanted) {
+      out.writeUTF(wanted.prefix());
+      out.writeUTF(wanted.afterPath());
+    } else if (frame instanceof Frame.Series page) {
+      out.writeBoolean(page.complete());
+      out.writeInt(page.series().size());
+      for (StoredSeries series : page.series()) {
+        write(series, out);
+      }
+    } else if (frame instanceof Frame.PointsWanted wanted) {
+      write(wanted.series(), out);
+      DigestBody.write(wanted.times(), out);
+    } else if (frame instanceof Frame.Points page) {
+      byte[] bytes = new byte[page.points().remaining()];
+      page.points().duplicate().get(bytes);
+      out.writeBoolean(page.complete());
+      out.writeInt(bytes.length);
+      out.write(bytes);
+    }
+  }
+
+  private static void write(StoredSeries series, DataOutput out) throws IOException {
+    out.writeUTF(series.device());
+    out.writeUTF(series.measurement());
+    out.writeBoolean(series.aligned());
+    out.writeByte(series.type().serialize());
+    out.writeByte(series.encoding().serialize());
+    out.writeByte(series.compression().serialize());
+  }
+
+  static Frame read(int type, DataInput in) throws IOException {
+    return switch (type) {
+      case SERIES_WANTED -> new Frame.SeriesWanted(in.readUTF(), in.readUTF());
+      case SERIES -> readSeriesPage(in);
+      case POINTS_WANTED -> new Frame.PointsWanted(readSeries(in), DigestBody.readSpan(in));
+      default -> readPoints(in);
+    };
+  }
+
+  private static Frame readSeriesPage(DataInput in) throws IOException {
+    boolean complete = in.readBoolean();
+    List<StoredSeries> series = new ArrayList<>();
+    for (int left = DigestBody.readCount(in, FrameLimits.OTHER_BODY_BYTES_MAX); left > 0; left--) {
+      series.add(readSeries(in));
+    }
+    if (!complete && series.isEmpty()) {
+      throw new IOException("an incomplete list without series");
+    }
+    return new Frame.Series(series, complete);
+  }
+
+  private static StoredSeries readSeries(DataInput in) throws IOException {
+    try {
+      return new StoredSeries(
+          in.readUTF(),
+          in.readUTF(),
+          in.readBoolean(),
+          TSDataType.deserialize(in.readByte()),
+          TSEncoding.deserialize(in.readByte()),
+          CompressionType.deserialize(in.readByte()));
+    } catch (IllegalArgumentException e) {
+      throw new IOException("unknown data type, encoding or compression", e);
+    }
+  }
+
+  private static Frame readPoints(DataInput in) throws IOException {
+    boolean complete = in.readBoolean();
+    byte[] bytes = new byte[DigestBody.readCount(in, FrameLimits.BODY_BYTES_MAX)];
+    in.readFully(bytes);
+    return new Frame.Points(ByteBuffer.wrap(bytes), complete);
+  }
+}

@@ -1,0 +1,202 @@
+package io.sluice.datanode.pipe.fetch;
+
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.AppliedPosition;
+import io.sluice.common.sync.Route;
+import io.sluice.common.sync.Source;
+import io.sluice.common.sync.StoredSeries;
+import io.sluice.datanode.pipe.incoming.CatalogHistory;
+import io.sluice.datanode.pipe.incoming.TsFilePart;
+import io.sluice.datanode.request.SyncStateRequest;
+import io.sluice.datanode.routing.ClusterRegions;
+import io.sluice.datanode.routing.RegionAccess;
+import io.sluice.storage.point.PointBatch;
+import io.sluice.storage.point.SeriesInfo;
+import io.sluice.storage.point.SeriesSpec;
+import io.sluice.storage.read.RowBlocks;
+import io.sluice.storage.tsfile.write.SealedFileWriter;
+import io.sluice.storage.tsfile.write.SealedFileWriter.DevicePoints;
+import io.sluice.sync.receiver.port.LoadOutcome;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import org.apache.tsfile.read.common.block.TsBlock;
+
+/** Collects the pages of one fetch and loads them into this cluster's regions. Not thread-safe. */
+final class FetchedPoints {
+  /** The points in memory are loaded when they take about this much. */
+  private static final long BUFFER_BYTES_MAX = 16 << 20;
+
+  private static final int POINT_BYTES = 16;
+  private static final int BINARY_BYTES = 32;
+  private static final int PAGE_BYTES = 512;
+
+  /** Stands for the sending region, so that all fetches from a cluster share one position. */
+  private static final UUID FETCH_SOURCE = new UUID(0, 0);
+
+  private final ClusterRegions regions;
+  private final SealedFileWriter writer;
+  private final Path scratch;
+  private final Source source;
+
+  /** The pages of each series in ascending order of time. */
+  private final Map<StoredSeries, List<PointBatch>> pages = new LinkedHashMap<>();
+
+  private long bufferedBytes;
+  private long stored;
+  private long skipped;
+
+  FetchedPoints(ClusterRegions regions, SealedFileWriter writer, Path scratch, UUID receiver) {
+    this.regions = regions;
+    this.writer = writer;
+    this.scratch = scratch;
+    this.source = new Source(receiver, FETCH_SOURCE);
+  }
+
+  /** Returns the number of points that are durable here. */
+  long stored() {
+    return stored;
+  }
+
+  /** Returns the number of points that were left out because this cluster had their timestamps. */
+  long skipped() {
+    return skipped;
+  }
+
+  /** Adds a page that is not empty; {@code series} has its local path. */
+  void add(StoredSeries series, PointBatch page) throws StatusException, IOException {
+    pages.computeIfAbsent(series, key -> new ArrayList<>()).add(page);
+    bufferedBytes += PAGE_BYTES + (long) POINT_BYTES * page.count();
+    if (series.type().isBinary()) {
+      bufferedBytes +=
+          Arrays.stream(page.binaries())
+              .mapToLong(value -> BINARY_BYTES + (long) value.getLength())
+              .sum();
+    }
+    if (bufferedBytes >= BUFFER_BYTES_MAX) {
+      flush();
+    }
+  }
+
+  /** Loads the collected points, as one file for each region. */
+  void flush() throws StatusException, IOException {
+    Map<UUID, RegionFile> files = new HashMap<>();
+    for (Map.Entry<StoredSeries, List<PointBatch>> entry : pages.entrySet()) {
+      StoredSeries series = entry.getKey();
+      RegionAccess region = regions.regionForWriting(series.device());
+      PointBatch points = missingPoints(region, series, entry.getValue());
+      if (points.count() > 0) {
+        files.computeIfAbsent(region.id(), id -> new RegionFile(region)).add(series, points);
+      }
+    }
+    pages.clear();
+    bufferedBytes = 0;
+    for (RegionFile file : files.values()) {
+      file.load();
+    }
+  }
+
+  /** Joins the pages, without the timestamps at which the local series has a value. */
+  private PointBatch missingPoints(RegionAccess region, StoredSeries series, List<PointBatch> from)
+      throws StatusException {
+    int capacity = from.stream().mapToInt(PointBatch::count).sum();
+    long[] times = new long[capacity];
+    Object values = PointBatch.newValues(series.type(), capacity);
+    int count = 0;
+    for (PointBatch page : from) {
+      BitSet present = presentHere(region, series, page);
+      skipped += present.cardinality();
+      for (int start = present.nextClearBit(0); start < page.count(); ) {
+        int next = present.nextSetBit(start);
+        int length = (next < 0 ? page.count() : next) - start;
+        System.arraycopy(page.times(), start, times, count, length);
+        System.arraycopy(page.values(), start, values, count, length);
+        count += length;
+        start = present.nextClearBit(start + length);
+      }
+    }
+    return new PointBatch(series.type(), times, values, count);
+  }
+
+  private static BitSet presentHere(RegionAccess region, StoredSeries series, PointBatch page)
+      throws StatusException {
+    BitSet present = new BitSet();
+    try (RowBlocks rows = CatalogHistory.scan(region, series, page.range())) {
+      for (TsBlock block = rows.next(); block != null; block = rows.next()) {
+        for (int row = 0; row < block.getPositionCount(); row++) {
+          int index = Arrays.binarySearch(page.times(), block.getTimeByIndex(row));
+          if (index >= 0 && !block.getColumn(0).isNull(row)) {
+            present.set(index);
+          }
+        }
+      }
+    }
+    return present;
+  }
+
+  /** The points for one region. */
+  private final class RegionFile {
+    private final RegionAccess region;
+    private final SortedMap<String, DevicePoints> devices = new TreeMap<>();
+    private final List<SeriesInfo> schema = new ArrayList<>();
+
+    RegionFile(RegionAccess region) {
+      this.region = region;
+    }
+
+    void add(StoredSeries series, PointBatch points) {
+      SeriesSpec spec =
+          new SeriesSpec(
+              series.measurement(), series.type(), series.encoding(), series.compression());
+      schema.add(new SeriesInfo(series.device(), series.aligned(), spec));
+      devices
+          .computeIfAbsent(
+              series.device(),
+              device -> new DevicePoints(device, series.aligned(), new ArrayList<>()))
+          .columns()
+          .add(new SealedFileWriter.Column(spec, points));
+    }
+
+    void load() throws StatusException, IOException {
+      Path path = scratch.resolve("fetch-" + UUID.randomUUID() + ".tsfile");
+      SealedFileWriter.Facts facts = writer.write(path, devices.values().iterator());
+      try (TsFilePart part = new TsFilePart(region, path, facts, schema, true, Runnable::run)) {
+        LoadOutcome outcome = load(part, region.ask(new SyncStateRequest(source)).applied());
+        while (outcome instanceof LoadOutcome.Mismatch concurrentFetch) {
+          outcome = load(part, concurrentFetch.actual());
+        }
+        requireApplied(outcome);
+        stored += facts.points();
+      }
+    }
+
+    /** The epoch is random, because a region takes a known position for a repeated load. */
+    private LoadOutcome load(TsFilePart part, AppliedPosition current) {
+      long epoch = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+      AppliedPosition next =
+          new AppliedPosition(1, epoch, current == null ? 1 : current.index() + 1);
+      return part.load(source, Route.HERE, current, next).join();
+    }
+  }
+
+  private static void requireApplied(LoadOutcome outcome) throws StatusException {
+    if (outcome instanceof LoadOutcome.Conflict conflict) {
+      throw new StatusException(StatusCode.METADATA_ERROR, conflict.series().get(0).reason());
+    } else if (outcome instanceof LoadOutcome.Refused refused) {
+      throw new StatusException(StatusCode.PIPE_ERROR, refused.text());
+    } else if (outcome instanceof LoadOutcome.Unavailable unavailable) {
+      throw new StatusException(StatusCode.PIPE_ERROR, unavailable.text());
+    }
+  }
+}

@@ -1,0 +1,95 @@
+package io.sluice.datanode.pipe.incoming;
+
+import io.sluice.common.path.PathPattern;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.StoredSeries;
+import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.sync.frame.Refusal;
+import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.request.SeriesRequest;
+import io.sluice.datanode.routing.ClusterRegions;
+import io.sluice.datanode.routing.RegionAccess;
+import io.sluice.storage.point.SeriesInfo;
+import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.point.SeriesSpec;
+import io.sluice.storage.read.RowBlocks;
+import io.sluice.storage.read.ScanRequest;
+import io.sluice.sync.receiver.port.TargetHistory;
+import io.sluice.sync.receiver.port.TargetUnavailableException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads this cluster's series and points through the leaders of their regions. Thread-safe. */
+public final class CatalogHistory implements TargetHistory {
+  private final ClusterRegions regions;
+
+  public CatalogHistory(ClusterRegions regions) {
+    this.regions = regions;
+  }
+
+  @Override
+  public List<StoredSeries> seriesBelow(String prefix) throws TargetUnavailableException {
+    List<PathPattern> patterns = List.of(PathPattern.parse(prefix + ".**"));
+    List<StoredSeries> found = new ArrayList<>();
+    try {
+      regions.refreshIfReachable();
+      for (String database : regions.databasesOf(patterns)) {
+        for (RegionAccess region : regions.regions(database)) {
+          region.ask(new SeriesRequest(patterns)).forEach(info -> found.add(stored(info)));
+        }
+      }
+    } catch (StatusException e) {
+      throw new TargetUnavailableException(prefix + ": " + e.getMessage(), e);
+    }
+    return found;
+  }
+
+  private static StoredSeries stored(SeriesInfo info) {
+    SeriesSpec spec = info.spec();
+    return new StoredSeries(
+        info.device(),
+        spec.measurement(),
+        info.aligned(),
+        spec.type(),
+        spec.encoding(),
+        spec.compression());
+  }
+
+  @Override
+  public Frame.FromReceiver points(StoredSeries series, TimeRange times)
+      throws TargetUnavailableException {
+    try {
+      RegionAccess region = regions.regionOf(series.device());
+      List<PathPattern> path = List.of(PathPattern.parse(series.path()));
+      if (!region.ask(new SeriesRequest(path)).stream()
+          .map(CatalogHistory::stored)
+          .toList()
+          .contains(series)) {
+        return refused(series, "it was deleted or replaced during the transfer. Try again.");
+      }
+      TimeRange unexpired =
+          times.intersect(new TimeRange(regions.firstShownMs(series.device()), Long.MAX_VALUE));
+      PointPage page = new PointPage(series.type());
+      try (RowBlocks rows = scan(region, series, unexpired)) {
+        boolean complete = page.fill(rows);
+        return new Frame.Points(page.encode(), complete);
+      }
+    } catch (IOException e) {
+      return refused(series, e.getMessage());
+    } catch (StatusException e) {
+      throw new TargetUnavailableException(series.path() + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Reads the points of one series in ascending order. */
+  public static RowBlocks scan(RegionAccess region, StoredSeries series, TimeRange times)
+      throws StatusException {
+    SeriesKey key = new SeriesKey(series.device(), series.measurement());
+    return region.scan(new ScanRequest(List.of(key), List.of(series.type()), times, false, 0));
+  }
+
+  private static Frame.Refused refused(StoredSeries series, String cause) {
+    return new Frame.Refused(Refusal.PROTOCOL, "cannot send " + series.path() + ": " + cause);
+  }
+}
