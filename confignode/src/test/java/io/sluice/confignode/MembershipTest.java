@@ -252,7 +252,8 @@ class MembershipTest {
                 + ". The process at 127.0.0.1:"
                 + copy.port()
                 + " was started with a copy of its directory. Stop one of them. A new node needs"
-                + " an empty directory.");
+                + " an empty directory. To keep the copy of a standalone node, run ./sluice"
+                + " new-identity on it.");
     assertThat(client.register(original, "edge").getStatus().getCode()).isEqualTo(200);
 
     original.kill();

@@ -117,7 +117,8 @@ public final class DuplicateNodeCheck implements AutoCloseable {
             + ". The process at "
             + claimed
             + " was started with a copy of its directory. Stop one of them. A new node"
-            + " needs an empty directory.");
+            + " needs an empty directory. To keep the copy of a standalone node, run ./sluice"
+            + " new-identity on it.");
   }
 
   @Override
