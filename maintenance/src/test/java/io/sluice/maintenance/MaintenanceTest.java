@@ -210,6 +210,19 @@ class MaintenanceTest {
   }
 
   @Test
+  void repeatedRestoreKeepsDataThatWasMovedBackInTheMeantime() throws IOException {
+    backUp();
+    Path obstacle = write(restored.resolve("ext"), bytes(""));
+    assertFailure(restore(), "ext");
+    Files.delete(obstacle);
+    Files.move(restored.resolve("data"), folder.resolve("half-restored"));
+    Path newer = write(restored.resolve("data/confignode/system/newer"), bytes("rows"));
+
+    assertFailure(restore(), "is not empty");
+    assertThat(newer).hasContent("rows");
+  }
+
+  @Test
   void newIdentityCanBeRepeatedAfterAnInterruptionAtEveryStep() throws Exception {
     Path dataNode = home.resolve("data/datanode/system/system.properties");
     write(dataNode, ChecksummedText.seal("version=1\ncluster_id=" + clusterId + "\nnode_id=1\n"));

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,6 +36,9 @@ import java.util.stream.Stream;
  */
 public final class Restore {
   private static final String COMMAND = "restore";
+
+  /** Marks a data directory that holds only what an unfinished restore has written. */
+  private static final String RESTORING = "restoring";
 
   private final Request request;
   private final ChunkStore chunks;
@@ -114,11 +118,12 @@ public final class Restore {
 
   private void restore(ClusterState cluster, NodeBackup node) throws IOException {
     UnfinishedCommand marker = new UnfinishedCommand(request.home());
-    List<String> directories = dataRoots.values().stream().map(Path::toString).toList();
-    try (StoppedNode stopped = StoppedNode.require(request.home(), dataRoots.values())) {
-      List<String> unfinished = marker.resume(COMMAND).orElse(List.of());
-      for (Path directory : dataRoots.values()) {
-        if (!unfinished.contains(directory.toString())) {
+    Set<Path> directories = new TreeSet<>(dataRoots.values());
+    try (StoppedNode stopped = StoppedNode.require(request.home(), directories)) {
+      boolean resumed = marker.resume(COMMAND).isPresent();
+      for (Path directory : directories) {
+        // The operator may have moved the old data back since the interruption.
+        if (!resumed || !Files.exists(directory.resolve(RESTORING))) {
           requireEmpty(directory);
         }
       }
@@ -126,11 +131,9 @@ public final class Restore {
       new BackupCheck(chunks).verify(files);
 
       PrivateFiles.createDirectories(request.home());
-      marker.begin(COMMAND, directories);
-      for (Path directory : dataRoots.values()) {
-        for (Path entry : entries(directory)) {
-          DurableFiles.deleteTree(entry);
-        }
+      marker.begin(COMMAND, List.of());
+      for (Path directory : directories) {
+        markAndClear(directory);
       }
       write(files);
       if (node.hasDataNode()) {
@@ -141,7 +144,22 @@ public final class Restore {
               roots.get(Parameters.DN_DATA_DIR.key()).resolve(subdirectory));
         }
       }
+      for (Path directory : directories) {
+        Files.delete(directory.resolve(RESTORING));
+        DurableFiles.syncFolder(directory);
+      }
       marker.finish();
+    }
+  }
+
+  private static void markAndClear(Path directory) throws IOException {
+    PrivateFiles.createDirectories(directory);
+    PrivateFiles.create(directory.resolve(RESTORING)).close();
+    DurableFiles.syncFolder(directory);
+    for (Path entry : entries(directory)) {
+      if (!entry.endsWith(RESTORING)) {
+        DurableFiles.deleteTree(entry);
+      }
     }
   }
 
