@@ -51,10 +51,15 @@ class MaintenanceTest {
   }
 
   private static UUID startConfigNode(Path home) throws Exception {
-    var options = ConfigNodeOptions.initialMember(home.resolve("data/confignode/system"), "test");
+    return startConfigNode(home, "test");
+  }
+
+  private static UUID startConfigNode(Path home, String name) throws Exception {
+    var options = ConfigNodeOptions.initialMember(home.resolve("data/confignode/system"), name);
     try (ConfigNode node = new ConfigNode(options, new SimpleMeterRegistry())) {
       node.start();
       assertThat(node.image().identity().orElseThrow().clusterId()).isEqualTo(node.clusterId());
+      assertThat(node.image().identity().orElseThrow().clusterName()).isEqualTo(name);
       return node.clusterId();
     }
   }
@@ -220,6 +225,19 @@ class MaintenanceTest {
 
     assertFailure(restore(), "is not empty");
     assertThat(newer).hasContent("rows");
+  }
+
+  @Test
+  void newIdentityTakesTheConfiguredNameUnlessItIsTheDefault() throws Exception {
+    write(
+        home.resolve("data/datanode/system/system.properties"),
+        ChecksummedText.seal("version=1\ncluster_id=" + clusterId + "\nnode_id=1\n"));
+    Path conf = write(home.resolve("conf/iotdb-common.properties"), bytes("cluster_name=s$18\n"));
+    assertThat(run("new-identity", "--home", home)).contains("Its name is s$18.");
+    Files.delete(conf);
+    assertThat(run("new-identity", "--home", home)).contains("Its name is s$18.");
+
+    startConfigNode(home, "s$18");
   }
 
   @Test

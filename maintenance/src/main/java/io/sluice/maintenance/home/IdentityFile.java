@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.UUID;
+import java.util.regex.Matcher;
 
 /** The file in which a ConfigNode or a DataNode records its cluster and its node ID. */
 public record IdentityFile(Path file, UUID clusterId, int nodeId) {
@@ -34,9 +35,13 @@ public record IdentityFile(Path file, UUID clusterId, int nodeId) {
         .orElseThrow(() -> new IOException(file + " is corrupt or has an unknown version."));
   }
 
-  /** Replaces the cluster ID, atomically and durably. */
-  public void changeCluster(UUID changed) throws IOException {
-    String body = body(file).replace("cluster_id=" + clusterId, "cluster_id=" + changed);
+  /** Replaces the cluster's ID, and its name if the file has one, atomically and durably. */
+  public void changeCluster(UUID changed, String name) throws IOException {
+    String body =
+        body(file)
+            .replace("cluster_id=" + clusterId, "cluster_id=" + changed)
+            .replaceFirst(
+                "\ncluster_name=[^\n]*", Matcher.quoteReplacement("\ncluster_name=" + name));
     DurableFiles.replace(file, ChecksummedText.seal(body));
   }
 }

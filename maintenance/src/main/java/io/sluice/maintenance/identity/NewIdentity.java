@@ -79,9 +79,10 @@ public final class NewIdentity {
     Path log = home.metadataLog(Files.exists(home.metadataLog(newId)) ? newId : oldId);
     StoredMetadata metadata = readMetadata(log);
     List<RegionFolder> regions = readRegions();
+    String name = newName(metadata.image());
 
     marker.begin(COMMAND, List.of(oldId.toString(), newId.toString()));
-    metadata.replace(metadata.image().replay(changes(metadata.image())));
+    metadata.replace(metadata.image().replay(changes(metadata.image(), name)));
     Files.move(log, home.metadataLog(newId), StandardCopyOption.ATOMIC_MOVE);
     DurableFiles.syncFolder(log.getParent());
     for (RegionFolder region : regions) {
@@ -89,10 +90,21 @@ public final class NewIdentity {
     }
     // Pipes that were dropped before are the original's to announce.
     DurableFiles.deleteTree(home.settings().folder(Parameters.DN_SYNC_DIR).resolve("dropped"));
-    home.configNode().orElseThrow().changeCluster(newId);
-    home.dataNode().orElseThrow().changeCluster(newId);
+    home.configNode().orElseThrow().changeCluster(newId, name);
+    home.dataNode().orElseThrow().changeCluster(newId, name);
     marker.finish();
     return metadata.image();
+  }
+
+  /** The default is ignored, because it may only mean that the node's environment is not set. */
+  private String newName(ClusterImage image) throws IOException {
+    String configured = home.settings().get(Parameters.CLUSTER_NAME);
+    if (configured.contains("\n")) {
+      throw new IOException("cluster_name must not contain a line break.");
+    }
+    return configured.equals(Parameters.CLUSTER_NAME.defaultText())
+        ? image.identity().orElseThrow().clusterName()
+        : configured;
   }
 
   private StoredMetadata readMetadata(Path log) throws IOException {
@@ -131,12 +143,12 @@ public final class NewIdentity {
     }
   }
 
-  private List<MetadataRecord> changes(ClusterImage image) {
+  private List<MetadataRecord> changes(ClusterImage image, String name) {
     Identity old = image.identity().orElseThrow();
     List<MetadataRecord> records = new ArrayList<>();
     records.add(
         new MetadataRecord.ClusterFounded(
-            new Identity(newId, old.clusterName(), old.seriesSlotNum(), old.foundedAtMs())));
+            new Identity(newId, name, old.seriesSlotNum(), old.foundedAtMs())));
     // Undoing an interrupted STOP PIPE would start the pipe again.
     image
         .pipes()
@@ -153,13 +165,14 @@ public final class NewIdentity {
 
   private void report(ClusterImage image, PrintStream out) {
     out.println("This node now has the cluster ID " + newId + " instead of " + oldId + ".");
+    out.println("Its name is " + image.identity().orElseThrow().clusterName() + ".");
     List<String> pipes = image.pipes().pipes().values().stream().map(Pipe::name).toList();
     if (!pipes.isEmpty()) {
       out.println("Its pipes are stopped: " + String.join(", ", pipes) + ".");
       out.println(
           """
           Do not start them: they would write into the series of the original node. Give this node its own
-          name and credentials. Then drop each pipe, and create it again with its own prefix and a start time.
+          credentials. Then drop each pipe, and create it again with its own prefix and a start time.
           See "Give a clone a new identity" in docs/backup.md.""");
     }
   }
