@@ -2,50 +2,69 @@ package io.sluice.confignode.senders;
 
 import io.sluice.common.config.Parameters;
 import io.sluice.confignode.core.metadata.Pipe;
+import io.sluice.confignode.core.metadata.Sender;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 
 /** Hides the rows that have a successor. A hidden row returns if its sender is heard again. */
 final class Retirement {
   private Retirement() {}
 
+  /** What a replacement takes over from a box. A clone keeps at most the name. */
+  private record Site(String name, String prefix) {
+    static Site of(TrackedSender row) {
+      return new Site(row.profile().clusterName(), row.profile().prefix());
+    }
+  }
+
   /**
-   * Retires a dropped pipe if its cluster has another pipe, and a disconnected sender if another
-   * cluster with the same name first appeared after its last contact. Two clusters that were ever
-   * in contact at the same time therefore never replace each other.
+   * Retires the rows of replaced boxes and pipes. A successor must first appear after the last
+   * contact of a row, so two senders that were ever in contact at the same time never replace each
+   * other. Only a pipe that is known to be dropped gives way to any other pipe of its cluster.
    */
   static void apply(Collection<TrackedSender> rows) {
     Map<UUID, Long> firstContactMs = new HashMap<>();
     for (TrackedSender row : rows) {
       firstContactMs.merge(row.profile().clusterId(), row.firstContactMs(), Math::min);
     }
-    Set<UUID> withPipes = new HashSet<>();
-    Map<String, Long> newestByName = new HashMap<>();
+    Map<UUID, TrackedSender> newestPipes = new HashMap<>();
+    Map<Site, Long> newestBySite = new HashMap<>();
     for (TrackedSender row : rows) {
       if (!row.retired() && row.status() != Pipe.Status.DROP) {
         UUID cluster = row.profile().clusterId();
-        withPipes.add(cluster);
-        if (isChosen(row.profile().clusterName())) {
-          newestByName.merge(row.profile().clusterName(), firstContactMs.get(cluster), Math::max);
+        newestPipes.merge(cluster, row, Retirement::newer);
+        if (row.status() == Pipe.Status.RUNNING && isChosen(row.profile().clusterName())) {
+          newestBySite.merge(Site.of(row), firstContactMs.get(cluster), Math::max);
         }
       }
     }
     for (TrackedSender row : rows) {
       UUID cluster = row.profile().clusterId();
-      long newestMs = newestByName.getOrDefault(row.profile().clusterName(), Long.MIN_VALUE);
+      long newestMs = newestBySite.getOrDefault(Site.of(row), Long.MIN_VALUE);
       // The second condition excludes the sender itself if the system clock has been set back.
       boolean replaced =
           newestMs > row.lastContactMs()
               && newestMs > firstContactMs.get(cluster)
               && row.disconnected();
-      if (replaced || (row.status() == Pipe.Status.DROP && withPipes.contains(cluster))) {
+      if (replaced || givesWayTo(row, newestPipes.get(cluster))) {
         row.retire();
       }
     }
+  }
+
+  private static TrackedSender newer(TrackedSender one, TrackedSender other) {
+    return one.profile().pipeNumber() > other.profile().pipeNumber() ? one : other;
+  }
+
+  /** A drop is never reported if, for example, the pipe's credentials were revoked before it. */
+  private static boolean givesWayTo(TrackedSender row, TrackedSender newest) {
+    return newest != null
+        && (row.status() == Pipe.Status.DROP
+            || (row.state() == Sender.State.SILENT
+                && newest.profile().pipeNumber() > row.profile().pipeNumber()
+                && newest.firstContactMs() > row.lastContactMs()));
   }
 
   /**

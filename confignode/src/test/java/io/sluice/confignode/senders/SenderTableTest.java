@@ -207,6 +207,30 @@ class SenderTableTest {
   }
 
   @Test
+  void aCloneThatHasKeptTheNameDoesNotHideItsDeadOriginal() {
+    hear(heartbeat(1, "a"));
+    SenderContact clone = heartbeat(2, "a").setStatus(PipeStatus.STOP);
+    pass(200, clone);
+    assertThat(states()).containsExactly("a SILENT", "a BEHIND");
+    clone.setStatus(PipeStatus.RUNNING).getPipe().setPrefix("root.b");
+    pass(10, clone);
+    assertThat(states()).containsExactly("a SILENT", "a ONLINE");
+  }
+
+  @Test
+  void aLaterPipeReplacesASilentOneWhoseDropWasNeverReported() {
+    hear(heartbeat(1, "a"));
+    SenderContact next = heartbeat(1, "a").setChannel("next");
+    next.getPipe().setName("q").setNumber(2);
+    pass(200, next);
+    assertThat(rows()).extracting(row -> row.getPipe().getName()).containsExactly("q");
+
+    hear(heartbeat(1, "a"));
+    pass(200, next);
+    assertThat(states()).containsExactly("a SILENT", "a ONLINE");
+  }
+
+  @Test
   void theDefaultNameReplacesNobody() {
     hear(heartbeat(1, "defaultCluster"));
     pass(200, heartbeat(2, "defaultCluster"));
