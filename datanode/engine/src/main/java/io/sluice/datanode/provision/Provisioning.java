@@ -47,6 +47,9 @@ public final class Provisioning {
   private static final Set<Integer> NEVER_FROM_REPEATING =
       Set.of(
           StatusCode.UNSUPPORTED,
+          StatusCode.ILLEGAL_PARAMETER,
+          StatusCode.ILLEGAL_PATH,
+          StatusCode.NO_SUCH_PRIVILEGE,
           StatusCode.SERIES_LIMIT,
           StatusCode.READ_ONLY,
           StatusCode.WRITE_REJECTED,

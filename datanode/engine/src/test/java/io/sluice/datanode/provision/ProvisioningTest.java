@@ -128,6 +128,19 @@ class ProvisioningTest {
   }
 
   @Test
+  void anInterruptedStatementWithAnIllegalValueIsNotSkipped() throws Exception {
+    String script = "ALTER USER root SET PASSWORD '';";
+    for (int code : List.of(StatusCode.INTERNAL_ERROR, StatusCode.ILLEGAL_PARAMETER)) {
+      Provisioning.Executor failing =
+          (statement, zone) -> {
+            throw new StatusException(code, "failed");
+          };
+      Provisioning start = pending(script).orElseThrow();
+      assertThatThrownBy(() -> start.run(failing)).hasMessageContaining(code + ": failed");
+    }
+  }
+
+  @Test
   void aRejectedStatementFailsAtEveryStartUntilItIsCorrected() throws Exception {
     String user = "CREATE USER ${NAME} '${PW}';\n";
     for (int start = 0; start < 2; start++) {
