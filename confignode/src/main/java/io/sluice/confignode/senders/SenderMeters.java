@@ -38,7 +38,7 @@ final class SenderMeters implements AutoCloseable {
     backlog.register(List.of(MultiGauge.Row.of(Tags.empty(), this::backlogBytes)));
   }
 
-  /** Replaces the values; {@code all} has the problems first. */
+  /** Replaces the values. */
   synchronized void update(List<SenderInfo> all) {
     if (closed) {
       return;
@@ -48,6 +48,7 @@ final class SenderMeters implements AutoCloseable {
     rows.stream()
         // Peers that have not authenticated must not choose label values.
         .filter(row -> row.isSetStatus() && row.getState() != SenderState.ONLINE)
+        .sorted(SenderTable.PROBLEMS_FIRST)
         .map(SenderMeters::tags)
         .distinct()
         .limit(NAMED_MAX)

@@ -60,7 +60,7 @@ public final class SenderMonitor implements AutoCloseable {
     this.table = new SenderTable(image.get().senders().values(), ROWS_MAX, tickedAtMs);
     this.plan = new SavePlan(tickedAtMs);
     this.meters = new SenderMeters(registry);
-    meters.update(table.list());
+    meters.update(table.unsorted());
   }
 
   /** Applies a DataNode's report, and returns what it is to tell senders, by channel. */
@@ -85,7 +85,7 @@ public final class SenderMonitor implements AutoCloseable {
     }
     tickedAtMs = nowMs;
     table.advance(nowMs);
-    meters.update(table.list());
+    meters.update(table.unsorted());
     if (saving.isDone()) {
       saving =
           save()

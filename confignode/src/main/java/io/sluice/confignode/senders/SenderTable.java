@@ -30,7 +30,7 @@ final class SenderTable {
 
   private static final int IDS_IN_MESSAGE_MAX = 10;
 
-  private static final Comparator<SenderInfo> PROBLEMS_FIRST =
+  static final Comparator<SenderInfo> PROBLEMS_FIRST =
       Comparator.comparingInt((SenderInfo row) -> row.getState().getValue())
           .thenComparing(row -> !row.isSetStatus())
           .thenComparing(row -> row.getPipe().getClusterName())
@@ -214,13 +214,19 @@ final class SenderTable {
 
   /** Returns all rows, including the retired ones and the refused peers, with problems first. */
   List<SenderInfo> list() {
+    List<SenderInfo> all = unsorted();
+    all.sort(PROBLEMS_FIRST);
+    return all;
+  }
+
+  /** Returns the same rows as {@link #list} in any order. */
+  List<SenderInfo> unsorted() {
     List<SenderInfo> all = new ArrayList<>(refusedPeers.list());
     for (TrackedSender row : rows.values()) {
       SenderInfo info = SenderConverter.info(row.snapshot());
       all.add(
           row.unconfirmed() ? info.setCause("not heard yet since the receiver restarted") : info);
     }
-    all.sort(PROBLEMS_FIRST);
     return all;
   }
 
