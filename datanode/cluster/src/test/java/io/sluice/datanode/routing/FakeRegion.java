@@ -220,6 +220,11 @@ public final class FakeRegion implements LocalRegion {
   }
 
   @Override
+  public long lastExpiredIndex() {
+    return 0;
+  }
+
+  @Override
   public long expiredBeforeMs() {
     return Long.MIN_VALUE;
   }

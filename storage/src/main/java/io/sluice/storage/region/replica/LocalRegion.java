@@ -91,6 +91,9 @@ public interface LocalRegion extends AutoCloseable {
    */
   long expiredBeforeMs() throws IOException;
 
+  /** Returns the end of the newest file that this replica has removed as expired, or 0. */
+  long lastExpiredIndex() throws IOException;
+
   /** End of the last durable range: everything up to it is in the manifest. */
   long durableIndex();
 

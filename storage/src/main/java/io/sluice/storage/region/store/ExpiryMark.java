@@ -25,23 +25,40 @@ final class ExpiryMark {
     this.file = folder.root().resolve(NAME);
   }
 
+  private record Mark(long beforeMs, long lastIndex) {}
+
   /** Returns a timestamp above all removed points, or {@code Long.MIN_VALUE} if there are none. */
   long beforeMs() throws IOException {
+    return read().beforeMs();
+  }
+
+  /** Returns the log index at which the newest removed file ends, or 0 if it is unknown. */
+  long lastIndex() throws IOException {
+    return read().lastIndex();
+  }
+
+  private Mark read() throws IOException {
     if (!Files.exists(file)) {
-      return Long.MIN_VALUE;
+      return new Mark(Long.MIN_VALUE, 0);
     }
     // Without a readable mark, any point may have been removed.
     return ChecksummedText.open(new String(Files.readAllBytes(file), UTF_8))
-        .map(text -> Long.parseLong(text.strip()))
-        .orElse(Long.MAX_VALUE);
+        .map(text -> text.lines().mapToLong(Long::parseLong).toArray())
+        .map(numbers -> new Mark(numbers[0], numbers[1]))
+        .orElse(new Mark(Long.MAX_VALUE, 0));
   }
 
   /** Raises the mark durably above these files. Call this before they are removed. */
   void cover(List<SealedFile> expired) throws IOException {
-    long neededMs =
-        expired.stream().mapToLong(one -> one.times().last() + 1).max().orElse(Long.MIN_VALUE);
-    if (neededMs > beforeMs()) {
-      DurableFiles.replace(file, ChecksummedText.seal(neededMs + "\n"));
+    Mark old = read();
+    long beforeMs = old.beforeMs();
+    long lastIndex = old.lastIndex();
+    for (SealedFile one : expired) {
+      beforeMs = Math.max(beforeMs, one.times().last() + 1);
+      lastIndex = Math.max(lastIndex, one.end());
+    }
+    if (!new Mark(beforeMs, lastIndex).equals(old)) {
+      DurableFiles.replace(file, ChecksummedText.seal(beforeMs + "\n" + lastIndex + "\n"));
     }
   }
 

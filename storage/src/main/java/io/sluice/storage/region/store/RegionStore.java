@@ -205,6 +205,11 @@ public final class RegionStore implements AutoCloseable {
     return new ExpiryMark(folder).beforeMs();
   }
 
+  /** Returns the end of the newest file that this replica has removed as expired, or 0. */
+  public long lastExpiredIndex() throws IOException {
+    return new ExpiryMark(folder).lastIndex();
+  }
+
   /** Whether the ranges of the next merge are durable here. */
   public boolean mergeWaits() {
     return disk.merges().due(durable());

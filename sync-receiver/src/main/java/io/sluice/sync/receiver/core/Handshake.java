@@ -139,7 +139,8 @@ public sealed interface Handshake {
   /**
    * Whether a target has applied what is on the log that the checkpoint knew and not on the
    * sender's. What is on neither was met when the checkpoint's session began. Points of a lost
-   * range do no harm by themselves; a deletion, and what a range of both logs was cut by, do.
+   * range do no harm by themselves; a deletion, and what a range of both logs was cut by, do. A
+   * position's {@code cutBy} covers both, because a sender announces it before every deletion.
    */
   private static boolean strayed(
       Timeline timeline, SourceCheckpoint checkpoint, Map<UUID, AppliedPosition> positions) {
@@ -149,8 +150,7 @@ public sealed interface Handshake {
                 applied.pipeNumber() == timeline.pipeNumber()
                     && !timeline.holds(applied)
                     && checkpoint.epochs().numberAt(applied.reach()) == applied.epoch()
-                    && (timeline.deletions()
-                        || !timeline.has(checkpoint.epochs(), applied.cutBy())));
+                    && !timeline.has(checkpoint.epochs(), applied.cutBy()));
   }
 
   private static long agreed(Timeline timeline, SourceCheckpoint checkpoint) {

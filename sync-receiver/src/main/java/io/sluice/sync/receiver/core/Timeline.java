@@ -8,9 +8,8 @@ import io.sluice.common.sync.EpochHistory;
  *
  * @param pipeNumber of the pipe that ships now
  * @param logEnd last index of the log then
- * @param deletions whether the pipe ships deletions
  */
-public record Timeline(long pipeNumber, EpochHistory epochs, long logEnd, boolean deletions) {
+public record Timeline(long pipeNumber, EpochHistory epochs, long logEnd) {
   /**
    * Whether what {@code applied} (null: no) stands for is of this log, not of a diverged copy's:
    * the range, and what was cut out of it.

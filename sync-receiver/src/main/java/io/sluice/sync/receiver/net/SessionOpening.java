@@ -66,8 +66,7 @@ sealed interface SessionOpening {
         positions.put(target.id(), applied);
       }
     }
-    var timeline =
-        new Timeline(hello.pipeNumber(), hello.epochs(), hello.logEnd(), hello.syncDeletions());
+    var timeline = new Timeline(hello.pipeNumber(), hello.epochs(), hello.logEnd());
     Handshake decided = Handshake.decide(timeline, former, ids, positions);
     var admission = new SourceAdmission(host, hello, sender.getAddress().getHostAddress(), former);
     Optional<Refused> superseded = admission.superseded(decided);

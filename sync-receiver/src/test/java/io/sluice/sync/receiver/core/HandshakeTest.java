@@ -50,7 +50,7 @@ class HandshakeTest {
   }
 
   private static Timeline now(long pipe) {
-    return new Timeline(pipe, EPOCH_HISTORY, 100, false);
+    return new Timeline(pipe, EPOCH_HISTORY, 100);
   }
 
   @Test
@@ -71,10 +71,10 @@ class HandshakeTest {
   @Test
   void aLeaderThatHasASuccessorIsRefused() {
     var applied = Map.of(ONE, record(1, 78, 60), TWO, record(1, 77, 30));
-    Timeline before = new Timeline(1, EpochHistory.EMPTY.with(1, 77), 49, false);
+    Timeline before = new Timeline(1, EpochHistory.EMPTY.with(1, 77), 49);
     assertThat(Handshake.decide(before, checkpoint(1, 60, applied), TARGETS, applied))
         .isInstanceOf(Handshake.Deposed.class);
-    Timeline restored = new Timeline(1, before.epochs().with(41, 99), 45, false);
+    Timeline restored = new Timeline(1, before.epochs().with(41, 99), 45);
     assertThat(start(restored, checkpoint(1, 60, applied), applied).diverged()).isTrue();
   }
 
@@ -134,17 +134,20 @@ class HandshakeTest {
    * made. Found by the simulation, and seen to fail there without it.
    */
   @Test
-  void withDeletionsADivergedEpochHistoryBeginsAnew() {
-    var timeline = new Timeline(1, EpochHistory.EMPTY.with(1, 77).with(21, 90), 60, true);
-    var applied = Map.of(ONE, record(1, 77, 40));
+  void aDeletionOfALostLogBeginsAnew() {
+    var timeline = new Timeline(1, EpochHistory.EMPTY.with(1, 77).with(21, 90), 60);
+    var applied = Map.of(ONE, new AppliedPosition(1, 77, 40, 30));
     assertThat(start(timeline, checkpoint(1, 40, applied), applied).position()).isZero();
     // One target was ahead of the position.
-    var ahead = Map.of(ONE, record(1, 77, 40), TWO, record(1, 77, 15));
+    var ahead = Map.of(ONE, new AppliedPosition(1, 77, 40, 30), TWO, record(1, 77, 15));
     assertThat(start(timeline, checkpoint(1, 15, ahead), ahead).position()).isZero();
     // The same leader's, who went on there after the copy was made.
-    var going = new Timeline(1, EPOCH_HISTORY.with(71, 90), 75, true);
-    var lost = Map.of(ONE, record(1, 78, 80));
+    var going = new Timeline(1, EPOCH_HISTORY.with(71, 90), 75);
+    var lost = Map.of(ONE, new AppliedPosition(1, 78, 80, 80));
     assertThat(start(going, checkpoint(1, 60, lost), lost).position()).isZero();
+    // Both logs have the last deletion.
+    var shared = Map.of(ONE, new AppliedPosition(1, 77, 40, 10));
+    assertThat(start(timeline, checkpoint(1, 40, 10, shared), shared).position()).isEqualTo(20);
     // Nothing of the other log has been applied.
     var behind = Map.of(ONE, record(1, 77, 20), TWO, record(1, 77, 15));
     assertThat(start(timeline, checkpoint(1, 15, behind), behind).position()).isEqualTo(15);
@@ -156,7 +159,7 @@ class HandshakeTest {
    */
   @Test
   void whatWasCutByALostEntryIsSentAgain() {
-    var timeline = new Timeline(1, EpochHistory.EMPTY.with(1, 77).with(21, 90), 60, true);
+    var timeline = new Timeline(1, EpochHistory.EMPTY.with(1, 77).with(21, 90), 60);
     var cut = Map.of(ONE, new AppliedPosition(1, 77, 10, 40));
     Handshake.Start start = start(timeline, checkpoint(1, 10, cut), cut);
     assertThat(start.position()).isZero();
@@ -164,7 +167,7 @@ class HandshakeTest {
     assertThat(positions.plan(10, Set.of(ONE)))
         .containsExactly(new Step(ONE, cut.get(ONE), record(1, 77, 10)));
     // Quarantined: without deletions too, and on the same leader's log.
-    var going = new Timeline(1, EPOCH_HISTORY.with(71, 90), 75, false);
+    var going = new Timeline(1, EPOCH_HISTORY.with(71, 90), 75);
     var held = Map.of(ONE, new AppliedPosition(1, 78, 60, 80));
     assertThat(start(going, checkpoint(1, 60, held), held).position()).isZero();
     var before = Map.of(ONE, new AppliedPosition(1, 78, 60, 70));
@@ -174,7 +177,7 @@ class HandshakeTest {
   /** Of a file nothing was left, so that no target has an applied position of it. */
   @Test
   void aPositionThatPassedWhatALostEntryCutIsNotBelieved() {
-    var timeline = new Timeline(1, EpochHistory.EMPTY.with(1, 77).with(21, 90), 60, true);
+    var timeline = new Timeline(1, EpochHistory.EMPTY.with(1, 77).with(21, 90), 60);
     Handshake.Start start = start(now(1), null, Map.of());
     SessionPositions positions = new SessionPositions(now(1), start);
     positions.cutBy(40);
@@ -182,7 +185,7 @@ class HandshakeTest {
     assertThat(positions.position()).isEqualTo(10);
     SourceCheckpoint passed = checkpoint(1, 10, positions.cutBy(), Map.of());
     assertThat(start(timeline, passed, Map.of()).position()).isZero();
-    Timeline goesOn = new Timeline(1, EPOCH_HISTORY, 100, true);
+    Timeline goesOn = new Timeline(1, EPOCH_HISTORY, 100);
     assertThat(start(goesOn, passed, Map.of()).position()).isEqualTo(10);
     assertThat(start(goesOn, passed, Map.of()).cutBy()).isEqualTo(40);
   }
@@ -207,10 +210,10 @@ class HandshakeTest {
     EpochHistory restored = EpochHistory.EMPTY.with(1, 77).with(21, 90);
     var applied = Map.of(ONE, record(1, 77, 40));
     Handshake.Start start =
-        start(new Timeline(1, restored, 60, false), checkpoint(1, 40, applied), applied);
+        start(new Timeline(1, restored, 60), checkpoint(1, 40, applied), applied);
     assertThat(start.position()).isEqualTo(20);
     assertThat(start.diverged()).isTrue();
-    SessionPositions positions = new SessionPositions(new Timeline(1, restored, 60, false), start);
+    SessionPositions positions = new SessionPositions(new Timeline(1, restored, 60), start);
     assertThat(positions.plan(25, Set.of(ONE)))
         .as("the record speaks of another log")
         .containsExactly(new Step(ONE, record(1, 77, 40), record(1, 90, 25)));
@@ -219,7 +222,7 @@ class HandshakeTest {
   @Test
   void aLogShorterThanTheCheckpointSaysParts() {
     var applied = Map.of(ONE, record(1, 78, 60));
-    Timeline shorter = new Timeline(1, EpochHistory.EMPTY.with(1, 77).with(31, 90), 31, false);
+    Timeline shorter = new Timeline(1, EpochHistory.EMPTY.with(1, 77).with(31, 90), 31);
     Handshake.Start start = start(shorter, checkpoint(1, 60, applied), applied);
     assertThat(start.position()).isEqualTo(30);
     assertThat(start.diverged()).isTrue();
@@ -230,7 +233,7 @@ class HandshakeTest {
    */
   @Test
   void aHelloThatItsOwnLeaderHasOvertakenIsRefused() {
-    Timeline before = new Timeline(1, EPOCH_HISTORY, 55, true);
+    Timeline before = new Timeline(1, EPOCH_HISTORY, 55);
     var applied = Map.of(ONE, record(1, 78, 60));
     assertThat(Handshake.decide(before, checkpoint(1, 50, Map.of()), TARGETS, applied))
         .isInstanceOf(Handshake.Overtaken.class);

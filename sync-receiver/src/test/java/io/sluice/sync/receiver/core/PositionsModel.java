@@ -228,7 +228,7 @@ final class PositionsModel {
       coordinator = new Coordinator(ids, epochs, null, ++numbers, next);
       return;
     }
-    Timeline timeline = new Timeline(pipe, epochs, log.size(), false);
+    Timeline timeline = new Timeline(pipe, epochs, log.size());
     Handshake decided = Handshake.decide(timeline, targets[0].checkpoint, ids, records);
     if (decided instanceof Handshake.Start start) {
       var positions = new SessionPositions(timeline, start);

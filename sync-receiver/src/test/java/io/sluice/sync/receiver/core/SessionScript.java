@@ -62,7 +62,7 @@ final class SessionScript {
   }
 
   static SessionEvent opened(Map<UUID, AppliedPosition> records) {
-    var timeline = new Timeline(3, EPOCH_HISTORY, 100, false);
+    var timeline = new Timeline(3, EPOCH_HISTORY, 100);
     var start = new Handshake.Start(0, 0, false, records, records);
     var facts = new SourceCheckpoint.PipeFacts("p", 5, "10.0.0.1", "root.a", true);
     var checkpoint =

@@ -23,10 +23,10 @@ import org.apache.tsfile.read.common.block.TsBlock;
 /**
  * Decides how much of a deletion a pipe sends (ADR 39).
  *
- * <p>A new pipe repeats the deletions in the region's history. The receiver applies them to
- * everything that this cluster has sent, including points that were written after the deletion and
- * delivered by an earlier pipe. A repeated deletion must therefore spare the times that the new
- * pipe cannot send again. Thread-safe.
+ * <p>A new pipe repeats the deletions in the region's history, and so does a restored one. The
+ * receiver applies them to everything that this cluster has sent, including points that were
+ * written after the deletion and delivered by an earlier pipe. A repeated deletion must therefore
+ * spare the times that the new pipe cannot send again. Thread-safe.
  */
 final class DeletionScope {
   private final LocalRegion region;
@@ -52,7 +52,8 @@ final class DeletionScope {
     }
     // An earlier pipe may have sent other times of a deleted series.
     TimeRange times = deletion.series() ? TimeRange.ALL : filter.times();
-    boolean repeated = at.index() < baseline.lastDataIndex();
+    // A file expires only after its delivery, so the pipe has passed the deletions before it.
+    boolean repeated = at.index() < Math.max(baseline.lastDataIndex(), region.lastExpiredIndex());
     List<SeriesInfo> existing =
         repeated || at.index() < alteredAt ? existingSeries(view, deletion) : List.of();
     if (repeated && !existing.isEmpty()) {

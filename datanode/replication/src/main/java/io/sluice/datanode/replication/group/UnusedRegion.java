@@ -98,6 +98,11 @@ public final class UnusedRegion implements LocalRegion {
   }
 
   @Override
+  public long lastExpiredIndex() {
+    return 0;
+  }
+
+  @Override
   public long expiredBeforeMs() {
     return Long.MIN_VALUE;
   }

@@ -369,6 +369,11 @@ public final class RegionReplica implements LocalRegion {
   }
 
   @Override
+  public long lastExpiredIndex() throws IOException {
+    return store().lastExpiredIndex();
+  }
+
+  @Override
   public long expiredBeforeMs() throws IOException {
     return store().expiredBeforeMs();
   }

@@ -1,0 +1,84 @@
+package io.sluice.datanode.pipe;
+
+import static org.awaitility.Awaitility.await;
+
+import io.sluice.common.file.DurableFiles;
+import io.sluice.common.time.WallClock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A restored sender with SyncDelOp must not erase later points by repeating an old deletion. */
+@Tag("slow")
+class RestoredSenderTest extends SelectingClusters {
+  @Test
+  void pointsThatWereSentAfterTheBackupStay() throws Exception {
+    sendRecreatedSeries();
+    backUp();
+    write(edge, "rpm", 1L, 6);
+    assertAtCloud("rpm 5", "rpm 6");
+
+    restoreAndWrite(7);
+
+    assertAtCloud("rpm 5", "rpm 6", "rpm 7");
+  }
+
+  @Test
+  void expiredPointsStayWhenEverythingIsSentAgain() throws Exception {
+    long nowMs = WallClock.SYSTEM.nowMs();
+    sendRecreatedSeries();
+    edge.setTtl("root.line", Duration.ofDays(7).toMillis());
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () -> {
+              edge.confirmPipes();
+              return line(edge).figures().files() == 0;
+            });
+    write(edge, "temp", 1L, nowMs);
+    assertAtCloud("rpm 5", "temp " + nowMs);
+    backUp();
+    deleteSeries(edge, "temp");
+    assertAtCloud("rpm 5");
+
+    restoreAndWrite(nowMs);
+
+    assertAtCloud("rpm 5", "temp " + nowMs, "rpm " + nowMs);
+  }
+
+  private void sendRecreatedSeries() throws Exception {
+    run(1);
+    write(edge, "rpm", 1L, 1);
+    deleteSeries(edge, "rpm");
+    write(edge, "rpm", 1L, 5);
+    assertAtCloud("rpm 5");
+  }
+
+  private void backUp() throws Exception {
+    long position = line(edge).image().lastDataIndex();
+    edge.stop();
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () ->
+                line(cloud).image().checkpoints().values().stream()
+                    .allMatch(checkpoint -> checkpoint.position() >= position));
+    try (Stream<Path> files = Files.walk(edge.folder)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, folder.resolve("backup").resolve(edge.folder.relativize(file)));
+      }
+    }
+    edge.start();
+  }
+
+  private void restoreAndWrite(long time) throws Exception {
+    edge.stop();
+    DurableFiles.deleteTree(edge.folder);
+    Files.move(folder.resolve("backup"), edge.folder);
+    edge.start();
+    write(edge, "rpm", 1L, time);
+  }
+}
