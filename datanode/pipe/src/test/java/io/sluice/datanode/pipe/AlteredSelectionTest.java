@@ -112,7 +112,7 @@ class AlteredSelectionTest extends SelectingClusters {
         .atMost(PATIENCE)
         .until(() -> !line(edge).image().quarantine().selectionSteps(1).isEmpty());
     write(edge, "temp", 1L, 3);
-    delete(edge, "temp", 3, 3);
+    delete(edge, "temp", 1, 3);
     operate(PipeOperation.START, 1);
     assertAtCloud("temp 2", "temp 3");
   }

@@ -66,6 +66,11 @@ public final class Quarantine {
     return selectionSteps.getOrDefault(pipeNumber, List.of());
   }
 
+  /** Returns the index of each pipe's first switch, at which it may have added this database. */
+  List<Long> firstSelectionSwitches() {
+    return selectionSteps.values().stream().map(steps -> steps.get(0).index()).toList();
+  }
+
   /**
    * Returns the log index up to which a pipe needs no file any more. It is below the pipe's
    * position while the pipe has yet to send quarantined series, a resend or added history.

@@ -314,7 +314,9 @@ public record RegionImage(
   }
 
   private RegionImage withDeletions(List<Change.PointsHidden> ofDevice) {
-    Tombstones now = hidden.with(ofDevice, baselines.values());
+    List<Long> pipeStarts = new ArrayList<>(quarantine.firstSelectionSwitches());
+    baselines.values().forEach(baseline -> pipeStarts.add(baseline.certainIndex()));
+    Tombstones now = hidden.with(ofDevice, pipeStarts);
     return with(copy -> copy.hidden = now);
   }
 

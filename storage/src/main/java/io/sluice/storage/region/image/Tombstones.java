@@ -2,10 +2,8 @@ package io.sluice.storage.region.image;
 
 import io.sluice.common.collect.PersistentMap;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.RegionView.Hidden;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -107,9 +105,9 @@ public final class Tombstones {
    * Adds deletions in the given order. The device's entry is copied once for all of them.
    *
    * @param changes at least one, all for the same device
-   * @param baselines of the pipes that exist
+   * @param pipeStarts the log indexes at which the existing pipes may have begun to send the region
    */
-  Tombstones with(List<Change.PointsHidden> changes, Collection<Baseline> baselines) {
+  Tombstones with(List<Change.PointsHidden> changes, List<Long> pipeStarts) {
     String path = changes.get(0).device();
     Device found = devices.get(path);
     Device before = found == null ? Device.EMPTY : found;
@@ -118,7 +116,7 @@ public final class Tombstones {
       for (String name : change.measurements()) {
         List<Hidden> history = changed.getOrDefault(name, before.history(name));
         changed.put(
-            name, extended(history == null ? List.of() : history, change.hidden(), baselines));
+            name, extended(history == null ? List.of() : history, change.hidden(), pipeStarts));
       }
     }
     Device after = merged(path, before, changed);
@@ -160,21 +158,19 @@ public final class Tombstones {
     return new Device(kept, List.copyOf(histories), namesBytes, bytes);
   }
 
-  private static List<Hidden> extended(
-      List<Hidden> history, Hidden newer, Collection<Baseline> baselines) {
+  private static List<Hidden> extended(List<Hidden> history, Hidden newer, List<Long> pipeStarts) {
     List<Hidden> more = new ArrayList<>(history);
-    more.removeIf(older -> covers(newer, older) && !separated(older, newer, baselines));
+    more.removeIf(older -> covers(newer, older) && !separated(older, newer, pipeStarts));
     more.add(newer);
     return List.copyOf(more);
   }
 
   /**
-   * Returns whether a pipe was created between two deletions. Without SyncDelOp it ignores the
-   * newer one, and needs the older one to skip the points that were deleted before it existed.
+   * Returns whether a pipe began between two deletions. Without SyncDelOp it ignores the newer one,
+   * and needs the older one to skip the points that were deleted before it began.
    */
-  private static boolean separated(Hidden older, Hidden newer, Collection<Baseline> baselines) {
-    return baselines.stream()
-        .mapToLong(Baseline::certainIndex)
+  private static boolean separated(Hidden older, Hidden newer, List<Long> pipeStarts) {
+    return pipeStarts.stream()
         .anyMatch(index -> older.atIndex() <= index && index < newer.atIndex());
   }
 

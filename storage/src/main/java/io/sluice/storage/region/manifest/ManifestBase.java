@@ -37,10 +37,8 @@ final class ManifestBase {
             });
     changes.addAll(image.propertyJournal().asChanges());
     changes.addAll(image.receivedProperties().asChanges());
-    // The baselines decide which deletions replace older ones, so they come first.
     new TreeMap<>(image.baselines())
         .forEach((pipe, baseline) -> changes.add(new Change.BaselineSet(pipe, baseline)));
-    changes.addAll(image.hidden().asChanges());
     for (var entry : image.appliedPositions().entrySet()) {
       AppliedPosition record = entry.getValue();
       changes.add(new Change.AppliedPositionSet(entry.getKey(), record));
@@ -66,7 +64,8 @@ final class ManifestBase {
           .selectionSteps(pipe)
           .forEach(step -> changes.add(new Change.SelectionStepAdded(pipe, step)));
     }
-
+    // Baselines and selection steps decide which deletions replace older ones, so they come first.
+    changes.addAll(image.hidden().asChanges());
     if (!image.writes().equals(AppliedWrites.NONE)) {
       changes.add(new Change.WritesApplied(image.writes()));
     }

@@ -323,6 +323,23 @@ class ManifestTest {
     assertThat(again.hidden().get(new SeriesKey("root.x.d1", "a"))).containsExactly(before, last);
   }
 
+  @Test
+  void theLastDeletionBeforeADatabaseIsSelectedIsKeptAlsoThroughANewBase() {
+    Hidden before = new Hidden(TimeRange.ALL, 5, Route.HERE, false);
+    Hidden after = new Hidden(TimeRange.ALL, 7, Route.HERE, false);
+    RegionImage image =
+        RegionImage.EMPTY
+            .replay(range(1))
+            .replay(new Change.PointsHidden("root.x.d1", List.of("a"), before))
+            .replay(new Change.SelectionStepAdded(3, SelectionStep.switchTo(1).at(6)))
+            .replay(new Change.PointsHidden("root.x.d1", List.of("a"), after))
+            .replay(new Change.PointsHidden("root.x.d2", List.of("a"), after));
+
+    RegionImage again = RegionImage.EMPTY.replay(ManifestBase.of(image));
+
+    assertThat(again.hidden().get(new SeriesKey("root.x.d1", "a"))).containsExactly(before, after);
+  }
+
   /** The kinds that came later than the golden bytes; see docs/formats/manifest.md. */
   @Test
   void originsDeletionsAndWhatPipesHoldAreReadBackAndStayThroughANewBase() throws Exception {
