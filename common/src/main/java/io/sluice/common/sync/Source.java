@@ -3,4 +3,16 @@ package io.sluice.common.sync;
 import java.util.UUID;
 
 /** Where changesets come from: one region of one sending cluster. */
-public record Source(UUID clusterId, UUID regionId) {}
+public record Source(UUID clusterId, UUID regionId) {
+  private static final UUID NO_REGION = new UUID(0, 0);
+
+  /** Returns the source of all points that FETCH PIPE copies from a cluster. */
+  public static Source ofFetch(UUID clusterId) {
+    return new Source(clusterId, NO_REGION);
+  }
+
+  /** Returns whether this stands for FETCH PIPE rather than for a region that sends. */
+  public boolean isFetch() {
+    return regionId.equals(NO_REGION);
+  }
+}

@@ -166,6 +166,7 @@ public final class Repairs implements AutoCloseable {
             (source, record) -> {
               if (corrupt.route().broughtBy(source.clusterId())
                   && !record.isDropped()
+                  && !source.isFetch()
                   && !own.rows.containsKey(source)) {
                 missing.add(source);
               }

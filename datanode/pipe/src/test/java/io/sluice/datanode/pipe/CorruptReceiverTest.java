@@ -7,12 +7,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.file.FlippedBit;
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.verify.RegionReport;
 import io.sluice.storage.point.SeriesSpec;
+import io.sluice.storage.region.Deletion;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.Writes;
@@ -110,6 +112,21 @@ class CorruptReceiverTest extends ConnectedClusters {
   private void deleteAtCloud(String series, long first, long last) throws Exception {
     List<PathPattern> patterns = List.of(PathPattern.parse(series));
     atCloud(new LogEntry.DeleteData(patterns, new TimeRange(first, last)));
+  }
+
+  @Test
+  void repairDoesNotWaitForAFetchFromTheSender() throws Exception {
+    run(1);
+    edge.write(points("root.v.d0", 1, 1, 2), "root.v.d0");
+    shipped();
+    Source fetch = Source.ofFetch(files().get(0).route().clusters().get(0));
+    Deletion nothing =
+        new Deletion(
+            TimeRange.ALL, false, List.of(new Deletion.Device("root.v.d0", List.of("unknown"))));
+    atCloud(new LogEntry.LoadDeletion(fetch, null, new AppliedPosition(1, 1, 1), nothing));
+    rot(files().get(0));
+
+    assertThat(bringBack()).extracting(Repaired::state).containsExactly(Repaired.State.DONE);
   }
 
   /**

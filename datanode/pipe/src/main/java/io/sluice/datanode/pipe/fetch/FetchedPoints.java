@@ -42,9 +42,6 @@ final class FetchedPoints {
   private static final int BINARY_BYTES = 32;
   private static final int PAGE_BYTES = 512;
 
-  /** Stands for the sending region, so that all fetches from a cluster share one position. */
-  private static final UUID FETCH_SOURCE = new UUID(0, 0);
-
   private final ClusterRegions regions;
   private final SealedFileWriter writer;
   private final Path scratch;
@@ -61,7 +58,7 @@ final class FetchedPoints {
     this.regions = regions;
     this.writer = writer;
     this.scratch = scratch;
-    this.source = new Source(receiver, FETCH_SOURCE);
+    this.source = Source.ofFetch(receiver);
   }
 
   /** Returns the number of points that are durable here. */
