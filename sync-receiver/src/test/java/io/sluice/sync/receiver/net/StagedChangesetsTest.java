@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.Unpooled;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import io.sluice.sync.receiver.core.SessionEvent;
 import io.sluice.sync.receiver.staging.StagingArea;
 import java.nio.file.Path;
@@ -37,7 +38,9 @@ class StagedChangesetsTest {
   @Test
   void aFileThatIsLetGoIsClosedOnlyOnceTheDiskHasIt() throws Exception {
     StagingArea area = StagingArea.open(folder, 1 << 20);
-    var host = new SessionHost(null, null, null, area, waiting::add, null, null, null);
+    var host =
+        new SessionHost(
+            SyncReceiverOptions.DEFAULT, null, null, area, waiting::add, null, null, null);
     var staged = new StagedChangesets(host, Runnable::run, told::add);
     var begin = new Frame.FileBegin(0, 5, 1, CONTENT.length, crc(), Frame.Content.POINTS);
     staged.admit(SOURCE, begin);
