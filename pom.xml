@@ -186,8 +186,7 @@
               <id>slow-tests</id>
               <phase>integration-test</phase>
               <goals><goal>test</goal></goals>
-              <!-- These tests wait for elections and time-outs, so one more of them than there are cores can run. -->
-              <configuration><forkCount>3</forkCount><groups>slow</groups><skip>${slow.skip}</skip></configuration>
+              <configuration><groups>slow</groups><skip>${slow.skip}</skip></configuration>
             </execution>
           </executions>
         </plugin>
