@@ -1,14 +1,18 @@
 package io.sluice.storage.region.memtable;
 
+import io.sluice.common.sync.StoredSeries;
+import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.storage.point.PointBatch;
-import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesProperties;
+import io.sluice.storage.point.SeriesSpec;
+import io.sluice.storage.tsfile.DeviceIds;
 import io.sluice.storage.tsfile.write.SealedFileWriter.Column;
 import io.sluice.storage.tsfile.write.SealedFileWriter.DevicePoints;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,33 +20,75 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Points not yet in a file, by device and measurement. One thread appends, any thread reads; see
- * {@link SeriesColumn}.
+ * Points not yet in a file, by device. One thread appends, any thread reads; see {@link
+ * DeviceRows}.
  */
 public final class MemTable {
-  /** Heap of a series that has just appeared: its column, its keys, its place in the maps. */
-  private static final int SERIES_OVERHEAD_BYTES = 400;
-
-  private final Map<String, Map<String, SeriesColumn>> devices = new ConcurrentHashMap<>();
+  private final Map<String, DeviceRows> devices = new ConcurrentHashMap<>();
+  private final Map<List<SeriesSpec>, ColumnSet> columnSets = new HashMap<>();
+  private final WriteJournal journal = new WriteJournal();
   private volatile long bytes;
   private volatile long points;
   private volatile long rows;
   private long lastMs = Long.MIN_VALUE;
 
-  /** Appends one write's points of one series. Only the applying thread calls this. */
-  public void append(SeriesInfo info, PointRun run, long index) {
-    Map<String, SeriesColumn> columns =
-        devices.computeIfAbsent(info.device(), device -> new ConcurrentHashMap<>());
-    SeriesColumn column = columns.get(info.spec().measurement());
-    long cost = 0;
-    if (column == null) {
-      column = new SeriesColumn(info);
-      columns.put(info.spec().measurement(), column);
-      cost += SERIES_OVERHEAD_BYTES;
+  /**
+   * Appends the points of one write. Only the applying thread calls this.
+   *
+   * @param written series that have points, with the specs of the schema
+   */
+  public void append(List<WrittenPoints> written, long index) {
+    int from = 0;
+    for (int to = 1; to <= written.size(); to++) {
+      if (to == written.size() || !written.get(to).hasRowsOf(written.get(from))) {
+        appendRows(written.subList(from, to), index);
+        from = to;
+      }
     }
-    cost += column.append(run, index);
-    lastMs = Math.max(lastMs, run.lastMs());
-    setTotals(bytes + cost, points + run.count());
+  }
+
+  /** Appends columns of one device that have the same times. */
+  private void appendRows(List<WrittenPoints> write, long index) {
+    WrittenPoints first = write.get(0);
+    DeviceRows device = devices.get(first.device());
+    RowBlock block = device == null ? null : device.continuedBy(write);
+    ColumnSet columns = block == null ? columnSet(write) : block.columns;
+    if (columns == null) {
+      write.forEach(column -> appendRows(List.of(column), index));
+      return;
+    }
+    long cost = -journal.heapBytes();
+    if (device == null) {
+      device = new DeviceRows(first.device(), first.aligned());
+      devices.put(first.device(), device);
+    } else {
+      cost -= device.heapBytes();
+    }
+    long blockBytes = block == null ? 0 : block.heapBytes();
+    if (block == null || DeviceRows.isLarge(write) || !block.tryAppend(write, index)) {
+      block = device.addBlock(columns, write, index);
+      blockBytes = 0;
+    }
+    long total = points + (long) first.run().count() * write.size();
+    journal.add(index, block, total);
+    cost += journal.heapBytes() + device.heapBytes() + block.heapBytes() - blockBytes;
+    lastMs = Math.max(lastMs, first.run().lastMs());
+    setTotals(bytes + cost, total);
+  }
+
+  /** Returns the shared set of the write's columns, or null if it names a series twice. */
+  private ColumnSet columnSet(List<WrittenPoints> write) {
+    List<SeriesSpec> specs = write.stream().map(WrittenPoints::spec).toList();
+    ColumnSet columns = columnSets.get(specs);
+    if (columns == null) {
+      columns = new ColumnSet(specs);
+      if (columns.hasDuplicates()) {
+        return null;
+      }
+      columnSets.put(specs, columns);
+      setTotals(bytes + columns.heapBytes(), points);
+    }
+    return columns;
   }
 
   private void setTotals(long newBytes, long newPoints) {
@@ -90,13 +136,51 @@ public final class MemTable {
 
   /** Sorted points of entries up to {@code upToIndex}, null for none. */
   public PointBatch points(SeriesKey key, long upToIndex) {
-    Map<String, SeriesColumn> columns = devices.get(key.device());
-    SeriesColumn column = columns == null ? null : columns.get(key.measurement());
-    return column == null ? null : column.points(upToIndex);
+    DeviceRows device = devices.get(key.device());
+    return device == null ? null : device.points(key.measurement(), upToIndex);
   }
 
   /**
-   * All points to be written to a file, ordered by device and measurement. Each device is sorted
+   * Returns the points of the entries in (afterIndex, upToIndex], sorted within each series. The
+   * series are in the order of their first write in that range.
+   */
+  public List<SeriesPoints> points(long afterIndex, long upToIndex) {
+    Map<StoredSeries, List<PointBatch>> parts = new LinkedHashMap<>();
+    for (RowBlock block : journal.blocks(afterIndex, upToIndex)) {
+      int from = block.rowsUpTo(afterIndex);
+      int to = block.rowsUpTo(upToIndex);
+      for (int column = 0; column < block.columns.size(); column++) {
+        SeriesSpec spec = block.columns.spec(column);
+        var series =
+            new StoredSeries(
+                block.device.path,
+                spec.measurement(),
+                block.device.aligned,
+                spec.type(),
+                spec.encoding(),
+                spec.compression());
+        parts.computeIfAbsent(series, key -> new ArrayList<>(1)).add(block.read(column, from, to));
+      }
+    }
+    List<SeriesPoints> result = new ArrayList<>(parts.size());
+    parts.forEach(
+        (series, batches) -> {
+          PointBatch all = TimeOrder.joined(batches);
+          result.add(new SeriesPoints(series, all.times(), all.values(), all.count()));
+        });
+    return result;
+  }
+
+  /**
+   * Returns the first index at which the entries after {@code afterIndex} hold at least {@code
+   * points} points, a positive number, or {@code upToIndex} if that is lower.
+   */
+  public long indexReaching(long afterIndex, long upToIndex, long points) {
+    return journal.indexReaching(afterIndex, upToIndex, points);
+  }
+
+  /**
+   * All points to be written to a file, ordered by device id and measurement. Each device is sorted
    * when the iterator reaches it.
    *
    * @param keptToMs points up to there are always written, whatever the series' deadband
@@ -104,22 +188,25 @@ public final class MemTable {
    */
   public Iterator<DevicePoints> inOrder(
       long keptToMs, Function<SeriesKey, SeriesProperties> asked) {
-    Stream<String> names = devices.keySet().stream().sorted();
-    return names.map(device -> devicePoints(device, keptToMs, asked)).iterator();
+    Stream<DeviceRows> sorted =
+        devices.values().stream()
+            .map(device -> Map.entry(DeviceIds.of(device.path), device))
+            .sorted(Map.Entry.comparingByKey())
+            .map(Map.Entry::getValue);
+    return sorted.toList().stream().map(device -> devicePoints(device, keptToMs, asked)).iterator();
   }
 
-  private DevicePoints devicePoints(
-      String device, long keptToMs, Function<SeriesKey, SeriesProperties> asked) {
-    List<SeriesColumn> sorted = new ArrayList<>(devices.get(device).values());
-    sorted.sort(Comparator.comparing(column -> column.info().spec().measurement()));
-    List<Column> columns = new ArrayList<>(sorted.size());
-    for (SeriesColumn column : sorted) {
-      PointBatch points = column.points(Long.MAX_VALUE);
-      if (!column.info().aligned()) {
-        points = SwingingDoor.kept(asked.apply(column.info().key()).deadband(), keptToMs, points);
+  private static DevicePoints devicePoints(
+      DeviceRows device, long keptToMs, Function<SeriesKey, SeriesProperties> asked) {
+    List<Column> columns = new ArrayList<>();
+    for (String measurement : device.sortedMeasurements()) {
+      PointBatch points = device.points(measurement, Long.MAX_VALUE);
+      if (!device.aligned) {
+        SeriesProperties properties = asked.apply(new SeriesKey(device.path, measurement));
+        points = SwingingDoor.kept(properties.deadband(), keptToMs, points);
       }
-      columns.add(new Column(column.info().spec(), points));
+      columns.add(new Column(device.spec(measurement), points));
     }
-    return new DevicePoints(device, sorted.get(0).info().aligned(), columns);
+    return new DevicePoints(device.path, device.aligned, columns);
   }
 }

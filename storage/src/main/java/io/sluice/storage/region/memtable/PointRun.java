@@ -7,22 +7,16 @@ import org.apache.tsfile.utils.Binary;
  * Points of one series as one write brought them, as in {@link io.sluice.storage.point.PointBatch}
  * but in the writer's order. Arrays are never written to again and may be shared between the
  * columns of a tablet.
- *
- * @param ascending whether the times are strictly ascending
- * @param bytes heap this run costs; a shared time array counts once
  */
-public record PointRun(
-    TSDataType type, long[] times, Object values, int count, boolean ascending, long bytes) {
+public record PointRun(TSDataType type, long[] times, Object values, int count) {
   /** Heap of a Binary object with its array header, without the text. */
   private static final int BINARY_OVERHEAD_BYTES = 48;
 
-  private static final int RUN_OVERHEAD_BYTES = 64;
+  /** The header of an array, and a reference to it. */
+  private static final int ARRAY_OVERHEAD_BYTES = 24;
 
   /** Of its points; Long.MIN_VALUE without any. */
   long lastMs() {
-    if (ascending && count > 0) {
-      return times[count - 1];
-    }
     long last = Long.MIN_VALUE;
     for (int i = 0; i < count; i++) {
       last = Math.max(last, times[i]);
@@ -30,23 +24,19 @@ public record PointRun(
     return last;
   }
 
-  /** Heap of {@code count} values; texts are looked at. */
-  static long valueBytes(TSDataType type, Object values, int count) {
-    return RUN_OVERHEAD_BYTES
-        + switch (type) {
-          case BOOLEAN -> count;
-          case INT32, DATE, FLOAT -> 4L * count;
-          case INT64, TIMESTAMP, DOUBLE -> 8L * count;
-          default -> textBytes((Binary[]) values, count);
-        };
-  }
-
-  private static long textBytes(Binary[] values, int count) {
-    long bytes = 0;
-    for (int i = 0; i < count; i++) {
-      bytes += BINARY_OVERHEAD_BYTES + values[i].getLength();
+  /** Heap of the array of values, which is as long as that of the times; texts are looked at. */
+  long valueBytes() {
+    long bytes = ARRAY_OVERHEAD_BYTES + (long) TabletDecoder.widthBytes(type) * times.length;
+    if (values instanceof Binary[] texts) {
+      for (int i = 0; i < count; i++) {
+        bytes += textBytes(texts[i]);
+      }
     }
     return bytes;
+  }
+
+  static long textBytes(Binary text) {
+    return BINARY_OVERHEAD_BYTES + (long) text.getLength();
   }
 
   static boolean strictlyAscending(long[] times, int count) {

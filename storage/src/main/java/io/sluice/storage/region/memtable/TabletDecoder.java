@@ -132,7 +132,7 @@ public final class TabletDecoder {
     return rowBytes * Math.max(0, tablet.rows());
   }
 
-  private static int widthBytes(TSDataType type) {
+  static int widthBytes(TSDataType type) {
     return switch (type) {
       case BOOLEAN -> 1;
       case INT64, TIMESTAMP, DOUBLE -> 8;
@@ -191,21 +191,16 @@ public final class TabletDecoder {
   }
 
   private List<PointRun> withoutNulls(Raw raw) {
-    boolean ascending = PointRun.strictlyAscending(raw.times(), rows);
-    boolean timesCounted = false;
     List<PointRun> runs = new ArrayList<>(raw.columns().length);
     for (int i = 0; i < raw.columns().length; i++) {
       TSDataType type = tablet.columns().get(i).type();
       Object column = raw.columns()[i];
       if (raw.nulls()[i] != null) {
-        runs.add(compact(raw.times(), type, column, raw.nulls()[i], ascending));
+        runs.add(compact(raw.times(), type, column, raw.nulls()[i]));
       } else if (rows == 0) {
         runs.add(null);
       } else {
-        long bytes = PointRun.valueBytes(type, column, rows);
-        bytes += timesCounted ? 0 : (long) Long.BYTES * rows;
-        timesCounted = true;
-        runs.add(new PointRun(type, raw.times(), column, rows, ascending, bytes));
+        runs.add(new PointRun(type, raw.times(), column, rows));
       }
     }
     return runs;
@@ -224,8 +219,7 @@ public final class TabletDecoder {
     return nulls;
   }
 
-  private PointRun compact(
-      long[] times, TSDataType type, Object column, byte[] nulls, boolean ascending) {
+  private PointRun compact(long[] times, TSDataType type, Object column, byte[] nulls) {
     int[] kept = new int[rows];
     int count = 0;
     for (int row = 0; row < rows; row++) {
@@ -241,8 +235,6 @@ public final class TabletDecoder {
       keptTimes[i] = times[kept[i]];
     }
     Object values = Columns.gather(type, column, Arrays.copyOf(kept, count));
-    boolean inOrder = ascending || PointRun.strictlyAscending(keptTimes, count);
-    long bytes = PointRun.valueBytes(type, values, count) + (long) Long.BYTES * count;
-    return new PointRun(type, keptTimes, values, count, inOrder, bytes);
+    return new PointRun(type, keptTimes, values, count);
   }
 }

@@ -1,10 +1,40 @@
 package io.sluice.storage.region.memtable;
 
+import io.sluice.storage.point.PointBatch;
 import java.util.Arrays;
+import java.util.List;
+import org.apache.tsfile.enums.TSDataType;
 
 /** Sorting points by time where the later written of equal times wins. Stateless. */
 final class TimeOrder {
   private TimeOrder() {}
+
+  /** Joins points that are in the order of their writes, and sorts them if necessary. */
+  static PointBatch joined(List<PointBatch> parts) {
+    PointBatch all = parts.size() == 1 ? parts.get(0) : concatenated(parts);
+    if (PointRun.strictlyAscending(all.times(), all.count())) {
+      return all;
+    }
+    int[] order = lastOfEach(all.times(), all.count());
+    long[] times = new long[order.length];
+    Arrays.setAll(times, i -> all.times()[order[i]]);
+    Object values = Columns.gather(all.type(), all.values(), order);
+    return new PointBatch(all.type(), times, values, order.length);
+  }
+
+  private static PointBatch concatenated(List<PointBatch> parts) {
+    TSDataType type = parts.get(0).type();
+    int total = Math.toIntExact(parts.stream().mapToLong(PointBatch::count).sum());
+    long[] times = new long[total];
+    Object values = PointBatch.newValues(type, total);
+    int at = 0;
+    for (PointBatch part : parts) {
+      System.arraycopy(part.times(), 0, times, at, part.count());
+      System.arraycopy(part.values(), 0, values, at, part.count());
+      at += part.count();
+    }
+    return new PointBatch(type, times, values, total);
+  }
 
   /**
    * Positions of {@code times[0..count)} in ascending time order, of equal times only the last

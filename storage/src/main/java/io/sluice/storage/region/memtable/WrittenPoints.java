@@ -1,7 +1,6 @@
 package io.sluice.storage.region.memtable;
 
 import io.sluice.storage.point.PointBatch;
-import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.entry.LogEntry.InsertRows;
@@ -9,7 +8,7 @@ import io.sluice.storage.region.entry.LogEntry.InsertTablet;
 import io.sluice.storage.region.entry.LogEntry.Row;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -24,7 +23,7 @@ public record WrittenPoints(String device, boolean aligned, SeriesSpec spec, Poi
 
   /**
    * All of a write's series, each with its points in the entry's order; empty for an entry without
-   * points.
+   * points. A series occurs more than once if the rows of its device have different columns.
    */
   public static List<WrittenPoints> of(LogEntry entry) throws MalformedTabletException {
     if (entry instanceof InsertTablet tablet) {
@@ -43,56 +42,46 @@ public record WrittenPoints(String device, boolean aligned, SeriesSpec spec, Poi
     return written;
   }
 
+  /** Returns whether both are columns of the same rows. */
+  boolean hasRowsOf(WrittenPoints other) {
+    long[] times = other.run.times();
+    return device.equals(other.device)
+        && (run.times() == times
+            || Arrays.equals(run.times(), 0, run.count(), times, 0, other.run.count()));
+  }
+
+  /** Turns each run of a device's rows that have the same columns into a small tablet. */
   private static List<WrittenPoints> ofRows(List<Row> rows) {
-    Map<ColumnOfRows, RunBuilder> builders = new LinkedHashMap<>();
+    List<List<Row>> tablets = new ArrayList<>();
+    Map<String, List<Row>> lastByDevice = new HashMap<>();
     for (Row row : rows) {
-      for (int i = 0; i < row.columns().size(); i++) {
-        SeriesSpec spec = row.columns().get(i);
-        SeriesKey key = new SeriesKey(row.device(), spec.measurement());
-        ColumnOfRows column = new ColumnOfRows(key, row.aligned(), spec);
-        builders
-            .computeIfAbsent(column, fresh -> new RunBuilder(spec))
-            .add(row.time(), row.values().get(i));
+      List<Row> tablet = lastByDevice.get(row.device());
+      if (tablet == null
+          || tablet.get(0).aligned() != row.aligned()
+          || !tablet.get(0).columns().equals(row.columns())) {
+        tablet = new ArrayList<>(1);
+        tablets.add(tablet);
+        lastByDevice.put(row.device(), tablet);
       }
+      tablet.add(row);
     }
-    List<WrittenPoints> written = new ArrayList<>(builders.size());
-    builders.forEach(
-        (column, builder) ->
-            written.add(
-                new WrittenPoints(
-                    column.key().device(), column.aligned(), column.spec(), builder.run())));
+    List<WrittenPoints> written = new ArrayList<>();
+    tablets.forEach(tablet -> addColumns(tablet, written));
     return written;
   }
 
-  private record ColumnOfRows(SeriesKey key, boolean aligned, SeriesSpec spec) {}
-
-  private static final class RunBuilder {
-    private final SeriesSpec spec;
-    private long[] times = new long[1];
-    private Object values;
-    private int count;
-
-    RunBuilder(SeriesSpec spec) {
-      this.spec = spec;
-      this.values = PointBatch.newValues(spec.type(), 1);
-    }
-
-    void add(long time, Object value) {
-      if (count == times.length) {
-        Object grown = PointBatch.newValues(spec.type(), count * 2);
-        System.arraycopy(values, 0, grown, 0, count);
-        values = grown;
-        times = Arrays.copyOf(times, count * 2);
+  private static void addColumns(List<Row> rows, List<WrittenPoints> written) {
+    Row first = rows.get(0);
+    long[] times = new long[rows.size()];
+    Arrays.setAll(times, row -> rows.get(row).time());
+    for (int column = 0; column < first.columns().size(); column++) {
+      SeriesSpec spec = first.columns().get(column);
+      Object values = PointBatch.newValues(spec.type(), times.length);
+      for (int row = 0; row < times.length; row++) {
+        Columns.set(spec.type(), values, row, rows.get(row).values().get(column));
       }
-      times[count] = time;
-      Columns.set(spec.type(), values, count, value);
-      count++;
-    }
-
-    PointRun run() {
-      long bytes = PointRun.valueBytes(spec.type(), values, count) + (long) Long.BYTES * count;
-      boolean ascending = PointRun.strictlyAscending(times, count);
-      return new PointRun(spec.type(), times, values, count, ascending, bytes);
+      var run = new PointRun(spec.type(), times, values, times.length);
+      written.add(new WrittenPoints(first.device(), first.aligned(), spec, run));
     }
   }
 }

@@ -4,9 +4,9 @@
  * io.sluice.storage.region.memtable.MemTable}, {@link io.sluice.storage.region.memtable.PointRun}),
  * sorting when somebody reads.
  *
- * <p>Path: a tablet's columns are decoded straight into arrays, which a series then keeps; a reader
- * joins and sorts them, the later written of two points at one time winning; a seal reads them in
- * key order.
+ * <p>Path: a tablet's columns are decoded straight into arrays, which a device then keeps, and
+ * small writes are packed into one array for each device; a reader joins and sorts them, the later
+ * written of two points at one time winning; a seal reads them in key order.
  *
  * <p>Invariants: one thread appends; what a reader may see is bounded by a log index, so that it
  * never sees half an entry; arrays handed out are never written to again below their count.

@@ -23,7 +23,7 @@ record RangeWriter(RegionFolder folder, SealedFileWriter writer) {
     Path target = folder.sealed(range.pointsEnd());
     Files.deleteIfExists(target);
     SealedFileWriter.Facts facts =
-        writer.write(
+        writer.writeInIdOrder(
             target,
             range
                 .points()

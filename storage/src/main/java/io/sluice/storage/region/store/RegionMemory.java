@@ -1,6 +1,5 @@
 package io.sluice.storage.region.store;
 
-import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.image.AppliedWrites;
@@ -137,12 +136,14 @@ final class RegionMemory {
     List<Change> created = draft.changes();
     long bytesBefore = open.bytes();
     long pointsBefore = open.points();
+    List<WrittenPoints> stored = new ArrayList<>(written.size());
     for (WrittenPoints series : written) {
       if (series.run() != null) {
         var spec = draft.spec(series.device(), series.spec().measurement());
-        open.append(new SeriesInfo(series.device(), series.aligned(), spec), series.run(), index);
+        stored.add(new WrittenPoints(series.device(), series.aligned(), spec, series.run()));
       }
     }
+    open.append(stored, index);
     open.countRows(rows);
     budget.take(open.bytes() - bytesBefore);
     if (!created.isEmpty()) {

@@ -17,7 +17,11 @@ import org.apache.tsfile.write.writer.TsFileIOWriter;
  */
 public final class NewTsFile implements AutoCloseable {
   private static final String TEMPORARY_SUFFIX = ".unfinished";
-  private static final int INDEX_HEAP_BYTES_MAX = 8 << 20;
+
+  /** Many regions may write a file at the same time. */
+  private static final long INDEX_HEAP_BYTES_MAX =
+      Math.min(8 << 20, Runtime.getRuntime().maxMemory() / 64);
+
   private static final int MASK_BITS = 0xC0;
   private static final int PAGES_BITS = 0x3F;
   private static final int SINGLE_PAGE = 5;

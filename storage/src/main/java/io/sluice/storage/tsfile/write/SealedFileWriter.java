@@ -20,6 +20,14 @@ public interface SealedFileWriter {
   Facts write(Path target, Iterator<DevicePoints> devices) throws IOException;
 
   /**
+   * Like {@link #write}, for devices in the ascending order of their TsFile ids. This order allows
+   * the index of the file to be built on disk, so that memory does not grow with the series.
+   */
+  default Facts writeInIdOrder(Path target, Iterator<DevicePoints> devices) throws IOException {
+    return write(target, devices);
+  }
+
+  /**
    * Columns in ascending measurement order; those of an aligned device may have different time
    * stamps.
    */

@@ -20,9 +20,22 @@ public final class TsFileSealer implements SealedFileWriter {
 
   @Override
   public Facts write(Path target, Iterator<DevicePoints> devices) throws IOException {
+    return write(target, devices, false);
+  }
+
+  @Override
+  public Facts writeInIdOrder(Path target, Iterator<DevicePoints> devices) throws IOException {
+    return write(target, devices, true);
+  }
+
+  private Facts write(Path target, Iterator<DevicePoints> devices, boolean inIdOrder)
+      throws IOException {
     try (NewTsFile file = new NewTsFile(target)) {
       while (devices.hasNext()) {
         writeDevice(file, devices.next());
+        if (inIdOrder) {
+          file.spillIndex();
+        }
       }
       return file.commit();
     }

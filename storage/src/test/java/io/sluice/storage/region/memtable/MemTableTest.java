@@ -25,9 +25,9 @@ import org.junit.jupiter.api.Test;
 class MemTableTest {
   private static final SeriesInfo SERIES = Writes.series("root.d", "s", TSDataType.INT64);
 
-  private static PointRun run(long[] times, long[] values) {
-    boolean ascending = PointRun.strictlyAscending(times, times.length);
-    return new PointRun(TSDataType.INT64, times, values, times.length, ascending, 16);
+  private static List<WrittenPoints> write(SeriesInfo series, long[] times, long[] values) {
+    var run = new PointRun(TSDataType.INT64, times, values, times.length);
+    return List.of(new WrittenPoints(series.device(), false, series.spec(), run));
   }
 
   private static TreeMap<Long, Long> points(MemTable table, long upTo) {
@@ -61,7 +61,7 @@ class MemTableTest {
         values[i] = random.nextLong();
         model.put(times[i], values[i]);
       }
-      table.append(SERIES, run(times, values), index);
+      table.append(write(SERIES, times, values), index);
       states.add(new TreeMap<>(model));
     }
     for (int index = 0; index < states.size(); index++) {
@@ -90,7 +90,8 @@ class MemTableTest {
     reader.start();
     for (long index = 1; index <= 20_000; index++) {
       long time = index * 3;
-      table.append(SERIES, run(new long[] {time, time + 1, time + 2}, new long[] {1, 2, 3}), index);
+      table.append(
+          write(SERIES, new long[] {time, time + 1, time + 2}, new long[] {1, 2, 3}), index);
       applied.set(index);
     }
     reader.join();
@@ -102,8 +103,7 @@ class MemTableTest {
     MemTable table = new MemTable();
     long[] times = new long[100];
     Arrays.setAll(times, i -> i);
-    PointRun run = run(times, new long[100]);
-    table.append(SERIES, run, 1);
+    table.append(write(SERIES, times, new long[100]), 1);
     assertThat(table.points(SERIES.key(), 1).times()).isSameAs(times);
   }
 
@@ -113,7 +113,7 @@ class MemTableTest {
     for (String device : List.of("root.b", "root.a", "root.c")) {
       for (String measurement : List.of("y", "x")) {
         SeriesInfo info = Writes.series(device, measurement, TSDataType.INT64);
-        table.append(info, run(new long[] {1}, new long[] {2}), 1);
+        table.append(write(info, new long[] {1}, new long[] {2}), 1);
       }
     }
     List<String> order = new ArrayList<>();

@@ -103,7 +103,7 @@ class SwingingDoorTest {
     MemTable table = new MemTable();
     SeriesInfo asked = series("a", false);
     for (SeriesInfo one : List.of(asked, series("b", false), series("c", true))) {
-      table.append(one, run(), 1);
+      table.append(List.of(new WrittenPoints(one.device(), one.aligned(), one.spec(), run())), 1);
     }
     var sdt = new SeriesProperties(null, Map.of(), Map.of(), Map.of("compdev", "2"));
     StringBuilder counts = new StringBuilder();
@@ -117,7 +117,7 @@ class SwingingDoorTest {
 
   private static PointRun run() {
     PointBatch points = points(1, 1, 1, 1, 1, 1, 1, 1, 1);
-    return new PointRun(TSDataType.DOUBLE, points.times(), points.values(), 9, true, 0);
+    return new PointRun(TSDataType.DOUBLE, points.times(), points.values(), 9);
   }
 
   private static SeriesInfo series(String device, boolean aligned) {

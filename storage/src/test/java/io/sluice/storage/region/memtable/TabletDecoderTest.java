@@ -89,7 +89,7 @@ class TabletDecoderTest {
   @Test
   void everyTypeIsReadAsItWasSent() throws Exception {
     List<PointRun> runs = TabletDecoder.decode(tablet(17, false));
-    assertThat(runs).allMatch(run -> run.count() == 17 && run.ascending());
+    assertThat(runs).allMatch(run -> run.count() == 17);
     assertThat(((boolean[]) runs.get(0).values())[3]).isTrue();
     assertThat(((int[]) runs.get(1).values())[16]).isEqualTo(112);
     assertThat(((int[]) runs.get(2).values())[16]).isEqualTo(112);
