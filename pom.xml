@@ -40,6 +40,7 @@
     <iotdb-client.tsfile.version>2.2.0</iotdb-client.tsfile.version>
     <iotdb-client.antlr.version>4.9.3</iotdb-client.antlr.version>
     <netty.version>4.2.18.Final</netty.version>
+    <jackson.version>2.21.9</jackson.version>
     <tsfile.version>2.4.0</tsfile.version>
     <antlr.version>4.13.2</antlr.version>
     <caffeine.version>3.3.1</caffeine.version>
@@ -102,6 +103,8 @@
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>jul-to-slf4j</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
+      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson.version}</version></dependency>
+      <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>
       <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>${caffeine.version}</version></dependency>
       <dependency><groupId>org.antlr</groupId><artifactId>antlr4-runtime</artifactId><version>${antlr.version}</version></dependency>
       <dependency><groupId>org.apache.tsfile</groupId><artifactId>tsfile</artifactId><version>${tsfile.version}</version></dependency>

@@ -447,7 +447,12 @@ public final class Parameters {
 
   /** All of them, in the order of the files. Immutable. */
   public static final List<Parameter<?>> ALL =
-      Stream.of(LISTED, InferenceParameters.ALL, ClientTlsParameters.ALL, NodeTlsParameters.ALL)
+      Stream.of(
+              LISTED,
+              InferenceParameters.ALL,
+              ClientTlsParameters.ALL,
+              NodeTlsParameters.ALL,
+              RestParameters.ALL)
           .flatMap(List::stream)
           .toList();
 

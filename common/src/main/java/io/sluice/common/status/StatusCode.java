@@ -37,9 +37,17 @@ public final class StatusCode {
   public static final int ALIGNMENT_ERROR = 609;
   public static final int SQL_PARSE_ERROR = 700;
   public static final int SEMANTIC_ERROR = 701;
+
+  /** A result exceeds a limit of the REST API. IoTDB calls it QUERY_PROCESS_ERROR. */
+  public static final int RESULT_TOO_LARGE = 708;
+
   public static final int NO_SUCH_QUERY = 714;
   public static final int QUERY_WAS_KILLED = 715;
   public static final int QUERY_TIMEOUT = 720;
+
+  /** An HTTP request has no credentials. IoTDB calls it INIT_AUTH_ERROR. */
+  public static final int NO_CREDENTIALS = 800;
+
   public static final int WRONG_PASSWORD = 801;
   public static final int NOT_LOGGED_IN = 802;
   public static final int NO_PERMISSION = 803;

@@ -25,6 +25,7 @@ import io.sluice.datanode.internal.client.ClusterTasks;
 import io.sluice.datanode.internal.client.ReceivingCluster;
 import io.sluice.datanode.internal.client.ScrubbedCluster;
 import io.sluice.datanode.internal.server.InternalService;
+import io.sluice.datanode.lineprotocol.LineWriter;
 import io.sluice.datanode.membership.MetadataVersionWatch;
 import io.sluice.datanode.pipe.ExpiredFiles;
 import io.sluice.datanode.pipe.PipeService;
@@ -112,6 +113,8 @@ public final class DataNode implements AutoCloseable {
         engine.sessions(
             users, node.options.clients().sessions(), memory, node.metrics.registry(), node.clock);
     ClientServer clients = serveClients(sessions, pipes);
+    LineWriter lines = new LineWriter(node.metrics.registry(), WallClock.SYSTEM, node.clock);
+    HttpService.start(node, sessions, lines, resources);
     publishMetrics(pipes, clients, unknown);
     LOG.info(
         "DataNode {} serves clients on port {}",

@@ -4,6 +4,7 @@ import io.sluice.common.config.ClientTlsParameters;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.config.Parameter;
 import io.sluice.common.config.Parameters;
+import io.sluice.common.config.RestParameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.net.PortCheck;
@@ -47,6 +48,9 @@ record NodeOptions(Settings settings) {
    */
   void requireFreePorts() throws IOException {
     PortCheck.requireFree(settings, Parameters.DN_RPC_ADDRESS, Parameters.DN_RPC_PORT);
+    if (settings.get(RestParameters.ENABLED)) {
+      PortCheck.requireFree(settings, Parameters.DN_RPC_ADDRESS, RestParameters.PORT);
+    }
     for (Parameter<Integer> port :
         List.of(
             Parameters.DN_INTERNAL_PORT,

@@ -3,13 +3,13 @@ package io.sluice.datanode.session;
 import java.util.regex.Pattern;
 
 /** Prepares text that a client sent for the log. */
-final class LogText {
+public final class LogText {
   private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]");
 
   private LogText() {}
 
   /** Truncates the text and replaces its control characters. Null becomes the empty text. */
-  static String sanitize(String text, int charsMax) {
+  public static String sanitize(String text, int charsMax) {
     if (text == null) {
       return "";
     }

@@ -118,6 +118,11 @@ public final class Session implements AutoCloseable {
     }
   }
 
+  /** Parses a statement without executing it, and throws if it is malformed. */
+  public void checkSyntax(String sql) throws StatusException {
+    services.statements().parse(sql, new StatementContext(account.name(), zone));
+  }
+
   private StatementResult plan(String sql, StatementContext context) throws StatusException {
     StatementExecutor executor = services.statements();
     Statement statement = executor.parse(sql, context);

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -92,6 +93,16 @@ public final class SessionWriter {
         count, parser, TypedRow::device, validator::validate, Target::of, PointWriter::writeRows);
   }
 
+  /**
+   * Like {@link #writeRows}, for protocols that cannot express every type. A value whose series has
+   * another type is converted as an INSERT would convert it.
+   */
+  public List<WriteOutcome> writeRowsConverting(int count, RowParser<TypedRow> parser)
+      throws StatusException {
+    return this.<TypedRow, LogEntry.Row>writeEach(
+        count, parser, TypedRow::device, validator::validate, Target::of, ConvertedRows::write);
+  }
+
   /** Writes {@code count} rows of texts and returns their outcomes in order. */
   public List<WriteOutcome> writeTextRows(int count, RowParser<TextRow> parser)
       throws StatusException {
@@ -146,6 +157,20 @@ public final class SessionWriter {
 
   /** Writes tablets and returns their outcomes in order. One invalid name rejects all of them. */
   public List<WriteOutcome> writeTablets(List<Tablet> tablets) throws StatusException {
+    return writeTablets(tablets, outcome -> true);
+  }
+
+  /**
+   * Writes tablets as a faster form of rows. If a tablet fails and {@link
+   * WriteOutcome#worthRetrying} is false, the rejection is not counted: the caller must write its
+   * rows next, which then have an outcome each.
+   */
+  public List<WriteOutcome> tryTablets(List<Tablet> tablets) throws StatusException {
+    return writeTablets(tablets, WriteOutcome::worthRetrying);
+  }
+
+  private List<WriteOutcome> writeTablets(List<Tablet> tablets, Predicate<WriteOutcome> counted)
+      throws StatusException {
     List<LogEntry.InsertTablet> valid = new ArrayList<>(tablets.size());
     String device = null;
     try {
@@ -155,7 +180,9 @@ public final class SessionWriter {
       }
       List<WriteOutcome> outcomes = authorize(valid, Target::of).writeTablets(valid);
       for (int i = 0; i < outcomes.size(); i++) {
-        record(tablets.get(i).device(), outcomes.get(i));
+        if (counted.test(outcomes.get(i))) {
+          record(tablets.get(i).device(), outcomes.get(i));
+        }
       }
       return outcomes;
     } catch (StatusException e) {
@@ -166,6 +193,11 @@ public final class SessionWriter {
   /** Counts and logs a write request that the protocol could not parse at all. */
   public void reportMalformed(StatusException cause) {
     record(null, WriteOutcome.refused(cause));
+  }
+
+  /** Counts and logs one row that the protocol could not parse. */
+  public void reportMalformed(WriteOutcome rejection) {
+    record(null, rejection);
   }
 
   /** Checks INSERT_TIMESERIES. Paths are built only if the user may not write everywhere. */

@@ -22,6 +22,22 @@ public record WriteOutcome(int code, String text, boolean again) {
     return code == StatusCode.SUCCESS;
   }
 
+  /**
+   * Returns whether the write failed because of the cluster's state and not because of its data.
+   */
+  public boolean worthRetrying() {
+    return again
+        || switch (code) {
+          case StatusCode.EXECUTE_ERROR,
+              StatusCode.INTERNAL_ERROR,
+              StatusCode.DISPATCH_ERROR,
+              StatusCode.READ_ONLY,
+              StatusCode.WRITE_REJECTED ->
+              true;
+          default -> false;
+        };
+  }
+
   public static WriteOutcome refused(StatusException cause) {
     return new WriteOutcome(outward(cause.code()), cause.getMessage(), false);
   }

@@ -1,0 +1,68 @@
+package io.sluice.datanode.session;
+
+import io.sluice.common.status.StatusCode;
+import io.sluice.datanode.write.PointWriter;
+import io.sluice.datanode.write.UntypedRow;
+import io.sluice.datanode.write.WriteOutcome;
+import io.sluice.sql.expression.Literal;
+import io.sluice.storage.point.SeriesSpec;
+import io.sluice.storage.region.entry.LogEntry;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.tsfile.utils.Binary;
+
+/** Writes typed rows, and repeats those that conflict with their series as rows of constants. */
+final class ConvertedRows {
+  private ConvertedRows() {}
+
+  static List<WriteOutcome> write(PointWriter writer, List<LogEntry.Row> rows) {
+    List<WriteOutcome> outcomes = new ArrayList<>(writer.writeRows(rows));
+    Set<String> conflicting = new HashSet<>();
+    List<Integer> repeated = new ArrayList<>();
+    for (int i = 0; i < rows.size(); i++) {
+      String device = rows.get(i).device();
+      if (outcomes.get(i).code() == StatusCode.METADATA_ERROR) {
+        conflicting.add(device);
+      }
+      // Later rows of the device are repeated too, so that the last value of a timestamp wins.
+      if (conflicting.contains(device) && !outcomes.get(i).worthRetrying()) {
+        repeated.add(i);
+      }
+    }
+    if (!repeated.isEmpty()) {
+      List<WriteOutcome> converted =
+          writer.writeUntyped(repeated.stream().map(i -> untyped(rows.get(i))).toList());
+      for (int i = 0; i < repeated.size(); i++) {
+        outcomes.set(repeated.get(i), converted.get(i));
+      }
+    }
+    return outcomes;
+  }
+
+  private static UntypedRow untyped(LogEntry.Row row) {
+    return new UntypedRow(
+        row.device(),
+        row.aligned(),
+        row.time(),
+        row.columns().stream().map(SeriesSpec::measurement).toList(),
+        row.values().stream().map(ConvertedRows::literal).toList());
+  }
+
+  private static Literal literal(Object value) {
+    if (value instanceof Boolean bool) {
+      return new Literal.Bool(bool);
+    }
+    if (value instanceof Binary text) {
+      return new Literal.Text(text.getStringValue(StandardCharsets.UTF_8));
+    }
+    Number number = (Number) value;
+    boolean whole =
+        number instanceof Long
+            || (number.doubleValue() == (double) number.longValue()
+                && number.longValue() != Long.MAX_VALUE);
+    return new Literal.Number(whole ? Long.toString(number.longValue()) : value.toString(), whole);
+  }
+}

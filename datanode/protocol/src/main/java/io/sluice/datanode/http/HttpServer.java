@@ -1,0 +1,230 @@
+package io.sluice.datanode.http;
+
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.ssl.OptionalSslHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import io.sluice.common.net.NetworkBuffers;
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.thread.ThreadPool;
+import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.tls.TlsIdentity;
+import io.sluice.datanode.rpc.PortSecurity;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+
+/** The HTTP port. It listens from its construction until it is closed. Thread-safe. */
+public final class HttpServer implements AutoCloseable {
+  /** The limit of the request line, and of all headers together. */
+  static final int HEAD_BYTES_MAX = 16 << 10;
+
+  private static final int CHUNK_BYTES_MAX = 64 << 10;
+  private static final int WORKERS = 16;
+  private static final int LOGIN_THREADS = 8;
+  private static final int THREAD_IDLE_SECONDS = 30;
+  private static final int STOP_WAIT_SECONDS = 5;
+
+  private final EventLoopGroup loop;
+  private final ThreadPoolExecutor workers;
+  private final ThreadPoolExecutor loginThreads;
+  private final Shared shared;
+  private final AtomicInteger connections = new AtomicInteger();
+  private final Channel listener;
+
+  /** What all connections share. */
+  record Shared(
+      HttpOptions options,
+      Router router,
+      Logins logins,
+      Executor workers,
+      MemoryBudget requestMemory,
+      MemoryBudget responseMemory,
+      Supplier<PortSecurity> security,
+      RequestLog log,
+      MonotonicClock clock) {}
+
+  /**
+   * Starts to listen, and registers the metrics of the port.
+   *
+   * @param security asked for each connection and request, since a reload can change it
+   * @throws IOException if the address cannot be bound
+   */
+  public HttpServer(
+      HttpOptions options,
+      List<Route> routes,
+      Authenticator authenticator,
+      Supplier<PortSecurity> security,
+      MeterRegistry registry,
+      MonotonicClock clock)
+      throws IOException {
+    loop =
+        new MultiThreadIoEventLoopGroup(
+            1, new DefaultThreadFactory("http-io", true), NioIoHandler.newFactory());
+    // A connection has at most one task, and it counts as open until that task has ended.
+    workers = pool("http-request", WORKERS, options);
+    loginThreads = pool("http-login", LOGIN_THREADS, options);
+    shared =
+        new Shared(
+            options,
+            new Router(routes),
+            new Logins(authenticator, loginThreads),
+            workers,
+            requestMemory(options.requestMemoryBytes()),
+            responseMemory(options.responseMemoryBytes()),
+            security,
+            new RequestLog(registry, clock),
+            clock);
+    registerGauges(registry);
+    listener = bind(options);
+  }
+
+  private static ThreadPoolExecutor pool(String name, int threads, HttpOptions options) {
+    return ThreadPool.withQueue(
+        new DefaultThreadFactory(name, true),
+        threads,
+        2 * options.connectionsMax(),
+        THREAD_IDLE_SECONDS);
+  }
+
+  private static MemoryBudget requestMemory(long bytes) {
+    String message =
+        "The parsed request would exceed the limit of %d bytes of memory. Send smaller requests."
+            .formatted(bytes);
+    return new MemoryBudget(
+        "requests",
+        bytes,
+        bytes,
+        () -> new HttpException(HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE, message));
+  }
+
+  private static MemoryBudget responseMemory(long bytes) {
+    String message =
+        "The result exceeds the limit of %d bytes. Narrow the query, or use LIMIT and OFFSET."
+            .formatted(bytes / 2);
+    return new MemoryBudget(
+        "responses",
+        bytes,
+        bytes / 2,
+        () ->
+            new HttpException(
+                HttpResponseStatus.BAD_REQUEST, StatusCode.RESULT_TOO_LARGE, message));
+  }
+
+  private void registerGauges(MeterRegistry registry) {
+    Gauge.builder("sluice.http.connections", connections::get)
+        .description("Open HTTP connections")
+        .register(registry);
+    Gauge.builder("sluice.http.request.memory.bytes", shared.requestMemory()::usedBytes)
+        .description("Memory that the bodies of HTTP requests occupy")
+        .register(registry);
+    Gauge.builder("sluice.http.response.memory.bytes", shared.responseMemory()::usedBytes)
+        .description("Memory that query results occupy until they have been sent over HTTP")
+        .register(registry);
+  }
+
+  private Channel bind(HttpOptions options) throws IOException {
+    ChannelFuture bound =
+        new ServerBootstrap()
+            .group(loop)
+            .channel(NioServerSocketChannel.class)
+            .option(ChannelOption.SO_REUSEADDR, true)
+            .childOption(ChannelOption.ALLOCATOR, NetworkBuffers.POOL)
+            .childHandler(
+                new ChannelInitializer<SocketChannel>() {
+                  @Override
+                  protected void initChannel(SocketChannel channel) {
+                    admit(channel);
+                  }
+                })
+            .bind(options.host(), options.port())
+            .awaitUninterruptibly();
+    if (!bound.isSuccess()) {
+      stopThreads();
+      throw new IOException(
+          "Cannot listen for HTTP on %s:%d: %s. Check rest_service_port."
+              .formatted(options.host(), options.port(), bound.cause().getMessage()),
+          bound.cause());
+    }
+    return bound.channel();
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for a connection to close.
+  private void admit(SocketChannel channel) {
+    String address = channel.remoteAddress().getAddress().getHostAddress();
+    channel.closeFuture().addListener(closed -> connections.decrementAndGet());
+    if (connections.incrementAndGet() > shared.options().connectionsMax()) {
+      shared
+          .log()
+          .aborted(address, "the limit of " + shared.options().connectionsMax() + " is reached");
+      channel.close();
+      return;
+    }
+    HttpConnection connection = new HttpConnection(shared, address);
+    TlsIdentity identity = shared.security().get().identity();
+    if (identity != null) {
+      channel.pipeline().addLast(new OptionalSslHandler(identity.listening()));
+    }
+    channel
+        .pipeline()
+        .addLast(
+            new ChannelInboundHandlerAdapter() {
+              @Override
+              public void channelRead(ChannelHandlerContext ctx, Object bytes) {
+                connection.bytesArrived();
+                ctx.fireChannelRead(bytes);
+              }
+            },
+            new HttpServerCodec(
+                new HttpDecoderConfig()
+                    .setMaxInitialLineLength(HEAD_BYTES_MAX)
+                    .setMaxHeaderSize(HEAD_BYTES_MAX)
+                    .setMaxChunkSize(CHUNK_BYTES_MAX)),
+            connection);
+  }
+
+  /** Returns the port on which the server listens. */
+  public int port() {
+    return ((InetSocketAddress) listener.localAddress()).getPort();
+  }
+
+  /** Closes all connections, and gives running handlers a few seconds to end. */
+  @Override
+  public void close() {
+    listener.close().awaitUninterruptibly();
+    stopThreads();
+  }
+
+  private void stopThreads() {
+    loop.shutdownGracefully(0, STOP_WAIT_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
+    loginThreads.shutdownNow();
+    workers.getQueue().clear();
+    workers.shutdown();
+    try {
+      workers.awaitTermination(STOP_WAIT_SECONDS, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    workers.shutdownNow();
+  }
+}

@@ -1,0 +1,49 @@
+package io.sluice.datanode.http;
+
+import io.netty.handler.codec.http.HttpMethod;
+import io.sluice.common.status.StatusException;
+import java.util.function.Function;
+
+/**
+ * A method and path with their handler. A route for GET also answers HEAD, and must not change
+ * anything.
+ *
+ * @param path matches exactly; if it ends in {@code /*}, it matches every path below
+ * @param authenticated whether the client must log in, so that {@link Request#session} is available
+ * @param errors formats every failure of a request for this route
+ */
+public record Route(
+    HttpMethod method,
+    String path,
+    boolean authenticated,
+    Handler handler,
+    Function<HttpException, Response> errors) {
+
+  /** Answers requests on a worker thread. It may block, and it must be thread-safe. */
+  @FunctionalInterface
+  public interface Handler {
+    /** Returns the response. A {@link StatusException} is converted by {@link HttpException#of}. */
+    Response handle(Request request) throws HttpException, StatusException;
+  }
+
+  /** Returns a route that requires a login. */
+  public static Route authenticated(HttpMethod method, String path, Handler handler) {
+    return new Route(method, path, true, handler, Response::error);
+  }
+
+  /** Returns a route that needs no login. Its request bodies are limited to a few kilobytes. */
+  public static Route anonymous(HttpMethod method, String path, Handler handler) {
+    return new Route(method, path, false, handler, Response::error);
+  }
+
+  /** Returns this route with another format of errors than {@link Response#error}. */
+  public Route withErrors(Function<HttpException, Response> format) {
+    return new Route(method, path, authenticated, handler, format);
+  }
+
+  boolean matches(String requested) {
+    return path.endsWith("/*")
+        ? requested.regionMatches(0, path, 0, path.length() - 1)
+        : requested.equals(path);
+  }
+}

@@ -1,0 +1,94 @@
+package io.sluice.datanode.http.rest;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import com.fasterxml.jackson.core.io.NumberOutput;
+import io.sluice.datanode.http.HttpException;
+import io.sluice.datanode.http.Request;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.IntFunction;
+import org.apache.tsfile.block.column.Column;
+import org.apache.tsfile.enums.TSDataType;
+
+/** The elements of one JSON array, collected as bytes within the request's memory. */
+final class JsonColumn {
+  private static final int PART_CHARS = 32 << 10;
+
+  /** The heap for an array and its entry in the response, besides its content. */
+  private static final int PART_OVERHEAD_BYTES = 128;
+
+  private final Request request;
+  private final List<byte[]> parts = new ArrayList<>();
+
+  JsonColumn(Request request) {
+    this.request = request;
+  }
+
+  /** Appends {@code count} elements, each of which is valid JSON. */
+  void append(int count, IntFunction<String> element) throws HttpException {
+    StringBuilder text = new StringBuilder();
+    for (int i = 0; i < count; i++) {
+      if (i > 0 || !parts.isEmpty()) {
+        text.append(',');
+      }
+      text.append(element.apply(i));
+      if (text.length() >= PART_CHARS || i == count - 1) {
+        byte[] part = text.toString().getBytes(UTF_8);
+        request.reserveForResponse((long) part.length + PART_OVERHEAD_BYTES);
+        parts.add(part);
+        text.setLength(0);
+      }
+    }
+  }
+
+  /** Adds the array, with its brackets, to a response. */
+  void addTo(List<byte[]> response) {
+    response.add(new byte[] {'['});
+    response.addAll(parts);
+    response.add(new byte[] {']'});
+  }
+
+  /**
+   * Returns a value as JSON. NaN and the infinities are strings, since JSON has no such numbers.
+   */
+  static String json(TSDataType type, Column column, int row) {
+    if (column.isNull(row)) {
+      return "null";
+    }
+    String text = text(type, column, row);
+    boolean bare =
+        switch (type) {
+          case BOOLEAN, INT32, INT64, TIMESTAMP -> true;
+          case FLOAT, DOUBLE -> Character.isDigit(text.charAt(text.length() - 1));
+          default -> false;
+        };
+    return bare ? text : quote(text);
+  }
+
+  /** Returns a value that is not null as text. */
+  static String text(TSDataType type, Column column, int row) {
+    return switch (type) {
+      case FLOAT -> NumberOutput.toString(column.getFloat(row), true);
+      case DOUBLE -> NumberOutput.toString(column.getDouble(row), true);
+      case DATE -> date(column.getInt(row));
+      case BLOB -> "0x" + HexFormat.of().formatHex(column.getBinary(row).getValues());
+      case TEXT, STRING -> column.getBinary(row).getStringValue(UTF_8);
+      default -> column.getObject(row).toString();
+    };
+  }
+
+  static String quote(String text) {
+    StringBuilder quoted = new StringBuilder(text.length() + 2).append('"');
+    JsonStringEncoder.getInstance().quoteAsString(text, quoted);
+    return quoted.append('"').toString();
+  }
+
+  private static String date(int digits) {
+    return String.format(
+        Locale.ROOT, "%04d-%02d-%02d", digits / 10_000, digits / 100 % 100, digits % 100);
+  }
+}

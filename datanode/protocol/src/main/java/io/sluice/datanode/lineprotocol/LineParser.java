@@ -1,0 +1,208 @@
+package io.sluice.datanode.lineprotocol;
+
+import io.sluice.datanode.lineprotocol.LineScanner.MalformedLineException;
+import io.sluice.datanode.session.LogText;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Parses one text of line protocol in batches of limited size. Not thread-safe. */
+final class LineParser {
+  static final int LINE_BYTES_MAX = 1 << 20;
+  static final int SERIES_KEY_BYTES_MAX = 4 << 10;
+
+  /** A parsed line needs many times its bytes, so a batch ends at either of these limits. */
+  static final int BATCH_LINES = 5_000;
+
+  private static final int BATCH_POINTS = 50_000;
+  private static final int NAME_CHARS_SHOWN = 40;
+
+  private final LineScanner in;
+  private final FieldSet fields;
+  private final String prefix;
+  private final Precision precision;
+  private final long nowMs;
+  private final Errors errors;
+
+  /** The devices of the current batch, by the bytes of their measurement and tags. */
+  private final Map<ByteBuffer, Device> devices = new HashMap<>();
+
+  private FieldSet.Layout lastLayout;
+  private int lineNumber = 1;
+
+  /** Receives the lines that cannot be parsed. */
+  @FunctionalInterface
+  interface Errors {
+    void malformed(int lineNumber, String problem);
+  }
+
+  private static final class Device {
+    final String path;
+    FieldSet.Layout layout;
+
+    Device(String path, FieldSet.Layout layout) {
+      this.path = path;
+      this.layout = layout;
+    }
+  }
+
+  /**
+   * Creates a parser for the first {@code length} bytes of {@code text}.
+   *
+   * @param nowMs the time of lines that have no timestamp
+   */
+  LineParser(
+      byte[] text, int length, String prefix, Precision precision, long nowMs, Errors errors) {
+    this.in = new LineScanner(text, length);
+    this.fields = new FieldSet(in);
+    this.prefix = prefix;
+    this.precision = precision;
+    this.nowMs = nowMs;
+    this.errors = errors;
+  }
+
+  /** Returns the next valid lines; none at the end of the text. */
+  List<Line> nextBatch() {
+    devices.clear();
+    List<Line> lines = new ArrayList<>();
+    int points = 0;
+    while (in.hasMore() && lines.size() < BATCH_LINES && points < BATCH_POINTS) {
+      in.skipBlanks();
+      if (in.peek() == '#' || in.peek() == '\n') {
+        in.skipComment();
+      } else {
+        Line line = parseOrSkip();
+        if (line != null) {
+          lines.add(line);
+          points += line.numbers.length;
+        }
+      }
+      in.accept('\n');
+      lineNumber++;
+    }
+    return lines;
+  }
+
+  private Line parseOrSkip() {
+    int start = in.position();
+    Line line = null;
+    try {
+      line = parseLine();
+    } catch (MalformedLineException e) {
+      errors.malformed(lineNumber, e.getMessage());
+      int reached = in.position();
+      in.moveTo(start);
+      in.skipLine();
+      if (in.position() < reached) {
+        in.moveTo(reached);
+        in.skipComment();
+      }
+    }
+    if (line == null || line.texts != null) {
+      lineNumber += in.lineBreaks(start, in.position());
+    }
+    return line;
+  }
+
+  private Line parseLine() throws MalformedLineException {
+    int start = in.position();
+    in.skipName(' ', ' ');
+    int keyEnd = in.position();
+    in.skipBlanks();
+    if (in.peek() == '\n') {
+      throw in.malformed(start, keyEnd, "has no fields");
+    }
+    fields.parse();
+    int fieldsEnd = in.position();
+    in.skipBlanks();
+    long timeMs = nowMs;
+    int nanosOfMilli = 0;
+    if (in.peek() != '\n' && in.position() > fieldsEnd) {
+      int from = in.position();
+      in.skipValue();
+      long timestamp = in.integer(from, in.position());
+      try {
+        timeMs = precision.toMillis(timestamp);
+      } catch (ArithmeticException e) {
+        throw in.malformed(from, in.position(), "is too large for the precision of the request");
+      }
+      nanosOfMilli = precision.nanosOfMilli(timestamp);
+      in.skipBlanks();
+    }
+    int end = in.position();
+    if (in.peek() != '\n') {
+      in.skipName(' ', ' ');
+      throw in.malformed(end, in.position(), "follows where the line should end");
+    }
+    checkLength(end - start);
+    Device device = device(start, keyEnd);
+    in.moveTo(end);
+    return new Line(
+        lineNumber,
+        device.path,
+        timeMs,
+        nanosOfMilli,
+        device.layout.fields,
+        fields.numbers(),
+        fields.texts());
+  }
+
+  /** Returns the device of a series key, with the layout of the fields that were just parsed. */
+  private Device device(int from, int to) throws MalformedLineException {
+    ByteBuffer key = in.slice(from, to);
+    Device device = devices.get(key);
+    lastLayout = fields.layout(device == null ? lastLayout : device.layout);
+    if (device == null) {
+      device = new Device(parsePath(from, to), lastLayout);
+      devices.put(key, device);
+    }
+    device.layout = lastLayout;
+    return device;
+  }
+
+  private String parsePath(int from, int to) throws MalformedLineException {
+    if (to - from > SERIES_KEY_BYTES_MAX) {
+      throw new MalformedLineException(
+          "its measurement and tags exceed the limit of " + SERIES_KEY_BYTES_MAX + " bytes");
+    }
+    in.moveTo(from);
+    String measurement = parseName(',', ", ");
+    if (measurement.isEmpty()) {
+      throw in.malformed(from, to, "has no measurement");
+    }
+    SortedMap<String, String> tags = new TreeMap<>();
+    while (in.accept(',')) {
+      int tagStart = in.position();
+      String key = parseName('=', ",= ");
+      String value = in.accept('=') ? parseName(',', ",= ") : "";
+      if (key.isEmpty() || value.isEmpty()) {
+        throw in.malformed(tagStart, in.position(), "is not a tag of the form key=value");
+      }
+      if (tags.put(key, value) != null) {
+        throw new MalformedLineException("it has the tag " + brief(key) + " twice");
+      }
+    }
+    return LinePaths.device(prefix, measurement, tags);
+  }
+
+  private String parseName(char end, String escapable) throws MalformedLineException {
+    int from = in.position();
+    in.skipName(end, ',');
+    return in.unescape(from, in.position(), escapable);
+  }
+
+  static void checkLength(int bytes) throws MalformedLineException {
+    if (bytes > LINE_BYTES_MAX) {
+      throw new MalformedLineException(
+          "it is longer than the limit of " + LINE_BYTES_MAX + " bytes");
+    }
+  }
+
+  static String brief(String name) {
+    return LogText.sanitize(name, NAME_CHARS_SHOWN);
+  }
+}

@@ -1,0 +1,58 @@
+package io.sluice.datanode.lineprotocol;
+
+import io.sluice.common.path.PathPattern;
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.status.StatusException;
+import io.sluice.datanode.statement.schema.LegalPath;
+import java.util.List;
+import java.util.SortedMap;
+
+/**
+ * Maps the names of line protocol to paths: {@code root.database.measurement.key.value.field}, with
+ * one key and value for each tag, sorted by key. Each name becomes exactly one node, so different
+ * series of one database never share a path.
+ */
+public final class LinePaths {
+  /** Every device repeats the prefix, so its length multiplies the memory that a text needs. */
+  private static final int DATABASE_CHARS_MAX = 255;
+
+  private LinePaths() {}
+
+  /**
+   * Returns the path below which the lines of a database or bucket are stored. A name that starts
+   * with {@code root.} is that path itself.
+   *
+   * @throws StatusException 303 or 509 if the name is empty, too long or a malformed path
+   */
+  public static String prefix(String database) throws StatusException {
+    if (database.isEmpty() || database.length() > DATABASE_CHARS_MAX) {
+      throw new StatusException(
+          StatusCode.ILLEGAL_PARAMETER,
+          "The name of the database or bucket is missing or longer than "
+              + DATABASE_CHARS_MAX
+              + " characters.");
+    }
+    return database.startsWith("root.") ? LegalPath.of(database) : "root." + node(database);
+  }
+
+  /** Returns the shortest name whose {@link #prefix} is the given path. */
+  public static String database(String prefix) {
+    List<String> nodes = PathPattern.split(prefix);
+    String last = nodes.get(nodes.size() - 1);
+    String name =
+        last.startsWith("`") ? last.substring(1, last.length() - 1).replace("``", "`") : last;
+    return nodes.size() == 2 && !name.startsWith("root.") ? name : prefix;
+  }
+
+  /** Returns a non-empty name as one node of a path, in backquotes if it needs them. */
+  public static String node(String name) {
+    return PathPattern.plain(name) ? name : "`" + name.replace("`", "``") + "`";
+  }
+
+  static String device(String prefix, String measurement, SortedMap<String, String> tags) {
+    StringBuilder path = new StringBuilder(prefix).append('.').append(node(measurement));
+    tags.forEach(
+        (key, value) -> path.append('.').append(node(key)).append('.').append(node(value)));
+    return path.toString();
+  }
+}

@@ -1,0 +1,144 @@
+package io.sluice.datanode.lineprotocol;
+
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.common.net.RefusalLog;
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.WallClock;
+import io.sluice.datanode.session.LogText;
+import io.sluice.datanode.session.SessionWriter;
+import io.sluice.datanode.write.WriteOutcome;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Writes texts of line protocol. One instance serves all listeners of a node. Thread-safe. */
+public final class LineWriter {
+  private static final Logger LOG = LoggerFactory.getLogger(LineWriter.class);
+
+  private static final int LOGGED_CHARS_MAX = 200;
+
+  private final Collisions collisions = new Collisions();
+  private final Counter writtenLines;
+  private final Counter collidedPoints;
+  private final WallClock wallClock;
+  private final RefusalLog logged;
+
+  /** Creates the writer and registers its metrics. */
+  public LineWriter(MeterRegistry registry, WallClock wallClock, MonotonicClock clock) {
+    this.writtenLines =
+        Counter.builder("sluice.line.protocol.lines")
+            .description("Lines of line protocol that were written")
+            .register(registry);
+    this.collidedPoints =
+        Counter.builder("sluice.line.protocol.collisions")
+            .description("Points that replaced another when timestamps were cut to milliseconds")
+            .register(registry);
+    this.wallClock = wallClock;
+    this.logged = new RefusalLog(clock);
+  }
+
+  /**
+   * Writes the first {@code length} bytes of {@code text}, and blocks until they are durable.
+   * Rejections and collisions are counted and logged.
+   *
+   * @param prefix the path below which the lines are stored, as from {@link LinePaths#prefix}
+   */
+  public LineReport write(
+      SessionWriter writer, String prefix, Precision precision, byte[] text, int length) {
+    LineOutcomes outcomes = new LineOutcomes();
+    LineParser parser =
+        new LineParser(
+            text,
+            length,
+            prefix,
+            precision,
+            wallClock.nowMs(),
+            (number, problem) -> {
+              int code = StatusCode.ILLEGAL_PARAMETER;
+              writer.reportMalformed(
+                  new WriteOutcome(code, "line " + number + ": " + problem, false));
+              outcomes.add(number, new WriteOutcome(code, problem, false));
+            });
+    int collided = 0;
+    while (!outcomes.stopped()) {
+      List<List<Line>> devices = byDevice(parser.nextBatch());
+      if (devices.isEmpty()) {
+        break;
+      }
+      try {
+        writeBatch(writer, devices, outcomes);
+      } catch (StatusException e) {
+        outcomes.stop(WriteOutcome.refused(e));
+      }
+      collided += outcomes.stopped() ? 0 : countCollisions(devices);
+    }
+    LineReport report = outcomes.report(collided);
+    writtenLines.increment(report.written());
+    return report;
+  }
+
+  private static List<List<Line>> byDevice(List<Line> lines) {
+    Map<String, List<Line>> devices = new LinkedHashMap<>();
+    for (Line line : lines) {
+      devices.computeIfAbsent(line.device, device -> new ArrayList<>()).add(line);
+    }
+    return List.copyOf(devices.values());
+  }
+
+  private static void writeBatch(
+      SessionWriter writer, List<List<Line>> devices, LineOutcomes outcomes)
+      throws StatusException {
+    List<List<Line>> tablets = new ArrayList<>();
+    List<Line> rows = new ArrayList<>();
+    for (List<Line> lines : devices) {
+      if (LineTablets.suits(lines)) {
+        tablets.add(lines);
+      } else {
+        rows.addAll(lines);
+      }
+    }
+    if (!tablets.isEmpty()) {
+      List<WriteOutcome> tried = writer.tryTablets(tablets.stream().map(LineTablets::of).toList());
+      for (int i = 0; i < tablets.size(); i++) {
+        WriteOutcome outcome = tried.get(i);
+        if (outcome.done() || outcome.worthRetrying()) {
+          tablets.get(i).forEach(line -> outcomes.add(line.number, outcome));
+        } else {
+          rows.addAll(tablets.get(i));
+        }
+      }
+    }
+    if (!rows.isEmpty()) {
+      List<WriteOutcome> written =
+          writer.writeRowsConverting(rows.size(), i -> rows.get(i).toRow());
+      for (int i = 0; i < rows.size(); i++) {
+        outcomes.add(rows.get(i).number, written.get(i));
+      }
+    }
+  }
+
+  private int countCollisions(List<List<Line>> devices) {
+    int total = 0;
+    for (List<Line> lines : devices) {
+      int count = collisions.count(lines);
+      if (count > 0 && logged.isNews("collision")) {
+        LOG.warn(
+            "{} points of {} replaced other points, because their timestamps differ by less than a"
+                + " millisecond. Add a tag that tells them apart, or send at most one point per"
+                + " millisecond. (logged at most once a minute;"
+                + " sluice_line_protocol_collisions_total counts all)",
+            count,
+            LogText.sanitize(lines.get(0).device, LOGGED_CHARS_MAX));
+      }
+      total += count;
+    }
+    collidedPoints.increment(total);
+    return total;
+  }
+}

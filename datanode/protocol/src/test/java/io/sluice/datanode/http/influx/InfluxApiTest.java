@@ -1,0 +1,160 @@
+package io.sluice.datanode.http.influx;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.micrometer.core.instrument.Counter;
+import io.sluice.common.status.StatusCode;
+import io.sluice.datanode.http.HttpFixture;
+import io.sluice.datanode.statement.FakeCluster;
+import io.sluice.storage.region.ApplyResult;
+import io.sluice.storage.region.entry.LogEntry;
+import java.net.http.HttpResponse;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class InfluxApiTest extends HttpFixture {
+  private static final String WRITE = "/write?db=db&precision=ms";
+  private static final byte[] NOTHING = {};
+
+  private static String lines(int count, IntFunction<String> line) {
+    return IntStream.rangeClosed(1, count).mapToObj(line).collect(joining("\n"));
+  }
+
+  private double rejectedWrites() {
+    return cluster.meters.get("sluice.writes.rejected").counters().stream()
+        .mapToDouble(Counter::count)
+        .sum();
+  }
+
+  @Test
+  void storesEveryTypeAsRowsAndAsTablets() throws Exception {
+    String fields = " b=true,d=1.5,i=-7i,s=\"a \\\"é\\\"\",u=8u ";
+    assertThat(post(WRITE, "m,z=1,a=row" + fields + 1).statusCode()).isEqualTo(204);
+    assertThat(cluster.entries(LogEntry.InsertTablet.class)).isEmpty();
+    assertThat(post(WRITE, lines(20, i -> "m,a=tablet,z=1" + fields + i)).statusCode())
+        .isEqualTo(204);
+    assertThat(cluster.entries(LogEntry.InsertTablet.class)).hasSize(1);
+
+    for (String device : new String[] {"root.db.m.a.row.z.`1`", "root.db.m.a.tablet.z.`1`"}) {
+      assertThat(query("select b, d, i, s, u from " + device + " limit 1"))
+          .contains("[\"BOOLEAN\",\"DOUBLE\",\"INT64\",\"TEXT\",\"INT64\"]")
+          .endsWith("\"timestamps\":[1],\"values\":[[true],[1.5],[-7],[\"a \\\"é\\\"\"],[8]]}");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', 7200000999999",
+    "n, 7200000000000",
+    "ns, 7200000000000",
+    "u, 7200000999",
+    "us, 7200000000",
+    "ms, 7200000",
+    "s, 7200",
+    "m, 120",
+    "h, 2"
+  })
+  void acceptsEveryPrecision(String precision, String timestamp) throws Exception {
+    post("/api/v2/write?org=o&bucket=db&precision=" + precision, "m v=1 " + timestamp);
+    assertThat(query("select v from root.db.m")).contains("\"timestamps\":[7200000]");
+  }
+
+  @Test
+  void aLineWithoutTimestampGetsTheNodesTime() throws Exception {
+    post("/write?db=root.db.site", "m v=1");
+    assertThat(query("select v from root.db.site.m")).contains("[" + FakeCluster.NOW_MS + "]");
+  }
+
+  @Test
+  void badLinesAreNamedAndTheOthersAreWritten() throws Exception {
+    String text =
+        lines(20, i -> i == 3 ? "m v=oops 3" : "m v=1 " + (i == 20 ? 99_000_000_000_000L : i));
+    HttpResponse<String> response = post(WRITE, text);
+
+    assertThat(response.statusCode()).isEqualTo(400);
+    assertThat(response.body())
+        .startsWith("{\"error\":\"partial write: 2 of 20 lines had errors; line 3: 'oops' is not")
+        .contains("; line 20: Timestamp 99000000000000 is too large");
+    assertThat(query("select count(v) from root.db.m")).endsWith("[[18]]}");
+    assertThat(rejectedWrites()).isEqualTo(2);
+  }
+
+  @Test
+  void valuesAreConvertedToTheTypesOfExistingSeries() throws Exception {
+    nonQuery("create timeseries root.db.m.f with datatype=FLOAT");
+    nonQuery("create timeseries root.db.m.i with datatype=INT32");
+    assertThat(post(WRITE, lines(10, i -> "m f=21.3,i=5i,s=\" 07\" " + i)).statusCode())
+        .isEqualTo(204);
+    post(WRITE, "m f=1,i=6,s=\"old\" 11\nm s=\"new\" 11");
+    assertThat(query("select f, i, s from root.db.m where time >= 10"))
+        .endsWith("[[21.3,1.0],[5,6],[\" 07\",\"new\"]]}");
+    assertThat(rejectedWrites()).isZero();
+
+    HttpResponse<String> conflict = post("/api/v2/write?bucket=db", "m f=2,i=1.5 12000000");
+    assertThat(conflict.statusCode()).isEqualTo(400);
+    assertThat(conflict.body()).startsWith("{\"code\":\"invalid\"").contains("line 1", "INT32");
+    assertThat(query("select f, i from root.db.m where time = 12")).endsWith("[[2.0],[null]]}");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1", "20"})
+  void anUnavailableRegionIsWorthARetryEvenWithBadLines(int count) throws Exception {
+    post(WRITE, "m v=1 0");
+    cluster
+        .databases
+        .get("root.db")
+        .forEach(
+            region -> region.answerNext(new ApplyResult.Unavailable(StatusCode.READ_ONLY, "full")));
+
+    HttpResponse<String> response = post(WRITE, "bad\n" + lines(count, i -> "m v=1 " + i));
+
+    assertThat(response.statusCode()).isEqualTo(503);
+    assertThat(response.headers().firstValue("Retry-After")).isPresent();
+    assertThat(response.body()).isEqualTo("{\"error\":\"full\"}");
+  }
+
+  @Test
+  void collisionsAreCountedWithinAndBetweenRequests() throws Exception {
+    String header = "X-Sluice-Collided-Points";
+    HttpResponse<String> within =
+        post("/write?db=db", "m a=1,b=1 1000001\nm c=1 1000002\nm a=2,b=2 1000003\nm a=3 1000003");
+    assertThat(within.statusCode()).isEqualTo(204);
+    assertThat(within.headers().firstValue(header)).hasValue("2");
+    assertThat(post("/write?db=db", "m a=4 1000004").headers().firstValue(header)).hasValue("1");
+    assertThat(post("/write?db=db", "m a=4 1000004").headers().firstValue(header)).isEmpty();
+
+    assertThat(query("select a, b, c from root.db.m")).endsWith("[[4.0],[2.0],[1.0]]}");
+    assertThat(cluster.meters.get("sluice.line.protocol.collisions").counter().count())
+        .isEqualTo(3);
+  }
+
+  @Test
+  void missingParametersAreNamed() throws Exception {
+    assertThat(post("/write", "m v=1").body()).contains("database or bucket is missing");
+    assertThat(post("/write?db=db&precision=x", "m v=1").body()).contains("precision 'x'");
+  }
+
+  @Test
+  void answersTheCallsThatClientsMakeBeforeTheyWrite() throws Exception {
+    HttpResponse<String> ping = send("GET", "/ping", NOTHING);
+    assertThat(ping.body()).isEqualTo("{\"code\":200,\"message\":\"SUCCESS_STATUS\"}");
+    assertThat(ping.headers().firstValue("X-Influxdb-Version")).isPresent();
+    assertThat(send("GET", "/ping", NOTHING, "User-Agent", "InfluxDBClient").statusCode())
+        .isEqualTo(204);
+    assertThat(send("GET", "/health", NOTHING).body()).contains("\"status\":\"pass\"");
+
+    String created = "{\"results\":[{\"statement_id\":0}]}";
+    byte[] form = "q=CREATE+DATABASE+%22telegraf%22".getBytes(UTF_8);
+    assertThat(send("POST", "/query?u=root&p=root", form).body()).isEqualTo(created);
+    assertThat(post("/query?q=create+database+telegraf", "").body()).isEqualTo(created);
+    assertThat(send("GET", "/query?u=root&p=root&q=create+database+other", NOTHING).statusCode())
+        .isEqualTo(400);
+    assertThat(send("GET", "/query?q=show+databases", NOTHING, "Authorization", ROOT).body())
+        .contains("\"values\":[[\"telegraf\"]]");
+  }
+}

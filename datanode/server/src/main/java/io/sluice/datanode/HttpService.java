@@ -1,0 +1,62 @@
+package io.sluice.datanode;
+
+import io.sluice.common.config.Parameters;
+import io.sluice.common.config.RestParameters;
+import io.sluice.common.config.Settings;
+import io.sluice.datanode.http.HttpOptions;
+import io.sluice.datanode.http.HttpServer;
+import io.sluice.datanode.http.PasswordAuthenticator;
+import io.sluice.datanode.http.Route;
+import io.sluice.datanode.http.influx.InfluxApi;
+import io.sluice.datanode.http.rest.RestApi;
+import io.sluice.datanode.lineprotocol.LineWriter;
+import io.sluice.datanode.rpc.PortSecurity;
+import io.sluice.datanode.session.Sessions;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Assembles the routes of the HTTP port and opens it, if the configuration enables it. */
+final class HttpService {
+  private static final Logger LOG = LoggerFactory.getLogger(HttpService.class);
+
+  private HttpService() {}
+
+  static void start(NodeEnvironment node, Sessions sessions, LineWriter lines, Resources resources)
+      throws IOException {
+    Settings settings = node.settings;
+    if (!settings.get(RestParameters.ENABLED)) {
+      return;
+    }
+    List<Route> routes = new ArrayList<>();
+    routes.addAll(new RestApi(settings.get(RestParameters.ROW_LIMIT)).routes());
+    routes.addAll(new InfluxApi(lines).routes());
+    HttpServer server =
+        resources.add(
+            new HttpServer(
+                HttpOptions.defaults(
+                    settings.get(Parameters.DN_RPC_ADDRESS),
+                    settings.get(RestParameters.PORT),
+                    settings.get(RestParameters.BODY_BYTES_MAX)),
+                routes,
+                new PasswordAuthenticator(sessions),
+                security(node),
+                node.metrics.registry(),
+                node.clock));
+    LOG.info("Serving HTTP on port {}", server.port());
+  }
+
+  private static Supplier<PortSecurity> security(NodeEnvironment node) throws IOException {
+    NodeCertificates certificates = node.certificates;
+    if (!node.settings.get(RestParameters.HTTPS)) {
+      return certificates::port;
+    }
+    if (certificates.identity().subject() == null) {
+      throw new IOException("enable_https=true requires a certificate. Set key_store_path.");
+    }
+    return () -> new PortSecurity(certificates.identity(), false);
+  }
+}
