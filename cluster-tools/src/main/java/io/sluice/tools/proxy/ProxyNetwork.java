@@ -118,6 +118,11 @@ public final class ProxyNetwork implements Place.Network, AutoCloseable {
     loop.call(links.get(new Way(ANYBODY, number(to)))::cut);
   }
 
+  /** Ends the connections to the node's {@link Place#front}; new ones are accepted. */
+  public void resetFront(LocalNode to) throws IOException {
+    loop.call(links.get(new Way(ANYBODY, number(to)))::reset);
+  }
+
   /** Ends the connections that {@code from} has opened to {@code to}; new ones are taken. */
   public void reset(LocalNode from, LocalNode to) throws IOException {
     Link link = link(from, to);

@@ -141,10 +141,8 @@ class ResumedUploadIT {
           .until(() -> heldBytes(receiving) >= wanted);
       held.add(heldBytes(receiving));
       if (fault == 0) {
-        CLUSTERS.network().cutFront(receiving);
-        // The upload continues at the address that the receiver announced.
+        CLUSTERS.network().resetFront(receiving);
         await().atMost(ARRIVAL_MAX).until(() -> !resumedAt(sending).isEmpty());
-        CLUSTERS.network().heal();
       } else {
         LocalNode killed = fault == 1 ? receiving : sending;
         killed.kill9();

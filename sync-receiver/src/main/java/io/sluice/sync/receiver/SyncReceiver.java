@@ -100,8 +100,9 @@ public final class SyncReceiver implements AutoCloseable {
    * at its end. Call on the channel's event loop.
    */
   public void install(ChannelPipeline pipeline) {
+    // In front of TLS, because a part of a record is a sign of life too.
+    pipeline.addFirst(new IdleStateHandler(options.silenceMsMax(), 0, 0, TimeUnit.MILLISECONDS));
     pipeline.addLast(
-        new IdleStateHandler(options.silenceMsMax(), 0, 0, TimeUnit.MILLISECONDS),
         new FrameDecoder(true, largeFrames),
         new FrameEncoder(),
         new ContactRecorder(

@@ -9,6 +9,7 @@ import java.net.Socket;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 
 /**
@@ -26,6 +27,7 @@ final class CuttingProxy implements AutoCloseable {
   private volatile boolean flipping;
   private volatile boolean closed;
   private boolean frozen;
+  private long allowedBytes = Long.MAX_VALUE;
 
   CuttingProxy(IntSupplier targetPort, long seed, int cutAfterBytesMax) throws IOException {
     this.targetPort = targetPort;
@@ -63,9 +65,21 @@ final class CuttingProxy implements AutoCloseable {
     notifyAll();
   }
 
-  private synchronized void awaitThaw() {
+  /** Holds back what senders say beyond this total. */
+  synchronized void allowBytes(long total) {
+    allowedBytes = total;
+    notifyAll();
+  }
+
+  /** Returns how many bytes to read next. */
+  private synchronized int awaitAllowance(boolean up, int bytesMax) {
+    awaitWhile(() -> up && bytesUp.get() >= allowedBytes);
+    return up ? (int) Math.min(bytesMax, allowedBytes - bytesUp.get()) : bytesMax;
+  }
+
+  private synchronized void awaitWhile(BooleanSupplier blocked) {
     try {
-      while (frozen) {
+      while (blocked.getAsBoolean()) {
         wait();
       }
     } catch (InterruptedException e) {
@@ -113,8 +127,9 @@ final class CuttingProxy implements AutoCloseable {
         to) {
       InputStream in = from.getInputStream();
       OutputStream out = to.getOutputStream();
-      for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
-        awaitThaw();
+      int count;
+      while ((count = in.read(buffer, 0, awaitAllowance(up, buffer.length))) >= 0) {
+        awaitWhile(() -> frozen);
         if (cutting && count >= left) {
           cuts.incrementAndGet();
           if (!flipping || !up) {

@@ -181,14 +181,14 @@ class ReceiverBoundsTest {
   void ofManyAnnouncedFilesOnlySomeAreOpened() throws Exception {
     ReceiverServer server = receiver(100, 20_000);
     RawSender sender = welcomed(server);
-    for (int i = 0; i < 100; i++) {
+    for (int i = 0; i < 200; i++) {
       sender.say(new Frame.FileBegin(i, i + 1, 77, 10, i));
     }
-    for (int i = 0; i < 32; i++) {
+    for (int i = 0; i < 128; i++) {
       assertThat(sender.hear()).isEqualTo(new Frame.FileAccept(i + 1, 0));
     }
     assertThat(sender.hearsNothingFor(500)).isTrue();
-    assertThat(server.receiver().stagingBytes()).isEqualTo(320);
+    assertThat(server.receiver().stagingBytes()).isEqualTo(1_280);
   }
 
   @Test

@@ -313,13 +313,17 @@ public final class SyncSender implements AutoCloseable {
       throws IOException {
     PipeFeeds pipe = existing(pipeNumber);
     HostPort sink = pipe.sink();
-    return ReceiverQuestions.open(
+    Supplier<List<HostPort>> addresses =
         () -> {
           Set<HostPort> all = new LinkedHashSet<>(receivers.addresses(sink));
           all.addAll(alsoAt.get());
           return List.copyOf(all);
-        },
-        address -> DigestLink.open(loops.next(), address, pipe.terms(), options, clock),
+        };
+    return ReceiverQuestions.open(
+        addresses,
+        address ->
+            DigestLink.open(
+                loops.next(), address, pipe.terms(), addresses.get().size() == 1, options, clock),
         clock);
   }
 
@@ -337,7 +341,7 @@ public final class SyncSender implements AutoCloseable {
   public UUID clusterAt(HostPort address, Optional<String> trustStore) throws IOException {
     SinkTerms anonymous = new SinkTerms(null, Compression.NONE, 0, trustStore);
     CurrentTerms terms = new CurrentTerms(anonymous, contexts, handshakes);
-    try (DigestLink link = DigestLink.open(loops.next(), address, terms, options, clock)) {
+    try (DigestLink link = DigestLink.open(loops.next(), address, terms, true, options, clock)) {
       return link.receiver();
     }
   }

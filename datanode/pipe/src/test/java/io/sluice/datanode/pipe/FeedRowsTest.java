@@ -37,6 +37,7 @@ class FeedRowsTest {
                 caughtUpAtMs,
                 backlog,
                 rate,
+                0,
                 false,
                 Map.of(),
                 trouble,

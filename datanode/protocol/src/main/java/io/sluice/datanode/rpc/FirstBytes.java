@@ -5,6 +5,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.netty.handler.timeout.IdleStateEvent;
+import io.netty.handler.timeout.IdleStateHandler;
 import io.sluice.common.tls.TlsFailure;
 import io.sluice.common.tls.TlsIdentity;
 import io.sluice.datanode.rpc.call.ClientConnection;
@@ -22,9 +24,13 @@ import org.slf4j.LoggerFactory;
 final class FirstBytes extends ByteToMessageDecoder {
   private static final Logger LOG = LoggerFactory.getLogger(FirstBytes.class);
   private static final int NEEDED_BYTES = 5;
+  private static final String HANDSHAKE_SILENCE = "handshake-silence";
 
   /** No frame that is taken is so long that its length begins with it. */
   private static final int TLS_HANDSHAKE = 0x16;
+
+  /** A TLS handshake whose bytes keep coming may take this many times the wait for a login. */
+  private static final int SLOW_HANDSHAKE_TIMES = 4;
 
   private final ClientServer.Connections connections;
   private final ProtocolSwitch other;
@@ -42,15 +48,25 @@ final class FirstBytes extends ByteToMessageDecoder {
 
   @Override
   public void handlerAdded(ChannelHandlerContext ctx) {
+    long waitMs = connections.options().loginWaitMs();
     ctx.executor()
         .schedule(
-            () -> {
-              if (!ctx.isRemoved()) {
-                refuse(ctx, "sent nothing that tells its protocol in time");
-              }
-            },
-            connections.options().loginWaitMs(),
+            () -> timedOut(ctx),
+            encrypted ? SLOW_HANDSHAKE_TIMES * waitMs : waitMs,
             TimeUnit.MILLISECONDS);
+  }
+
+  private void timedOut(ChannelHandlerContext ctx) {
+    if (!ctx.isRemoved()) {
+      refuse(ctx, "sent nothing that tells its protocol in time");
+    }
+  }
+
+  @Override
+  protected void handlerRemoved0(ChannelHandlerContext ctx) {
+    if (encrypted && ctx.pipeline().get(HANDSHAKE_SILENCE) != null) {
+      ctx.pipeline().remove(HANDSHAKE_SILENCE);
+    }
   }
 
   @Override
@@ -93,7 +109,10 @@ final class FirstBytes extends ByteToMessageDecoder {
 
   private void decrypt(ChannelHandlerContext ctx, TlsIdentity identity) {
     SslHandler tls = identity.listening().newHandler(ctx.alloc());
-    tls.setHandshakeTimeoutMillis(connections.options().loginWaitMs());
+    long waitMs = connections.options().loginWaitMs();
+    tls.setHandshakeTimeoutMillis(SLOW_HANDSHAKE_TIMES * waitMs);
+    ctx.pipeline()
+        .addLast(HANDSHAKE_SILENCE, new IdleStateHandler(waitMs, 0, 0, TimeUnit.MILLISECONDS));
     ctx.pipeline().addLast(tls, new FirstBytes(connections, other, true));
     ctx.pipeline().remove(this);
   }
@@ -102,6 +121,8 @@ final class FirstBytes extends ByteToMessageDecoder {
   public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
     if (event instanceof SslHandshakeCompletionEvent handshake && !handshake.isSuccess()) {
       refuse(ctx, "did not finish a TLS handshake: " + TlsFailure.reason(handshake.cause()));
+    } else if (event instanceof IdleStateEvent) {
+      timedOut(ctx);
     } else {
       ctx.fireUserEventTriggered(event);
     }

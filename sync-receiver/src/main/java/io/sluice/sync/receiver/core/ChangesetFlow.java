@@ -18,7 +18,7 @@ final class ChangesetFlow {
   static final int CHANGESETS_MAX = 1_000;
 
   /** Of them, files that are open in staging; the rest waits. */
-  static final int ADMITTED_MAX = 32;
+  static final int ADMITTED_MAX = 128;
 
   /** 1 MB/s, however slow the targets' disks and network. */
   private static final long BYTES_PER_PATIENT_MS = 1_000;

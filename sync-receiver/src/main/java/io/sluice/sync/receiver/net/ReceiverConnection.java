@@ -43,12 +43,19 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
   /** A connection without a HELLO or NOTICE is closed after so many times the longest silence. */
   private static final long HANDSHAKE_SILENCES = 2;
 
+  /**
+   * A sender of version 4 that has been answered may be silent for this many times the longest
+   * silence. It keeps its connection while the link is down for a short time.
+   */
+  private static final int OUTAGE_SILENCES = 3;
+
   /** What a frame counts for, at least. */
   private static final long FRAME_BYTES = 1 << 10;
 
   private final SessionHost host;
   private final Admission admission;
   private final PendingBytes pending;
+  private final WireActivity wire = new WireActivity();
   private final AtomicBoolean ticking = new AtomicBoolean();
 
   private Channel channel;
@@ -71,6 +78,12 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
 
   /** A HELLO or a NOTICE has come: this connection does not ask. */
   private boolean feeds;
+
+  /** Whether the session has accepted a HELLO or answered a question. */
+  private volatile boolean trusted;
+
+  /** How often the longest silence has passed since bytes last arrived; in the loop. */
+  private int silences;
 
   /** Tasks that the workers had ended when last looked at; in the loop. */
   private long tasksEnded;
@@ -110,6 +123,7 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
   @Override
   public void handlerAdded(ChannelHandlerContext ctx) {
     channel = ctx.channel();
+    ctx.pipeline().addFirst(wire);
     deafSinceMs = host.clock().nowMs();
     wellAtMs = deafSinceMs;
     deadline =
@@ -189,6 +203,13 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
         || frame instanceof Frame.History;
   }
 
+  private static boolean answersQuestion(Frame.FromReceiver frame) {
+    return frame instanceof Frame.Digests
+        || frame instanceof Frame.Rows
+        || frame instanceof Frame.RepairAnswer
+        || frame instanceof Frame.History;
+  }
+
   private void opening(Opening opening) {
     InetSocketAddress sender = (InetSocketAddress) channel.remoteAddress();
     Frame.Refused refused = admission.admit(channel);
@@ -221,7 +242,8 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
 
   private void tick() {
     closeDeaf();
-    boolean waits = waitsForItsTurn();
+    // Bytes that arrive slowly are progress, of which the sender cannot know.
+    boolean waits = waitsForItsTurn() || wire.unanswered();
     if (!leaving && channel.isWritable() && host.clock().nowMs() - saidAtMs >= SPEAK_MS) {
       // Also while pings wait behind a file's bytes, or nothing is read.
       // A WAIT would answer a question: it would be asked again, and answered twice.
@@ -302,14 +324,18 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
   private void closeDeaf() {
     long nowMs = host.clock().nowMs();
     // the channel may be full without having said so yet
-    if (channel.isWritable()) {
+    if (wire.outputMoved() && trusted || channel.isWritable()) {
       deafSinceMs = nowMs;
     }
     long deafMs = nowMs - deafSinceMs;
-    if (deafMs >= host.options().silenceMsMax()) {
+    if (deafMs >= silencesMax() * host.options().silenceMsMax()) {
       LOG.warn("{} has read nothing for {} ms: closed", channel.remoteAddress(), deafMs);
       channel.close();
     }
+  }
+
+  private int silencesMax() {
+    return trusted && version >= Opening.VERSION_4 ? OUTAGE_SILENCES : 1;
   }
 
   private void closeUnlessShaken() {
@@ -335,7 +361,11 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
     if (leaving) {
       return;
     }
+    if (frame instanceof Frame.Welcome || answersQuestion(frame)) {
+      trusted = true;
+    }
     saidAtMs = host.clock().nowMs();
+    wire.answered();
     channel.writeAndFlush(frame, channel.voidPromise());
   }
 
@@ -373,8 +403,12 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
       leaving = true;
       return;
     }
+    if (!(event instanceof IdleStateEvent idle)) {
+      return;
+    }
+    silences = idle.isFirst() ? 1 : silences + 1;
     // While this side has stopped reading, or owes an answer, silence is not the sender's.
-    if (event instanceof IdleStateEvent && channel.config().isAutoRead() && !pending.any()) {
+    if (silences >= silencesMax() && channel.config().isAutoRead() && !pending.any()) {
       LOG.info("{} says nothing: closed", channel.remoteAddress());
       ctx.close();
     }

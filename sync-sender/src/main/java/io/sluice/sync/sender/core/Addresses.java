@@ -62,6 +62,11 @@ final class Addresses {
     return named.contains(sink) ? named.size() : named.size() + 1;
   }
 
+  /** Returns whether the receiver has another node that can probably be reached from here. */
+  boolean hasAlternative() {
+    return named.size() > 1 && (named.contains(sink) || named.stream().anyMatch(worked::contains));
+  }
+
   /** Replaces the named addresses, whose order does not matter. */
   void learn(List<HostPort> receivers) {
     named =

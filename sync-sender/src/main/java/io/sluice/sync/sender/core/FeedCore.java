@@ -45,16 +45,23 @@ public final class FeedCore {
    * @param region decides which of the receiver's DataNodes the feed prefers
    */
   public FeedCore(SyncSenderOptions options, UUID region, HostPort sink) {
-    this(options, region, sink, false);
+    this(options, region, sink, false, new RoundTrip());
   }
 
   /**
    * Creates a feed that also sends tags, attributes and aliases if {@code syncProperties} is set.
+   *
+   * @param roundTrip measured by the host
    */
-  public FeedCore(SyncSenderOptions options, UUID region, HostPort sink, boolean syncProperties) {
+  public FeedCore(
+      SyncSenderOptions options,
+      UUID region,
+      HostPort sink,
+      boolean syncProperties,
+      RoundTrip roundTrip) {
     this.options = options;
     this.health = new FeedHealth(options);
-    this.watchdog = new Watchdog(options);
+    this.watchdog = new Watchdog(options, roundTrip);
     this.receivers = new Receivers(region, sink, effects);
     this.ranges = new RangeFlow(options.windowChangesets(), effects);
     this.properties = new PropertyFlow(syncProperties, ranges, effects);
@@ -65,8 +72,8 @@ public final class FeedCore {
   public List<FeedEffect> step(FeedEvent event, long now) {
     nowMs = now;
     effects.clear();
-    if (event instanceof FeedEvent.Received) {
-      watchdog.heard(nowMs);
+    if (event instanceof FeedEvent.Received || event instanceof FeedEvent.Heard) {
+      link.heard(nowMs);
     }
     switch (link.phase().fit(event)) {
       case EXPECTED -> happened(event);
@@ -113,7 +120,7 @@ public final class FeedCore {
     } else if (event instanceof FeedEvent.Learned learned) {
       receivers.heardOf(learned.clusterId(), learned.receivers());
     } else if (event instanceof FeedEvent.Probed probed) {
-      receivers.probed(probed, nowMs);
+      link.probed(probed, nowMs);
       moveWhenDrained();
     } else if (event instanceof FeedEvent.SeriesQuarantined held) {
       quarantined(held.fresh());
@@ -123,6 +130,8 @@ public final class FeedCore {
       health.quarantined(holding.series());
     } else if (event instanceof FeedEvent.Overwritten overwritten) {
       health.shared(overwritten.shared(), nowMs);
+    } else if (event instanceof FeedEvent.Heard) {
+      watchdog.moved(nowMs);
     } else if (event instanceof FeedEvent.Tick) {
       tick();
     } else {
@@ -295,10 +304,7 @@ public final class FeedCore {
         }
       }
       case CONNECTING, OPENING, HELLO, FEEDING, NOTICE -> {
-        Trouble overdue = link.overdue(owed(), nowMs);
-        if (overdue != null) {
-          link.failOver(overdue, dropped(), nowMs);
-        } else if (feeding()) {
+        if (link.onTime(owed(), dropped(), nowMs) && feeding()) {
           keepFeeding();
         }
       }
@@ -370,9 +376,14 @@ public final class FeedCore {
       properties.read(read);
     } else if (event instanceof FeedEvent.PropertiesReadFailed failed) {
       properties.readFailed(failed, nowMs);
-    } else if (event instanceof FeedEvent.Sent sent) {
-      rate.add(nowMs, sent.bytes());
+    } else if (event instanceof FeedEvent.Sent) {
       watchdog.moved(nowMs);
+    } else if (event instanceof FeedEvent.Delivered delivered) {
+      rate.add(nowMs, delivered.bytes());
+      ranges.delivered(delivered);
+      link.delivered(nowMs);
+    } else if (event instanceof FeedEvent.Capacity capacity) {
+      ranges.capacity(capacity.bytes());
     } else if (event instanceof FeedEvent.Streamed streamed) {
       ranges.streamed(streamed.token());
       watchdog.moved(nowMs);
@@ -427,6 +438,7 @@ public final class FeedCore {
         caughtUp(),
         caughtUp() ? nowMs : ranges.caughtUpAtMs(),
         rate.bytesPerSecond(nowMs),
+        ranges.receivedBytes(),
         goal == Goal.RUN && health.databaseRefused(),
         health.counts(),
         health.lastTrouble(),

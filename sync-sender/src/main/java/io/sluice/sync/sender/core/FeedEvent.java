@@ -103,6 +103,15 @@ public sealed interface FeedEvent {
   /** More bytes of a file were written to the socket. */
   record Sent(long bytes) implements FeedEvent {}
 
+  /** The receiver has read {@code bytes} more of the file whose range ends at {@code end}. */
+  record Delivered(long end, long bytes) implements FeedEvent {}
+
+  /** Files of this total size must be announced in advance to keep the link busy. */
+  record Capacity(long bytes) implements FeedEvent {}
+
+  /** The connection has made progress that completes no frame yet. */
+  record Heard() implements FeedEvent {}
+
   /** The whole file was written to the socket. */
   record Streamed(long token) implements FeedEvent {}
 

@@ -93,6 +93,22 @@ final class FeedHealth {
     failuresInRow = 0;
   }
 
+  /** A receiver that was silent answers again. */
+  void reachable() {
+    if (trouble != null && trouble.cause() == Trouble.Cause.UNREACHABLE) {
+      trouble = null;
+    }
+  }
+
+  /** Bytes of a file have arrived, so earlier failures of the link no longer count. */
+  void bytesArrive() {
+    if (trouble == null
+        && lastTrouble != null
+        && lastTrouble.cause() == Trouble.Cause.UNREACHABLE) {
+      failuresInRow = 0;
+    }
+  }
+
   /** The receiver reports a device that another cluster's sender writes too. */
   void shared(Frame.Shared with, long nowMs) {
     shared =

@@ -21,6 +21,11 @@ final class FeedLink {
    */
   private static final int QUIET_IDLE_TIMES = 10;
 
+  /** For this long after bytes last arrived, a link is expected to return at any moment. */
+  private static final long INTERMITTENT_MS = 120_000;
+
+  private static final long INTERMITTENT_RETRY_MS = 500;
+
   private final SyncSenderOptions options;
   private final Receivers receivers;
   private final RangeFlow ranges;
@@ -34,6 +39,14 @@ final class FeedLink {
   private long retryAtMs;
 
   private boolean onlyNotifies;
+
+  /** Null unless the connection is silent and is kept nevertheless. */
+  private Outage outage;
+
+  private long intermittentUntilMs = Long.MIN_VALUE;
+
+  /** The failures of additional attempts on an intermittent link do not count before this time. */
+  private long countsFromMs = Long.MIN_VALUE;
 
   FeedLink(
       SyncSenderOptions options,
@@ -65,6 +78,10 @@ final class FeedLink {
   }
 
   void enter(FeedPhase next, long nowMs) {
+    if (next == FeedPhase.HELLO || next == FeedPhase.NOTICE) {
+      watchdog.connected();
+    }
+    outage = null;
     phase = next;
     watchdog.restart(nowMs);
   }
@@ -90,6 +107,7 @@ final class FeedLink {
     effects.add(new FeedEffect.Disconnect());
     ranges.end();
     receivers.disconnected();
+    outage = null;
     phase = next;
   }
 
@@ -107,6 +125,31 @@ final class FeedLink {
 
   boolean retryDue(long nowMs) {
     return nowMs >= retryAtMs;
+  }
+
+  /** Bytes have come from the receiver. */
+  void heard(long nowMs) {
+    watchdog.heard(nowMs);
+    if (outage != null) {
+      outage = null;
+      watchdog.moved(nowMs);
+      health.reachable();
+      effects.add(new FeedEffect.Log(false, receivers.currentText() + " answers again"));
+    }
+  }
+
+  /** Bytes of a file have reached the receiver. */
+  void delivered(long nowMs) {
+    watchdog.moved(nowMs);
+    health.bytesArrive();
+    intermittentUntilMs = nowMs + INTERMITTENT_MS;
+    countsFromMs = nowMs;
+  }
+
+  void probed(FeedEvent.Probed probed, long nowMs) {
+    if (receivers.probed(probed, nowMs) && outage != null) {
+      outage.probeAnswered(nowMs);
+    }
   }
 
   // ------------------------------------------------------------------ failures
@@ -157,15 +200,52 @@ final class FeedLink {
   }
 
   /**
-   * What the receiver should have done by now.
+   * Checks the time-outs, and acts on one that has expired.
    *
    * @param owed what a session waits for; null for nothing
-   * @return null while there is time
+   * @return whether the receiver is on time
    */
-  Trouble overdue(String owed, long nowMs) {
-    return phase == FeedPhase.CONNECTING || phase == FeedPhase.OPENING
-        ? watchdog.connectOverdue(receivers.currentText(), nowMs)
-        : watchdog.overdue(receivers.currentText(), owed, nowMs);
+  boolean onTime(String owed, boolean dropped, long nowMs) {
+    Trouble overdue =
+        phase == FeedPhase.CONNECTING || phase == FeedPhase.OPENING
+            ? watchdog.connectOverdue(receivers, nowMs)
+            : watchdog.overdue(receivers.currentText(), owed, nowMs);
+    if (overdue == null) {
+      return true;
+    }
+    if (outage == null && worthKeeping(overdue)) {
+      outage = new Outage(options, nowMs);
+    }
+    if (outage == null) {
+      failOver(overdue, dropped, nowMs);
+    } else {
+      endure(overdue, nowMs);
+    }
+    return false;
+  }
+
+  private boolean worthKeeping(Trouble overdue) {
+    return phase == FeedPhase.FEEDING
+        && overdue.cause() == Trouble.Cause.UNREACHABLE
+        && !ranges.isEmpty()
+        && !receivers.hasAlternative();
+  }
+
+  private void endure(Trouble silence, long nowMs) {
+    if (outage.over(nowMs)) {
+      close(FeedPhase.CONNECTING);
+      connect(nowMs);
+      return;
+    }
+    if (outage.takeReport(nowMs)) {
+      health.failed(silence, true, nowMs);
+      if (health.worthLogging()) {
+        effects.add(FeedLog.stillWaiting(silence, health.failuresInRow()));
+      }
+    }
+    if (outage.takeProbe(nowMs)) {
+      receivers.probeCurrent();
+    }
   }
 
   /** Fails, and tries another of the receiver's nodes next if there is one. */
@@ -180,8 +260,22 @@ final class FeedLink {
    * @param dropped whether the pipe was dropped, so that the receiver only has to be told
    */
   void fail(Trouble what, boolean dropped, long nowMs) {
+    boolean intermittent =
+        what.cause() == Trouble.Cause.UNREACHABLE
+            && nowMs < intermittentUntilMs
+            && !onlyNotifies
+            && !receivers.hasAlternative();
+    if (intermittent && nowMs < countsFromMs && phase != FeedPhase.FEEDING) {
+      close(FeedPhase.WAITING);
+      retryAtMs = nowMs + INTERMITTENT_RETRY_MS;
+      return;
+    }
     health.failed(what, phase == FeedPhase.FEEDING, nowMs);
     waitAndRetry(dropped, nowMs);
+    countsFromMs = retryAtMs;
+    if (intermittent) {
+      retryAtMs = Math.min(retryAtMs, nowMs + INTERMITTENT_RETRY_MS);
+    }
     if (onlyNotifies) {
       if (health.failuresInRow() == 1) {
         effects.add(FeedLog.noticeFailed(what));

@@ -42,6 +42,13 @@ final class FeedLog {
             .formatted(what.cause(), what.text(), inRow, retryInMs, next));
   }
 
+  static FeedEffect.Log stillWaiting(Trouble what, int inRow) {
+    return new FeedEffect.Log(
+        true,
+        "%s: %s (failure %d in a row, the connection stays open)"
+            .formatted(what.cause(), what.text(), inRow));
+  }
+
   static FeedEffect.Log noticeFailed(Trouble what) {
     return new FeedEffect.Log(
         false,

@@ -32,7 +32,7 @@ import io.sluice.common.sync.frame.Frame;
  * </pre>
  *
  * From each phase with a connection Lost, Refused, and a Tick after too long a silence lead to
- * WAITING.
+ * WAITING. A feed in the middle of a transfer stays FEEDING for a while if it has no other address.
  */
 enum FeedPhase {
   IDLE,
@@ -76,6 +76,8 @@ enum FeedPhase {
         || event instanceof FeedEvent.PropertiesRead
         || event instanceof FeedEvent.PropertiesReadFailed
         || event instanceof FeedEvent.Sent
+        || event instanceof FeedEvent.Delivered
+        || event instanceof FeedEvent.Capacity
         || event instanceof FeedEvent.Streamed) {
       return lateBut(FEEDING);
     }

@@ -16,6 +16,7 @@ import java.util.Map;
  * @param caughtUp everything that was in the region when it was last asked is applied
  * @param caughtUpAtMs when that was so last
  * @param bytesPerSecond over the last minute, or since the first byte
+ * @param receivedBytes what the receiver has of the files above the position
  * @param databaseRefused nothing flows because the receiver cannot make the database
  * @param failures how often, by cause
  * @param lastTrouble what last went wrong, also when it is over; null for nothing yet
@@ -32,6 +33,7 @@ public record FeedState(
     boolean caughtUp,
     long caughtUpAtMs,
     long bytesPerSecond,
+    long receivedBytes,
     boolean databaseRefused,
     Map<Trouble.Cause, Long> failures,
     Trouble lastTrouble,

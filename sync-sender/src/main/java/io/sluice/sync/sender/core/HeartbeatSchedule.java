@@ -7,11 +7,8 @@ import io.sluice.common.sync.HeartbeatInterval;
  * includes connecting, if there is no connection. Owned by one thread.
  */
 public final class HeartbeatSchedule {
-  /** The time for the answer to a heartbeat on an open connection. */
+  /** The time for the answer to a heartbeat, and for each step of connecting. */
   static final long ANSWER_MS_MAX = 20_000;
-
-  /** The time for TCP, TLS, the credentials and the first answer, which are six round trips. */
-  public static final int CONNECT_MS_MAX = 60_000;
 
   private static final long RETRY_MS_FIRST = 1_000;
 
@@ -48,10 +45,15 @@ public final class HeartbeatSchedule {
   }
 
   /** Records that a heartbeat has begun, on an open connection or with a new one. */
-  public void begin(boolean connected, long nowMs) {
+  public void begin(long nowMs) {
     underWay = true;
     begunAtMs = nowMs;
-    deadlineMs = nowMs + (connected ? ANSWER_MS_MAX : CONNECT_MS_MAX);
+    deadlineMs = nowMs + ANSWER_MS_MAX;
+  }
+
+  /** Records that bytes have arrived, so that the heartbeat under way does not time out yet. */
+  public void progressed(long nowMs) {
+    deadlineMs = nowMs + ANSWER_MS_MAX;
   }
 
   /** Returns whether the heartbeat that is under way has timed out. */

@@ -9,6 +9,9 @@ import java.util.List;
  * they are applied. Adds what is to be done to the feed's effects. Pure; owned by one feed.
  */
 final class RangeFlow {
+  /** Each announced file stays open at both ends. */
+  private static final int ANNOUNCED_MAX = 128;
+
   private final int changesetsMax;
   private final List<FeedEffect> effects;
   private final Window window = new Window();
@@ -23,6 +26,12 @@ final class RangeFlow {
 
   /** End of the last announced range. */
   private long announcedTo;
+
+  /** More than {@link #changesetsMax} files are announced while they are smaller than this. */
+  private long capacityBytes;
+
+  /** What the receiver had of unapplied files when the last session ended. */
+  private long stagedBytes;
 
   private long tokens;
 
@@ -49,6 +58,7 @@ final class RangeFlow {
   /** A session begins: ranges that end above {@code start} are to be shipped. */
   void begin(long start) {
     flowing = true;
+    capacityBytes = 0;
     toldCutBy = 0;
     toldVia = Route.HERE;
     draining = false;
@@ -61,6 +71,7 @@ final class RangeFlow {
 
   /** The session has ended, and with it all its ranges. */
   void end() {
+    stagedBytes = receivedBytes();
     flowing = false;
     window.clear();
     opening = 0;
@@ -174,6 +185,20 @@ final class RangeFlow {
     streamNext();
   }
 
+  void delivered(FeedEvent.Delivered delivered) {
+    window.delivered(delivered.end(), delivered.bytes());
+  }
+
+  void capacity(long bytes) {
+    capacityBytes = bytes;
+    openNext();
+  }
+
+  /** Returns how much the receiver has of the files above the position. */
+  long receivedBytes() {
+    return flowing ? window.receivedBytes() : stagedBytes;
+  }
+
   void streamed(long token) {
     if (flowing) {
       window.streamed(token);
@@ -199,12 +224,17 @@ final class RangeFlow {
   }
 
   private void openNext() {
-    if (opening == 0 && !exhausted && !draining && window.size() < changesetsMax) {
+    if (opening == 0 && !exhausted && !draining && hasRoom()) {
       // Assumed until the answer comes; lookAgain takes it back when the region grows meanwhile.
       exhausted = true;
       opening = ++tokens;
       effects.add(new FeedEffect.OpenNext(opening, announcedTo));
     }
+  }
+
+  private boolean hasRoom() {
+    return window.size() < changesetsMax
+        || (window.size() < ANNOUNCED_MAX && window.lengthBytes() < capacityBytes);
   }
 
   private void streamNext() {

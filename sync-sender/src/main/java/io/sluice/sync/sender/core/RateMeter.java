@@ -12,6 +12,8 @@ final class RateMeter {
   /** -1 before anything was counted. */
   private long firstSecond = -1;
 
+  private long lastSecond;
+
   RateMeter() {
     Arrays.fill(second, -1);
   }
@@ -24,12 +26,14 @@ final class RateMeter {
       bytes[slot] = 0;
     }
     bytes[slot] += count;
-    if (firstSecond < 0) {
+    // An idle time before a transfer does not lower its rate.
+    if (firstSecond < 0 || now - lastSecond >= SECONDS) {
       firstSecond = now;
     }
+    lastSecond = now;
   }
 
-  /** For a feed younger than a minute, the average over its age. */
+  /** For a transfer younger than a minute, the average over its age. */
   long bytesPerSecond(long nowMs) {
     if (firstSecond < 0) {
       return 0;

@@ -53,6 +53,10 @@ final class Receivers {
     return addresses.size();
   }
 
+  boolean hasAlternative() {
+    return addresses.hasAlternative();
+  }
+
   /** The address to connect to now. */
   HostPort choose(long nowMs) {
     HostPort before = addresses.current();
@@ -95,8 +99,9 @@ final class Receivers {
   /** The receiver names its nodes. */
   void named(List<HostPort> receivers) {
     addresses.answers(addresses.current());
-    addresses.learn(receivers);
-    effects.add(new FeedEffect.Learned(clusterId, receivers));
+    List<HostPort> usable = atSink() ? SinkRoute.usable(addresses.sink(), receivers) : receivers;
+    addresses.learn(usable);
+    effects.add(new FeedEffect.Learned(clusterId, usable));
   }
 
   /** Avoids the current address for a while. */
@@ -120,12 +125,29 @@ final class Receivers {
     }
   }
 
-  void probed(FeedEvent.Probed probed, long nowMs) {
-    if (!probed.address().equals(probing)) {
-      return;
+  /** Probes the current address over a new connection, unless a probe is under way. */
+  void probeCurrent() {
+    if (probing == null) {
+      probing = addresses.current();
+      effects.add(new FeedEffect.Probe(probing));
     }
-    HostPort address = probing;
+  }
+
+  /** Handles the result of a probe, and returns whether the current address has answered it. */
+  boolean probed(FeedEvent.Probed probed, long nowMs) {
+    if (!probed.address().equals(probing)) {
+      return false;
+    }
     probing = null;
+    if (probed.address().equals(addresses.current())) {
+      return probed.clusterId() != null;
+    }
+    probedBetter(probed, nowMs);
+    return false;
+  }
+
+  private void probedBetter(FeedEvent.Probed probed, long nowMs) {
+    HostPort address = probed.address();
     if (clusterId != null && clusterId.equals(probed.clusterId())) {
       addresses.answers(address);
       goal = address;

@@ -7,16 +7,25 @@ import io.sluice.sync.sender.config.SyncSenderOptions;
  * Pure; owned by one feed.
  */
 final class Watchdog {
+  /** The time-out for connecting doubles after each expiry, and starts over after this many. */
+  private static final int CONNECT_DOUBLINGS = 5;
+
+  /** On an unknown link without an alternative, a short first time-out would gain nothing. */
+  private static final int UNKNOWN_LINK_DOUBLINGS = 2;
+
   private final SyncSenderOptions options;
-  private long restartedAtMs;
+  private final RoundTrip roundTrip;
+  private int connectTimeouts;
+
   private long heardAtMs;
   private long saidAtMs;
 
   /** When an announced range last made progress of any kind. */
   private long movedAtMs;
 
-  Watchdog(SyncSenderOptions options) {
+  Watchdog(SyncSenderOptions options, RoundTrip roundTrip) {
     this.options = options;
+    this.roundTrip = roundTrip;
   }
 
   /** For how long no announced range has made progress. */
@@ -26,7 +35,7 @@ final class Watchdog {
 
   /** Restarts all measurements, for a new phase. */
   void restart(long nowMs) {
-    restartedAtMs = nowMs;
+
     heardAtMs = nowMs;
     saidAtMs = nowMs;
     movedAtMs = nowMs;
@@ -49,9 +58,20 @@ final class Watchdog {
    *
    * @return null while there is time
    */
-  Trouble connectOverdue(String receiver, long nowMs) {
-    long silentMs = nowMs - restartedAtMs;
-    return silentMs >= options.connectMsMax() ? silence(receiver, silentMs) : null;
+  Trouble connectOverdue(Receivers receivers, long nowMs) {
+    int first = roundTrip.known() || receivers.hasAlternative() ? 0 : UNKNOWN_LINK_DOUBLINGS;
+    int doublings = (first + connectTimeouts / receivers.size()) % CONNECT_DOUBLINGS;
+    // Measured from the last progress: the PONGs of a receiver that hangs do not count.
+    if (unmovedMs(nowMs) < (options.connectMsMax() << doublings) + roundTrip.allowanceMs()) {
+      return null;
+    }
+    connectTimeouts++;
+    return silence(receivers.currentText(), unmovedMs(nowMs));
+  }
+
+  /** A connection was opened in time. */
+  void connected() {
+    connectTimeouts = 0;
   }
 
   boolean heartbeatDue(long nowMs) {
@@ -63,11 +83,11 @@ final class Watchdog {
    * @return null while there is time
    */
   Trouble overdue(String receiver, String owed, long nowMs) {
-    if (nowMs - heardAtMs >= options.silenceMsMax()) {
+    if (nowMs - heardAtMs >= options.silenceMsMax() + roundTrip.allowanceMs()) {
       return silence(receiver, nowMs - heardAtMs);
     }
     long stuckMs = nowMs - movedAtMs;
-    return owed != null && stuckMs >= options.progressMsMax()
+    return owed != null && stuckMs >= options.progressMsMax() + roundTrip.allowanceMs()
         ? new Trouble(
             Trouble.Cause.TRANSFER,
             receiver + " is connected, but " + owed + " for " + stuckMs + " ms")

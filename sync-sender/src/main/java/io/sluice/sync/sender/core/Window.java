@@ -13,6 +13,7 @@ final class Window {
     final long end;
     final long lengthBytes;
     long acceptedOffset = -1;
+    long deliveredBytes;
     boolean streaming;
     boolean streamed;
 
@@ -46,6 +47,29 @@ final class Window {
         changeset.streamed |= offset == changeset.lengthBytes;
       }
     }
+  }
+
+  void delivered(long end, long bytes) {
+    for (Changeset changeset : changesets) {
+      if (changeset.end == end) {
+        changeset.deliveredBytes += bytes;
+        return;
+      }
+    }
+  }
+
+  /** Returns the total size of the files. */
+  long lengthBytes() {
+    return changesets.stream().mapToLong(changeset -> changeset.lengthBytes).sum();
+  }
+
+  /** Returns how much of the files the receiver has. */
+  long receivedBytes() {
+    long bytes = 0;
+    for (Changeset changeset : changesets) {
+      bytes += Math.max(0, changeset.acceptedOffset) + changeset.deliveredBytes;
+    }
+    return bytes;
   }
 
   void streamed(long token) {

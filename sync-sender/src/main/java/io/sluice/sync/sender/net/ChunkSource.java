@@ -18,13 +18,16 @@ import java.util.zip.CRC32C;
  * what they are packed into where that is smaller. Owned by one stream.
  */
 final class ChunkSource {
-  /** Small enough that a ping behind it is not taken for silence on a slow line. */
+  /** The size of a chunk on a fast link. */
   static final int CHUNK_BYTES = 256 << 10;
 
   /** Under a limit chunks are smaller, so that bytes flow rather than come in bursts. */
   private static final int CHUNK_BYTES_MIN = 4 << 10;
 
   private static final int CHUNKS_PER_SECOND = 4;
+
+  /** A chunk that is to be compressed is this many times as long: short ones compress badly. */
+  private static final int PACKED_LENGTH_TIMES = 8;
 
   /**
    * A chunk that is held in memory is no longer, unless the line takes it within {@link #QUICK_MS}:
@@ -95,10 +98,17 @@ final class ChunkSource {
     quick = afterMs <= QUICK_MS;
   }
 
-  /** The next chunk; its bytes count as sent from here on. */
-  Next read(SinkTerms terms, ByteBufAllocator allocator) throws IOException {
+  /**
+   * The next chunk; its bytes count as sent from here on.
+   *
+   * @param linkBytes the size that suits the link
+   */
+  Next read(SinkTerms terms, long linkBytes, ByteBufAllocator allocator) throws IOException {
     boolean pack = terms.compression() != Compression.NONE && untried-- <= 0;
-    long lengthMax = chunkBytes(terms.bytesPerSecondMax());
+    long lengthMax =
+        Math.min(
+            chunkBytes(terms.bytesPerSecondMax()),
+            pack ? PACKED_LENGTH_TIMES * linkBytes : linkBytes);
     if (pack || inMemory && !quick) {
       lengthMax = Math.min(lengthMax, READ_BYTES);
     }

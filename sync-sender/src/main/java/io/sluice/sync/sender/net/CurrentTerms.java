@@ -5,6 +5,7 @@ import io.sluice.common.sync.Source;
 import io.sluice.sync.sender.config.SinkCredentials;
 import io.sluice.sync.sender.config.SinkTerms;
 import io.sluice.sync.sender.core.RateLimit;
+import io.sluice.sync.sender.core.RoundTrip;
 import io.sluice.sync.sender.port.SourceRegion;
 import io.sluice.sync.sender.port.TlsContexts;
 import java.util.Map;
@@ -17,6 +18,7 @@ import java.util.concurrent.Executor;
 /** A pipe's terms as they are now; one for all of its feeds here. Thread-safe. */
 public final class CurrentTerms {
   private final RateLimit limit;
+  private final RoundTrip roundTrip = new RoundTrip();
   private final TlsContexts contexts;
   private final Executor handshakes;
   private final Optional<UUID> receiverCluster;
@@ -83,10 +85,10 @@ public final class CurrentTerms {
   }
 
   /** For a new connection to {@code address}; null when it is plain. */
-  TlsOpening tls(HostPort address, int timeoutMs) {
+  TlsOpening tls(HostPort address) {
     return terms
         .trustStore()
-        .map(trustStore -> new TlsOpening(contexts, trustStore, address, timeoutMs, handshakes))
+        .map(trustStore -> new TlsOpening(contexts, trustStore, address, handshakes))
         .orElse(null);
   }
 
@@ -96,6 +98,10 @@ public final class CurrentTerms {
 
   SinkTerms now() {
     return terms;
+  }
+
+  RoundTrip roundTrip() {
+    return roundTrip;
   }
 
   RateLimit limit() {

@@ -9,12 +9,14 @@ import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.core.FeedEvent;
+import io.sluice.sync.sender.core.RoundTrip;
 import java.io.IOException;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,10 +34,15 @@ public final class DigestLink implements AutoCloseable {
 
   private static final long BUSY_PAUSE_MS = 200;
 
+  /** A step of connecting gets this many times a feed's time-out, because nobody repeats it. */
+  private static final int CONNECT_TIMES = 4;
+
   private final EventLoop loop;
   private final HostPort address;
   private final SyncSenderOptions options;
   private final MonotonicClock clock;
+  private final RoundTrip roundTrip;
+  private final long silenceMsMax;
   private final FeedConnection connection;
 
   /** At most one answer is due at a time; a receiver that says more is cut off. */
@@ -44,6 +51,12 @@ public final class DigestLink implements AutoCloseable {
   /** When anything was heard last, if only that the receiver is there. */
   private volatile long heardAtMs;
 
+  /** When a question or an answer last made progress on the link. */
+  private volatile long movedAtMs;
+
+  /** Questions that have not reached the receiver yet. */
+  private final AtomicInteger travelling = new AtomicInteger();
+
   private ScheduledFuture<?> pings;
   private UUID receiver;
 
@@ -51,30 +64,40 @@ public final class DigestLink implements AutoCloseable {
   private long exchangedBytes;
 
   private DigestLink(
-      EventLoop loop, HostPort address, SyncSenderOptions options, MonotonicClock clock) {
+      EventLoop loop,
+      HostPort address,
+      CurrentTerms terms,
+      boolean onlyAddress,
+      SyncSenderOptions options,
+      MonotonicClock clock) {
     this.loop = loop;
     this.address = address;
     this.options = options;
     this.clock = clock;
-    this.connection = new FeedConnection(this::hear);
+    this.roundTrip = terms.roundTrip();
+    this.silenceMsMax = onlyAddress ? 2 * options.progressMsMax() : options.silenceMsMax();
+    this.connection = new FeedConnection(terms, clock, this::hear);
   }
 
   /**
    * Connects, as a feed does.
    *
    * @param terms of the pipe with its sink
+   * @param onlyAddress whether the receiver has no other address, so that it is better to wait for
+   *     a link that is down than to give up
    * @throws IOException saying why it is of no use: unreachable, or refused
    */
   public static DigestLink open(
       EventLoop loop,
       HostPort address,
       CurrentTerms terms,
+      boolean onlyAddress,
       SyncSenderOptions options,
       MonotonicClock clock)
       throws IOException {
-    DigestLink link = new DigestLink(loop, address, options, clock);
+    DigestLink link = new DigestLink(loop, address, terms, onlyAddress, options, clock);
     try {
-      link.connect(terms);
+      link.connect();
       return link;
     } catch (IOException e) {
       link.close();
@@ -82,18 +105,17 @@ public final class DigestLink implements AutoCloseable {
     }
   }
 
-  private void connect(CurrentTerms terms) throws IOException {
-    int timeoutMs = Math.toIntExact(options.connectMsMax());
-    loop.execute(() -> connection.connect(loop, address, timeoutMs, terms));
-    // The proof of a password takes a while at both ends.
-    Frame said = next(2 * options.connectMsMax(), 2 * options.connectMsMax());
+  private void connect() throws IOException {
+    loop.execute(() -> connection.connect(loop, address));
+    long stepMsMax = CONNECT_TIMES * options.connectMsMax();
+    Frame said = next(stepMsMax, stepMsMax);
     if (!(said instanceof Frame.Greeting greeting)) {
       throw new IOException(named() + " did not greet");
     }
     receiver = greeting.clusterId();
     pings =
         loop.scheduleWithFixedDelay(
-            () -> connection.send(new Frame.Ping(0)),
+            connection::keepAlive,
             options.heartbeatMs(),
             options.heartbeatMs(),
             TimeUnit.MILLISECONDS);
@@ -102,6 +124,13 @@ public final class DigestLink implements AutoCloseable {
   /** On the loop. */
   private void hear(FeedEvent event) {
     heardAtMs = clock.nowMs();
+    if (event instanceof FeedEvent.Heard || travelling.get() > 0) {
+      // A receiver closes a connection on which nothing arrives, so any frame shows progress.
+      movedAtMs = heardAtMs;
+    }
+    if (event instanceof FeedEvent.Delivered) {
+      travelling.decrementAndGet();
+    }
     boolean matters =
         event instanceof FeedEvent.Lost
             || event instanceof FeedEvent.Received received
@@ -115,8 +144,12 @@ public final class DigestLink implements AutoCloseable {
   private Frame next(long waitMsMax, long silenceMsMax) throws IOException {
     long sinceMs = clock.nowMs();
     heardAtMs = sinceMs;
+    movedAtMs = sinceMs;
     while (true) {
-      long leftMs = Math.min(sinceMs + waitMsMax, heardAtMs + silenceMsMax) - clock.nowMs();
+      long leftMs =
+          Math.min(movedAtMs + waitMsMax, heardAtMs + silenceMsMax)
+              + roundTrip.allowanceMs()
+              - clock.nowMs();
       if (leftMs <= 0) {
         throw new LinkLostException(
             named() + " has not answered for " + (clock.nowMs() - sinceMs) + " ms");
@@ -163,21 +196,37 @@ public final class DigestLink implements AutoCloseable {
     if (question instanceof Frame.History && connection.version() < Opening.VERSION_4) {
       throw new IOException(named() + " is older than version 0.3.0. Upgrade the receiver.");
     }
-    long deadlineMs = clock.nowMs() + ANSWER_MS_MAX;
+    long questionBytes = FrameEncoder.lengthBytes(question);
+    long deadlineMs = Long.MAX_VALUE;
     while (true) {
-      connection.send(question);
-      Frame said = next(ANSWER_MS_MAX, options.silenceMsMax());
-      exchangedBytes += FrameEncoder.lengthBytes(question) + FrameEncoder.lengthBytes(said);
+      send(question, questionBytes);
+      Frame said = next(ANSWER_MS_MAX, silenceMsMax);
+      exchangedBytes += questionBytes + FrameEncoder.lengthBytes(said);
       if (answer.isInstance(said)) {
         return answer.cast(said);
       }
       if (!(said instanceof Frame.Wait)) {
         throw new IOException(named() + " answers with " + said.getClass().getSimpleName());
       }
+      // Counted from the first WAIT, since the question itself may have taken minutes.
+      deadlineMs = Math.min(deadlineMs, clock.nowMs() + ANSWER_MS_MAX + roundTrip.allowanceMs());
       if (clock.nowMs() >= deadlineMs) {
         throw new LinkLostException(named() + " is busy with other comparisons. Try again later.");
       }
       pause();
+    }
+  }
+
+  private void send(Frame.FromSender question, long bytes) throws IOException {
+    travelling.incrementAndGet();
+    try {
+      loop.execute(
+          () -> {
+            connection.send(question);
+            connection.track(new FeedEvent.Delivered(0, bytes), bytes);
+          });
+    } catch (RejectedExecutionException e) {
+      throw new IOException("this node is closing", e);
     }
   }
 

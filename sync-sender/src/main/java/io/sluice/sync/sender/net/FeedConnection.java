@@ -19,70 +19,88 @@ import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.FrameDecoder;
 import io.sluice.common.sync.frame.FrameEncoder;
 import io.sluice.common.sync.frame.Opening;
+import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.tls.TlsFailure;
 import io.sluice.sync.sender.core.FeedEvent;
+import io.sluice.sync.sender.core.SendWindow;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
 
 /**
- * One try at a connection to a receiver. Reports Connected, Received and, once, Lost; nothing after
- * {@link #close}. Runs on one event loop.
+ * One try at a connection to a receiver. Reports Connected, Received, its progress and, once, Lost;
+ * nothing after {@link #close}. It has no time-outs: its owner closes it. Runs on one event loop.
  */
 final class FeedConnection {
+  private final CurrentTerms terms;
+  private final MonotonicClock clock;
   private final Consumer<FeedEvent> events;
+  private final WireMonitor wire;
+  private final SendWindow window = new SendWindow();
+  private Runnable whenAcknowledged = () -> {};
+  private long reportedCapacityBytes;
   private final ChannelHandler[] greetingChecks;
-  private Optional<UUID> expectedCluster = Optional.empty();
+
   private Channel channel;
 
   private boolean closed;
   private boolean lost;
-  private Optional<CurrentTerms> terms = Optional.empty();
+
   private Optional<HandshakeRecovery> recovery = Optional.empty();
   private volatile int version;
 
-  FeedConnection(Consumer<FeedEvent> events) {
-    this(events, new ProtocolVersionCheck());
+  FeedConnection(CurrentTerms terms, MonotonicClock clock, Consumer<FeedEvent> events) {
+    this(terms, clock, events, new ProtocolVersionCheck());
   }
 
   /**
    * @param greetingChecks see the GREETING before any credentials are exchanged
    */
-  FeedConnection(Consumer<FeedEvent> events, ChannelHandler... greetingChecks) {
+  FeedConnection(
+      CurrentTerms terms,
+      MonotonicClock clock,
+      Consumer<FeedEvent> events,
+      ChannelHandler... greetingChecks) {
+    this.terms = terms;
+    this.clock = clock;
+    this.wire = new WireMonitor(clock, this::firstRoundTrip, () -> report(new FeedEvent.Heard()));
     this.events = events;
     this.greetingChecks = greetingChecks;
   }
 
   /** Connects with the TLS settings, the credentials and the expected cluster of a pipe. */
-  void connect(EventLoop loop, HostPort address, int timeoutMs, CurrentTerms terms) {
-    this.terms = Optional.of(terms);
-    expectedCluster = terms.receiverCluster();
-    connect(loop, address, timeoutMs, terms.tls(address, timeoutMs), terms.credentials());
+  void connect(EventLoop loop, HostPort address) {
+    connect(loop, address, terms.receiverCluster(), terms.credentials());
+  }
+
+  /** Connects without credentials, to whichever cluster answers. */
+  void connectAnonymously(EventLoop loop, HostPort address) {
+    connect(loop, address, Optional.empty(), null);
   }
 
   /**
-   * @param tls comes before everything else; null: the connection is plain
    * @param exchange comes before everything else that is said; null: nothing does
    */
-  void connect(
+  private void connect(
       EventLoop loop,
       HostPort address,
-      int timeoutMs,
-      TlsOpening tls,
+      Optional<UUID> expectedCluster,
       CredentialsExchange exchange) {
+    TlsOpening tls = terms.tls(address);
     new Bootstrap()
         .group(loop)
         .channel(NioSocketChannel.class)
         .option(ChannelOption.ALLOCATOR, NetworkBuffers.POOL)
         .option(ChannelOption.TCP_NODELAY, true)
         .option(ChannelOption.SO_KEEPALIVE, true)
-        .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, timeoutMs)
+        .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0)
         .handler(
             new ChannelInitializer<Channel>() {
               @Override
               protected void initChannel(Channel made) {
                 channel = made;
+                made.pipeline().addLast(wire);
                 if (tls != null) {
                   made.pipeline().addLast(tls);
                 }
@@ -114,12 +132,70 @@ final class FeedConnection {
     return version;
   }
 
+  SendWindow window() {
+    return window;
+  }
+
+  /** Sets what runs whenever the window may have room again. */
+  void whenAcknowledged(Runnable task) {
+    whenAcknowledged = task;
+  }
+
+  /** Flushes what was written, and reports {@code delivery} once the receiver has read it. */
+  void track(FeedEvent.Delivered delivery, long wireBytes) {
+    ping(Optional.of(delivery), wireBytes);
+  }
+
+  /** Shows the receiver that this end is alive, and measures the round trip. */
+  void keepAlive() {
+    if (window.needsKeepAlive(clock.nowMs())) {
+      ping(Optional.empty(), 0);
+    }
+  }
+
+  private void ping(Optional<FeedEvent.Delivered> delivery, long wireBytes) {
+    long token = window.sent(delivery, wireBytes, clock.nowMs());
+    channel.writeAndFlush(new Frame.Ping(token), channel.voidPromise());
+  }
+
+  private void firstRoundTrip(long ms) {
+    terms.roundTrip().add(ms, clock.nowMs());
+    window.opened(ms);
+  }
+
+  private void acknowledged(SendWindow.Mark mark) {
+    long nowMs = clock.nowMs();
+    terms.roundTrip().add(nowMs - mark.sentAtMs(), nowMs);
+    if (mark.delivery().isPresent()) {
+      report(mark.delivery().get());
+      reportCapacity();
+      whenAcknowledged.run();
+    }
+  }
+
+  private void reportCapacity() {
+    if (reportedCapacityBytes != window.announcedBytes()) {
+      reportedCapacityBytes = window.announcedBytes();
+      report(new FeedEvent.Capacity(reportedCapacityBytes));
+    }
+  }
+
+  private void report(FeedEvent event) {
+    if (!closed) {
+      events.accept(event);
+    }
+  }
+
   void send(Frame.FromSender frame) {
+    if (frame instanceof Frame.Ping) {
+      keepAlive();
+      return;
+    }
     if (frame instanceof Frame.Hello hello) {
-      recovery = terms.flatMap(pipe -> pipe.recovery(hello.source()));
+      recovery = terms.recovery(hello.source());
       recovery.ifPresent(region -> region.beforeHello(this));
     } else if (frame instanceof Frame.Notice notice) {
-      recovery = terms.flatMap(pipe -> pipe.recovery(notice.source()));
+      recovery = terms.recovery(notice.source());
       recovery.ifPresent(region -> region.beforeNotice(this));
     }
     // A failed write closes the channel, and its end is told once all that came has been read.
@@ -130,6 +206,10 @@ final class FeedConnection {
   void close() {
     closed = true;
     if (channel != null) {
+      if (window.inFlightBytes() > 0 && channel.isActive()) {
+        // Otherwise the kernel would go on sending bytes that the next connection sends again.
+        channel.config().setOption(ChannelOption.SO_LINGER, 0);
+      }
       channel.close();
     }
   }
@@ -168,7 +248,15 @@ final class FeedConnection {
           version = greeting.version();
         }
         recovery.ifPresent(region -> region.received(frame));
+        wire.frameCompleted();
         events.accept(new FeedEvent.Received(frame));
+        if (frame instanceof Frame.Pong pong) {
+          window
+              .acknowledged(pong.token(), clock.nowMs())
+              .ifPresent(FeedConnection.this::acknowledged);
+        } else if (frame instanceof Frame.Welcome) {
+          reportCapacity();
+        }
         return;
       }
       ReferenceCountUtil.release(message);

@@ -5,13 +5,15 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.DefaultFileRegion;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.sync.sender.core.FeedEvent;
 import io.sluice.sync.sender.core.RateLimit;
+import io.sluice.sync.sender.core.SendWindow;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends one file's content as chunks, a few in flight, at the pace of its pipe. Content that is
+ * Sends one file's content as chunks, at the pace of its pipe and of the link. Content that is
  * neither packed nor encrypted goes from the file to the socket without copying. Runs on the
  * channel's event loop.
  */
@@ -24,6 +26,7 @@ final class FileStream {
   /** While it is not this file's turn: so often it is looked whether the limit has changed. */
   private static final long LOOK_MS = 250;
 
+  private final FeedConnection connection;
   private final Channel channel;
   private final FileChannel file;
   private final ChunkSource source;
@@ -58,13 +61,14 @@ final class FileStream {
   }
 
   FileStream(
-      Channel channel,
+      FeedConnection connection,
       FileChannel file,
       ChunkSource source,
       CurrentTerms terms,
       MonotonicClock clock,
       Done done) {
-    this.channel = channel;
+    this.connection = connection;
+    this.channel = connection.channel();
     this.file = file;
     this.source = source;
     this.terms = terms;
@@ -74,10 +78,15 @@ final class FileStream {
 
   void start() {
     int inFlightMax = source.inMemory() ? IN_MEMORY_MAX : IN_FLIGHT_MAX;
-    while (!stopped && !waiting && inFlight < inFlightMax && (next != null || source.more())) {
+    SendWindow window = connection.window();
+    while (!stopped
+        && !waiting
+        && inFlight < inFlightMax
+        && window.hasRoom()
+        && (next != null || source.more())) {
       try {
         if (next == null) {
-          next = source.read(terms.now(), channel.alloc());
+          next = source.read(terms.now(), window.chunkBytes(), channel.alloc());
         }
         if (myTurn()) {
           sendNext();
@@ -128,13 +137,15 @@ final class FileStream {
       channel.write(now.head(), channel.voidPromise());
     }
     Frame.Chunk chunk = now.chunk();
+    long wireBytes = now.wireBytes();
     ChannelFuture written =
-        channel.writeAndFlush(
+        channel.write(
             now.content() == null
                 ? new OpenFileRegion(file, chunk.offset(), chunk.lengthBytes())
                 : now.content());
     inFlight++;
     long fromMs = clock.nowMs();
+    connection.track(new FeedEvent.Delivered(chunk.end(), chunk.lengthBytes()), wireBytes);
     written.addListener(
         future -> {
           inFlight--;

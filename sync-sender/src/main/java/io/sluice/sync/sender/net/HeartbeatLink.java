@@ -10,6 +10,7 @@ import io.sluice.common.thread.RepeatedTask;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.sender.core.FeedEvent;
 import io.sluice.sync.sender.core.HeartbeatSchedule;
+import io.sluice.sync.sender.core.SinkRoute;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -25,9 +26,6 @@ public final class HeartbeatLink {
   private static final Logger LOG = LoggerFactory.getLogger("sync.sender");
 
   private static final long TICK_MS = 250;
-
-  /** For TCP, and again for TLS. After it, the next address is tried. */
-  private static final int STEP_MS_MAX = 20_000;
 
   /** The link of a dropped pipe ends after this many attempts to report the drop. */
   private static final int DROP_ATTEMPTS_MAX = 20;
@@ -55,6 +53,7 @@ public final class HeartbeatLink {
 
   private ScheduledFuture<?> ticks;
   private int addressIndex;
+  private boolean atSink;
 
   /** Null while there is no connection. */
   private FeedConnection connection;
@@ -105,10 +104,10 @@ public final class HeartbeatLink {
     if (closed) {
       ticks.cancel(false);
       disconnect();
-    } else if (schedule.overdue(nowMs)) {
+    } else if (schedule.overdue(nowMs - terms.roundTrip().allowanceMs())) {
       failed("the receiver did not answer in time");
     } else if (schedule.due(provisional || pipe.state() != sentState, nowMs)) {
-      schedule.begin(receiver != null, nowMs);
+      schedule.begin(nowMs);
       if (receiver == null) {
         connect();
       } else {
@@ -120,14 +119,17 @@ public final class HeartbeatLink {
   private void connect() {
     List<HostPort> addresses = receivers.addresses(sink);
     HostPort address = addresses.get(addressIndex % addresses.size());
+    atSink = address.equals(sink);
     FeedConnection[] made = new FeedConnection[1];
     made[0] =
         new FeedConnection(
+            terms,
+            clock,
             event -> on(made[0], () -> handle(event)),
             new ProtocolVersionCheck(),
             new SenderIntroduction(introduction, cluster -> isReceiver(address, cluster)));
     connection = made[0];
-    connection.connect(loop, address, STEP_MS_MAX, terms);
+    connection.connect(loop, address);
   }
 
   /** An address that the receiver has named may lead to another cluster from here. */
@@ -164,6 +166,8 @@ public final class HeartbeatLink {
   private void handle(FeedEvent event) {
     if (event instanceof FeedEvent.Received received) {
       received(received.frame());
+    } else if (event instanceof FeedEvent.Heard) {
+      schedule.progressed(clock.nowMs());
     } else if (event instanceof FeedEvent.Lost lost && schedule.underWay()) {
       failed(lost.text());
     } else if (event instanceof FeedEvent.Lost) {
@@ -174,6 +178,7 @@ public final class HeartbeatLink {
   private void received(Frame.FromReceiver frame) {
     if (frame instanceof Frame.Greeting greeting && receiver == null) {
       receiver = greeting.clusterId();
+      schedule.progressed(clock.nowMs());
       sendHeartbeat();
     } else if (frame instanceof Frame.HeartbeatAck ack && receiver != null) {
       answered(ack);
@@ -191,7 +196,8 @@ public final class HeartbeatLink {
     schedule.answered(introduction.interval());
     FeedEvent.Learned known = receivers.behind(sink);
     if (!ack.receivers().isEmpty() && (known == null || known.clusterId().equals(receiver))) {
-      receivers.learned(sink, receiver, ack.receivers());
+      receivers.learned(
+          sink, receiver, atSink ? SinkRoute.usable(sink, ack.receivers()) : ack.receivers());
     }
     if (sentState == PipeCondition.State.DROPPED) {
       close();

@@ -1,6 +1,5 @@
 package io.sluice.sync.sender.net;
 
-import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslHandler;
 import io.sluice.common.sync.PathPrefix;
@@ -167,7 +166,7 @@ final class OpenChangesets {
    *
    * @param lost told why the connection cannot go on: it is in the middle of a file
    */
-  void stream(FeedEffect.Stream wanted, Channel connection, Consumer<String> lost) {
+  void stream(FeedEffect.Stream wanted, FeedConnection connection, Consumer<String> lost) {
     OpenFile file = files.get(wanted.token());
     if (wanted.offset() > 0) {
       LOG.info(
@@ -187,7 +186,7 @@ final class OpenChangesets {
                 file.range.end(),
                 wanted.offset(),
                 file.changeset.lengthBytes(),
-                connection.pipeline().get(SslHandler.class) != null),
+                connection.channel().pipeline().get(SslHandler.class) != null),
             terms,
             clock,
             new FileStream.Done() {
@@ -206,6 +205,7 @@ final class OpenChangesets {
                 lost.accept(file.changeset.path() + ": " + cause.getMessage());
               }
             });
+    connection.whenAcknowledged(file.stream::start);
     file.stream.start();
   }
 

@@ -103,7 +103,8 @@ public final class RegionFeed {
     this.openers = openers;
     this.clock = clock;
     this.dropTold = dropTold;
-    this.core = new FeedCore(options, region.id(), sink, pipe.scope().syncProperties());
+    this.core =
+        new FeedCore(options, region.id(), sink, pipe.scope().syncProperties(), terms.roundTrip());
     this.properties = new PropertyReader(pipe, region, terms, loop, clock, this::post);
     this.changesets = new OpenChangesets(pipe, region, terms, loop, clock, this::step, this::post);
     FeedEvent.Learned known = receivers.behind(sink);
@@ -230,6 +231,7 @@ public final class RegionFeed {
         now.caughtUpAtMs(),
         region.backlogAfter(now.position()),
         now.bytesPerSecond(),
+        now.receivedBytes(),
         now.databaseRefused(),
         now.failures(),
         now.lastTrouble(),
@@ -321,16 +323,17 @@ public final class RegionFeed {
   private void connect(HostPort address) {
     // Events are queued, not handled at once: they may come while effects are being carried out.
     FeedConnection[] made = new FeedConnection[1];
-    made[0] = new FeedConnection(event -> loop.execute(() -> fromConnection(made[0], event)));
+    made[0] =
+        new FeedConnection(
+            terms, clock, event -> loop.execute(() -> fromConnection(made[0], event)));
     connection = made[0];
-    connection.connect(loop, address, (int) options.connectMsMax(), terms);
+    connection.connect(loop, address);
   }
 
   private void probe(HostPort address) {
     // The answer is queued: it may come while effects are being carried out.
-    probe = new Probe(loop, address, this::post);
-    int timeoutMs = (int) options.connectMsMax();
-    probe.start(loop, timeoutMs, terms.tls(address, timeoutMs));
+    probe = new Probe(loop, address, terms, clock, options.connectMsMax(), this::post);
+    probe.start();
   }
 
   private void fromConnection(FeedConnection sender, FeedEvent event) {
@@ -388,8 +391,6 @@ public final class RegionFeed {
 
   private void stream(FeedEffect.Stream wanted, FeedConnection from) {
     changesets.stream(
-        wanted,
-        from.channel(),
-        text -> loop.execute(() -> fromConnection(from, new FeedEvent.Lost(text))));
+        wanted, from, text -> loop.execute(() -> fromConnection(from, new FeedEvent.Lost(text))));
   }
 }

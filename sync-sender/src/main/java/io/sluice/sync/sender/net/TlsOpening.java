@@ -21,21 +21,19 @@ final class TlsOpening extends ChannelInboundHandlerAdapter {
   private final TlsContexts contexts;
   private final String trustStore;
   private final HostPort address;
-  private final int timeoutMs;
+
   private final Executor slow;
 
   /**
    * @param trustStore see {@link TlsContexts#context}
    * @param address whom the receiver's certificate must name
-   * @param timeoutMs for the handshake
    * @param slow reads files
    */
-  TlsOpening(
-      TlsContexts contexts, String trustStore, HostPort address, int timeoutMs, Executor slow) {
+  TlsOpening(TlsContexts contexts, String trustStore, HostPort address, Executor slow) {
     this.contexts = contexts;
     this.trustStore = trustStore;
     this.address = address;
-    this.timeoutMs = timeoutMs;
+
     this.slow = slow;
   }
 
@@ -62,9 +60,9 @@ final class TlsOpening extends ChannelInboundHandlerAdapter {
       return; // The other end has left meanwhile: nobody would let go of the engine.
     }
     SslHandler tls = context.newHandler(ctx.alloc(), address.host(), address.port());
-    tls.setHandshakeTimeoutMillis(timeoutMs);
+    tls.setHandshakeTimeoutMillis(0); // The connection's owner knows whether bytes still move.
     tls.setWrapDataSize(0); // What is written at a time is encrypted at a time.
-    ctx.pipeline().addFirst(tls);
+    ctx.pipeline().addBefore(ctx.name(), null, tls);
   }
 
   @Override

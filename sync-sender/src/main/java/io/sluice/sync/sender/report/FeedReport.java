@@ -20,7 +20,8 @@ import java.util.UUID;
  * @param caughtUp everything that was in the region when last asked is applied
  * @param caughtUpAtMs when that was so last
  * @param backlog sealed files past the position
- * @param bytesPerSecond over the last minute
+ * @param bytesPerSecond that reached the receiver, over the last minute
+ * @param receivedBytes the part of the backlog that has reached the receiver
  * @param databaseRefused nothing is sent because the receiver cannot make the database
  * @param failures how often, by cause, since the feed began
  * @param lastTrouble also when it is over; null for none
@@ -40,6 +41,7 @@ public record FeedReport(
     long caughtUpAtMs,
     Backlog backlog,
     long bytesPerSecond,
+    long receivedBytes,
     boolean databaseRefused,
     Map<Trouble.Cause, Long> failures,
     Trouble lastTrouble,

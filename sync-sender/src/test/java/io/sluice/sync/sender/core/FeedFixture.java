@@ -19,7 +19,9 @@ abstract class FeedFixture {
       new SyncSenderOptions(2, 100, 1_000, 500, 3_000, 5_000, 20_000, 2, 1, 1, 60_000);
   static final UUID RECEIVER = new UUID(7, 7);
 
-  final FeedCore core = new FeedCore(OPTIONS, new UUID(1, 2), new HostPort("sink", 6667));
+  final RoundTrip roundTrip = new RoundTrip();
+  final FeedCore core =
+      new FeedCore(OPTIONS, new UUID(1, 2), new HostPort("sink", 6667), false, roundTrip);
   private final List<FeedEffect> seen = new ArrayList<>();
   long nowMs = 1_000;
 

@@ -29,7 +29,7 @@ class FeedMovesTest {
   private static final UUID RECEIVER = new UUID(7, 7);
   private static final HostPort SINK = new HostPort("sink", 6667);
   private static final List<HostPort> NAMED =
-      List.of(new HostPort("a", 1), new HostPort("b", 2), new HostPort("c", 3));
+      List.of(new HostPort("a", 6667), new HostPort("b", 2), new HostPort("c", 3));
 
   private final FeedCore core = new FeedCore(OPTIONS, new UUID(1, 2), SINK);
   private final List<String> logged = new ArrayList<>();
@@ -185,6 +185,7 @@ class FeedMovesTest {
 
   @Test
   void aConnectionThatIsNotGreetedIsGivenUpSoon() {
+    on(new FeedEvent.Learned(RECEIVER, List.of(SINK, NAMED.get(0))));
     on(new FeedEvent.Run());
     on(new FeedEvent.Connected());
     long fromMs = nowMs;

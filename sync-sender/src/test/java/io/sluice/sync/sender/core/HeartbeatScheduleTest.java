@@ -12,10 +12,13 @@ class HeartbeatScheduleTest {
 
   @Test
   void roundTripsOfEightSecondsNeitherFailNorStretchTheInterval() {
-    schedule.begin(false, 0);
-    assertThat(schedule.overdue(6 * 8_000)).isFalse();
+    schedule.begin(0);
+    for (int trip = 1; trip <= 6; trip++) {
+      assertThat(schedule.overdue(trip * 8_000L)).isFalse();
+      schedule.progressed(trip * 8_000L);
+    }
     schedule.answered(INTERVAL);
-    schedule.begin(true, 50_000);
+    schedule.begin(50_000);
     assertThat(schedule.overdue(58_000)).isFalse();
     schedule.answered(INTERVAL);
     assertThat(schedule.due(false, 79_999)).isFalse();
@@ -24,7 +27,7 @@ class HeartbeatScheduleTest {
 
   @Test
   void aChangeIsSentEarlyButDoesNotShortenTheDelayAfterAFailure() {
-    schedule.begin(true, 0);
+    schedule.begin(0);
     schedule.answered(INTERVAL);
     assertThat(schedule.due(true, HeartbeatSchedule.SPACING_MS_MIN - 1)).isFalse();
     assertThat(schedule.due(true, HeartbeatSchedule.SPACING_MS_MIN)).isTrue();
@@ -37,7 +40,7 @@ class HeartbeatScheduleTest {
 
   @Test
   void anUnansweredHeartbeatFailsInTimeForAnotherConnection() {
-    schedule.begin(true, INTERVAL.ms());
+    schedule.begin(INTERVAL.ms());
     assertThat(schedule.overdue(INTERVAL.timeoutMs() / 2)).isTrue();
   }
 }

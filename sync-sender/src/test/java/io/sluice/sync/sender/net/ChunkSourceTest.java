@@ -46,7 +46,7 @@ class ChunkSourceTest {
     try (FileChannel file = file(content)) {
       ChunkSource source = new ChunkSource(file, END, 100, content.length, true);
       while (source.more()) {
-        ChunkSource.Next next = source.read(SinkTerms.NONE, allocator);
+        ChunkSource.Next next = source.read(SinkTerms.NONE, ChunkSource.CHUNK_BYTES, allocator);
         assertThat(next.head()).isNull();
         sent.add(next.content());
       }
@@ -80,7 +80,7 @@ class ChunkSourceTest {
   }
 
   private int nextLength(ChunkSource source) throws IOException {
-    ChunkSource.Next next = source.read(SinkTerms.NONE, allocator);
+    ChunkSource.Next next = source.read(SinkTerms.NONE, ChunkSource.CHUNK_BYTES, allocator);
     next.release();
     return next.chunk().lengthBytes();
   }
@@ -89,7 +89,7 @@ class ChunkSourceTest {
   void aFileThatIsTooShortFails() throws Exception {
     try (FileChannel file = file(new byte[10])) {
       ChunkSource source = new ChunkSource(file, END, 0, 11, true);
-      assertThatThrownBy(() -> source.read(SinkTerms.NONE, allocator))
+      assertThatThrownBy(() -> source.read(SinkTerms.NONE, ChunkSource.CHUNK_BYTES, allocator))
           .isInstanceOf(IOException.class)
           .hasMessageContaining("shorter than 11 bytes");
     }

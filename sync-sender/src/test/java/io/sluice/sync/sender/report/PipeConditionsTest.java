@@ -41,6 +41,7 @@ class PipeConditionsTest {
         caughtUpAtMs,
         backlog,
         0,
+        0,
         false,
         Map.of(),
         trouble,

@@ -1,0 +1,93 @@
+package io.sluice.sync.receiver;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.netty.buffer.Unpooled;
+import io.sluice.common.sync.EpochHistory;
+import io.sluice.common.sync.Source;
+import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.sync.frame.Opening;
+import io.sluice.common.time.MonotonicClock;
+import io.sluice.sync.sender.SyncSender;
+import io.sluice.sync.sender.config.SyncSenderOptions;
+import io.sluice.sync.sender.port.FakeSourceRegion;
+import io.sluice.sync.sender.report.FeedReport;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A real sender and receiver with a link between them that the test opens a little at a time. */
+@Tag("slow")
+class SlowLinkTest extends LoopbackPair {
+  private static final int BYTES_PER_STEP = 3_000;
+  private static final long STEP_MS = 1_000;
+  private static final Frame.Hello HELLO =
+      new Frame.Hello(
+          new Source(new UUID(1, 1), new UUID(2, 2)),
+          "p",
+          1,
+          1_000,
+          "root.a",
+          0,
+          false,
+          Frame.Hello.PRECISION_MS,
+          EpochHistory.EMPTY.with(1, 77),
+          10);
+
+  /** The sender's clock, which advances only as the link passes bytes. */
+  private final AtomicLong nowMs = new AtomicLong(1_000_000);
+
+  @Test
+  void aFileThatTakesLongerThanEveryTimeOutArrivesOverOneConnection() throws Exception {
+    FakeSourceRegion region = regions.add("root.a", folder);
+    fill(region, 0, 15_000);
+    long fileBytes = region.backlogAfter(0).bytes();
+    assertThat(fileBytes).isGreaterThan(90 * BYTES_PER_STEP);
+    ReceiverServer server = receiver("127.0.0.1/32");
+    CuttingProxy link = new CuttingProxy(server::port, 1, 1);
+    toClose.add(link);
+    link.stopCutting();
+    link.allowBytes(BYTES_PER_STEP);
+    MonotonicClock clock = nowMs::get;
+    SyncSender sender = new SyncSender(SyncSenderOptions.DEFAULT, regions, clock);
+    toClose.add(sender);
+    sender.start(pipe(1, link.port()));
+
+    for (long allowed = BYTES_PER_STEP; allowed < fileBytes * 9 / 10; allowed += BYTES_PER_STEP) {
+      long arrivedBytesMin = allowed * 95 / 100 - 2 * BYTES_PER_STEP;
+      await()
+          .atMost(PATIENCE)
+          .pollInterval(Duration.ofMillis(5))
+          .until(() -> sender.reports().get(0).receivedBytes() > Math.max(0, arrivedBytesMin));
+      nowMs.addAndGet(STEP_MS);
+      link.allowBytes(allowed + BYTES_PER_STEP);
+    }
+    FeedReport report = sender.reports().get(0);
+    link.allowBytes(Long.MAX_VALUE);
+
+    awaitEqual(region);
+    assertThat(report.bytesPerSecond()).isBetween(2_500L, 3_500L);
+    assertThat(sender.reports().get(0).failures()).isEmpty();
+    assertThat(link.bytesForwarded()).isLessThan(fileBytes * 105 / 100);
+  }
+
+  /**
+   * Released senders depend on this, and so do frames that are too long to be acknowledged soon.
+   */
+  @Test
+  void theReceiverAsksForPatienceWhileAFrameArrives() throws Exception {
+    ReceiverServer server = receiver("127.0.0.1/32");
+    try (RawSender sender = new RawSender(server.port()).opening(new Opening(3, 3))) {
+      assertThat(sender.hear()).isInstanceOf(Frame.Greeting.class);
+      assertThat(sender.say(HELLO).hear()).isInstanceOf(Frame.Welcome.class);
+      assertThat(sender.hearAny()).isEqualTo(new Frame.Pong(0));
+
+      sender.raw(Unpooled.wrappedBuffer(new byte[] {2, 0, 0}));
+
+      await().atMost(PATIENCE).until(() -> sender.hearAny() instanceof Frame.Wait);
+    }
+  }
+}

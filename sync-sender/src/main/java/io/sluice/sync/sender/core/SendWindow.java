@@ -1,0 +1,130 @@
+package io.sluice.sync.sender.core;
+
+import java.util.ArrayDeque;
+import java.util.Optional;
+
+/**
+ * Limits the bytes that one connection has in flight, and derives the chunk size from that limit.
+ *
+ * <p>A PING follows each chunk, and its PONG acknowledges the chunk. The limit grows quickly while
+ * acknowledgements come without delay, and settles at a queue of a few seconds. The link is then
+ * always busy, but the handshakes and heartbeats of other connections still get through. Pure;
+ * owned by one connection.
+ */
+public final class SendWindow {
+  /** The headers of a chunk and its PING add less than 3 percent to this. */
+  static final int CHUNK_BYTES_MIN = 2 << 10;
+
+  private static final int CHUNKS_PER_WINDOW = 8;
+  private static final long LIMIT_BYTES_MAX = 64 << 20;
+
+  /** Before the first acknowledgement: the limit for each second of the round trip. */
+  private static final long FIRST_BYTES_PER_SECOND = 8 << 10;
+
+  private static final long FIRST_LIMIT_BYTES_MAX = 48 << 10;
+
+  /** With less queueing delay than this, the link may be able to carry much more. */
+  private static final long SHORT_QUEUE_MS = 1_000;
+
+  private static final int GROWTH = 8;
+
+  /** The window holds two round trips and this much, which covers the recovery from a loss. */
+  private static final long QUEUE_MS = 3_000;
+
+  private static final long BASE_MS_MAX = 10_000;
+
+  /** Below this round trip, a few announced files keep the link busy. */
+  private static final long NEAR_MS = 20;
+
+  private static final int WINDOWS_ANNOUNCED = 4;
+  private static final long ANNOUNCED_BYTES_MAX = 32 << 20;
+
+  /** While a PING is unanswered, the next keep-alive PING waits this long. */
+  private static final long KEEP_ALIVE_MS = 10_000;
+
+  private final ArrayDeque<Mark> marks = new ArrayDeque<>();
+  private long tokens;
+  private long inFlightBytes;
+  private long limitBytes = FIRST_BYTES_PER_SECOND;
+
+  /** The round trip without the queue of this connection. */
+  private long baseMs;
+
+  /**
+   * A PING, and what was sent between the previous one and it.
+   *
+   * @param delivery the event that its PONG causes; empty for a keep-alive PING
+   * @param inFlightBytes unacknowledged when it was sent, including {@code wireBytes}
+   */
+  public record Mark(
+      long token,
+      Optional<FeedEvent.Delivered> delivery,
+      long wireBytes,
+      long inFlightBytes,
+      long sentAtMs) {}
+
+  /** Sets the first limit from the round trip of the connection's first exchange. */
+  public void opened(long roundTripMs) {
+    baseMs = Math.min(roundTripMs, BASE_MS_MAX);
+    limitBytes = Math.min(FIRST_LIMIT_BYTES_MAX, FIRST_BYTES_PER_SECOND * (1_000 + baseMs) / 1_000);
+  }
+
+  /** Records that bytes were sent, and returns the token of the PING that must follow them. */
+  public long sent(Optional<FeedEvent.Delivered> delivery, long wireBytes, long nowMs) {
+    inFlightBytes += wireBytes;
+    marks.add(new Mark(++tokens, delivery, wireBytes, inFlightBytes, nowMs));
+    return tokens;
+  }
+
+  /** Handles a PONG, and returns the mark that it acknowledges. A PONG of 0 acknowledges none. */
+  public Optional<Mark> acknowledged(long token, long nowMs) {
+    if (marks.isEmpty() || marks.peek().token() != token) {
+      return Optional.empty();
+    }
+    Mark mark = marks.remove();
+    inFlightBytes -= mark.wireBytes();
+    if (mark.wireBytes() > 0) {
+      adapt(mark, nowMs - mark.sentAtMs());
+    }
+    return Optional.of(mark);
+  }
+
+  private void adapt(Mark mark, long roundTripMs) {
+    // A chunk that travelled alone also reveals a route that has become longer.
+    boolean alone = mark.inFlightBytes() == mark.wireBytes();
+    baseMs = Math.min(roundTripMs, alone ? BASE_MS_MAX : baseMs);
+    if (roundTripMs - baseMs < SHORT_QUEUE_MS) {
+      limitBytes = Math.max(limitBytes, GROWTH * mark.inFlightBytes());
+    } else {
+      long wantedBytes = mark.inFlightBytes() * (2 * baseMs + QUEUE_MS) / roundTripMs;
+      // An outage says nothing about the link's rate, so one round trip halves the limit at most.
+      limitBytes = Math.max(wantedBytes, mark.inFlightBytes() / 2);
+    }
+    limitBytes = Math.min(LIMIT_BYTES_MAX, Math.max(CHUNK_BYTES_MIN, limitBytes));
+  }
+
+  /** Returns whether another chunk may be sent. */
+  public boolean hasRoom() {
+    return inFlightBytes + chunkBytes() <= limitBytes;
+  }
+
+  /** Returns the bytes that are sent and not acknowledged. */
+  public long inFlightBytes() {
+    return inFlightBytes;
+  }
+
+  /** Returns the size of the next chunk. A lost connection costs the link one chunk at most. */
+  public long chunkBytes() {
+    return Math.max(CHUNK_BYTES_MIN, limitBytes / CHUNKS_PER_WINDOW);
+  }
+
+  /** Returns the size of the files that must be announced in advance to keep the link busy. */
+  public long announcedBytes() {
+    return baseMs < NEAR_MS ? 0 : Math.min(ANNOUNCED_BYTES_MAX, WINDOWS_ANNOUNCED * limitBytes);
+  }
+
+  /** Returns whether a keep-alive PING is useful, rather than waiting behind a recent one. */
+  public boolean needsKeepAlive(long nowMs) {
+    return marks.isEmpty() || nowMs - marks.getLast().sentAtMs() >= KEEP_ALIVE_MS;
+  }
+}
