@@ -19,6 +19,7 @@ public enum Feature {
   SENDER_TABLE(3, "SHOW SENDERS and DROP SENDER"),
   HEARTBEAT_INTERVALS(3, "the sink attribute heartbeat_interval_seconds"),
   SINK_MOVES(3, "changes of a pipe sink's host or port"),
+  STREAMED_ROWS(3, "pipes that stream rows"),
   REPLICATED_PROPERTIES(3, "tags, attributes and aliases in pipes"),
   PIPE_SCOPES(3, "pipes with a selection, a prefix or SyncProperties");
 

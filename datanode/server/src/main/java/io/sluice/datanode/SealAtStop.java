@@ -14,7 +14,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Seals the memtables of the regions led here at an orderly stop, so that the next start has fewer
- * rows to replay. Only an optimization: all rows are in the log.
+ * rows to replay. Only an optimization: all rows are in the log. Rows that a pipe streams stay in
+ * the log, so that the pipe continues exactly where it stopped.
  */
 public final class SealAtStop implements AutoCloseable {
   /** Well below the time after which supervisors kill a process that they asked to stop. */
@@ -40,7 +41,11 @@ public final class SealAtStop implements AutoCloseable {
   @Override
   public void close() throws InterruptedException {
     List<CompletableFuture<ApplyResult>> seals =
-        regions.all().stream().filter(LocalRegion::leads).map(LocalRegion::flush).toList();
+        regions.all().stream()
+            .filter(LocalRegion::leads)
+            .filter(region -> !region.memoryRows().held())
+            .map(LocalRegion::flush)
+            .toList();
     try {
       CompletableFuture.allOf(seals.toArray(CompletableFuture[]::new))
           .get(waitMax.toMillis(), TimeUnit.MILLISECONDS);

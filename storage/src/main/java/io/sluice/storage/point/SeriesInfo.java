@@ -1,6 +1,7 @@
 package io.sluice.storage.point;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.sync.StoredSeries;
 
 /** A series as the schema has it. */
 public record SeriesInfo(
@@ -8,6 +9,14 @@ public record SeriesInfo(
   /** Without alias, tags and attributes. */
   public SeriesInfo(String device, boolean aligned, SeriesSpec spec) {
     this(device, aligned, spec, SeriesProperties.NONE);
+  }
+
+  /** Returns the series that a pipe has described. */
+  public static SeriesInfo of(StoredSeries series) {
+    var spec =
+        new SeriesSpec(
+            series.measurement(), series.type(), series.encoding(), series.compression());
+    return new SeriesInfo(series.device(), series.aligned(), spec);
   }
 
   public SeriesInfo with(SeriesProperties now) {

@@ -16,9 +16,9 @@ import java.util.function.Predicate;
  * A view of some of a region's files. The caller closes the underlying view. Not thread-safe.
  *
  * @param kept which files are visible
- * @param withMemory whether rows that are in no file yet are visible
+ * @param keptMemory which memtables are visible
  */
-public record ViewPart(RegionView whole, Predicate<SealedFile> kept, boolean withMemory)
+public record ViewPart(RegionView whole, Predicate<SealedFile> kept, Predicate<Memory> keptMemory)
     implements RegionView {
   /** No upper limit. */
   public static final long EVERYTHING = Long.MAX_VALUE;
@@ -32,20 +32,20 @@ public record ViewPart(RegionView whole, Predicate<SealedFile> kept, boolean wit
    */
   public static ViewPart ofRanges(RegionView whole, long fromEnd, long beforeEnd) {
     return new ViewPart(
-        whole, file -> file.end() >= fromEnd && file.end() < beforeEnd, beforeEnd == EVERYTHING);
+        whole,
+        file -> file.end() >= fromEnd && file.end() < beforeEnd,
+        memory -> beforeEnd == EVERYTHING);
   }
 
-  /**
-   * The data that has not passed that cluster. Rows in memory were written here, so they are
-   * visible.
-   */
+  /** The data that has not passed that cluster. */
   public static ViewPart without(RegionView whole, UUID origin) {
-    return new ViewPart(whole, file -> !file.route().passes(origin), true);
+    return new ViewPart(
+        whole, file -> !file.route().passes(origin), memory -> !memory.route().passes(origin));
   }
 
   /** All data except these files. */
   public static ViewPart sparing(RegionView whole, Set<SealedFile> spared) {
-    return new ViewPart(whole, file -> !spared.contains(file), true);
+    return new ViewPart(whole, file -> !spared.contains(file), memory -> true);
   }
 
   @Override
@@ -70,7 +70,7 @@ public record ViewPart(RegionView whole, Predicate<SealedFile> kept, boolean wit
 
   @Override
   public List<Memory> memory() {
-    return withMemory ? whole.memory() : List.of();
+    return whole.memory().stream().filter(keptMemory).toList();
   }
 
   @Override

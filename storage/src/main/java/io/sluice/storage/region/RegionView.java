@@ -67,6 +67,11 @@ public interface RegionView extends AutoCloseable {
     /** End of its range; Long.MAX_VALUE while it is open. */
     long end();
 
+    /** How its points came here. */
+    default Route route() {
+      return Route.HERE;
+    }
+
     /** Rows written, those of equal times counted each. */
     long rows();
 

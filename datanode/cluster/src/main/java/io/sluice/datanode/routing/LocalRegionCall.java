@@ -200,6 +200,6 @@ public final class LocalRegionCall implements RegionCall {
         || entry instanceof LogEntry.CreateSeries
         || entry instanceof LogEntry.AlterSeries
         || entry instanceof LogEntry.LoadProperties
-        || entry instanceof LogEntry.LoadFile;
+        || entry instanceof LogEntry.LoadPoints;
   }
 }

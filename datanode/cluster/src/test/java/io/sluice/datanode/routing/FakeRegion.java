@@ -9,6 +9,7 @@ import io.sluice.storage.point.TagFilter;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.DeletionAt;
 import io.sluice.storage.region.DurableImage;
+import io.sluice.storage.region.MemoryRows;
 import io.sluice.storage.region.RegionFigures;
 import io.sluice.storage.region.RegionMember;
 import io.sluice.storage.region.RegionView;
@@ -185,6 +186,11 @@ public final class FakeRegion implements LocalRegion {
 
   @Override
   public void sealSoon() {}
+
+  @Override
+  public MemoryRows memoryRows() {
+    throw new UnsupportedOperationException();
+  }
 
   @Override
   public RegionFigures figures() {

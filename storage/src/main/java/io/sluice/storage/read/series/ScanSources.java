@@ -1,6 +1,5 @@
 package io.sluice.storage.read.series;
 
-import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.DeletedRanges;
 import io.sluice.storage.point.SeriesKey;
@@ -33,7 +32,7 @@ public final class ScanSources {
    */
   record Part(long end, RegionView.Memory memory, SealedFile file) {
     boolean hiddenBy(RegionView.Hidden deletion) {
-      return deletion.hides(end, file == null ? Route.HERE : file.route());
+      return deletion.hides(end, file == null ? memory.route() : file.route());
     }
 
     FileKey fileKey() {

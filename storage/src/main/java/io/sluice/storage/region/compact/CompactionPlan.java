@@ -215,7 +215,8 @@ public final class CompactionPlan {
     if (file.end() <= floor.position()) {
       return Zone.RECEIVED;
     }
-    return file.end() <= floor.begunTo() ? Zone.BEGUN : Zone.AHEAD;
+    // A pipe that streams may be inside a file's range.
+    return Math.min(file.end(), file.start() + 1) <= floor.begunTo() ? Zone.BEGUN : Zone.AHEAD;
   }
 
   private NavigableSet<Long> deletions() {

@@ -44,6 +44,7 @@ final class EntryBodyReader {
   static final int START_PROPERTY_JOURNAL = 34;
   static final int LOAD_PROPERTIES = 35;
   static final int ADD_SELECTION_STEP = 48;
+  static final int LOAD_ROWS = 56;
 
   private EntryBodyReader() {}
 
@@ -83,6 +84,13 @@ final class EntryBodyReader {
         return new LogEntry.NewLeader(in.getLong(), in.hasRemaining() ? in.getLong() : 0);
       case LOAD_FILE:
         return readLoadFile(in, sync);
+      case LOAD_ROWS:
+        return new LogEntry.LoadRows(
+            SyncBytes.readSource(sync),
+            SyncBytes.readRoute(sync),
+            SyncBytes.readRecord(sync),
+            SyncBytes.readRecord(sync),
+            RowFields.read(in));
       case WRITE_CHECKPOINT:
         long expectSession = in.getLong();
         return new LogEntry.WriteCheckpoint(SyncBytes.readCheckpoint(sync), expectSession);

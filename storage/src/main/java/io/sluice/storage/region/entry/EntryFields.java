@@ -36,7 +36,7 @@ public final class EntryFields {
     return new String(readBytes(in), StandardCharsets.UTF_8);
   }
 
-  private static byte[] readBytes(ByteBuffer in) {
+  static byte[] readBytes(ByteBuffer in) {
     byte[] bytes = new byte[readCount(in, 1)];
     in.get(bytes);
     return bytes;

@@ -7,6 +7,7 @@ import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
+import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.PropertyUpdate;
 import io.sluice.storage.point.SeriesInfo;
@@ -126,6 +127,46 @@ public sealed interface LogEntry {
     }
   }
 
+  /** Adds the points of a source's changeset, by compare-and-set on its applied position. */
+  sealed interface LoadPoints extends LogEntry {
+    Source source();
+
+    /** Returns the clusters that the points had passed before the source's. */
+    Route via();
+
+    /** Returns the applied position that the region must have, or null for none. */
+    AppliedPosition expect();
+
+    /** Returns the applied position afterwards. */
+    AppliedPosition set();
+
+    /** Returns every series that has points, as the sender's schema defines it. */
+    List<SeriesInfo> series();
+
+    /** Returns how the points came here. */
+    default Route route() {
+      return via().then(source().clusterId());
+    }
+  }
+
+  /**
+   * Adds streamed rows to the memtable of their route (ADR 58).
+   *
+   * @param columns in the order of the writes; a series may occur more than once
+   */
+  record LoadRows(
+      Source source,
+      Route via,
+      AppliedPosition expect,
+      AppliedPosition set,
+      List<SeriesPoints> columns)
+      implements LoadPoints {
+    @Override
+    public List<SeriesInfo> series() {
+      return columns.stream().map(column -> SeriesInfo.of(column.series())).toList();
+    }
+  }
+
   /**
    * Adds a TsFile staged on this node, one changeset of a source, by compare-and-set on the
    * source's applied position.
@@ -149,7 +190,7 @@ public sealed interface LogEntry {
       int crc32c,
       List<SeriesInfo> series,
       TimeRange range)
-      implements LogEntry {
+      implements LoadPoints {
     /** Written at the source's cluster. */
     public LoadFile(
         Source source,
@@ -161,11 +202,6 @@ public sealed interface LogEntry {
         List<SeriesInfo> series,
         TimeRange range) {
       this(source, Route.HERE, expect, set, stagedName, lengthBytes, crc32c, series, range);
-    }
-
-    /** How it came here. */
-    public Route route() {
-      return via.then(source.clusterId());
     }
   }
 

@@ -50,7 +50,7 @@ public final class LogEntryBytes {
   /** Set in the kind of an entry whose body is deflated. */
   private static final int DEFLATED = 0x80;
 
-  /** Bodies of this size and more are deflated, except tablets: those stay as they came. */
+  /** Bodies of this size and more are deflated, except tablets and streamed rows. */
   static final int DEFLATE_FROM_BYTES = 64 << 10;
 
   /** Largest body a deflated one may become. */
@@ -76,7 +76,9 @@ public final class LogEntryBytes {
       return finish(all);
     }
     byte[] body = head.toByteArray();
-    if (body.length >= DEFLATE_FROM_BYTES && kind != EntryBodyReader.RESTRICTED) {
+    if (body.length >= DEFLATE_FROM_BYTES
+        && kind != EntryBodyReader.RESTRICTED
+        && kind != EntryBodyReader.LOAD_ROWS) {
       body = deflate(body);
       kind |= DEFLATED;
     }
@@ -219,6 +221,8 @@ public final class LogEntryBytes {
       return EntryBodyReader.NEW_LEADER;
     } else if (entry instanceof LoadFile) {
       return EntryBodyReader.LOAD_FILE;
+    } else if (entry instanceof LogEntry.LoadRows) {
+      return EntryBodyReader.LOAD_ROWS;
     } else if (entry instanceof WriteCheckpoint) {
       return EntryBodyReader.WRITE_CHECKPOINT;
     } else if (entry instanceof ForgetSource) {
@@ -297,6 +301,12 @@ public final class LogEntryBytes {
       EntryFields.writeSeries(out, load.series());
       EntryFields.writeRange(out, load.range());
       writeVia(out, load.via());
+    } else if (entry instanceof LogEntry.LoadRows load) {
+      SyncBytes.write(out, load.source());
+      SyncBytes.write(out, load.via());
+      SyncBytes.write(out, load.expect());
+      SyncBytes.write(out, load.set());
+      RowFields.write(out, load.columns());
     } else if (entry instanceof WriteCheckpoint write) {
       out.writeLong(write.expectSession());
       SyncBytes.write(out, write.checkpoint());

@@ -28,7 +28,6 @@ import io.sluice.storage.region.entry.LogEntry.FileOrder;
 import io.sluice.storage.region.entry.LogEntry.ForgetPipe;
 import io.sluice.storage.region.entry.LogEntry.ForgetSource;
 import io.sluice.storage.region.entry.LogEntry.LoadDeletion;
-import io.sluice.storage.region.entry.LogEntry.LoadFile;
 import io.sluice.storage.region.entry.LogEntry.NewLeader;
 import io.sluice.storage.region.entry.LogEntry.QuarantineSeries;
 import io.sluice.storage.region.entry.LogEntry.Rejoin;
@@ -85,7 +84,7 @@ public final class EntryRules {
       return hide(image.series(delete.patterns()), TimeRange.ALL, index, true);
     } else if (entry instanceof DeleteData delete) {
       return hide(image.series(delete.patterns()), delete.range(), index, false);
-    } else if (entry instanceof LoadFile load) {
+    } else if (entry instanceof LogEntry.LoadPoints load) {
       return load(image, index, load);
     } else if (entry instanceof LoadDeletion load) {
       return deleteFrom(image, index, load);
@@ -122,7 +121,7 @@ public final class EntryRules {
   private static boolean comesIn(LogEntry entry) {
     return entry instanceof CreateSeries
         || entry instanceof LogEntry.AlterSeries
-        || entry instanceof LoadFile
+        || entry instanceof LogEntry.LoadPoints
         || entry instanceof LoadDeletion
         || entry instanceof WriteCheckpoint;
   }
@@ -219,7 +218,7 @@ public final class EntryRules {
     return new Decision(new Applied(index), changes, Set.of(), true, true);
   }
 
-  private static Decision load(RegionImage image, long index, LoadFile load) {
+  private static Decision load(RegionImage image, long index, LogEntry.LoadPoints load) {
     AppliedPosition now = image.appliedPositions().get(load.source());
     if (load.set().equals(now)) {
       return Decision.answer(new Applied(index));

@@ -172,7 +172,7 @@ public record RegionImage(
     } else if (change instanceof Change.UnsentDropped unsent) {
       return withUnsentDrop(unsent.drop());
     } else if (change instanceof Change.FileAdded added) {
-      return withFiles(replaced(List.of(), List.of(added.file())));
+      return withAddedFiles(List.of(added.file()));
     } else if (change instanceof Change.FilesMerged merge) {
       return withFiles(replaced(merge.ends(), merge.merged()));
     } else if (change instanceof Change.Advanced advanced) {
@@ -338,6 +338,11 @@ public record RegionImage(
 
   private RegionImage withBaseline(long pipeNumber, Baseline now) {
     return with(copy -> copy.baselines = replaced(baselines, pipeNumber, now));
+  }
+
+  /** Returns this image with further files. */
+  public RegionImage withAddedFiles(List<SealedFile> added) {
+    return withFiles(replaced(List.of(), added));
   }
 
   /** This image with other files. */

@@ -92,12 +92,15 @@ public final class ReplicatedPropertyRules {
     return new Decision(new Applied(index), draft.changes(), Set.of(), false, changesData);
   }
 
-  /** A changeset that is newer than the properties may have deleted one of their series. */
+  /**
+   * A deletion that is newer than the properties may have removed one of their series. A sender
+   * raises {@code cutBy} before each deletion, so newer rows alone do not count.
+   */
   private static boolean isOvertaken(RegionImage image, LoadProperties load) {
     AppliedPosition points = image.appliedPositions().get(load.source());
     return points != null
         && points.epoch() == load.set().epoch()
-        && points.index() > load.set().logIndex();
+        && Math.min(points.index(), points.cutBy()) > load.set().logIndex();
   }
 
   /** Creates the missing series that have properties, and returns those that do not fit. */
@@ -129,7 +132,7 @@ public final class ReplicatedPropertyRules {
 
   private static Decision decideWithReceived(RegionImage image, long index, LogEntry entry) {
     var draft = new PropertyDraft(image);
-    if (entry instanceof LogEntry.LoadFile load) {
+    if (entry instanceof LogEntry.LoadPoints load) {
       load.series().forEach(series -> prepareForPoints(draft, load.source(), series.key()));
     }
     Decision decision = EntryRules.decide(draft.image(), index, entry);

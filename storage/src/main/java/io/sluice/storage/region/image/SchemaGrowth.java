@@ -32,7 +32,7 @@ public final class SchemaGrowth {
       insert.rows().forEach(row -> growth.addColumns(row.device(), row.columns()));
     } else if (entry instanceof LogEntry.CreateSeries create) {
       create.series().forEach(growth::addSeries);
-    } else if (entry instanceof LogEntry.LoadFile load
+    } else if (entry instanceof LogEntry.LoadPoints load
         && !load.set().equals(image.appliedPositions().get(load.source()))) {
       load.series().forEach(growth::addSeries);
     } else if (entry instanceof LogEntry.AlterSeries alter) {

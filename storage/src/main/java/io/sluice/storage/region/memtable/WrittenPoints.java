@@ -1,6 +1,8 @@
 package io.sluice.storage.region.memtable;
 
+import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.storage.point.PointBatch;
+import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.entry.LogEntry.InsertRows;
@@ -29,7 +31,16 @@ public record WrittenPoints(String device, boolean aligned, SeriesSpec spec, Poi
     if (entry instanceof InsertTablet tablet) {
       return ofTablet(tablet);
     }
+    if (entry instanceof LogEntry.LoadRows load) {
+      return load.columns().stream().map(WrittenPoints::ofColumn).toList();
+    }
     return entry instanceof InsertRows rows ? ofRows(rows.rows()) : List.of();
+  }
+
+  private static WrittenPoints ofColumn(SeriesPoints column) {
+    SeriesInfo series = SeriesInfo.of(column.series());
+    var run = new PointRun(series.spec().type(), column.times(), column.values(), column.count());
+    return new WrittenPoints(series.device(), series.aligned(), series.spec(), run);
   }
 
   private static List<WrittenPoints> ofTablet(InsertTablet tablet) throws MalformedTabletException {
@@ -43,7 +54,7 @@ public record WrittenPoints(String device, boolean aligned, SeriesSpec spec, Poi
   }
 
   /** Returns whether both are columns of the same rows. */
-  boolean hasRowsOf(WrittenPoints other) {
+  public boolean hasRowsOf(WrittenPoints other) {
     long[] times = other.run.times();
     return device.equals(other.device)
         && (run.times() == times

@@ -3,6 +3,7 @@ package io.sluice.storage.region.replica;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.DeletionAt;
 import io.sluice.storage.region.DurableImage;
+import io.sluice.storage.region.MemoryRows;
 import io.sluice.storage.region.RegionFigures;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.ReplicaState;
@@ -70,6 +71,9 @@ public interface LocalRegion extends AutoCloseable {
    * a call on a replica that does not lead or has nothing to seal.
    */
   void sealSoon();
+
+  /** Returns the rows in memory, for pipes that stream them. */
+  MemoryRows memoryRows();
 
   /** Figures for metrics. */
   RegionFigures figures();

@@ -106,25 +106,20 @@ final class DurableRegion {
   private List<String> flush(SealedRange range) throws IOException {
     List<Change> all = new ArrayList<>(range.changes());
     List<SealedFile> added = new ArrayList<>();
-    SealedFile written = writer.write(range);
-    if (written != null) {
-      all.add(new Change.FileAdded(written));
-    }
+    List<SealedFile> written = writer.write(range);
+    written.forEach(file -> all.add(new Change.FileAdded(file)));
     for (Change change : all) {
       if (change instanceof Change.FileAdded file) {
         added.add(file.file());
       }
     }
     RegionImage at = range.image();
-    if (added.size() > (written == null ? 0 : 1)) {
+    if (added.size() > written.size()) {
       DurableFiles.syncFolder(folder.files());
     }
     all.add(Change.Advanced.to(at));
     // The range's image lists the files of when it was closed; some may have been merged since.
-    RegionImage next = at.withFiles(image.files());
-    for (SealedFile file : added) {
-      next = next.replay(new Change.FileAdded(file));
-    }
+    RegionImage next = at.withFiles(image.files()).withAddedFiles(added);
     manifest.append(all, next);
     image = next;
     memory.flushed(range, written);

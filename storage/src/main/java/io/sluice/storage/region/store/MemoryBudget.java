@@ -26,6 +26,7 @@ public final class MemoryBudget {
   private final SchemaMemory schema;
   private final long idleMs;
   private final AtomicLong usedBytes = new AtomicLong();
+  private final SpareMemory spare = new SpareMemory();
 
   /** Number of threads that wait or are about to. */
   private volatile int waiting;
@@ -68,6 +69,18 @@ public final class MemoryBudget {
 
   public void take(long bytes) {
     usedBytes.addAndGet(bytes);
+    evictSpare();
+  }
+
+  SpareMemory spare() {
+    return spare;
+  }
+
+  /** Evicts what no longer fits beside the bytes in use. */
+  void evictSpare() {
+    if (spare.bytes() > 0) {
+      spare.shrinkTo(bytesMax() - usedBytes());
+    }
   }
 
   public void giveBack(long bytes) {

@@ -1,13 +1,16 @@
 package io.sluice.storage.region.store;
 
-import io.sluice.common.sync.Route;
 import io.sluice.storage.point.SeriesInfo;
+import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesProperties;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.tsfile.write.SealedFileWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
 
 /**
  * Writes the points of closed ranges as files. Only the flusher uses it.
@@ -15,33 +18,36 @@ import java.nio.file.Path;
  * @param writer makes a file of sorted points
  */
 record RangeWriter(RegionFolder folder, SealedFileWriter writer) {
-  /** The range's file, durable; null when the range wrote no points. */
-  SealedFile write(SealedRange range) throws IOException {
-    if (range.points().empty()) {
-      return null;
+  /** Writes one durable file for each route that has points in the range. */
+  List<SealedFile> write(SealedRange range) throws IOException {
+    List<SealedFile> files = new ArrayList<>();
+    for (RangeRows.RouteRows rows : range.points().routes()) {
+      if (!rows.table.empty()) {
+        files.add(write(range, rows));
+      }
     }
-    Path target = folder.sealed(range.pointsEnd());
+    return files;
+  }
+
+  private SealedFile write(SealedRange range, RangeRows.RouteRows rows) throws IOException {
+    long end = range.endOf(rows);
+    Path target = folder.sealed(end);
     Files.deleteIfExists(target);
+    // A deadband never drops received points, which the sender has been told are stored.
+    Function<SeriesKey, SeriesProperties> properties =
+        rows.route.isHere()
+            ? key ->
+                range.image().series(key).map(SeriesInfo::properties).orElse(SeriesProperties.NONE)
+            : key -> SeriesProperties.NONE;
     SealedFileWriter.Facts facts =
-        writer.writeInIdOrder(
-            target,
-            range
-                .points()
-                .inOrder(
-                    range.keptToMs(),
-                    key ->
-                        range
-                            .image()
-                            .series(key)
-                            .map(SeriesInfo::properties)
-                            .orElse(SeriesProperties.NONE)));
+        writer.writeInIdOrder(target, rows.table.inOrder(range.keptToMs(), properties));
     return new SealedFile(
-        Math.max(0, range.start()),
-        range.pointsEnd(),
+        range.startOf(rows),
+        end,
         target,
         facts.lengthBytes(),
         facts.crc32c(),
         facts.times(),
-        Route.HERE);
+        rows.route);
   }
 }

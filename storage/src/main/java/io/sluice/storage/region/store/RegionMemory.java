@@ -1,21 +1,26 @@
 package io.sluice.storage.region.store;
 
+import io.sluice.common.sync.Route;
+import io.sluice.common.sync.Source;
+import io.sluice.storage.point.SeriesSpec;
+import io.sluice.storage.region.MemoryRows;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.image.AppliedWrites;
 import io.sluice.storage.region.image.Change;
+import io.sluice.storage.region.image.DeviceSchema;
 import io.sluice.storage.region.image.EntryRules;
 import io.sluice.storage.region.image.RegionImage;
-import io.sluice.storage.region.image.SchemaDraft;
 import io.sluice.storage.region.image.WritePart;
-import io.sluice.storage.region.memtable.MemTable;
 import io.sluice.storage.region.memtable.WrittenPoints;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -41,8 +46,9 @@ final class RegionMemory {
   /** Changed under the lock only; the applying thread, which changes it, reads it without. */
   private volatile RegionImage image;
 
-  private MemTable open = new MemTable();
-  private long openStart;
+  private RangeRows open = new RangeRows();
+  private volatile long openStart;
+  private final StreamedRanges streamed;
 
   /** The open range's first entry, {@link #NONE} as long as it has none. */
   private long openFirst = NONE;
@@ -53,6 +59,11 @@ final class RegionMemory {
   private boolean insertedData;
 
   private List<Change> changes = new ArrayList<>();
+
+  /** Where {@link #changes} has the latest position or checkpoint of each source. */
+  private final Map<SourceState, Integer> sourceChanges = new HashMap<>();
+
+  private record SourceState(Source source, boolean checkpoint) {}
 
   /** As of the open range's start. */
   private AppliedWrites writesBefore;
@@ -73,6 +84,7 @@ final class RegionMemory {
     this.image = durable;
     this.openStart = durable.index();
     this.writesBefore = durable.writes();
+    this.streamed = new StreamedRanges(this::applied, open, budget.spare());
     countSchema();
   }
 
@@ -125,36 +137,62 @@ final class RegionMemory {
     return image;
   }
 
+  /** Returns whether the open range has rows of another route. */
+  boolean hasOtherRoute(Route route) {
+    return open.hasOtherRoute(route);
+  }
+
+  /**
+   * Closes the open range if the points may replace points of another route in it, because the
+   * files of one range have no order. Call this before anything of their log index is applied.
+   */
+  void closeIfOverlapping(Route route, List<WrittenPoints> written) {
+    if (open.overlaps(route, written)) {
+      synchronized (lock) {
+        closeRange();
+      }
+      if (!route.isHere()) {
+        streamed.markOverwrite();
+      }
+    }
+  }
+
   /**
    * Adds the points of an accepted entry. Readers do not see them before {@link #inserted}.
    *
-   * @param draft has their series
+   * @param decided changes that give the schema all their series
    * @param rows number of rows in the entry
    * @return the number of points
    */
-  long insert(long index, List<WrittenPoints> written, SchemaDraft draft, int rows) {
-    List<Change> created = draft.changes();
+  long insert(
+      long index, Route route, List<WrittenPoints> written, List<Change> decided, int rows) {
+    if (!decided.isEmpty()) {
+      synchronized (lock) {
+        replay(decided);
+      }
+    }
     long bytesBefore = open.bytes();
     long pointsBefore = open.points();
+    open.append(index, route, withSchemaSpecs(written), rows);
+    budget.take(open.bytes() - bytesBefore);
+    long points = open.points() - pointsBefore;
+    insertedData |= points > 0 || !decided.isEmpty();
+    return points;
+  }
+
+  private List<WrittenPoints> withSchemaSpecs(List<WrittenPoints> written) {
     List<WrittenPoints> stored = new ArrayList<>(written.size());
+    DeviceSchema device = null;
     for (WrittenPoints series : written) {
       if (series.run() != null) {
-        var spec = draft.spec(series.device(), series.spec().measurement());
-        stored.add(new WrittenPoints(series.device(), series.aligned(), spec, series.run()));
+        if (device == null || !device.device().equals(series.device())) {
+          device = image.schema().get(series.device());
+        }
+        SeriesSpec spec = device.spec(series.spec().measurement());
+        stored.add(new WrittenPoints(device.device(), series.aligned(), spec, series.run()));
       }
     }
-    open.append(stored, index);
-    open.countRows(rows);
-    budget.take(open.bytes() - bytesBefore);
-    if (!created.isEmpty()) {
-      created.addAll(image.propertyJournal().revisionsFor(created, index));
-      synchronized (lock) {
-        replay(created);
-      }
-    }
-    long points = open.points() - pointsBefore;
-    insertedData |= points > 0 || !created.isEmpty();
-    return points;
+    return stored;
   }
 
   /**
@@ -192,6 +230,7 @@ final class RegionMemory {
       if (holdsRows) {
         closeRange();
       }
+      streamed.applying(index, decision.sealsAll(), decided);
       if (!decided.isEmpty() || !staged.isEmpty()) {
         pendingFrom(index);
       }
@@ -245,8 +284,26 @@ final class RegionMemory {
 
   private void replay(List<Change> decided) {
     image = image.replay(decided);
-    changes.addAll(decided);
+    decided.forEach(this::recordChange);
     countSchema();
+  }
+
+  /** Keeps only the last position and checkpoint of a source, which change with every changeset. */
+  private void recordChange(Change change) {
+    SourceState state = null;
+    if (change instanceof Change.AppliedPositionSet set) {
+      state = new SourceState(set.source(), false);
+    } else if (change instanceof Change.CheckpointSet set) {
+      state = new SourceState(set.checkpoint().source(), true);
+    } else if (change instanceof Change.CheckpointRemoved removed) {
+      state = new SourceState(removed.source(), true);
+    }
+    Integer earlier = state == null ? null : sourceChanges.putIfAbsent(state, changes.size());
+    if (earlier == null) {
+      changes.add(change);
+    } else {
+      changes.set(earlier, change);
+    }
   }
 
   private void countSchema() {
@@ -280,8 +337,10 @@ final class RegionMemory {
     idle = false;
     openStart = image.index();
     openFirst = NONE;
-    open = new MemTable();
+    open = new RangeRows();
+    streamed.close(image, open);
     changes = new ArrayList<>();
+    sourceChanges.clear();
     stagedNames = new ArrayList<>();
   }
 
@@ -313,21 +372,21 @@ final class RegionMemory {
   }
 
   /**
-   * Replaces a durable range's memtable by its file, in one step, so that readers see its points
-   * exactly once.
+   * Replaces a durable range's memtables by their files, in one step, so that readers see its
+   * points exactly once.
    *
-   * @param written null when it had no points
+   * @param written empty when it had no points
    */
-  void flushed(SealedRange range, SealedFile written) {
+  void flushed(SealedRange range, List<SealedFile> written) {
     synchronized (lock) {
-      if (written != null) {
-        image = image.replay(new Change.FileAdded(written));
-      }
+      image = image.withAddedFiles(written);
       sealing.remove();
       idle = sealing.isEmpty() && openFirst == NONE;
       lock.notifyAll();
     }
     budget.left(range.points().bytes());
+    streamed.flushed(range.points());
+    budget.evictSpare();
   }
 
   void merged(Change.FilesMerged change) {
@@ -363,18 +422,35 @@ final class RegionMemory {
     synchronized (lock) {
       List<RegionView.Memory> tables = new ArrayList<>(sealing.size() + 1);
       for (SealedRange range : sealing) {
-        tables.add(new StoreView.Points(range.points(), range.pointsEnd(), range.end()));
+        for (RangeRows.RouteRows rows : range.points().routes()) {
+          tables.add(new StoreView.Points(rows.table, rows.route, range.endOf(rows), range.end()));
+        }
       }
-      tables.add(new StoreView.Points(open, Long.MAX_VALUE, image.index()));
+      for (RangeRows.RouteRows rows : open.routes()) {
+        tables.add(new StoreView.Points(rows.table, rows.route, Long.MAX_VALUE, image.index()));
+      }
       return new StoreView(image, List.copyOf(tables), files);
     }
+  }
+
+  MemoryRows streamed() {
+    return streamed;
+  }
+
+  long closedTo() {
+    return openStart;
   }
 
   RegionStore.Unsealed unsealed() {
     synchronized (lock) {
       boolean data = image.lastDataIndex() > Math.max(0, openStart);
       return new RegionStore.Unsealed(
-          open.bytes(), data, data || openFirst != NONE, stagedNames.size(), openStart);
+          open.bytes(),
+          open.largestBytes(),
+          data,
+          data || openFirst != NONE,
+          stagedNames.size(),
+          openStart);
     }
   }
 
@@ -420,6 +496,7 @@ final class RegionMemory {
       closed = true;
       countSchema();
       lock.notifyAll();
+      streamed.clear();
       budget.giveBack(open.bytes());
       sealing.forEach(range -> budget.left(range.points().bytes()));
     }

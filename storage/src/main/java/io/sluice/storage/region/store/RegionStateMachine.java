@@ -1,6 +1,7 @@
 package io.sluice.storage.region.store;
 
 import io.sluice.common.status.StatusCode;
+import io.sluice.common.sync.Route;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.ApplyResult.Applied;
 import io.sluice.storage.region.ApplyResult.Refused;
@@ -52,12 +53,18 @@ final class RegionStateMachine {
   List<ApplyResult> insert(long term, long index, List<Insert> inserts) throws IOException {
     memory.awaitFlusher();
     memory.awaitBudget();
+    Route route = Insert.routeOf(inserts.get(0).entry());
+    List<AliasedWrite> writes = inserts.stream().map(this::resolve).toList();
+    if (memory.hasOtherRoute(route)) {
+      writes.forEach(write -> memory.closeIfOverlapping(route, write.points()));
+    }
     List<ApplyResult> results = new ArrayList<>(inserts.size());
     List<WritePart> applied = new ArrayList<>(inserts.size());
-    for (Insert insert : inserts) {
-      ApplyResult refusal = insert(index, insert.entry(), insert.points());
-      results.add(refusal == null ? new Applied(index) : refusal);
-      if (refusal == null && insert.part() != null) {
+    for (int i = 0; i < inserts.size(); i++) {
+      Insert insert = inserts.get(i);
+      ApplyResult result = insert(index, route, insert.entry(), writes.get(i));
+      results.add(result);
+      if (result instanceof Applied && insert.part() != null) {
         applied.add(insert.part());
       }
     }
@@ -65,23 +72,37 @@ final class RegionStateMachine {
     return results;
   }
 
-  /** Inserts one entry's points; returns the refusal, null when it succeeded. */
-  private ApplyResult insert(long index, LogEntry entry, List<WrittenPoints> workedOut) {
+  /** Returns an entry's points under the series' own names. Senders never use aliases. */
+  private AliasedWrite resolve(Insert insert) {
+    LogEntry entry = insert.entry();
+    try {
+      List<WrittenPoints> points =
+          insert.points() != null ? insert.points() : WrittenPoints.of(entry);
+      return entry instanceof LogEntry.LoadRows
+          ? new AliasedWrite(points, null)
+          : AliasedWrite.of(entry, points, memory.applied().schema());
+    } catch (MalformedTabletException e) {
+      return new AliasedWrite(List.of(), new Refused(StatusCode.ILLEGAL_PARAMETER, e.getMessage()));
+    }
+  }
+
+  /** Inserts one entry's points at an index whose rows have the given route. */
+  private ApplyResult insert(long index, Route route, LogEntry entry, AliasedWrite write) {
     RegionImage image = memory.applied();
     if (image.dropped()) {
       return EntryRules.dropped();
     }
-    AliasedWrite write;
-    try {
-      List<WrittenPoints> points = workedOut != null ? workedOut : WrittenPoints.of(entry);
-      write = AliasedWrite.of(entry, points, image.schema());
-    } catch (MalformedTabletException e) {
-      return new Refused(StatusCode.ILLEGAL_PARAMETER, e.getMessage());
-    }
     if (write.refusal() != null) {
       return write.refusal();
     }
+    if (!Insert.routeOf(entry).equals(route)) {
+      return new ApplyResult.Unavailable(
+          StatusCode.INTERNAL_ERROR, "The log entry has rows of two routes. Try again.");
+    }
     List<WrittenPoints> written = write.points();
+    if (entry instanceof LogEntry.LoadRows load) {
+      return load(index, load, written);
+    }
     SchemaDraft draft = new SchemaDraft(image.schema(), DeviceSchema.HERE);
     for (WrittenPoints series : written) {
       Refused refusal = draft.require(series.device(), series.aligned(), series.spec());
@@ -89,8 +110,38 @@ final class RegionStateMachine {
         return refusal;
       }
     }
-    ingestedPoints.add(memory.insert(index, written, draft, rows(entry)));
-    return null;
+    List<Change> created = draft.changes();
+    if (!created.isEmpty()) {
+      created.addAll(image.propertyJournal().revisionsFor(created, index));
+    }
+    ingestedPoints.add(memory.insert(index, route, written, created, rows(entry)));
+    return new Applied(index);
+  }
+
+  private ApplyResult load(long index, LogEntry.LoadRows load, List<WrittenPoints> written) {
+    EntryRules.Decision decision = ReplicatedPropertyRules.decide(memory.applied(), index, load);
+    if (!decision.changesData()) {
+      return decision.result();
+    }
+    memory.insert(index, load.route(), written, decision.changes(), rows(written));
+    return brought(index, load, decision);
+  }
+
+  private Applied brought(long index, LogEntry.LoadPoints load, EntryRules.Decision decision) {
+    UUID bringer = load.source().clusterId();
+    return new Applied(
+        index, shared.brought(bringer, decision.devices(), memory.applied().schema()));
+  }
+
+  /** Counts the rows of columns; adjacent ones may have the same rows. */
+  private static int rows(List<WrittenPoints> columns) {
+    int rows = 0;
+    for (int i = 0; i < columns.size(); i++) {
+      if (i == 0 || !columns.get(i).hasRowsOf(columns.get(i - 1))) {
+        rows += columns.get(i).run().count();
+      }
+    }
+    return rows;
   }
 
   private static int rows(LogEntry entry) {
@@ -126,9 +177,7 @@ final class RegionStateMachine {
     memory.replay(term, index, decision, decided, stagedNames);
     if (entry instanceof LogEntry.LoadFile load) {
       if (decision.changesData()) {
-        UUID bringer = load.source().clusterId();
-        return new Applied(
-            index, shared.brought(bringer, decision.devices(), memory.applied().schema()));
+        return brought(index, load, decision);
       }
       loaded.refused(load, decision.result());
     } else if (entry instanceof LogEntry.FileOrder order) {

@@ -4,6 +4,7 @@ import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.DurableImage;
+import io.sluice.storage.region.MemoryRows;
 import io.sluice.storage.region.RegionRefusedException;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
@@ -126,12 +127,20 @@ public final class RegionStore implements AutoCloseable {
    */
   public record Insert(LogEntry entry, List<WrittenPoints> points, WritePart part) {
     public static boolean is(LogEntry entry) {
-      return entry instanceof LogEntry.InsertTablet || entry instanceof LogEntry.InsertRows;
+      return entry instanceof LogEntry.InsertTablet
+          || entry instanceof LogEntry.InsertRows
+          || entry instanceof LogEntry.LoadRows;
+    }
+
+    /** Returns the route of such an entry's points. */
+    public static Route routeOf(LogEntry entry) {
+      return entry instanceof LogEntry.LoadRows load ? load.route() : Route.HERE;
     }
   }
 
   /**
    * Applies several entries of the same index: readers see the points of all of them or of none.
+   * They must have the same route.
    *
    * @return the result of each
    */
@@ -322,13 +331,24 @@ public final class RegionStore implements AutoCloseable {
     return disk.openImage();
   }
 
+  /** Returns the rows in memory, for pipes. */
+  public MemoryRows memoryRows() {
+    return memory.streamed();
+  }
+
+  /** Returns the end of the last closed range. Takes no lock. */
+  public long closedTo() {
+    return memory.closedTo();
+  }
+
   /** What the open range holds. */
   public Unsealed unsealed() {
     return memory.unsealed();
   }
 
   /**
-   * @param memtableBytes of the open memtable
+   * @param memtableBytes of the open memtables
+   * @param largestBytes of the largest of them; each route has one
    * @param data whether points or schema changed
    * @param anything whether anything changed that the manifest does not have yet
    * @param loadedFiles number of loaded files that the manifest does not list yet, so that they
@@ -336,7 +356,18 @@ public final class RegionStore implements AutoCloseable {
    * @param after end of the last closed range
    */
   public record Unsealed(
-      long memtableBytes, boolean data, boolean anything, int loadedFiles, long after) {}
+      long memtableBytes,
+      long largestBytes,
+      boolean data,
+      boolean anything,
+      int loadedFiles,
+      long after) {
+    /** Describes a range with one memtable. */
+    public Unsealed(
+        long memtableBytes, boolean data, boolean anything, int loadedFiles, long after) {
+      this(memtableBytes, memtableBytes, data, anything, loadedFiles, after);
+    }
+  }
 
   /** Open memtable and those being written. */
   public long memtableBytes() {

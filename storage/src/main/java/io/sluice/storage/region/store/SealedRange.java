@@ -1,8 +1,8 @@
 package io.sluice.storage.region.store;
 
+import io.sluice.common.sync.Route;
 import io.sluice.storage.region.image.Change;
 import io.sluice.storage.region.image.RegionImage;
-import io.sluice.storage.region.memtable.MemTable;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -13,7 +13,7 @@ import java.util.Set;
  * @param start the previous range's end
  * @param first log index of its first entry, {@link RegionMemory#NONE} for none
  * @param image the region exactly as of the range's end; its files are those known when it closed
- * @param points the range's memtable, which may be empty
+ * @param points the range's memtables, which may be empty
  * @param keptToMs points up to there are always written, whatever the series' deadband
  * @param changes since the previous range's end, in order
  * @param stagedNames files to remove from the staging folder once the range is durable
@@ -22,7 +22,7 @@ record SealedRange(
     long start,
     long first,
     RegionImage image,
-    MemTable points,
+    RangeRows points,
     long keptToMs,
     List<Change> changes,
     List<String> stagedNames) {
@@ -31,11 +31,25 @@ record SealedRange(
   }
 
   /**
-   * The log index by which the file of the points is ordered. Pipes find what to ship next by
+   * Returns the end of the file of one route. It is not below the route's last row, so a pipe that
+   * changes from rows to files skips nothing, and no other changeset has the same end.
+   */
+  long endOf(RangeRows.RouteRows rows) {
+    return rows.lastIndex == points.lastIndex() ? pointsEnd() : rows.lastIndex;
+  }
+
+  /** Returns the start of the file of one route. */
+  long startOf(RangeRows.RouteRows rows) {
+    boolean onlyLocal = !points.hasOtherRoute(Route.HERE);
+    return onlyLocal ? Math.max(0, start) : rows.firstIndex - 1;
+  }
+
+  /**
+   * The log index by which the file of the last points is ordered. Pipes find what to ship next by
    * index, so that no two changesets may have the same one. Therefore it is not always the range's
    * end, which may be that of a loaded file or a deletion of other devices.
    */
-  long pointsEnd() {
+  private long pointsEnd() {
     Set<Long> taken = new HashSet<>();
     for (Change change : changes) {
       if (change instanceof Change.FileAdded added) {

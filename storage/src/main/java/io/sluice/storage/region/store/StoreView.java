@@ -1,6 +1,7 @@
 package io.sluice.storage.region.store;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.sync.Route;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
@@ -29,7 +30,7 @@ final class StoreView implements RegionView {
   }
 
   /** The points of a memtable up to {@code appliedIndex}. */
-  record Points(MemTable table, long end, long appliedIndex) implements Memory {
+  record Points(MemTable table, Route route, long end, long appliedIndex) implements Memory {
     @Override
     public long rows() {
       return table.rows();

@@ -66,7 +66,7 @@ final class DeletionScope {
     }
     // An earlier pipe or selection may have sent the points in these files.
     long historyEnd = Math.max(baseline.index(), alteredAt);
-    ViewPart history = new ViewPart(view, file -> file.start() < historyEnd, false);
+    ViewPart history = new ViewPart(view, file -> file.start() < historyEnd, memory -> false);
     times = withoutUnselectedPoints(history, existing, times, filter.times());
     return new Deletion(
         deletion.range().intersect(times),

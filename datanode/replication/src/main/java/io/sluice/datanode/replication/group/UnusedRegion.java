@@ -4,6 +4,7 @@ import io.sluice.datanode.replication.log.LogWriter;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.DeletionAt;
 import io.sluice.storage.region.DurableImage;
+import io.sluice.storage.region.MemoryRows;
 import io.sluice.storage.region.RegionFigures;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.ReplicaState;
@@ -121,6 +122,11 @@ public final class UnusedRegion implements LocalRegion {
 
   @Override
   public CompletableFuture<ApplyResult> flush() {
+    throw unused();
+  }
+
+  @Override
+  public MemoryRows memoryRows() {
     throw unused();
   }
 

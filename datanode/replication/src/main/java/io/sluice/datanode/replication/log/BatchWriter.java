@@ -1,5 +1,6 @@
 package io.sluice.datanode.replication.log;
 
+import io.sluice.common.sync.Route;
 import io.sluice.datanode.replication.raft.EncodedEntry;
 import io.sluice.datanode.replication.raft.EntryEncoder;
 import io.sluice.storage.region.ApplyResult;
@@ -11,8 +12,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
@@ -66,6 +69,11 @@ public final class BatchWriter {
       return proposed == null
           || proposed.entry() == null
           || !RegionStore.Insert.is(proposed.entry());
+    }
+
+    /** Returns the route of an entry that is not {@link #alone}. */
+    Route route() {
+      return RegionStore.Insert.routeOf(entry.proposed().entry());
     }
   }
 
@@ -166,9 +174,13 @@ public final class BatchWriter {
         return batch;
       }
       int bytes = 0;
+      Map<UUID, Route> routes = new HashMap<>();
       for (Waiting next = queue.peek(); next != null; next = queue.peek()) {
         bytes += next.entry().item().lengthBytes();
         if (!batch.isEmpty() && (next.alone() || bytes > EntryEncoder.BATCH_BYTES_MAX)) {
+          break;
+        }
+        if (!next.alone() && !joins(next, routes)) {
           break;
         }
         batch.add(queue.remove());
@@ -180,6 +192,12 @@ public final class BatchWriter {
       inFlight.add(batch);
     }
     return batch;
+  }
+
+  /** A region's rows at one index have one route, because each route's file needs its own end. */
+  private static boolean joins(Waiting next, Map<UUID, Route> routes) {
+    Route route = next.route();
+    return routes.computeIfAbsent(next.entry().item().region(), region -> route).equals(route);
   }
 
   private void write(List<Waiting> batch) {

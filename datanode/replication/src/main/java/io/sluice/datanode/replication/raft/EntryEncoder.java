@@ -2,6 +2,7 @@ package io.sluice.datanode.replication.raft;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.rows.RowBatch;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.entry.EntryParts;
 import io.sluice.storage.region.entry.LogEntry;
@@ -70,6 +71,9 @@ public final class EntryEncoder {
   public static long heapBytes(LogEntry entry) {
     if (entry instanceof InsertTablet tablet) {
       return payloadBytes(tablet) + TabletDecoder.decodedBytes(tablet);
+    }
+    if (entry instanceof LogEntry.LoadRows load) {
+      return new RowBatch(load.columns()).weight();
     }
     return entry instanceof InsertRows rows ? rows.rows().size() * ROW_BYTES : 0;
   }

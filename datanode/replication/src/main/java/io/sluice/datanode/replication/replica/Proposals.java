@@ -104,7 +104,7 @@ public final class Proposals {
       return aliases.append(entry, allowed -> proposeAllowed(allowed, write));
     } catch (StatusException e) {
       // A pipe keeps an Unavailable changeset and retries it until there is room for its series.
-      boolean waits = e.code() == StatusCode.SERIES_LIMIT && entry instanceof LogEntry.LoadFile;
+      boolean waits = e.code() == StatusCode.SERIES_LIMIT && entry instanceof LogEntry.LoadPoints;
       return CompletableFuture.completedFuture(
           waits
               ? new Unavailable(e.code(), e.getMessage())
@@ -149,14 +149,29 @@ public final class Proposals {
         return CompletableFuture.completedFuture(known);
       }
     }
+    if (entry instanceof LogEntry.CreateSeries create) {
+      sealBeforeFirstDeadband(create);
+    }
     return proposeWithin(entry, write, EntryEncoder.heapBytes(entry) + IN_FLIGHT_OVERHEAD_BYTES);
+  }
+
+  /**
+   * A pipe must be able to finish the rows that it has begun, which it cannot in a thinned range.
+   */
+  @SuppressWarnings("FutureReturnValueIgnored") // Only its place in the log matters.
+  private void sealBeforeFirstDeadband(LogEntry.CreateSeries create) {
+    if (create.series().stream().anyMatch(series -> !series.properties().deadband().isEmpty())
+        && store.get().memoryRows().held()
+        && store.get().unsealed().memtableBytes() > 0) {
+      submit(new LogEntry.Seal());
+    }
   }
 
   private Unavailable admit(LogEntry entry) throws InterruptedException {
     if (!log.awaitLead(options.writeWaitMs())) {
       return notHere();
     }
-    boolean points = entry instanceof LogEntry.InsertTablet || entry instanceof LogEntry.InsertRows;
+    boolean points = RegionStore.Insert.is(entry);
     if (points && !store.get().awaitFlusher(options.writeWaitMs())) {
       return new Unavailable(
           StatusCode.WRITE_REJECTED,

@@ -7,6 +7,7 @@ import io.sluice.datanode.replication.raft.EncodedEntry;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.DeletionAt;
 import io.sluice.storage.region.DurableImage;
+import io.sluice.storage.region.MemoryRows;
 import io.sluice.storage.region.RegionFigures;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.ReplicaState;
@@ -158,10 +159,11 @@ public final class RegionReplica implements LocalRegion {
   /** What the next index of a shared log has for it. */
   public List<ApplyResult> apply(TermIndex at, List<EntryApplier.Logged> logged)
       throws IOException {
+    long closedTo = store().closedTo();
     List<ApplyResult> results = entries.apply(store(), at, logged);
     EncodedEntry known = logged.get(0).proposed();
     boolean insert = known != null && known.entry() != null && RegionStore.Insert.is(known.entry());
-    if (!insert) {
+    if (!insert || store().closedTo() != closedTo) {
       sealing.rangeClosed();
       compaction.ordered();
     }
@@ -271,6 +273,11 @@ public final class RegionReplica implements LocalRegion {
   @Override
   public void sealSoon() {
     sealing.soon();
+  }
+
+  @Override
+  public MemoryRows memoryRows() {
+    return store().memoryRows();
   }
 
   /** Whether all it has is in files: then {@link #tick} has nothing to do. */

@@ -51,7 +51,7 @@ final class SealTimer {
     }
     long tableBytes = unsealed.memtableBytes();
     proposed =
-        tableBytes >= options.sealBytes()
+        unsealed.largestBytes() >= options.sealBytes()
             || tableBytes >= pressureBytes
             || dataSinceMs != NEVER && nowMs - dataSinceMs >= options.sealAgeMs()
             || askedSinceMs != NEVER && nowMs - askedSinceMs >= options.sealSoonMs()

@@ -1,0 +1,237 @@
+package io.sluice.storage.region.store;
+
+import io.sluice.common.sync.Route;
+import io.sluice.sql.statement.Slice;
+import io.sluice.storage.region.MemoryRows;
+import io.sluice.storage.region.image.Change;
+import io.sluice.storage.region.image.RegionImage;
+import io.sluice.storage.region.memtable.MemTable;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Gives pipes the rows of the open range and of the closed ranges that they hold. {@link
+ * RegionMemory} reports each entry here before the entry becomes visible in the image.
+ */
+final class StreamedRanges implements MemoryRows {
+  /** A slice ends at the first index at which it has this many points. */
+  static final int SLICE_POINTS = 8192;
+
+  /** A pipe that is further behind catches up faster with files. */
+  static final int BACKLOG_POINTS_MAX = 500_000;
+
+  private static final long OPEN = Long.MAX_VALUE;
+
+  private final Supplier<RegionImage> applied;
+  private final SpareMemory spare;
+
+  /** The closed ranges that a pipe holds, oldest first. */
+  private final List<Range> closed = new ArrayList<>();
+
+  private Range open;
+
+  private final class Range {
+    final long start;
+    final RangeRows rows;
+    final Runnable eviction = () -> evict(this);
+
+    /** The term of each pipe's hold. */
+    final Map<Long, Long> holds = new HashMap<>(0);
+
+    /** The routes of the loaded files by their log index. */
+    final NavigableMap<Long, Route> loaded = new TreeMap<>();
+
+    long end = OPEN;
+
+    /** The last deletion or other entry that is a changeset of its own. It precedes all rows. */
+    long lastBarrier;
+
+    boolean thinned;
+    boolean overwrites;
+
+    Range(long start, RangeRows rows, boolean thinned) {
+      this.start = start;
+      this.rows = rows;
+      this.thinned = thinned;
+    }
+  }
+
+  /**
+   * Begins with an empty range.
+   *
+   * @param applied returns the current image without taking a lock
+   */
+  StreamedRanges(Supplier<RegionImage> applied, RangeRows rows, SpareMemory spare) {
+    this.applied = applied;
+    this.spare = spare;
+    this.open = rangeAfter(applied.get(), rows);
+  }
+
+  private Range rangeAfter(RegionImage image, RangeRows rows) {
+    return new Range(image.index(), rows, image.reachedMs() != RegionImage.NOTHING_REACHED);
+  }
+
+  /**
+   * Records an entry without rows.
+   *
+   * @param barrier whether the entry closes any range that has rows
+   */
+  synchronized void applying(long index, boolean barrier, List<Change> changes) {
+    if (barrier) {
+      open.lastBarrier = index;
+    }
+    for (Change change : changes) {
+      if (change instanceof Change.FileAdded added) {
+        open.loaded.put(index, added.file().route());
+      } else if (change instanceof Change.PropertiesSet set) {
+        open.thinned |= !set.properties().deadband().isEmpty();
+      }
+    }
+  }
+
+  /** Closes the open range at the image's index, and opens one with the given rows. */
+  synchronized void close(RegionImage image, RangeRows next) {
+    open.end = image.index();
+    if (!open.holds.isEmpty() && !open.rows.empty()) {
+      closed.add(open);
+    }
+    open = rangeAfter(image, next);
+  }
+
+  synchronized void markOverwrite() {
+    open.overwrites = true;
+  }
+
+  /** Keeps flushed rows in spare memory if a pipe holds them. */
+  synchronized void flushed(RangeRows rows) {
+    for (Range range : closed) {
+      if (range.rows == rows) {
+        spare.add(range.eviction, rows.bytes());
+      }
+    }
+  }
+
+  private synchronized void evict(Range range) {
+    closed.remove(range);
+  }
+
+  /** Ends all holds, because the region is closing. */
+  synchronized void clear() {
+    closed.forEach(range -> spare.remove(range.eviction));
+    closed.clear();
+  }
+
+  @Override
+  public Optional<Slice> next(Holder holder, Request request) {
+    long after = request.after();
+    // Read first: if the range is still open below, it contains this index.
+    long lastDataIndex = applied.get().lastDataIndex();
+    Range range;
+    long available;
+    long upTo;
+    boolean isClosed;
+    synchronized (this) {
+      range = streamable(holder, request);
+      if (range == null) {
+        return Optional.empty();
+      }
+      isClosed = range.end != OPEN;
+      available = isClosed ? range.end : lastDataIndex;
+      upTo = Math.min(Math.min(available, request.upTo()), nextLoadedFile(range, request) - 1);
+      if (upTo <= after) {
+        return Optional.empty();
+      }
+      range.holds.put(holder.pipeNumber(), holder.term());
+    }
+    RangeRows rows = range.rows;
+    RangeRows.Run run = rows.run(after, upTo, request.sent(), SLICE_POINTS);
+    boolean more = isClosed || run.end() < available;
+    if (run.rows() == null) {
+      return Optional.of(new Slice(run.end(), Route.HERE, List.of(), isClosed, more, false));
+    }
+    MemTable table = run.rows().table;
+    boolean farBehind =
+        !isClosed && table.indexReaching(run.end(), OPEN, BACKLOG_POINTS_MAX) != OPEN;
+    return Optional.of(
+        new Slice(
+            run.end(),
+            run.rows().route,
+            table.points(after, run.end()),
+            isClosed,
+            more,
+            farBehind));
+  }
+
+  /** Returns the range that follows the position if the pipe may send it as rows, or null. */
+  private Range streamable(Holder holder, Request request) {
+    long after = request.after();
+    Range range = closed.stream().filter(one -> one.end > after).findFirst().orElse(open);
+    if (after < range.start || after < range.lastBarrier || range.thinned) {
+      return null;
+    }
+    boolean begun = Math.max(after, request.receivedTo()) >= range.rows.firstIndexAfter(-1);
+    if (range == open) {
+      return begun || range.rows.points() <= BACKLOG_POINTS_MAX ? range : null;
+    }
+    boolean held = Objects.equals(range.holds.get(holder.pipeNumber()), holder.term());
+    return held && begun ? range : null;
+  }
+
+  private static long nextLoadedFile(Range range, Request request) {
+    return range.loaded.tailMap(request.after(), false).entrySet().stream()
+        .filter(file -> request.sent().test(file.getValue()))
+        .mapToLong(Map.Entry::getKey)
+        .findFirst()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  @Override
+  public synchronized void hold(Holder holder) {
+    open.holds.put(holder.pipeNumber(), holder.term());
+  }
+
+  @Override
+  public synchronized void skip(long pipeNumber, long after, long end) {
+    endHolds(pipeNumber, range -> range.rows.firstIndexAfter(after) <= end);
+  }
+
+  @Override
+  public synchronized void release(long pipeNumber, long index) {
+    endHolds(pipeNumber, range -> range.end <= index);
+    if (index == OPEN) {
+      open.holds.remove(pipeNumber);
+    }
+  }
+
+  private void endHolds(long pipeNumber, Predicate<Range> ended) {
+    for (Range range : List.copyOf(closed)) {
+      if (ended.test(range) && range.holds.remove(pipeNumber) != null && range.holds.isEmpty()) {
+        closed.remove(range);
+        spare.remove(range.eviction);
+      }
+    }
+  }
+
+  @Override
+  public synchronized boolean held() {
+    return !open.holds.isEmpty() && !open.thinned;
+  }
+
+  @Override
+  public synchronized long rowsAfter(long index) {
+    return open.rows.rowsAfter(index);
+  }
+
+  @Override
+  public synchronized boolean overwrites() {
+    return open.overwrites;
+  }
+}
