@@ -975,6 +975,7 @@ struct RegionSyncStateResp {
   3: optional binary ledger      // encoded; absent: none
   4: optional binary propertyPosition  // encoded; absent: none
   5: optional string propertyWarning   // set together with propertyPosition
+  6: optional binary sourceHistory     // encoded; absent: none
 }
 
 /** One row of SHOW PIPES on the receiver's side, from one ledger. */

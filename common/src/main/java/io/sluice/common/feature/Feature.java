@@ -21,6 +21,7 @@ public enum Feature {
   SINK_MOVES(3, "changes of a pipe sink's host or port"),
   STREAMED_ROWS(3, "pipes that stream rows"),
   REPLICATED_PROPERTIES(3, "tags, attributes and aliases in pipes"),
+  SOURCE_HISTORIES(3, "the users and the former senders of pipe sources"),
   PIPE_SCOPES(3, "pipes with a selection, a prefix or SyncProperties");
 
   private final int level;

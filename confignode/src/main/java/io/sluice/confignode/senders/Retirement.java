@@ -22,7 +22,8 @@ final class Retirement {
   /**
    * Retires the rows of replaced boxes and pipes. A successor must first appear after the last
    * contact of a row, so two senders that were ever in contact at the same time never replace each
-   * other. Only a pipe that is known to be dropped gives way to any other pipe of its cluster.
+   * other. Only a pipe that is known to be dropped is retired in favor of any other pipe of its
+   * cluster.
    */
   static void apply(Collection<TrackedSender> rows) {
     Map<UUID, Long> firstContactMs = new HashMap<>();

@@ -119,7 +119,10 @@ final class SenderTable {
       // By number, because a new pipe may have taken the name already.
       ofCluster(pipe.getClusterId()).stream()
           .filter(candidate -> candidate.profile().pipeNumber() == pipe.getNumber())
+          .filter(candidate -> !candidate.isImpersonatedBy(contact))
           .forEach(found -> found.noticed(Pipe.Status.valueOf(contact.getStatus().name()), at));
+    } else if (row != null && row.isImpersonatedBy(contact)) {
+      return null;
     } else if (row != null || makeRoom()) {
       row = rows.computeIfAbsent(key, absent -> new TrackedSender(contact, at));
       if (row.heard(contact, at)) {

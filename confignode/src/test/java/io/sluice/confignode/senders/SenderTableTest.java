@@ -355,4 +355,21 @@ class SenderTableTest {
     pass(20, fleet[ROWS_MAX]);
     assertThat(image.senders()).hasSize(ROWS_MAX).containsKey(id(ROWS_MAX) + "/p");
   }
+
+  @Test
+  void anotherUserCannotTakeOverOrDropTheRowOfAConnectedSender() {
+    SenderContact own = heartbeat(1, "site1");
+    SenderContact stranger = heartbeat(1, "site2").setChannel("other");
+    stranger.getPeer().setUser("site2");
+    stranger.getPipe().setCreatedAtMs(6);
+    hear(own, stranger, stranger.deepCopy().setStatus(PipeStatus.DROP));
+    assertThat(table.list())
+        .singleElement()
+        .matches(row -> row.getPeer().getUser().equals("edge"))
+        .matches(row -> row.getState() == SenderState.ONLINE);
+
+    own.getPeer().setUser("renamed");
+    hear(own);
+    assertThat(table.list().get(0).getPeer().getUser()).isEqualTo("renamed");
+  }
 }

@@ -166,7 +166,9 @@ final class SimFeed {
     }
     decoder.writeInbound(Unpooled.wrappedBuffer(bytes));
     for (Object frame = decoder.readInbound(); frame != null; frame = decoder.readInbound()) {
-      step(new FeedEvent.Received((Frame.FromReceiver) frame));
+      if (!(frame instanceof Frame.LostAfter)) {
+        step(new FeedEvent.Received((Frame.FromReceiver) frame));
+      }
       if (from != cable) {
         return;
       }

@@ -4,6 +4,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PropertyState;
 import io.sluice.common.sync.Source;
+import io.sluice.common.sync.SourceHistory;
 import io.sluice.datanode.request.RegionRequest;
 import io.sluice.datanode.request.SyncStateRequest;
 import io.sluice.datanode.routing.RegionAccess;
@@ -45,7 +46,10 @@ final class TargetAccess implements RegionAccess {
     ReceivingRegion region = cluster.reach(id);
     return (T)
         new SyncStateRequest.SyncState(
-            region.record(source), region.image().checkpoints().get(source), PropertyState.NONE);
+            region.record(source),
+            region.image().checkpoints().get(source),
+            region.image().sourceHistories().getOrDefault(source, SourceHistory.NONE),
+            PropertyState.NONE);
   }
 
   /** Blocks the caller during a call to the leader, while the rest of the simulation continues. */
@@ -65,7 +69,9 @@ final class TargetAccess implements RegionAccess {
   @Override
   public CompletableFuture<ApplyResult> propose(LogEntry entry) {
     boolean waits =
-        entry instanceof LogEntry.WriteCheckpoint || entry instanceof LogEntry.ForgetSource;
+        entry instanceof LogEntry.WriteCheckpoint
+            || entry instanceof LogEntry.WriteSourceHistory
+            || entry instanceof LogEntry.ForgetSource;
     return waits ? CompletableFuture.completedFuture(decided(entry)) : proposed(entry);
   }
 

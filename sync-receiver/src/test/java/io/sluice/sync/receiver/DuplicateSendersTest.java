@@ -4,55 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.sync.EpochHistory;
-import io.sluice.common.sync.Source;
 import io.sluice.common.sync.frame.Frame;
-import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
-import io.sluice.sync.receiver.port.FakeTargetCluster;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.UUID;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Two senders made from one image: a receiver tells them apart by their logs. */
 @Tag("slow")
-class DuplicateSendersTest {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+class DuplicateSendersTest extends OneSourceReceiver {
   private static final EpochHistory FIRST = EpochHistory.EMPTY.with(1, 77);
 
   /** Of one that was started from a copy made at index 49. */
   private static final EpochHistory SECOND = FIRST.with(50, 88);
 
-  @TempDir Path folder;
-  private final FakeTargetCluster cluster = new FakeTargetCluster(2);
-  private final Source source = new Source(UUID.randomUUID(), UUID.randomUUID());
-  private ReceiverServer server;
-
-  @BeforeEach
-  void start() throws Exception {
-    server =
-        new ReceiverServer(ReceiverServer.OPTIONS, "127.0.0.1", folder.resolve("staging"), cluster);
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
-  }
-
   private RawSender helloed(EpochHistory epochs, long logEnd) throws Exception {
-    RawSender sender = new RawSender(server.port()).opening(Opening.OURS);
-    assertThat(sender.hear()).isInstanceOf(Frame.Greeting.class);
-    return sender.say(new Frame.Hello(source, "p", 3, 5, "root.a", 0, false, 1, epochs, logEnd));
-  }
-
-  private static Frame.Welcome welcome(RawSender sender) throws Exception {
-    Frame answer = sender.hear();
-    assertThat(answer).isInstanceOf(Frame.Welcome.class);
-    return (Frame.Welcome) answer;
+    return connect().say(new Frame.Hello(source, "p", 3, 5, "root.a", 0, false, 1, epochs, logEnd));
   }
 
   private static String duplicate(RawSender sender) throws Exception {
@@ -60,12 +26,6 @@ class DuplicateSendersTest {
     assertThat(answer).isInstanceOf(Frame.Refused.class);
     assertThat(((Frame.Refused) answer).code()).isEqualTo(Refusal.DUPLICATE);
     return ((Frame.Refused) answer).text();
-  }
-
-  private void passes(RawSender sender, long from, long to, EpochHistory epochs) throws Exception {
-    sender.say(new Frame.Passed(from, to, epochs.numberAt(to)));
-    assertThat(sender.hear()).isEqualTo(new Frame.Applied(to));
-    await().atMost(PATIENCE).until(() -> cluster.checkpoints().get(0).position() == to);
   }
 
   /** Seen to fail when a living sender is superseded by whoever comes with its name. */
@@ -130,7 +90,8 @@ class DuplicateSendersTest {
     for (int i = 0; i < 10 && text == null; i++) {
       EpochHistory epochs = histories[i % 2];
       try (RawSender sender = helloed(epochs, 200)) {
-        Frame answer = sender.hear();
+        Frame first = sender.hear();
+        Frame answer = first instanceof Frame.LostAfter ? sender.hear() : first;
         if (answer instanceof Frame.Refused refused) {
           assertThat(refused.code()).isEqualTo(Refusal.DUPLICATE);
           text = refused.text();

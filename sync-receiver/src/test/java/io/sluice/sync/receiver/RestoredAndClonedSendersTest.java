@@ -5,51 +5,19 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.PipeId;
-import io.sluice.common.sync.Source;
 import io.sluice.common.sync.frame.Frame;
-import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
-import io.sluice.sync.receiver.port.FakeTargetCluster;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Which of several senders with one identity may feed a source. */
 @Tag("slow")
-class RestoredAndClonedSendersTest {
-  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+class RestoredAndClonedSendersTest extends OneSourceReceiver {
   private static final EpochHistory ORIGINAL = EpochHistory.EMPTY.with(1, 77).with(50, 66);
   private static final EpochHistory COPY = EpochHistory.EMPTY.with(1, 77).with(50, 88);
   private static final PipeId FIRST = new PipeId(1, 1_000);
   private static final PipeId SECOND = new PipeId(2, 2_000);
-
-  @TempDir Path folder;
-  private final FakeTargetCluster cluster = new FakeTargetCluster(2);
-  private final Source source = new Source(UUID.randomUUID(), UUID.randomUUID());
-  private ReceiverServer server;
-
-  @BeforeEach
-  void start() throws Exception {
-    server =
-        new ReceiverServer(ReceiverServer.OPTIONS, "127.0.0.1", folder.resolve("staging"), cluster);
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
-  }
-
-  private RawSender connect() throws Exception {
-    RawSender sender = new RawSender(server.port()).opening(Opening.OURS);
-    assertThat(sender.hear()).isInstanceOf(Frame.Greeting.class);
-    return sender;
-  }
 
   private RawSender hello(PipeId pipe, EpochHistory epochs, PipeId... confirmed) throws Exception {
     RawSender sender = connect();
@@ -63,14 +31,10 @@ class RestoredAndClonedSendersTest {
 
   /** Expects a WELCOME, sends the rest of the log, and returns where the receiver began. */
   private long feed(RawSender sender, EpochHistory epochs) throws Exception {
-    Frame answer = sender.hear();
-    assertThat(answer).isInstanceOf(Frame.Welcome.class);
-    long start = ((Frame.Welcome) answer).start();
+    long start = welcome(sender).start();
     if (start < 100) {
-      sender.say(new Frame.Passed(start, 100, epochs.numberAt(100)));
-      assertThat(sender.hear()).isEqualTo(new Frame.Applied(100));
+      passes(sender, start, 100, epochs);
     }
-    await().atMost(TIMEOUT).until(() -> cluster.checkpoints().get(0).position() == 100);
     return start;
   }
 
@@ -80,7 +44,7 @@ class RestoredAndClonedSendersTest {
     try (RawSender sender = hello(pipe, epochs, confirmed)) {
       start = feed(sender, epochs);
     }
-    await().atMost(TIMEOUT).until(() -> server.receiver().connections() == 0);
+    await().atMost(PATIENCE).until(() -> server.receiver().connections() == 0);
     return start;
   }
 
@@ -143,8 +107,11 @@ class RestoredAndClonedSendersTest {
   }
 
   @Test
-  void originalTakesItsSourceBackFromAConnectedClone() throws Exception {
+  void originalTakesItsSourceBackFromAConnectedCloneAfterARestart() throws Exception {
     feedAndLeave(FIRST, ORIGINAL);
+    feedAndLeave(SECOND, COPY);
+    stop();
+    start();
     try (RawSender clone = hello(SECOND, COPY)) {
       feed(clone, COPY);
       try (RawSender original = hello(FIRST, ORIGINAL, FIRST)) {
@@ -155,14 +122,38 @@ class RestoredAndClonedSendersTest {
   }
 
   @Test
+  void cloneThatReconnectsOftenDoesNotMakeTheReceiverForgetTheOriginal() throws Exception {
+    feedAndLeave(FIRST, ORIGINAL);
+    for (int number = 2; number < 8; number++) {
+      feedAndLeave(new PipeId(number, number), COPY);
+    }
+    try (RawSender clone = hello(new PipeId(7, 7), COPY)) {
+      welcome(clone);
+      try (RawSender original = hello(FIRST, ORIGINAL, FIRST)) {
+        feed(original, ORIGINAL);
+      }
+    }
+  }
+
+  @Test
+  void everyLaterSessionLearnsWhereTheSenderHasLostEntries() throws Exception {
+    feedAndLeave(FIRST, ORIGINAL);
+    drop(FIRST, ORIGINAL);
+    feedAndLeave(FIRST, COPY, FIRST);
+    drop(FIRST, COPY);
+
+    try (RawSender restored = hello(SECOND, COPY)) {
+      assertThat(restored.hear()).isEqualTo(new Frame.LostAfter(49));
+    }
+  }
+
+  @Test
   void originalThatKeptRunningWhileItWasCopiedIsNotDeposed() throws Exception {
     EpochHistory uninterrupted = EpochHistory.EMPTY.with(1, 77);
     try (RawSender clone = hello(FIRST, COPY)) {
       feed(clone, COPY);
       try (RawSender original = hello(FIRST, uninterrupted)) {
-        assertThat(original.hear())
-            .isInstanceOfSatisfying(
-                Frame.Welcome.class, welcome -> assertThat(welcome.start()).isEqualTo(49));
+        assertThat(welcome(original).start()).isEqualTo(49);
         assertRefused(hello(FIRST, COPY), Refusal.DUPLICATE);
       }
     }

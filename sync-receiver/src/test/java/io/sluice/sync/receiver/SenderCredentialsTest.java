@@ -341,19 +341,75 @@ class SenderCredentialsTest {
 
   /** Connects as user edge and proves its password. */
   private RawSender authenticated(ReceiverServer server) throws Exception {
+    return authenticated(server, "edge");
+  }
+
+  private RawSender authenticated(ReceiverServer server, String user) throws Exception {
     RawSender sender = new RawSender(server.port()).opening(Opening.OURS);
     sender.hear();
     SecretBytes nonce = SecretBytes.of(new byte[Challenge.NONCE_BYTES]);
     Frame.ProofWanted wanted =
-        (Frame.ProofWanted) sender.say(new Frame.Identify("edge", nonce)).hear();
+        (Frame.ProofWanted) sender.say(new Frame.Identify(user, nonce)).hear();
     Challenge challenge =
         new Challenge(
-            cluster.clusterId(), "edge", nonce, wanted.nonce(), wanted.salt(), wanted.iterations());
+            cluster.clusterId(), user, nonce, wanted.nonce(), wanted.salt(), wanted.iterations());
     SaltedKey key =
-        SaltedKey.of(PasswordKey.of("edge", "secret"), wanted.salt(), wanted.iterations());
+        SaltedKey.of(PasswordKey.of(user, "secret"), wanted.salt(), wanted.iterations());
     sender.say(new Frame.Proof(SecretBytes.of(challenge.senderProof(key))));
     assertThat(sender.hear()).isInstanceOf(Frame.Believed.class);
     return sender;
+  }
+
+  /** Claims the source of {@code real} with a later pipe and another log. */
+  private static Frame.Hello forged(Frame.Hello real, String database) {
+    EpochHistory epochs = EpochHistory.EMPTY.with(1, 88);
+    return new Frame.Hello(real.source(), "p", 9, 6, database, 0, false, 1, epochs, 100);
+  }
+
+  @Test
+  void anotherUserCannotFeedDropOrRepairASourceUntilItsUserIsDropped() throws Exception {
+    users.set("edge", "secret");
+    users.set("other", "secret");
+    cluster.answerCorrupt(new UnrepairableFiles(folder.resolve("rows")));
+    ReceiverServer server = receiver();
+    Frame.Hello hello = hello();
+    try (RawSender edge = authenticated(server)) {
+      assertThat(edge.say(hello).hear()).isInstanceOf(Frame.Welcome.class);
+
+      assertRefused(authenticated(server, "other").say(forged(hello, "root.a")), "another user");
+      Frame.Repair nothing =
+          new Frame.Repair(
+              new Frame.Asker(hello.source(), 3, "root.a"),
+              new CorruptFile(UUID.randomUUID(), 5, 100, 1, TimeRange.ALL),
+              new RowsPart(0, 0, 0, 0, ByteBuffer.allocate(0)));
+      assertRefused(authenticated(server, "other").say(nothing), "another user");
+      try (RawSender other = authenticated(server, "other")) {
+        other.say(new Frame.Notice(hello.source(), 3, "root.a", Frame.Notice.What.DROP));
+        assertThat(other.hear()).isInstanceOf(Frame.NoticeDone.class);
+        assertThat(cluster.checkpoints()).hasSize(1);
+        assertThat(other.say(forged(hello, "root.b")).hear()).isInstanceOf(Frame.Welcome.class);
+      }
+
+      assertThat(edge.say(new Frame.Passed(0, 9, 77)).hear()).isEqualTo(new Frame.Applied(9));
+    }
+    await().atMost(PATIENCE).until(() -> server.connections() == 0);
+    users.verifiers.remove("edge");
+    try (RawSender other = authenticated(server, "other").say(forged(hello, "root.a"))) {
+      assertThat(other.hear()).isInstanceOf(Frame.Welcome.class);
+    }
+  }
+
+  @Test
+  void aSenderKeepsItsSourceWithANewPasswordOrAnotherUser() throws Exception {
+    ReceiverServer server = receiver();
+    Frame.Hello hello = hello();
+    for (String user : List.of("edge", "edge", "renamed")) {
+      users.set(user, "secret");
+      try (RawSender sender = authenticated(server, user)) {
+        assertThat(sender.say(hello).hear()).isInstanceOf(Frame.Welcome.class);
+      }
+    }
+    assertRefused(authenticated(server).say(forged(hello, "root.a")), "another user");
   }
 
   @Test

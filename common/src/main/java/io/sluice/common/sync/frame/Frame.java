@@ -270,6 +270,12 @@ public sealed interface Frame {
     }
   }
 
+  /**
+   * Precedes WELCOME if the receiver has changesets from entries after {@code index} that the
+   * sender's log has lost. Since version 4.
+   */
+  record LostAfter(long index) implements FromReceiver {}
+
   /** The receiver holds the first {@code offset} bytes: go on from there. */
   record FileAccept(long end, long offset) implements FromReceiver {}
 

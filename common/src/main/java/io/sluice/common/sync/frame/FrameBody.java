@@ -38,6 +38,7 @@ final class FrameBody {
   private static final int PROOF_WANTED = 0x1A;
   private static final int BELIEVED = 0x1B;
   private static final int SHARED = 0x1E;
+  private static final int LOST_AFTER = 0x42;
 
   private static final int RECEIVERS_MAX = 1_000;
 
@@ -75,6 +76,8 @@ final class FrameBody {
       return GREETING;
     } else if (frame instanceof Frame.Welcome) {
       return WELCOME;
+    } else if (frame instanceof Frame.LostAfter) {
+      return LOST_AFTER;
     } else if (frame instanceof Frame.FileAccept) {
       return FILE_ACCEPT;
     } else if (frame instanceof Frame.Applied) {
@@ -202,6 +205,8 @@ final class FrameBody {
       out.writeLong(welcome.start());
       out.writeBoolean(welcome.diverged());
       writeReceivers(welcome.receivers(), out);
+    } else if (answer instanceof Frame.LostAfter lost) {
+      out.writeLong(lost.index());
     } else if (answer instanceof Frame.HeartbeatAck ack) {
       writeReceivers(ack.receivers(), out);
     } else if (answer instanceof Frame.FileAccept accept) {
@@ -275,6 +280,7 @@ final class FrameBody {
         yield new Frame.Greeting(version, SyncBytes.readUuid(in));
       }
       case WELCOME -> readWelcome(in);
+      case LOST_AFTER -> new Frame.LostAfter(in.readLong());
       case FILE_ACCEPT -> {
         long end = in.readLong();
         yield new Frame.FileAccept(end, in.readLong());

@@ -3,6 +3,7 @@ package io.sluice.datanode.request;
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.SourceCheckpoint;
+import io.sluice.common.sync.SourceHistory;
 import io.sluice.common.sync.SyncBytes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -34,6 +35,14 @@ final class SyncStateBytes {
 
   static byte[] of(PropertyPosition position) {
     return written(position::write);
+  }
+
+  static byte[] of(SourceHistory history) {
+    return written(history::write);
+  }
+
+  static SourceHistory history(byte[] bytes) {
+    return read("a source history", bytes, SourceHistory::read);
   }
 
   static PropertyPosition propertyPosition(byte[] bytes) {

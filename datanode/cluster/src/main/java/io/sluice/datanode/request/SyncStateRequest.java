@@ -7,6 +7,7 @@ import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.PropertyState;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
+import io.sluice.common.sync.SourceHistory;
 import java.util.UUID;
 import org.apache.thrift.TException;
 
@@ -14,13 +15,17 @@ import org.apache.thrift.TException;
 public record SyncStateRequest(Source source) implements RegionRequest<SyncStateRequest.SyncState> {
   /** Position and checkpoint are null when the region has none of this source. */
   public record SyncState(
-      AppliedPosition applied, SourceCheckpoint checkpoint, PropertyState properties) {}
+      AppliedPosition applied,
+      SourceCheckpoint checkpoint,
+      SourceHistory history,
+      PropertyState properties) {}
 
   @Override
   public SyncState answer(LedRegion leader) {
     return new SyncState(
         leader.region().image().appliedPositions().get(source),
         leader.region().image().checkpoints().get(source),
+        leader.region().image().sourceHistories().getOrDefault(source, SourceHistory.NONE),
         leader.region().image().receivedProperties().state(source));
   }
 
@@ -36,6 +41,9 @@ public record SyncStateRequest(Source source) implements RegionRequest<SyncState
             new SyncState(
                 answer.isSetRecord() ? SyncStateBytes.record(answer.getRecord()) : null,
                 answer.isSetLedger() ? SyncStateBytes.checkpoint(answer.getLedger()) : null,
+                answer.isSetSourceHistory()
+                    ? SyncStateBytes.history(answer.getSourceHistory())
+                    : SourceHistory.NONE,
                 answer.isSetPropertyPosition()
                     ? new PropertyState(
                         SyncStateBytes.propertyPosition(answer.getPropertyPosition()),
@@ -55,6 +63,9 @@ public record SyncStateRequest(Source source) implements RegionRequest<SyncState
     }
     if (state.checkpoint() != null) {
       answer.setLedger(SyncStateBytes.of(state.checkpoint()));
+    }
+    if (!state.history().equals(SourceHistory.NONE)) {
+      answer.setSourceHistory(SyncStateBytes.of(state.history()));
     }
     if (!state.properties().equals(PropertyState.NONE)) {
       answer.setPropertyPosition(SyncStateBytes.of(state.properties().position()));

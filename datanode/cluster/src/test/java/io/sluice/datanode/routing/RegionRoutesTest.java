@@ -16,6 +16,7 @@ import io.sluice.common.sync.PropertyState;
 import io.sluice.common.sync.SharedDevice;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
+import io.sluice.common.sync.SourceHistory;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.internal.client.ReceivingCluster;
 import io.sluice.datanode.loopback.FakeRegionsNode;
@@ -351,7 +352,8 @@ class RegionRoutesTest {
   void syncStateComesWithRecordAndCheckpoint() throws Exception {
     Source source = new Source(UUID.randomUUID(), UUID.randomUUID());
     assertThat(toRemote().ask(new SyncStateRequest(source)))
-        .isEqualTo(new SyncStateRequest.SyncState(null, null, PropertyState.NONE));
+        .isEqualTo(
+            new SyncStateRequest.SyncState(null, null, SourceHistory.NONE, PropertyState.NONE));
     AppliedPosition record = new AppliedPosition(1, 2, 3);
     SourceCheckpoint checkpoint =
         new SourceCheckpoint(
@@ -367,7 +369,9 @@ class RegionRoutesTest {
     remote.change(
         new Change.AppliedPositionSet(source, record), new Change.CheckpointSet(checkpoint));
     assertThat(toRemote().ask(new SyncStateRequest(source)))
-        .isEqualTo(new SyncStateRequest.SyncState(record, checkpoint, PropertyState.NONE));
+        .isEqualTo(
+            new SyncStateRequest.SyncState(
+                record, checkpoint, SourceHistory.NONE, PropertyState.NONE));
   }
 
   @Test

@@ -30,11 +30,6 @@ class AlteredSelectionTest extends SelectingClusters {
     scope = scope.with(selection(times, patterns));
   }
 
-  private void alter(TimeRange times, String... patterns) throws Exception {
-    scope = scope.alteredTo(selection(times, patterns));
-    operate(PipeOperation.ALTER, 1);
-  }
-
   @Test
   void wideningSendsTheAddedHistoryAndKeepsCorrections() throws Exception {
     select(new TimeRange(10, 19), TEMP);

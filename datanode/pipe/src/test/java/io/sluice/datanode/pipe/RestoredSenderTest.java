@@ -3,6 +3,9 @@ package io.sluice.datanode.pipe;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.file.DurableFiles;
+import io.sluice.common.rpc.PipeOperation;
+import io.sluice.common.sync.PipeScope;
+import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.WallClock;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +27,41 @@ class RestoredSenderTest extends SelectingClusters {
     restoreAndWrite(7);
 
     assertAtCloud("rpm 5", "rpm 6", "rpm 7");
+  }
+
+  @Test
+  void theyAlsoStayWhenALaterDeletionMakesThePipeStartOver() throws Exception {
+    sendRecreatedSeries();
+    backUp();
+    write(edge, "rpm", 1L, 6);
+    delete(edge, "rpm", 5, 5);
+    assertAtCloud("rpm 6");
+
+    restoreAndWrite(7);
+    assertAtCloud("rpm 5", "rpm 6", "rpm 7");
+
+    delete(edge, "rpm", 7, 7);
+    assertAtCloud("rpm 5", "rpm 6");
+  }
+
+  @Test
+  void theyAlsoStayWhenThePipeIsAlteredOrReplacedAfterARestartOfTheReceiver() throws Exception {
+    pointsThatWereSentAfterTheBackupStay();
+    cloud.flush();
+    cloud.stop();
+    cloud.start();
+
+    alter(TimeRange.ALL, "root.line.*.temp");
+    alter(TimeRange.ALL, "root.line.**");
+    write(edge, "rpm", 1L, 8);
+    assertAtCloud("rpm 5", "rpm 6", "rpm 7", "rpm 8");
+
+    operate(PipeOperation.DROP, 1);
+    await().atMost(PATIENCE).until(() -> line(cloud).image().checkpoints().isEmpty());
+    scope = PipeScope.from(Long.MIN_VALUE);
+    run(2);
+    write(edge, "rpm", 1L, 9);
+    assertAtCloud("rpm 5", "rpm 6", "rpm 7", "rpm 8", "rpm 9");
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.file.FlippedBit;
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.rpc.PipeOperation;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.verify.CorruptFileRepair;
@@ -33,6 +34,12 @@ abstract class SelectingClusters extends ConnectedClusters {
 
   static PipeSelection selection(TimeRange times, String... patterns) {
     return new PipeSelection(Stream.of(patterns).map(PathPattern::parse).toList(), times);
+  }
+
+  /** Changes the selection of pipe 1. */
+  final void alter(TimeRange times, String... patterns) throws Exception {
+    scope = scope.alteredTo(selection(times, patterns));
+    operate(PipeOperation.ALTER, 1);
   }
 
   /** Writes the same value to measurements of {@link #DEVICE} at each of the times. */

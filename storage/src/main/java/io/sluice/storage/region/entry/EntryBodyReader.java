@@ -5,6 +5,7 @@ import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.Source;
+import io.sluice.common.sync.SourceHistory;
 import io.sluice.common.sync.SyncBytes;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesInfo;
@@ -44,6 +45,7 @@ final class EntryBodyReader {
   static final int START_PROPERTY_JOURNAL = 34;
   static final int LOAD_PROPERTIES = 35;
   static final int ADD_SELECTION_STEP = 48;
+  static final int WRITE_SOURCE_HISTORY = 50;
   static final int LOAD_ROWS = 56;
 
   private EntryBodyReader() {}
@@ -94,6 +96,9 @@ final class EntryBodyReader {
       case WRITE_CHECKPOINT:
         long expectSession = in.getLong();
         return new LogEntry.WriteCheckpoint(SyncBytes.readCheckpoint(sync), expectSession);
+      case WRITE_SOURCE_HISTORY:
+        return new LogEntry.WriteSourceHistory(
+            SyncBytes.readSource(sync), SourceHistory.read(sync), in.getLong());
       case FORGET_SOURCE:
         Source source = SyncBytes.readSource(sync);
         return new LogEntry.ForgetSource(source, in.getLong());

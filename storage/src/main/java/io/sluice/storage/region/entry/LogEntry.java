@@ -7,6 +7,7 @@ import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
+import io.sluice.common.sync.SourceHistory;
 import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.PropertyUpdate;
@@ -234,6 +235,10 @@ public sealed interface LogEntry {
    * back.
    */
   record WriteCheckpoint(SourceCheckpoint checkpoint, long expectSession) implements LogEntry {}
+
+  /** Replaces a source's history, on the same condition as {@link WriteCheckpoint}. */
+  record WriteSourceHistory(Source source, SourceHistory history, long expectSession)
+      implements LogEntry {}
 
   /**
    * DROP PIPE: removes the source's applied position and checkpoint, unless they are of a pipe with

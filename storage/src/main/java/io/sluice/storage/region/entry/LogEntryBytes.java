@@ -235,6 +235,8 @@ public final class LogEntryBytes {
       return EntryBodyReader.REJOIN;
     } else if (entry instanceof ForgetPipe) {
       return EntryBodyReader.FORGET_PIPE;
+    } else if (entry instanceof LogEntry.WriteSourceHistory) {
+      return EntryBodyReader.WRITE_SOURCE_HISTORY;
     } else if (entry instanceof LogEntry.SetBaseline) {
       return EntryBodyReader.SET_BASELINE;
     } else if (entry instanceof LogEntry.Restricted) {
@@ -310,6 +312,10 @@ public final class LogEntryBytes {
     } else if (entry instanceof WriteCheckpoint write) {
       out.writeLong(write.expectSession());
       SyncBytes.write(out, write.checkpoint());
+    } else if (entry instanceof LogEntry.WriteSourceHistory write) {
+      SyncBytes.write(out, write.source());
+      write.history().write(out);
+      out.writeLong(write.expectSession());
     } else if (entry instanceof ForgetSource forget) {
       SyncBytes.write(out, forget.source());
       out.writeLong(forget.pipeNumber());

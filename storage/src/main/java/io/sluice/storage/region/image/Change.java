@@ -4,6 +4,7 @@ import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
+import io.sluice.common.sync.SourceHistory;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesProperties;
 import io.sluice.storage.point.SeriesSpec;
@@ -57,6 +58,8 @@ public sealed interface Change {
   record CheckpointSet(SourceCheckpoint checkpoint) implements Change {}
 
   record CheckpointRemoved(Source source) implements Change {}
+
+  record SourceHistorySet(Source source, SourceHistory history) implements Change {}
 
   record LeaderBegan(long firstIndex, long number) implements Change {}
 

@@ -92,6 +92,8 @@ public final class EntryRules {
       return beginEpoch(image, index, leader);
     } else if (entry instanceof WriteCheckpoint write) {
       return writeCheckpoint(image, index, write);
+    } else if (entry instanceof LogEntry.WriteSourceHistory write) {
+      return writeHistory(image, index, write);
     } else if (entry instanceof ForgetSource forget) {
       return forget(image, index, forget);
     } else if (entry instanceof QuarantineSeries hold) {
@@ -325,6 +327,17 @@ public final class EntryRules {
                   + " was late"));
     }
     return Decision.bookkeeping(index, List.of(new Change.CheckpointSet(write.checkpoint())));
+  }
+
+  private static Decision writeHistory(
+      RegionImage image, long index, LogEntry.WriteSourceHistory write) {
+    SourceCheckpoint now = image.checkpoints().get(write.source());
+    if ((now == null ? 0 : now.session()) != write.expectSession()) {
+      return Decision.answer(
+          new Refused(StatusCode.PIPE_ERROR, "another session feeds " + write.source()));
+    }
+    return Decision.bookkeeping(
+        index, List.of(new Change.SourceHistorySet(write.source(), write.history())));
   }
 
   /**

@@ -6,6 +6,7 @@ import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
+import io.sluice.common.sync.SourceHistory;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
@@ -60,6 +61,7 @@ public record RegionImage(
     Tombstones hidden,
     Map<Source, AppliedPosition> appliedPositions,
     Map<Source, SourceCheckpoint> checkpoints,
+    Map<Source, SourceHistory> sourceHistories,
     EpochHistory epochs,
     Quarantine quarantine,
     Map<Long, Baseline> baselines,
@@ -90,6 +92,7 @@ public record RegionImage(
           PropertyJournal.NOT_STARTED,
           ReceivedProperties.NONE,
           Tombstones.NONE,
+          Map.of(),
           Map.of(),
           Map.of(),
           EpochHistory.EMPTY,
@@ -150,6 +153,9 @@ public record RegionImage(
       return withCheckpoints(replaced(checkpoints, set.checkpoint().source(), set.checkpoint()));
     } else if (change instanceof Change.CheckpointRemoved removed) {
       return withCheckpoints(replaced(checkpoints, removed.source(), null));
+    } else if (change instanceof Change.SourceHistorySet set) {
+      return with(
+          copy -> copy.sourceHistories = replaced(sourceHistories, set.source(), set.history()));
     } else if (change instanceof Change.LeaderBegan leader) {
       return withEpochHistory(epochs.with(leader.firstIndex(), leader.number()));
     } else if (change instanceof Change.SeriesQuarantined held) {
@@ -396,6 +402,7 @@ public record RegionImage(
     private Tombstones hidden;
     private Map<Source, AppliedPosition> appliedPositions;
     private Map<Source, SourceCheckpoint> checkpoints;
+    private Map<Source, SourceHistory> sourceHistories;
     private EpochHistory epochs;
     private Quarantine quarantine;
     private Map<Long, Baseline> baselines;
@@ -417,6 +424,7 @@ public record RegionImage(
       hidden = image.hidden;
       appliedPositions = image.appliedPositions;
       checkpoints = image.checkpoints;
+      sourceHistories = image.sourceHistories;
       epochs = image.epochs;
       quarantine = image.quarantine;
       baselines = image.baselines;
@@ -440,6 +448,7 @@ public record RegionImage(
           hidden,
           appliedPositions,
           checkpoints,
+          sourceHistories,
           epochs,
           quarantine,
           baselines,

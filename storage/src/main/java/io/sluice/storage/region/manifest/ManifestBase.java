@@ -47,6 +47,9 @@ final class ManifestBase {
         .checkpoints()
         .values()
         .forEach(checkpoint -> changes.add(new Change.CheckpointSet(checkpoint)));
+    image
+        .sourceHistories()
+        .forEach((source, history) -> changes.add(new Change.SourceHistorySet(source, history)));
     for (EpochHistory.Span span : image.epochs().spans()) {
       changes.add(new Change.LeaderBegan(span.firstIndex(), span.number()));
     }

@@ -2,6 +2,7 @@ package io.sluice.storage.region.manifest;
 
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.Source;
+import io.sluice.common.sync.SourceHistory;
 import io.sluice.common.sync.SyncBytes;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesKey;
@@ -53,6 +54,7 @@ final class ManifestRecords {
   private static final int TIMES_REACHED = 31;
   private static final int BASELINE_SET = 40;
   private static final int SELECTION_STEP_ADDED = 48;
+  private static final int SOURCE_HISTORY_SET = 50;
 
   private ManifestRecords() {}
 
@@ -106,6 +108,10 @@ final class ManifestRecords {
     } else if (change instanceof Change.CheckpointRemoved removed) {
       out.writeByte(CHECKPOINT_REMOVED);
       SyncBytes.write(out, removed.source());
+    } else if (change instanceof Change.SourceHistorySet set) {
+      out.writeByte(SOURCE_HISTORY_SET);
+      SyncBytes.write(out, set.source());
+      set.history().write(out);
     } else if (change instanceof Change.LeaderBegan leader) {
       out.writeByte(LEADER_BEGAN);
       out.writeLong(leader.firstIndex());
@@ -212,6 +218,8 @@ final class ManifestRecords {
         return new Change.CheckpointSet(SyncBytes.readCheckpoint(sync));
       case CHECKPOINT_REMOVED:
         return new Change.CheckpointRemoved(SyncBytes.readSource(sync));
+      case SOURCE_HISTORY_SET:
+        return new Change.SourceHistorySet(SyncBytes.readSource(sync), SourceHistory.read(sync));
       case LEADER_BEGAN:
         long first = in.getLong();
         return new Change.LeaderBegan(first, in.getLong());

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.sluice.common.sync.AppliedPosition;
+import io.sluice.common.sync.Claimant;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
+import io.sluice.common.sync.SourceHistory;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesProperties;
@@ -373,6 +375,9 @@ class ManifestTest {
                         new AppliedWrites.Writer(
                             8, 256, List.of(new AppliedWrites.Span(512, 768)))),
                     true)),
+            new Change.SourceHistorySet(
+                checkpoint(9).source(),
+                new SourceHistory("edge", "root.x", List.of(Claimant.of(checkpoint(9))), 9, 8)),
             new Change.TimesReached(77),
             new Change.DatabaseDropped(9),
             new Change.UnsentDropped(

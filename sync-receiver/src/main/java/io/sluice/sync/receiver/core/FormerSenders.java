@@ -1,52 +1,59 @@
 package io.sluice.sync.receiver.core;
 
-import io.sluice.common.collect.LastUsed;
-import io.sluice.common.sync.Source;
+import io.sluice.common.sync.Claimant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
- * Remembers who fed each source before its present sender, so that an original can take its source
- * back from a copy that arrived while it was idle or offline (ADR 53). Thread-safe.
+ * Those that fed a source before its present sender. They let an original take its source back from
+ * a copy that arrived while it was idle or offline (ADR 53).
+ *
+ * @param senders the earliest first
  */
-public final class FormerSenders {
-  private static final int SOURCES_MAX = 10_000;
-  private static final int PER_SOURCE_MAX = 4;
+public record FormerSenders(List<Claimant> senders) {
+  private static final int SENDERS_MAX = 4;
 
-  /** The earliest sender first. */
-  private final Map<Source, List<Claimant>> bySource = new LastUsed<>(SOURCES_MAX);
+  public FormerSenders {
+    senders = List.copyOf(senders);
+  }
 
-  /** Records that a sender no longer feeds the source. */
-  public synchronized void add(Source source, Claimant former) {
-    List<Claimant> senders = bySource.computeIfAbsent(source, key -> new ArrayList<>());
-    if (senders.size() == PER_SOURCE_MAX) {
-      senders.remove(0);
+  /** Adds a sender that no longer feeds the source. */
+  public FormerSenders with(Claimant former) {
+    List<Claimant> all = new ArrayList<>(senders);
+    all.remove(former);
+    all.add(former);
+    if (all.size() > SENDERS_MAX) {
+      all.remove(mostDispensable(all));
     }
-    senders.add(former);
+    return new FormerSenders(all);
+  }
+
+  /** Prefers an intermediate state of one log, so that a copy cannot push out the original. */
+  private static int mostDispensable(List<Claimant> all) {
+    return IntStream.range(1, all.size() - 1)
+        .filter(i -> all.get(i).continues(all.get(i - 1)) && all.get(i + 1).continues(all.get(i)))
+        .max()
+        .orElse(0);
   }
 
   /** Whether {@code claimant} fed the source before {@code present} did. */
-  public synchronized boolean precedes(Source source, Claimant claimant, Claimant present) {
+  public boolean precedes(Claimant claimant, Claimant present) {
     return claimant.epochs().outlives(present.epochs(), claimant.reach())
-        || bySource.getOrDefault(source, List.of()).stream()
-            .anyMatch(former -> claimant.isSuccessorOf(former, present));
+        || senders.stream().anyMatch(former -> claimant.isSuccessorOf(former, present));
   }
 
-  /** Records that a sender has taken its source back, and forgets those that came after it. */
-  public synchronized void returned(Source source, Claimant claimant) {
-    bySource
-        .computeIfAbsent(source, key -> new ArrayList<>())
-        .removeIf(former -> !claimant.continues(former));
-    add(source, claimant);
+  /** Adds a sender that has taken its source back, and removes those that came after it. */
+  public FormerSenders returned(Claimant claimant) {
+    return new FormerSenders(senders.stream().filter(claimant::continues).toList()).with(claimant);
   }
 
   /**
    * Whether {@code claimant} lacks entries that the present sender had when it returned. The
    * checkpoint shows that only after these entries have been sent.
    */
-  public synchronized boolean contradicts(Source source, Claimant claimant, Claimant present) {
-    return bySource.getOrDefault(source, List.of()).stream()
+  public boolean contradicts(Claimant claimant, Claimant present) {
+    return senders.stream()
         .anyMatch(seen -> seen.epochs().equals(present.epochs()) && !claimant.continues(seen));
   }
 }

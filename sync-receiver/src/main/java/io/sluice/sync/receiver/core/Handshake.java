@@ -138,9 +138,10 @@ public sealed interface Handshake {
 
   /**
    * Whether a target has applied what is on the log that the checkpoint knew and not on the
-   * sender's. What is on neither was met when the checkpoint's session began. Points of a lost
-   * range do no harm by themselves; a deletion, and what a range of both logs was cut by, do. A
-   * position's {@code cutBy} covers both, because a sender announces it before every deletion.
+   * sender's. What is on neither was met when the checkpoint's session began. The points of a lost
+   * range are harmless. A lost deletion is not, nor is a lost entry that removed points from a
+   * range of both logs. A position's {@code cutBy} covers both, because a sender announces it
+   * before every deletion.
    */
   private static boolean strayed(
       Timeline timeline, SourceCheckpoint checkpoint, Map<UUID, AppliedPosition> positions) {

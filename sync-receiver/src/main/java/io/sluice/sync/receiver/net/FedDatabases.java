@@ -1,5 +1,6 @@
 package io.sluice.sync.receiver.net;
 
+import io.sluice.common.sync.SourceHistory;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.sync.receiver.port.TargetRegion;
 import io.sluice.sync.receiver.port.TargetUnavailableException;
@@ -19,6 +20,8 @@ final class FedDatabases {
   /** The database here that takes what that one ships. */
   private String database;
 
+  private SourceHistory history = SourceHistory.NONE;
+
   FedDatabases(SessionHost host) {
     this.host = host;
   }
@@ -33,12 +36,19 @@ final class FedDatabases {
       return known;
     }
     List<TargetRegion> targets = host.cluster().targets(known.get());
-    if (targets.isEmpty() || targets.get(0).recall(asker.source()).checkpoint() == null) {
+    TargetRegion.Memory home = targets.isEmpty() ? null : targets.get(0).recall(asker.source());
+    if (home == null || home.checkpoint() == null) {
       return Optional.empty();
     }
+    history = home.history();
     admitted = asker;
     database = known.get();
     return known;
+  }
+
+  /** Returns the history of the source whose database was found last. */
+  SourceHistory history() {
+    return history;
   }
 
   static Frame.Refused neverFed(Frame.Asker asker) {

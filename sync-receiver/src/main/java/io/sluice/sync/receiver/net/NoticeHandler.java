@@ -1,8 +1,10 @@
 package io.sluice.sync.receiver.net;
 
+import io.sluice.common.sync.Claimant;
+import io.sluice.common.sync.PipeId;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.sync.frame.Frame;
-import io.sluice.sync.receiver.core.Claimant;
+import io.sluice.sync.receiver.core.SourceState;
 import io.sluice.sync.receiver.port.TargetRegion;
 import io.sluice.sync.receiver.port.TargetUnavailableException;
 import java.io.IOException;
@@ -23,7 +25,11 @@ final class NoticeHandler {
    * @param history of the sender's log; null if the sender has not sent it
    */
   static void heed(
-      SessionHost host, Frame.Notice notice, Frame.LogHistory history, String senderAddress)
+      SessionHost host,
+      Frame.Notice notice,
+      Frame.LogHistory history,
+      SourceOwner owner,
+      String senderAddress)
       throws TargetUnavailableException, IOException {
     LOG.info(
         "pipe number {} from {}: {} of source {}",
@@ -34,36 +40,40 @@ final class NoticeHandler {
     Optional<String> database = host.cluster().existingDatabase(notice.database());
     List<TargetRegion> targets =
         database.isEmpty() ? List.of() : host.cluster().targets(database.get());
-    SourceCheckpoint checkpoint =
-        targets.isEmpty() ? null : targets.get(0).recall(notice.source()).checkpoint();
-    if (checkpoint != null && history != null && !hasFed(history, checkpoint)) {
+    var stored = new SourceTargets(notice.source(), targets);
+    SourceState state = targets.isEmpty() ? SourceState.NONE : stored.read();
+    Optional<Claimant> sender =
+        Optional.ofNullable(history)
+            .map(
+                log ->
+                    new Claimant(
+                        new PipeId(notice.pipeNumber(), 0),
+                        log.epochs(),
+                        log.logEnd(),
+                        senderAddress));
+    if (!owner.owns(state.history()) && sender.filter(one -> owner.accepts(state, one)).isEmpty()) {
+      LOG.info("The notice is ignored: this source belongs to another user");
+    } else if (state.checkpoint() != null
+        && sender.filter(one -> !one.continues(Claimant.of(state.checkpoint()))).isPresent()) {
       LOG.info("The notice is ignored: another copy of the sender feeds this source");
     } else if (notice.what() == Frame.Notice.What.DROP) {
-      forget(host, targets, notice, checkpoint);
+      forget(host, stored, notice, state);
     } else {
       SessionCheckpoint.writeStopped(host, targets, notice);
     }
   }
 
-  private static boolean hasFed(Frame.LogHistory history, SourceCheckpoint checkpoint) {
-    Claimant feeder = Claimant.of(checkpoint);
-    return new Claimant(feeder.pipe(), history.epochs(), history.logEnd(), feeder.address())
-        .continues(feeder);
-  }
-
   /** A pipe that never fed from this source leaves the one alone that does. */
   private static void forget(
-      SessionHost host,
-      List<TargetRegion> targets,
-      Frame.Notice notice,
-      SourceCheckpoint checkpoint)
+      SessionHost host, SourceTargets stored, Frame.Notice notice, SourceState state)
       throws TargetUnavailableException, IOException {
+    SourceCheckpoint checkpoint = state.checkpoint();
     if (checkpoint == null || checkpoint.pipeNumber() == notice.pipeNumber()) {
-      if (checkpoint != null) {
-        host.formerSenders().add(notice.source(), Claimant.of(checkpoint));
+      if (checkpoint != null && !stored.write(state, state.afterDrop())) {
+        throw new TargetUnavailableException("another session is writing the source checkpoint");
       }
       host.staging().forget(notice.source());
-      for (TargetRegion target : targets) {
+      for (TargetRegion target : stored.regions()) {
         target.forget(notice.source(), notice.pipeNumber());
       }
     }

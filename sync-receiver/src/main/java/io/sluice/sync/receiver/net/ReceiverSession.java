@@ -6,6 +6,7 @@ import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
 import io.sluice.sync.receiver.core.SessionCore;
 import io.sluice.sync.receiver.core.SessionEffect;
@@ -67,7 +68,11 @@ public final class ReceiverSession {
       String database,
       SessionPositions positions,
       SessionCheckpoint checkpoint,
-      ChangesetParts parts) {}
+      ChangesetParts parts) {
+    SessionHost.Feed key() {
+      return new SessionHost.Feed(source, database);
+    }
+  }
 
   /**
    * @param subject of the sender's certificate; empty for none
@@ -87,6 +92,10 @@ public final class ReceiverSession {
     this.repairs = new RepairHandler(host, fed, identity);
     this.core = new SessionCore(host.options(), cluster);
     this.staged = new StagedChangesets(host, lane, this::happened);
+  }
+
+  InetSocketAddress sender() {
+    return sender;
   }
 
   // ---------------------------------------------------------------- what happens
@@ -252,7 +261,7 @@ public final class ReceiverSession {
       feeding.checkpoint().writeIfChanged();
       happened(new SessionEvent.CheckpointWritten());
     } else if (effect instanceof SessionEffect.HeedNotice heed) {
-      NoticeHandler.heed(host, heed.notice(), history, senderAddress);
+      NoticeHandler.heed(host, heed.notice(), history, identity.owner(), senderAddress);
       happened(new SessionEvent.NoticeHeeded(heed.notice().pipeNumber()));
     } else if (effect instanceof SessionEffect.Admit admit) {
       happened(staged.admit(feeding.source(), admit.begin()));
@@ -289,11 +298,9 @@ public final class ReceiverSession {
   }
 
   private void open(Frame.Hello hello) throws TargetUnavailableException {
-    ReceiverSession living = host.feeding().get(hello.source());
     try {
       SessionOpening opening =
-          SessionOpening.shakeHands(
-              host, hello, sender, subject, living == null ? null : living.sender, currentPipes);
+          SessionOpening.shakeHands(host, hello, sender, subject, identity.owner(), currentPipes);
       if (opening instanceof SessionOpening.Refused refused) {
         happened(new SessionEvent.Failed(refused.code(), refused.text()));
       } else if (opening instanceof SessionOpening.Opened opened) {
@@ -315,7 +322,7 @@ public final class ReceiverSession {
             positions,
             new SessionCheckpoint(host, opened.home(), checkpoint, positions, senderAddress),
             new ChangesetParts(host, lane, identity, checkpoint, this::happened));
-    Optional.ofNullable(host.feeding().put(checkpoint.source(), this))
+    Optional.ofNullable(host.feeding().put(feeding.key(), this))
         .ifPresent(ReceiverSession::superseded);
     boolean diverged = opened.start().diverged();
     LOG.info(
@@ -328,6 +335,9 @@ public final class ReceiverSession {
         checkpoint.targets().size(),
         checkpoint.position(),
         diverged ? ", its log diverged" : "");
+    if (opened.lostAfter() > 0 && replies.version() >= Opening.VERSION_4) {
+      replies.send(new Frame.LostAfter(opened.lostAfter()));
+    }
     happened(
         new SessionEvent.Opened(positions, checkpoint, diverged, host.cluster().clientAddresses()));
   }
@@ -335,7 +345,7 @@ public final class ReceiverSession {
   private void leave() {
     staged.expectNothing();
     if (feeding != null) {
-      host.feeding().remove(feeding.source(), this);
+      host.feeding().remove(feeding.key(), this);
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.sluice.sync.receiver.net;
 
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.sync.frame.Refusal;
 import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.sync.repair.RowsPart;
@@ -61,7 +62,9 @@ final class RepairHandler {
     }
     CorruptFiles files = host.cluster().corrupt();
     if (frame instanceof Frame.Repair repair) {
-      return repair(files, database.get(), repair);
+      return identity.owner().owns(fed.history())
+          ? repair(files, database.get(), repair)
+          : new Frame.Refused(Refusal.CREDENTIALS, identity.owner().refusal());
     }
     List<CorruptFile> corrupt = files.of(asker.source().clusterId(), database.get());
     return new Frame.CorruptFiles(corrupt.stream().limit(CorruptFile.NAMED_MAX).toList());

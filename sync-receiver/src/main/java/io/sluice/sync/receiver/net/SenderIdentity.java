@@ -167,6 +167,11 @@ final class SenderIdentity {
     return toWrite == null && deletes ? lacking(feeds.database(), Act.DELETE) : toWrite;
   }
 
+  /** Returns the sender's claim to the sources of its user. */
+  SourceOwner owner() {
+    return new SourceOwner(users, proven ? challenge.user() : "");
+  }
+
   /** Returns whether the sender has proved that it knows a user's password. */
   boolean hasUser() {
     return proven;

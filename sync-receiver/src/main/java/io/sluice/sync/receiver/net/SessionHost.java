@@ -3,7 +3,6 @@ package io.sluice.sync.receiver.net;
 import io.sluice.common.sync.Source;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.receiver.config.SyncReceiverOptions;
-import io.sluice.sync.receiver.core.FormerSenders;
 import io.sluice.sync.receiver.core.LogDivergences;
 import io.sluice.sync.receiver.port.ChangesetSplitter;
 import io.sluice.sync.receiver.port.SenderUsers;
@@ -24,7 +23,6 @@ import java.util.function.LongSupplier;
  * @param users in whose names senders come
  * @param feeding the session that feeds each source; a newer one takes its place
  * @param divergences of sources' logs
- * @param formerSenders of sources
  * @param pendingBytes read for all senders and not yet worked off
  * @param tasksEnded by the workers, for all senders
  * @param comparing a permit for each question about what is held here that is answered at once
@@ -40,9 +38,8 @@ public record SessionHost(
     MonotonicClock clock,
     LongSupplier sessionNumbers,
     SenderUsers users,
-    Map<Source, ReceiverSession> feeding,
+    Map<Feed, ReceiverSession> feeding,
     LogDivergences divergences,
-    FormerSenders formerSenders,
     AtomicLong pendingBytes,
     AtomicLong tasksEnded,
     Semaphore comparing,
@@ -53,6 +50,9 @@ public record SessionHost(
 
   /** Each takes room on the disk, and is made into a file of a region. */
   private static final int REPAIRING_MAX = 1;
+
+  /** A source in one database. Senders to different databases never displace each other. */
+  record Feed(Source source, String database) {}
 
   public SessionHost(
       SyncReceiverOptions options,
@@ -74,7 +74,6 @@ public record SessionHost(
         users,
         new ConcurrentHashMap<>(),
         new LogDivergences(),
-        new FormerSenders(),
         new AtomicLong(),
         new AtomicLong(),
         new Semaphore(COMPARING_MAX),

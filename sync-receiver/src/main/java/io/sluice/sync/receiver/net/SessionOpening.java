@@ -4,15 +4,16 @@ import io.netty.util.NetUtil;
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.PipeId;
 import io.sluice.common.sync.SourceCheckpoint;
+import io.sluice.common.sync.SourceHistory;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
 import io.sluice.sync.receiver.core.Handshake;
+import io.sluice.sync.receiver.core.SourceState;
 import io.sluice.sync.receiver.core.Timeline;
 import io.sluice.sync.receiver.port.DatabaseImpossibleException;
 import io.sluice.sync.receiver.port.TargetRegion;
 import io.sluice.sync.receiver.port.TargetUnavailableException;
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,19 +27,26 @@ sealed interface SessionOpening {
   /** Dropping this pipe number removes all that a target knows of a source, and blocks no pipe. */
   long ALL_PIPES = Long.MAX_VALUE;
 
+  Refused OVERTAKEN =
+      new Refused(Refusal.SHAKE_AGAIN, "another session wrote the ledger meanwhile");
+
   record Refused(Refusal code, String text) implements SessionOpening {}
 
   /**
    * @param home where the checkpoint is
    * @param checkpoint as it was written
+   * @param lostAfter see {@link SourceHistory}
    */
   record Opened(
-      TargetRegion home, Timeline timeline, Handshake.Start start, SourceCheckpoint checkpoint)
+      TargetRegion home,
+      Timeline timeline,
+      Handshake.Start start,
+      SourceCheckpoint checkpoint,
+      long lostAfter)
       implements SessionOpening {}
 
   /**
    * @param subject of the sender's certificate; empty for none
-   * @param living where the sender is that feeds from this source here and now; null when none does
    * @param currentPipes as the sender has confirmed them; empty if it has not
    */
   static SessionOpening shakeHands(
@@ -46,7 +54,7 @@ sealed interface SessionOpening {
       Frame.Hello hello,
       InetSocketAddress sender,
       String subject,
-      InetSocketAddress living,
+      SourceOwner owner,
       List<PipeId> currentPipes)
       throws TargetUnavailableException, DatabaseImpossibleException {
     String database = host.cluster().ensureDatabase(hello.database());
@@ -55,20 +63,18 @@ sealed interface SessionOpening {
       throw new TargetUnavailableException("database " + database + " has no regions yet");
     }
     TargetRegion home = targets.get(0);
-    // The checkpoint first: positions read later are at least as new as what it says of them.
-    SourceCheckpoint former = home.recall(hello.source()).checkpoint();
-    List<UUID> ids = new ArrayList<>();
-    Map<UUID, AppliedPosition> positions = new HashMap<>();
-    for (TargetRegion target : targets) {
-      ids.add(target.id());
-      AppliedPosition applied = target.recall(hello.source()).applied();
-      if (applied != null) {
-        positions.put(target.id(), applied);
-      }
-    }
+    var stored = new SourceTargets(hello.source(), targets);
+    SourceState state = stored.read();
+    SourceCheckpoint former = state.checkpoint();
+    List<UUID> ids = targets.stream().map(TargetRegion::id).toList();
+    Map<UUID, AppliedPosition> positions = new HashMap<>(state.positions());
     var timeline = new Timeline(hello.pipeNumber(), hello.epochs(), hello.logEnd());
     Handshake decided = Handshake.decide(timeline, former, ids, positions);
-    var admission = new SourceAdmission(host, hello, sender.getAddress().getHostAddress(), former);
+    var admission = new SourceAdmission(host, hello, sender.getAddress().getHostAddress(), state);
+    Optional<Refused> foreign = admission.foreign(owner);
+    if (foreign.isPresent()) {
+      return foreign.get();
+    }
     Optional<Refused> superseded = admission.superseded(decided);
     if (superseded.isPresent()) {
       if (!admission.isConfirmedBy(currentPipes)) {
@@ -92,9 +98,15 @@ sealed interface SessionOpening {
               .formatted(NetUtil.toSocketAddressString(sender)));
     }
     Handshake.Start start = (Handshake.Start) decided;
-    Optional<Refused> duplicate = admission.admit(superseded.isPresent(), sender, living);
+    ReceiverSession living = host.feeding().get(new SessionHost.Feed(hello.source(), database));
+    Optional<Refused> duplicate =
+        admission.admit(superseded.isPresent(), sender, living == null ? null : living.sender());
     if (duplicate.isPresent()) {
       return duplicate.get();
+    }
+    SourceHistory history = admission.history(owner, hello.database());
+    if (!stored.write(state, history)) {
+      return OVERTAKEN;
     }
     if (superseded.isPresent()) {
       // The checkpoint goes last, so that an interrupted handshake is repeated in full.
@@ -121,8 +133,8 @@ sealed interface SessionOpening {
                 database,
                 true));
     if (!home.writeCheckpoint(checkpoint, former == null ? 0 : former.session())) {
-      return new Refused(Refusal.SHAKE_AGAIN, "another session wrote the ledger meanwhile");
+      return OVERTAKEN;
     }
-    return new Opened(home, timeline, start, checkpoint);
+    return new Opened(home, timeline, start, checkpoint, history.lostAfter());
   }
 }

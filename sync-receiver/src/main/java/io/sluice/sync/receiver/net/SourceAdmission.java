@@ -1,13 +1,16 @@
 package io.sluice.sync.receiver.net;
 
 import io.netty.util.NetUtil;
+import io.sluice.common.sync.Claimant;
 import io.sluice.common.sync.PipeId;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
+import io.sluice.common.sync.SourceHistory;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
-import io.sluice.sync.receiver.core.Claimant;
+import io.sluice.sync.receiver.core.FormerSenders;
 import io.sluice.sync.receiver.core.Handshake;
+import io.sluice.sync.receiver.core.SourceState;
 import io.sluice.sync.receiver.net.SessionOpening.Refused;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -26,16 +29,37 @@ final class SourceAdmission {
   private final Source source;
   private final Claimant claimant;
 
+  private final SourceState state;
+
   /** Null if the source has no checkpoint. */
   private final SourceCheckpoint checkpoint;
 
-  SourceAdmission(
-      SessionHost host, Frame.Hello hello, String address, SourceCheckpoint checkpoint) {
+  private FormerSenders formerSenders;
+
+  SourceAdmission(SessionHost host, Frame.Hello hello, String address, SourceState state) {
     this.host = host;
     this.source = hello.source();
     PipeId pipe = new PipeId(hello.pipeNumber(), hello.pipeCreatedAtMs());
     this.claimant = new Claimant(pipe, hello.epochs(), hello.logEnd(), address);
-    this.checkpoint = checkpoint;
+    this.state = state;
+    this.checkpoint = state.checkpoint();
+    this.formerSenders = state.formerSenders();
+  }
+
+  /** Returns a refusal if the source belongs to another user. */
+  Optional<Refused> foreign(SourceOwner owner) {
+    return owner.accepts(state, claimant)
+        ? Optional.empty()
+        : Optional.of(new Refused(Refusal.CREDENTIALS, owner.refusal()));
+  }
+
+  /** Returns the history to store after {@link #admit} has accepted the sender. */
+  SourceHistory history(SourceOwner owner, String database) {
+    SourceHistory history = state.continuedBy(claimant).withFormerSenders(formerSenders.senders());
+    // A log without an epoch has sent nothing, and could not be recognized under another user.
+    return owner.user().isEmpty() || claimant.epochs().spans().isEmpty()
+        ? history
+        : history.boundTo(owner.user(), database);
   }
 
   /** Returns a refusal if the receiver has seen the sender's pipe replaced or dropped. */
@@ -82,11 +106,9 @@ final class SourceAdmission {
     }
     Claimant present = Claimant.of(checkpoint);
     boolean rival =
-        reclaims
-            || !claimant.continues(present)
-            || host.formerSenders().contradicts(source, claimant, present);
-    if (rival && host.formerSenders().precedes(source, claimant, present)) {
-      host.formerSenders().returned(source, claimant);
+        reclaims || !claimant.continues(present) || formerSenders.contradicts(claimant, present);
+    if (rival && formerSenders.precedes(claimant, present)) {
+      formerSenders = formerSenders.returned(claimant);
       return Optional.empty();
     }
     if (rival && living != null) {
@@ -98,7 +120,7 @@ final class SourceAdmission {
     if (rival
         || !claimant.pipe().equals(present.pipe())
         || !claimant.address().equals(present.address())) {
-      host.formerSenders().add(source, present);
+      formerSenders = formerSenders.with(present);
     }
     return Optional.empty();
   }

@@ -3,6 +3,7 @@ package io.sluice.sync.receiver.port;
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
+import io.sluice.common.sync.SourceHistory;
 import java.util.UUID;
 
 /** A region that takes changesets, wherever its leader is. Calls may block. Thread-safe. */
@@ -12,8 +13,8 @@ public interface TargetRegion {
   /** What the region's leader knows of {@code source}. */
   Memory recall(Source source) throws TargetUnavailableException;
 
-  /** Both may be null: there is none. */
-  record Memory(AppliedPosition applied, SourceCheckpoint checkpoint) {}
+  /** Position and checkpoint may be null: there is none. */
+  record Memory(AppliedPosition applied, SourceCheckpoint checkpoint, SourceHistory history) {}
 
   /**
    * Writes a checkpoint if the region's one has {@code expectSession} (0: there is none).
@@ -21,6 +22,13 @@ public interface TargetRegion {
    * @return false when another session's is there; nothing was written
    */
   boolean writeCheckpoint(SourceCheckpoint checkpoint, long expectSession)
+      throws TargetUnavailableException;
+
+  /**
+   * Writes a source's history on the same condition as {@link #writeCheckpoint}. A cluster that has
+   * nodes older than version 0.3.0 stores nothing and returns true.
+   */
+  boolean writeHistory(Source source, SourceHistory history, long expectSession)
       throws TargetUnavailableException;
 
   /**

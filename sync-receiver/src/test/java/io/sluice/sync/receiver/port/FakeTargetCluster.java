@@ -7,6 +7,7 @@ import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.SharedDevice;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
+import io.sluice.common.sync.SourceHistory;
 import io.sluice.common.sync.StoredSeries;
 import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.DigestSpans;
@@ -331,6 +332,7 @@ public final class FakeTargetCluster implements TargetCluster, ChangesetSplitter
     private final Map<String, Integer> times = new HashMap<>();
     private final Map<Source, AppliedPosition> records = new HashMap<>();
     private final Map<Source, SourceCheckpoint> checkpoints = new HashMap<>();
+    private final Map<Source, SourceHistory> histories = new HashMap<>();
 
     Region(UUID id) {
       this.id = id;
@@ -343,6 +345,7 @@ public final class FakeTargetCluster implements TargetCluster, ChangesetSplitter
         copy.times.putAll(times);
         copy.records.putAll(records);
         copy.checkpoints.putAll(checkpoints);
+        copy.histories.putAll(histories);
       }
       return copy;
     }
@@ -392,13 +395,29 @@ public final class FakeTargetCluster implements TargetCluster, ChangesetSplitter
 
     @Override
     public synchronized Memory recall(Source source) {
-      return new Memory(records.get(source), checkpoints.get(source));
+      return new Memory(
+          records.get(source),
+          checkpoints.get(source),
+          histories.getOrDefault(source, SourceHistory.NONE));
+    }
+
+    @Override
+    public synchronized boolean writeHistory(
+        Source source, SourceHistory history, long expectSession) {
+      boolean expected = sessionOf(source) == expectSession;
+      if (expected) {
+        histories.put(source, history);
+      }
+      return expected;
+    }
+
+    private long sessionOf(Source source) {
+      return checkpoints.containsKey(source) ? checkpoints.get(source).session() : 0;
     }
 
     @Override
     public synchronized boolean writeCheckpoint(SourceCheckpoint checkpoint, long expectSession) {
-      SourceCheckpoint former = checkpoints.get(checkpoint.source());
-      if ((former == null ? 0 : former.session()) != expectSession) {
+      if (sessionOf(checkpoint.source()) != expectSession) {
         return false;
       }
       AppliedPosition record = records.get(checkpoint.source());

@@ -3,10 +3,12 @@ package io.sluice.sync.receiver.port;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.sync.AppliedPosition;
+import io.sluice.common.sync.Claimant;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
+import io.sluice.common.sync.SourceHistory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -156,6 +158,18 @@ public abstract class TargetContract {
   }
 
   @Test
+  protected void aHistoryIsWrittenOnlyForTheExpectedSessionAndOutlivesThePipe() throws Exception {
+    TargetRegion home = cluster().targets(cluster().ensureDatabase("root.a")).get(0);
+    SourceHistory history =
+        new SourceHistory("edge", "root.a", List.of(Claimant.of(checkpoint(11, 5))), 5, 3);
+    home.writeCheckpoint(checkpoint(11, 5), 0);
+    assertThat(home.writeHistory(SOURCE, history, 11)).isTrue();
+    assertThat(home.writeHistory(SOURCE, SourceHistory.NONE, 0)).isFalse();
+    home.forget(SOURCE, 1);
+    assertThat(home.recall(SOURCE).history()).isEqualTo(history);
+  }
+
+  @Test
   protected void whatIsForgottenIsGoneUnlessALaterPipeWroteIt() throws Exception {
     String database = cluster().ensureDatabase("root.a");
     TargetRegion home = cluster().targets(database).get(0);
@@ -163,7 +177,7 @@ public abstract class TargetContract {
     home.forget(SOURCE, 0);
     assertThat(home.recall(SOURCE).checkpoint()).isNotNull();
     home.forget(SOURCE, 1);
-    var mark = new TargetRegion.Memory(AppliedPosition.dropped(1), null);
+    var mark = new TargetRegion.Memory(AppliedPosition.dropped(1), null, SourceHistory.NONE);
     assertThat(home.recall(SOURCE)).isEqualTo(mark);
     home.forget(SOURCE, 1);
     assertThat(home.writeCheckpoint(checkpoint(12, 5), 0)).as("of the dropped pipe").isFalse();

@@ -1,7 +1,6 @@
 package io.sluice.sync.sender.net;
 
 import io.sluice.common.config.HostPort;
-import io.sluice.common.sync.Source;
 import io.sluice.sync.sender.config.SinkCredentials;
 import io.sluice.sync.sender.config.SinkTerms;
 import io.sluice.sync.sender.core.RateLimit;
@@ -72,8 +71,8 @@ public final class CurrentTerms {
     recoveries.keySet().retainAll(led);
   }
 
-  Optional<HandshakeRecovery> recovery(Source source) {
-    return Optional.ofNullable(recoveries.get(source.regionId()));
+  Optional<HandshakeRecovery> recovery(UUID region) {
+    return Optional.ofNullable(recoveries.get(region));
   }
 
   /**

@@ -192,10 +192,10 @@ final class FeedConnection {
       return;
     }
     if (frame instanceof Frame.Hello hello) {
-      recovery = terms.recovery(hello.source());
+      recovery = terms.recovery(hello.source().regionId());
       recovery.ifPresent(region -> region.beforeHello(this));
     } else if (frame instanceof Frame.Notice notice) {
-      recovery = terms.recovery(notice.source());
+      recovery = terms.recovery(notice.source().regionId());
       recovery.ifPresent(region -> region.beforeNotice(this));
     }
     // A failed write closes the channel, and its end is told once all that came has been read.
@@ -249,7 +249,9 @@ final class FeedConnection {
         }
         recovery.ifPresent(region -> region.received(frame));
         wire.frameCompleted();
-        events.accept(new FeedEvent.Received(frame));
+        if (!(frame instanceof Frame.LostAfter)) {
+          events.accept(new FeedEvent.Received(frame));
+        }
         if (frame instanceof Frame.Pong pong) {
           window
               .acknowledged(pong.token(), clock.nowMs())

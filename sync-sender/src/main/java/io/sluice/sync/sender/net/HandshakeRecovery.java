@@ -26,6 +26,7 @@ final class HandshakeRecovery {
   private final AtomicBoolean working = new AtomicBoolean();
   private final AtomicReference<Frame.CurrentPipes> confirmed = new AtomicReference<>();
   private volatile boolean hasEpoch;
+  private volatile long lostAfter;
   private boolean awaitsWelcome;
   private boolean superseded;
 
@@ -37,6 +38,7 @@ final class HandshakeRecovery {
   /** Sends what must precede a HELLO. Each confirmation is used only once. */
   void beforeHello(FeedConnection connection) {
     awaitsWelcome = true;
+    lostAfter = 0;
     Frame.CurrentPipes pipes = confirmed.getAndSet(null);
     if (pipes != null && connection.version() >= Opening.VERSION_4) {
       connection.send(pipes);
@@ -53,7 +55,9 @@ final class HandshakeRecovery {
 
   /** Observes a frame from the receiver. */
   void received(Frame.FromReceiver frame) {
-    if (frame instanceof Frame.Welcome) {
+    if (frame instanceof Frame.LostAfter lost) {
+      lostAfter = lost.index();
+    } else if (frame instanceof Frame.Welcome) {
       awaitsWelcome = false;
       superseded = false;
     } else if (awaitsWelcome && frame instanceof Frame.Refused refused) {
@@ -64,6 +68,11 @@ final class HandshakeRecovery {
         workers.execute(() -> prepare(confirm));
       }
     }
+  }
+
+  /** Returns the index of the session's LOST_AFTER, or 0 if it had none. Any thread. */
+  long lostAfter() {
+    return lostAfter;
   }
 
   private void prepare(boolean confirm) {

@@ -97,10 +97,11 @@ final class OpenChangesets {
     try {
       // Read before asking for a range: what is sealed meanwhile brings an Advanced of its own.
       long lastDataIndex = region.lastDataIndex();
+      long lostAfter = terms.recovery(region.id()).map(HandshakeRecovery::lostAfter).orElse(0L);
       Optional<ReadyRange> next =
           region.openNextAfter(
               wanted.index(),
-              new Wanted(pipe.number(), pipe.scope(), pipe.syncDeletions(), receiver));
+              new Wanted(pipe.number(), pipe.scope(), pipe.syncDeletions(), receiver, lostAfter));
       if (next.isEmpty()) {
         post.accept(new FeedEvent.NoRange(token, lastDataIndex));
         return;

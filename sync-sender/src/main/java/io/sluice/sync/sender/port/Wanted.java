@@ -11,5 +11,13 @@ import java.util.UUID;
  * @param deletions whether deletions are sent, each as a range of its own, and what is deleted
  *     already need not be; without it everything is sent as it was written
  * @param receiver the receiving cluster: data that came from there is not sent back
+ * @param lostAfter deletions up to this log index are not sent, because the receiver has later
+ *     points that the region has lost; 0 for none
  */
-public record Wanted(long pipeNumber, PipeScope scope, boolean deletions, UUID receiver) {}
+public record Wanted(
+    long pipeNumber, PipeScope scope, boolean deletions, UUID receiver, long lostAfter) {
+  /** For a region that has lost nothing. */
+  public Wanted(long pipeNumber, PipeScope scope, boolean deletions, UUID receiver) {
+    this(pipeNumber, scope, deletions, receiver, 0);
+  }
+}

@@ -1,8 +1,10 @@
 package io.sluice.datanode.pipe.incoming;
 
+import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
+import io.sluice.common.sync.SourceHistory;
 import io.sluice.datanode.request.SyncStateRequest;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.storage.region.ApplyResult;
@@ -31,7 +33,7 @@ public record RoutedTarget(RegionAccess region, TargetCalls calls) implements Ta
   @Override
   public Memory recall(Source source) throws TargetUnavailableException {
     SyncStateRequest.SyncState state = syncState(source);
-    return new Memory(state.applied(), state.checkpoint());
+    return new Memory(state.applied(), state.checkpoint(), state.history());
   }
 
   SyncStateRequest.SyncState syncState(Source source) throws TargetUnavailableException {
@@ -49,6 +51,15 @@ public record RoutedTarget(RegionAccess region, TargetCalls calls) implements Ta
   }
 
   @Override
+  public boolean writeHistory(Source source, SourceHistory history, long expectSession)
+      throws TargetUnavailableException {
+    ApplyResult result = resultOf(new LogEntry.WriteSourceHistory(source, history, expectSession));
+    // Pipes must keep running during a rolling upgrade.
+    return (result instanceof ApplyResult.Unavailable no && no.code() == StatusCode.UNSUPPORTED)
+        || available(result) instanceof ApplyResult.Applied;
+  }
+
+  @Override
   public void forget(Source source, long pipeNumber) throws TargetUnavailableException {
     // Refused when the state belongs to a later pipe: then there is nothing to forget.
     refused(new LogEntry.ForgetSource(source, pipeNumber));
@@ -60,9 +71,12 @@ public record RoutedTarget(RegionAccess region, TargetCalls calls) implements Ta
 
   /** Returns any result except Unavailable, which is thrown. */
   ApplyResult propose(LogEntry entry) throws TargetUnavailableException {
-    ApplyResult result;
+    return available(resultOf(entry));
+  }
+
+  private ApplyResult resultOf(LogEntry entry) throws TargetUnavailableException {
     try (TargetCalls.Call call = calls.begin("region " + id())) {
-      result = region.propose(entry).get(WRITE_MS_MAX, TimeUnit.MILLISECONDS);
+      return region.propose(entry).get(WRITE_MS_MAX, TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       throw unavailable("no answer for " + WRITE_MS_MAX + " ms", e);
     } catch (InterruptedException e) {
@@ -71,6 +85,9 @@ public record RoutedTarget(RegionAccess region, TargetCalls calls) implements Ta
     } catch (ExecutionException e) {
       throw new IllegalStateException("a region's answer is never exceptional", e);
     }
+  }
+
+  private ApplyResult available(ApplyResult result) throws TargetUnavailableException {
     if (result instanceof ApplyResult.Unavailable unavailable) {
       throw unavailable(unavailable.message(), null);
     }

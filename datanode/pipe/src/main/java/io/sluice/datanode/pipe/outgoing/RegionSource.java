@@ -80,7 +80,7 @@ public final class RegionSource implements SourceRegion {
     this.sealedFiles = new SealedFileChangeset(region, cutter);
     this.rejoins = rejoins;
     this.deletions = new DeletionScope(region, reader);
-    this.selections = new SelectionLog(region);
+    this.selections = new SelectionLog(region, deletions);
     this.baselines = baselines;
     this.order = order;
     this.pipes = pipes;
@@ -186,8 +186,7 @@ public final class RegionSource implements SourceRegion {
       throws IOException {
     List<QuarantinedSeries> held = List.copyOf(region.image().quarantine().of(wanted.pipeNumber()));
     long rejoinAt = nextRejoin(held, index).orElse(Long.MAX_VALUE);
-    Optional<DeletionAt> deletion =
-        wanted.deletions() ? region.firstDeletionAfter(index, wanted.receiver()) : Optional.empty();
+    Optional<DeletionAt> deletion = deletions.firstAfter(index, wanted);
     SelectionHistory history = selections.history(wanted);
     long cutBy = Math.max(cutBy(view, held, wanted), history.alteredAt());
     long deletionAt = deletion.map(DeletionAt::index).orElse(Long.MAX_VALUE);
@@ -198,7 +197,7 @@ public final class RegionSource implements SourceRegion {
     if (stepAt <= file.end() && stepAt < Math.min(rejoinAt, Math.min(deletionAt, resendAt))) {
       cutBy = Math.max(cutBy, view.lastDeletion());
       PointFilter added = withoutQuarantined(history.filterOf(step.get()), held, stepAt);
-      return backfilling(view, index, step.get(), cutBy, added, wanted.receiver());
+      return backfilling(view, index, step.get(), cutBy, added, wanted);
     }
     if (rejoinAt <= file.end() && rejoinAt < Math.min(deletionAt, resendAt)) {
       return rejoining(view, held, index, rejoinAt, cutBy, history.filterAt(rejoinAt));
@@ -258,13 +257,13 @@ public final class RegionSource implements SourceRegion {
 
   /** Returns the changeset of a step that delivers points which ALTER PIPE has added. */
   private ReadyRange backfilling(
-      RegionView view, long start, SelectionStep step, long cutBy, PointFilter added, UUID receiver)
+      RegionView view, long start, SelectionStep step, long cutBy, PointFilter added, Wanted wanted)
       throws IOException {
     if (step.isDeletion()) {
       // A later deletion may have replaced it.
       Optional<DeletionAt> at =
-          region
-              .firstDeletionAfter(step.deletionIndex() - 1, receiver)
+          deletions
+              .firstAfter(step.deletionIndex() - 1, wanted)
               .filter(found -> found.index() == step.deletionIndex());
       if (at.isEmpty()) {
         return new ReadyRange(start, step.index(), cutBy, Route.HERE, Optional.empty());
@@ -277,7 +276,7 @@ public final class RegionSource implements SourceRegion {
     Path target = fresh(step.index());
     Optional<ChangesetFile> file =
         rejoins
-            .write(ViewPart.without(view, receiver), keys, step.index(), added, target)
+            .write(ViewPart.without(view, wanted.receiver()), keys, step.index(), added, target)
             .map(facts -> new OutgoingFile(target, facts.lengthBytes(), facts.crc32c()));
     return new ReadyRange(start, step.index(), cutBy, Route.HERE, file);
   }

@@ -8,12 +8,12 @@ import io.sluice.sync.sender.port.Wanted;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Records the changes of pipes' selections in the log of one region (ADR 48). Thread-safe. */
 final class SelectionLog {
   private final LocalRegion region;
+  private final DeletionScope deletions;
 
   /** By pipe number, the last revision whose steps are known to be complete. */
   private final Map<Long, Integer> completeRevisions = new ConcurrentHashMap<>();
@@ -24,7 +24,8 @@ final class SelectionLog {
     void append(LogEntry entry) throws IOException;
   }
 
-  SelectionLog(LocalRegion region) {
+  SelectionLog(LocalRegion region, DeletionScope deletions) {
+    this.deletions = deletions;
     this.region = region;
   }
 
@@ -68,12 +69,7 @@ final class SelectionLog {
       return List.of(SelectionStep.switchTo(revision));
     }
     return new BackfillPlan(
-            history,
-            region.image().files(),
-            index ->
-                wanted.deletions()
-                    ? region.firstDeletionAfter(index, wanted.receiver())
-                    : Optional.empty())
+            history, region.image().files(), index -> deletions.firstAfter(index, wanted))
         .missingSteps();
   }
 

@@ -37,6 +37,9 @@ public final class EntryFeatures {
     if (entry instanceof LogEntry.LoadRows) {
       return unless(Feature.STREAMED_ROWS, cluster);
     }
+    if (entry instanceof LogEntry.WriteSourceHistory) {
+      return unless(Feature.SOURCE_HISTORIES, cluster);
+    }
     if (entry instanceof LogEntry.SetBaseline) {
       return unless(Feature.REPLICATED_BASELINES, cluster);
     }

@@ -1,8 +1,4 @@
-package io.sluice.sync.receiver.core;
-
-import io.sluice.common.sync.EpochHistory;
-import io.sluice.common.sync.PipeId;
-import io.sluice.common.sync.SourceCheckpoint;
+package io.sluice.common.sync;
 
 /**
  * A sender that feeds a source, or asks to. Copies of one cluster claim the same source, and differ
@@ -34,7 +30,7 @@ public record Claimant(PipeId pipe, EpochHistory epochs, long reach, String addr
   /**
    * Whether this sender, rather than {@code rival}, is the one that was seen as {@code earlier}.
    */
-  boolean isSuccessorOf(Claimant earlier, Claimant rival) {
+  public boolean isSuccessorOf(Claimant earlier, Claimant rival) {
     if (!continues(earlier)) {
       return false;
     }
