@@ -1,18 +1,12 @@
 package io.sluice.datanode.rpc;
 
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.channel.socket.nio.NioChannelOption;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.internal.PlatformDependent;
-import io.sluice.common.net.NetworkBuffers;
 import io.sluice.common.net.RefusalLog;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
@@ -21,15 +15,12 @@ import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.session.Sessions;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.SocketOption;
-import java.util.Map;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import jdk.net.ExtendedSocketOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,7 +31,6 @@ import org.slf4j.LoggerFactory;
 public final class ClientServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClientServer.class);
   private static final int EVENT_LOOPS = 2;
-  private static final int BACKLOG = 1_024;
   private static final int WORKER_IDLE_SECONDS = 30;
   private static final int STOP_WAIT_SECONDS = 5;
 
@@ -50,16 +40,6 @@ public final class ClientServer implements AutoCloseable {
 
   /** Part of the direct memory that replies may take which nobody reads. */
   private static final int UNREAD_PART = 4;
-
-  /**
-   * Seconds of silence before a client is asked whether it is there, and between further times: one
-   * that is gone without a word is noticed in two minutes instead of the system's two hours.
-   */
-  private static final Map<SocketOption<Integer>, Integer> KEEP_ALIVE =
-      Map.of(
-          ExtendedSocketOptions.TCP_KEEPIDLE, 60,
-          ExtendedSocketOptions.TCP_KEEPINTERVAL, 10,
-          ExtendedSocketOptions.TCP_KEEPCOUNT, 6);
 
   private final ClientServerOptions options;
   private final EventLoopGroup loops;
@@ -114,39 +94,14 @@ public final class ClientServer implements AutoCloseable {
             new RefusalLog(clock),
             clock,
             sessionIds::incrementAndGet);
-    ServerBootstrap bootstrap =
-        new ServerBootstrap()
-            .group(loops)
-            .channel(NioServerSocketChannel.class)
-            .option(ChannelOption.SO_BACKLOG, BACKLOG)
-            .option(ChannelOption.SO_REUSEADDR, true)
-            .childOption(ChannelOption.ALLOCATOR, NetworkBuffers.POOL)
-            .childOption(ChannelOption.TCP_NODELAY, true)
-            .childOption(ChannelOption.SO_KEEPALIVE, true)
-            .childHandler(
-                new ChannelInitializer<SocketChannel>() {
-                  @Override
-                  protected void initChannel(SocketChannel channel) {
-                    // Does nothing on systems that do not know these.
-                    KEEP_ALIVE.forEach(
-                        (option, value) ->
-                            channel.config().setOption(NioChannelOption.of(option), value));
-                    admit(channel, admitted, other);
-                  }
-                });
-    this.listener = bind(bootstrap);
-  }
-
-  private Channel bind(ServerBootstrap bootstrap) throws IOException {
-    var bound = bootstrap.bind(options.host(), options.port()).awaitUninterruptibly();
-    if (!bound.isSuccess()) {
+    try {
+      this.listener =
+          TcpListener.bind(
+              loops, options.host(), options.port(), channel -> admit(channel, admitted, other));
+    } catch (IOException e) {
       stopThreads();
-      throw new IOException(
-          "cannot listen on %s:%d: %s"
-              .formatted(options.host(), options.port(), bound.cause().getMessage()),
-          bound.cause());
+      throw e;
     }
-    return bound.channel();
   }
 
   private void admit(SocketChannel channel, Connections admitted, ProtocolSwitch other) {

@@ -10,12 +10,12 @@ import java.util.List;
  * kept, so those that hold a part never wait for each other; who does not fit waits in line.
  * Thread-safe.
  */
-final class InFlightBytes {
+public final class InFlightBytes {
   private final long bytesMax;
   private final Deque<Reservation> line = new ArrayDeque<>();
   private long used;
 
-  InFlightBytes(long bytesMax) {
+  public InFlightBytes(long bytesMax) {
     this.bytesMax = bytesMax;
   }
 
@@ -23,7 +23,7 @@ final class InFlightBytes {
    * @param bytes at most the whole budget
    * @param whenGranted called once, later and on another thread, if the result is not granted yet
    */
-  synchronized Reservation reserve(long bytes, Runnable whenGranted) {
+  public synchronized Reservation reserve(long bytes, Runnable whenGranted) {
     Reservation reservation = new Reservation(bytes, whenGranted);
     if (line.isEmpty() && used + bytes <= bytesMax) {
       used += bytes;
@@ -73,7 +73,7 @@ final class InFlightBytes {
   }
 
   /** One frame's share of the budget. */
-  final class Reservation {
+  public final class Reservation {
     private final long bytes;
     private final Runnable whenGranted;
     private volatile State state = State.WAITING;
@@ -83,12 +83,12 @@ final class InFlightBytes {
       this.whenGranted = whenGranted;
     }
 
-    boolean granted() {
+    public boolean granted() {
       return state == State.GRANTED;
     }
 
     /** Gives the bytes back, or leaves the line; further calls do nothing. */
-    void release() {
+    public void release() {
       InFlightBytes.this.release(this);
     }
   }
