@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 
 /** Parses one text of line protocol in batches of limited size. Not thread-safe. */
 final class LineParser {
@@ -25,7 +26,7 @@ final class LineParser {
   private final FieldSet fields;
   private final String prefix;
   private final Precision precision;
-  private final long nowMs;
+  private final LongSupplier defaultTimeMs;
   private final Errors errors;
 
   /** The devices of the current batch, by the bytes of their measurement and tags. */
@@ -53,15 +54,20 @@ final class LineParser {
   /**
    * Creates a parser for the first {@code length} bytes of {@code text}.
    *
-   * @param nowMs the time of lines that have no timestamp
+   * @param defaultTimeMs the time of lines that have no timestamp
    */
   LineParser(
-      byte[] text, int length, String prefix, Precision precision, long nowMs, Errors errors) {
+      byte[] text,
+      int length,
+      String prefix,
+      Precision precision,
+      LongSupplier defaultTimeMs,
+      Errors errors) {
     this.in = new LineScanner(text, length);
     this.fields = new FieldSet(in);
     this.prefix = prefix;
     this.precision = precision;
-    this.nowMs = nowMs;
+    this.defaultTimeMs = defaultTimeMs;
     this.errors = errors;
   }
 
@@ -119,7 +125,7 @@ final class LineParser {
     fields.parse();
     int fieldsEnd = in.position();
     in.skipBlanks();
-    long timeMs = nowMs;
+    long timeMs;
     int nanosOfMilli = 0;
     if (in.peek() != '\n' && in.position() > fieldsEnd) {
       int from = in.position();
@@ -132,6 +138,8 @@ final class LineParser {
       }
       nanosOfMilli = precision.nanosOfMilli(timestamp);
       in.skipBlanks();
+    } else {
+      timeMs = defaultTimeMs.getAsLong();
     }
     int end = in.position();
     if (in.peek() != '\n') {

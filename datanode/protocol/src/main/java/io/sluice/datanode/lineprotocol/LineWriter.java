@@ -9,11 +9,13 @@ import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.session.LogText;
 import io.sluice.datanode.session.SessionWriter;
+import io.sluice.datanode.session.TypedRow;
 import io.sluice.datanode.write.WriteOutcome;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,13 +54,14 @@ public final class LineWriter {
   public LineReport write(
       SessionWriter writer, String prefix, Precision precision, byte[] text, int length) {
     LineOutcomes outcomes = new LineOutcomes();
+    long nowMs = wallClock.nowMs();
     LineParser parser =
         new LineParser(
             text,
             length,
             prefix,
             precision,
-            wallClock.nowMs(),
+            () -> nowMs,
             (number, problem) -> {
               int code = StatusCode.ILLEGAL_PARAMETER;
               writer.reportMalformed(
@@ -81,6 +84,35 @@ public final class LineWriter {
     LineReport report = outcomes.report(collided);
     writtenLines.increment(report.written());
     return report;
+  }
+
+  /**
+   * Parses a text without writing it, for a caller that writes many short texts together.
+   * Collisions are counted and logged.
+   *
+   * @param defaultTimeMs asked for each line that has no timestamp
+   */
+  public LineRows parse(
+      String prefix, Precision precision, byte[] text, LongSupplier defaultTimeMs) {
+    List<String> problems = new ArrayList<>(1);
+    LineParser parser =
+        new LineParser(
+            text,
+            text.length,
+            prefix,
+            precision,
+            defaultTimeMs,
+            (number, problem) -> {
+              if (problems.isEmpty()) {
+                problems.add("line " + number + ": " + problem);
+              }
+            });
+    List<TypedRow> rows = new ArrayList<>();
+    for (List<Line> lines = parser.nextBatch(); !lines.isEmpty(); lines = parser.nextBatch()) {
+      countCollisions(byDevice(lines));
+      lines.forEach(line -> rows.add(line.toRow()));
+    }
+    return new LineRows(rows, problems.isEmpty() ? null : problems.get(0));
   }
 
   private static List<List<Line>> byDevice(List<Line> lines) {

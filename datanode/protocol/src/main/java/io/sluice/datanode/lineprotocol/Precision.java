@@ -10,7 +10,10 @@ public enum Precision {
   MILLISECONDS(1_000_000),
   SECONDS(1_000_000_000),
   MINUTES(60_000_000_000L),
-  HOURS(3_600_000_000_000L);
+  HOURS(3_600_000_000_000L),
+
+  /** For transports that cannot state a unit: see {@link #guess}. */
+  GUESSED(0);
 
   private static final long NANOS_PER_MS = 1_000_000;
 
@@ -40,8 +43,25 @@ public enum Precision {
     };
   }
 
+  /**
+   * Returns the unit in which a timestamp denotes a date between 1973 and 5138. A smaller number
+   * counts as milliseconds.
+   */
+  public static Precision guess(long timestamp) {
+    if (timestamp >= 100_000_000_000_000_000L) {
+      return NANOSECONDS;
+    }
+    if (timestamp >= 100_000_000_000_000L) {
+      return MICROSECONDS;
+    }
+    return timestamp >= 100_000_000L && timestamp < 100_000_000_000L ? SECONDS : MILLISECONDS;
+  }
+
   /** Rounds down to milliseconds. Throws {@link ArithmeticException} on overflow. */
-  long toMillis(long timestamp) {
+  public long toMillis(long timestamp) {
+    if (this == GUESSED) {
+      return guess(timestamp).toMillis(timestamp);
+    }
     return nanos < NANOS_PER_MS
         ? Math.floorDiv(timestamp, NANOS_PER_MS / nanos)
         : Math.multiplyExact(timestamp, nanos / NANOS_PER_MS);
@@ -49,6 +69,9 @@ public enum Precision {
 
   /** Returns the nanoseconds that {@link #toMillis} cuts off. */
   int nanosOfMilli(long timestamp) {
+    if (this == GUESSED) {
+      return guess(timestamp).nanosOfMilli(timestamp);
+    }
     return nanos < NANOS_PER_MS
         ? (int) (Math.floorMod(timestamp, NANOS_PER_MS / nanos) * nanos)
         : 0;
