@@ -162,6 +162,12 @@ class LayersTest {
         "io.sluice.datanode.statement",
         "io.sluice.datanode.engine..");
     never(
+        "io.sluice.datanode.mqtt..",
+        "io.sluice.datanode.rights..",
+        "io.sluice.datanode.routing..",
+        "io.sluice.datanode.statement",
+        "io.sluice.datanode.engine..");
+    never(
         "io.sluice.datanode.session..", "org.apache.thrift..", "org.apache.iotdb..", "io.netty..");
   }
 

@@ -452,7 +452,8 @@ public final class Parameters {
               InferenceParameters.ALL,
               ClientTlsParameters.ALL,
               NodeTlsParameters.ALL,
-              RestParameters.ALL)
+              RestParameters.ALL,
+              MqttParameters.ALL)
           .flatMap(List::stream)
           .toList();
 

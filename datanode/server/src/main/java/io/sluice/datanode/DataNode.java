@@ -115,6 +115,7 @@ public final class DataNode implements AutoCloseable {
     ClientServer clients = serveClients(sessions, pipes);
     LineWriter lines = new LineWriter(node.metrics.registry(), WallClock.SYSTEM, node.clock);
     HttpService.start(node, sessions, lines, resources);
+    MqttStartup.start(node, cluster, sessions, lines, resources);
     publishMetrics(pipes, clients, unknown);
     LOG.info(
         "DataNode {} serves clients on port {}",

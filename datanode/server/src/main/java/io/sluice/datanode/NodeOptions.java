@@ -2,6 +2,7 @@ package io.sluice.datanode;
 
 import io.sluice.common.config.ClientTlsParameters;
 import io.sluice.common.config.HostPort;
+import io.sluice.common.config.MqttParameters;
 import io.sluice.common.config.Parameter;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.RestParameters;
@@ -50,6 +51,9 @@ record NodeOptions(Settings settings) {
     PortCheck.requireFree(settings, Parameters.DN_RPC_ADDRESS, Parameters.DN_RPC_PORT);
     if (settings.get(RestParameters.ENABLED)) {
       PortCheck.requireFree(settings, Parameters.DN_RPC_ADDRESS, RestParameters.PORT);
+    }
+    if (settings.get(MqttParameters.ENABLED)) {
+      PortCheck.requireFree(settings, MqttParameters.HOST, MqttParameters.PORT);
     }
     for (Parameter<Integer> port :
         List.of(

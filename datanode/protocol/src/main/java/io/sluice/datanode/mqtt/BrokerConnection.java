@@ -1,0 +1,154 @@
+package io.sluice.datanode.mqtt;
+
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.mqtt.MqttConnAckMessage;
+import io.netty.handler.codec.mqtt.MqttConnectReturnCode;
+import io.netty.handler.codec.mqtt.MqttMessage;
+import io.netty.handler.codec.mqtt.MqttMessageBuilders;
+import io.netty.handler.codec.mqtt.MqttMessageType;
+import io.netty.handler.codec.mqtt.MqttProperties;
+import io.netty.handler.codec.mqtt.MqttPublishMessage;
+import io.netty.handler.codec.mqtt.MqttQoS;
+import io.netty.handler.codec.mqtt.MqttSubAckMessage;
+import io.netty.handler.codec.mqtt.MqttVersion;
+import io.sluice.common.tls.TlsFailure;
+import io.sluice.datanode.session.Session;
+import io.sluice.datanode.write.WriteOutcome;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/** One connection to the broker, in MQTT 3.1.1 with a persistent session. Event loop only. */
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the channel.
+final class BrokerConnection extends MqttConnection {
+  private static final int KEEP_ALIVE_SECONDS = 60;
+  private static final int PING_SECONDS = 20;
+
+  private final BrokerSubscription subscription;
+  private final BrokerOptions options;
+  private final Session session;
+  private Future<?> pings;
+  private boolean reported;
+
+  /** The connection closes {@code session} if it has become active. */
+  BrokerConnection(
+      MqttContext context,
+      BrokerSubscription subscription,
+      BrokerOptions options,
+      Session session) {
+    super(context);
+    this.subscription = subscription;
+    this.options = options;
+    this.session = session;
+  }
+
+  @Override
+  public void channelActive(ChannelHandlerContext active) {
+    MqttMessageBuilders.ConnectBuilder connect =
+        MqttMessageBuilders.connect()
+            .protocolVersion(MqttVersion.MQTT_3_1_1)
+            .clientId(options.clientId())
+            .cleanSession(false)
+            .keepAlive(KEEP_ALIVE_SECONDS);
+    if (!options.atBroker().user().isEmpty()) {
+      connect
+          .username(options.atBroker().user())
+          .password(options.atBroker().password().getBytes(StandardCharsets.UTF_8));
+    }
+    ctx.writeAndFlush(connect.build());
+    expectTrafficWithin(TimeUnit.SECONDS.toMillis(KEEP_ALIVE_SECONDS));
+    pings =
+        ctx.executor()
+            .scheduleWithFixedDelay(
+                () -> ctx.writeAndFlush(MqttMessage.PINGREQ),
+                PING_SECONDS,
+                PING_SECONDS,
+                TimeUnit.SECONDS);
+  }
+
+  @Override
+  void onControlPacket(MqttMessage packet) {
+    if (packet instanceof MqttConnAckMessage connAck && !isReceiving()) {
+      connected(connAck);
+    } else if (packet instanceof MqttSubAckMessage subAck) {
+      subscribed(subAck.payload().reasonCodes());
+    } else if (packet.fixedHeader().messageType() != MqttMessageType.PINGRESP) {
+      framer.stop();
+      fail(
+          Fault.PROTOCOL,
+          "it sent an unexpected " + packet.fixedHeader().messageType() + " packet");
+    }
+  }
+
+  private void connected(MqttConnAckMessage connAck) {
+    MqttConnectReturnCode code = connAck.variableHeader().connectReturnCode();
+    if (code != MqttConnectReturnCode.CONNECTION_ACCEPTED) {
+      framer.stop();
+      fail(
+          Fault.LOGIN,
+          "it answered %s. Check mqtt_broker_user, mqtt_broker_password and mqtt_broker_client_id"
+              .formatted(code));
+      return;
+    }
+    MqttMessageBuilders.SubscribeBuilder subscribe = MqttMessageBuilders.subscribe().messageId(1);
+    options.topics().forEach(topic -> subscribe.addSubscription(MqttQoS.AT_LEAST_ONCE, topic));
+    ctx.write(subscribe.build());
+    receive(
+        session,
+        subscription.connected(connAck.variableHeader().isSessionPresent()),
+        subscription.messages(),
+        duplicate -> true);
+  }
+
+  private void subscribed(List<Integer> granted) {
+    if (granted.size() == options.topics().size()) {
+      subscription.subscribed(granted);
+    } else {
+      fail(Fault.PROTOCOL, "its SUBACK packet does not match the subscription");
+    }
+  }
+
+  /** A broker sets the retain flag only on the old messages that it sends after SUBSCRIBE. */
+  @Override
+  boolean isStale(MqttPublishMessage packet) {
+    return packet.fixedHeader().isRetain();
+  }
+
+  /** Also acknowledges a rejected message, which would otherwise block all later ones. */
+  @Override
+  public void completed(Message message, WriteOutcome outcome) {
+    acknowledge(message, SUCCESS, MqttProperties.NO_PROPERTIES);
+  }
+
+  @Override
+  public boolean retries(long failingMs) {
+    return isOpen();
+  }
+
+  @Override
+  void onFault(Fault fault, String cause) {
+    reported = true;
+    subscription.failed(cause);
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext unused, Throwable cause) {
+    fail(Fault.PROTOCOL, TlsFailure.reason(cause));
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext inactive) {
+    pings.cancel(false);
+    if (!reported) {
+      subscription.failed(
+          "it closed the connection. If it is running, check that no other client uses the ID "
+              + options.clientId());
+    }
+    super.channelInactive(inactive);
+    if (!isReceiving()) {
+      session.close();
+      finished.complete(null);
+    }
+  }
+}

@@ -1,0 +1,66 @@
+package io.sluice.datanode.mqtt;
+
+import io.sluice.common.config.BrokerUrl;
+import io.sluice.common.config.MqttParameters;
+import io.sluice.common.config.Settings;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The settings of the subscription to a broker.
+ *
+ * @param topics MQTT topic filters
+ * @param atBroker has an empty user name for an anonymous connection
+ * @param atSluice the user who writes the messages
+ */
+public record BrokerOptions(
+    BrokerUrl url, List<String> topics, String clientId, Account atBroker, Account atSluice) {
+  /** A wildcard must be a whole level, and only the last level may be {@code #}. */
+  private static final Pattern FILTER = Pattern.compile("((\\+|[^/+#]*)/)*(#|\\+|[^/+#]*)");
+
+  /** A user name and its password. */
+  public record Account(String user, String password) {
+    @Override
+    public String toString() {
+      return user;
+    }
+  }
+
+  /**
+   * Reads the settings; empty if no broker is configured.
+   *
+   * @param defaultClientId unique to this node, and the same after a restart
+   * @throws IllegalArgumentException if a topic filter is not valid
+   */
+  public static Optional<BrokerOptions> of(Settings settings, String defaultClientId) {
+    String clientId = settings.get(MqttParameters.BROKER_CLIENT_ID);
+    return settings
+        .get(MqttParameters.BROKER_URL)
+        .map(
+            url ->
+                new BrokerOptions(
+                    url,
+                    filters(settings.get(MqttParameters.BROKER_TOPICS)),
+                    clientId.isEmpty() ? defaultClientId : clientId,
+                    new Account(
+                        settings.get(MqttParameters.BROKER_USER),
+                        settings.get(MqttParameters.BROKER_PASSWORD)),
+                    new Account(
+                        settings.get(MqttParameters.WRITE_USER),
+                        settings.get(MqttParameters.WRITE_PASSWORD))));
+  }
+
+  private static List<String> filters(String text) {
+    List<String> filters = Arrays.stream(text.split(",", -1)).map(String::strip).toList();
+    for (String filter : filters) {
+      if (filter.isEmpty() || !FILTER.matcher(filter).matches()) {
+        throw new IllegalArgumentException(
+            "mqtt_broker_topics: '%s' is not a topic filter such as plant/+/temperature or plant/#"
+                .formatted(filter));
+      }
+    }
+    return filters;
+  }
+}

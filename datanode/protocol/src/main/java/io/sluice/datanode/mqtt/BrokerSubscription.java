@@ -1,0 +1,182 @@
+package io.sluice.datanode.mqtt;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.codec.mqtt.MqttQoS;
+import io.netty.handler.ssl.SslContext;
+import io.sluice.common.net.NetworkBuffers;
+import io.sluice.common.net.RefusalLog;
+import io.sluice.datanode.session.Session;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps this node subscribed to an external broker, and reconnects after any failure. Event loop
+ * only, except for the constructor.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // Timers and listeners that are never cancelled.
+final class BrokerSubscription {
+  private static final Logger LOG = LoggerFactory.getLogger(BrokerSubscription.class);
+  private static final long RECONNECT_MS_FIRST = 500;
+  private static final long RECONNECT_MS_MAX = 10_000;
+
+  private final MqttContext context;
+  private final BrokerOptions options;
+  private final Supplier<SslContext> tls;
+  private final MqttMetrics.Messages messages;
+  private final RefusalLog logged;
+
+  /** Null before the first connection. */
+  private Redeliveries.Scope scope;
+
+  private long reconnectMs = RECONNECT_MS_FIRST;
+  private volatile boolean subscribed;
+
+  /**
+   * The results of the blocking steps before a connection.
+   *
+   * @param tls null for a plain connection
+   */
+  private record Preparation(Login login, InetSocketAddress address, SslContext tls) {}
+
+  BrokerSubscription(MqttContext context, BrokerOptions options, Supplier<SslContext> tls) {
+    this.context = context;
+    this.options = options;
+    this.tls = tls;
+    this.messages = context.metrics().messages("broker");
+    this.logged = new RefusalLog(context.clock());
+    context.metrics().subscribed(() -> subscribed ? 1 : 0);
+  }
+
+  /** Begins a connection attempt. May be called on any thread. */
+  void start() {
+    context.threads().call(context.threads().logins(), this::prepare, this::connect);
+  }
+
+  private Preparation prepare() {
+    SslContext security = options.url().tls() ? tls.get() : null;
+    InetSocketAddress address = new InetSocketAddress(options.url().host(), options.url().port());
+    BrokerOptions.Account writer = options.atSluice();
+    return new Preparation(
+        Login.attempt(context, writer.user(), writer.password(), options.url().toString()),
+        address,
+        security);
+  }
+
+  private void connect(Preparation prepared) {
+    Session session = prepared.login().session();
+    if (session == null) {
+      retry(
+          "cannot log in to Sluice with mqtt_broker_write_user and mqtt_broker_write_password: "
+              + prepared.login().failure().getMessage());
+      return;
+    }
+    if (prepared.address().isUnresolved()) {
+      session.close();
+      retry("its host name cannot be resolved");
+      return;
+    }
+    BrokerConnection connection = new BrokerConnection(context, this, options, session);
+    connection.finished.thenRun(this::reconnectLater);
+    ChannelFuture connecting = bootstrap(connection, prepared.tls()).connect(prepared.address());
+    connecting.addListener(
+        attempt -> {
+          if (!attempt.isSuccess()) {
+            session.close();
+            retry(attempt.cause().getMessage());
+          }
+        });
+  }
+
+  private Bootstrap bootstrap(BrokerConnection connection, SslContext security) {
+    return new Bootstrap()
+        .group(context.threads().loop())
+        .channel(NioSocketChannel.class)
+        .option(ChannelOption.ALLOCATOR, NetworkBuffers.POOL)
+        .option(ChannelOption.TCP_NODELAY, true)
+        .handler(
+            new ChannelInitializer<SocketChannel>() {
+              @Override
+              protected void initChannel(SocketChannel channel) {
+                if (security != null) {
+                  channel
+                      .pipeline()
+                      .addLast(
+                          security.newHandler(
+                              channel.alloc(), options.url().host(), options.url().port()));
+                }
+                connection.install(channel.pipeline());
+              }
+            });
+  }
+
+  MqttMetrics.Messages messages() {
+    return messages;
+  }
+
+  /** Returns the state of the session that the broker has resumed or created. */
+  Redeliveries.Scope connected(boolean sessionPresent) {
+    if (scope != null && !sessionPresent) {
+      LOG.warn(
+          "The MQTT broker {} has lost the session of client {}. Messages published since the"
+              + " disconnection are missing. Enable persistence at the broker.",
+          options.url(),
+          options.clientId());
+    }
+    if (scope == null || !sessionPresent) {
+      scope = context.redeliveries().newScope();
+    }
+    return scope;
+  }
+
+  /** Records the QoS that the broker granted for each topic filter. */
+  void subscribed(List<Integer> granted) {
+    for (int i = 0; i < granted.size(); i++) {
+      String topic = options.topics().get(i);
+      if (granted.get(i) >= MqttQoS.FAILURE.value()) {
+        LOG.warn(
+            "The MQTT broker {} refused the subscription to {}. Check its access rules.",
+            options.url(),
+            topic);
+      } else {
+        LOG.info(
+            "Subscribed to {} at the MQTT broker {} as client {} with QoS {}",
+            topic,
+            options.url(),
+            options.clientId(),
+            granted.get(i));
+      }
+    }
+    subscribed = granted.stream().allMatch(code -> code < MqttQoS.FAILURE.value());
+    reconnectMs = RECONNECT_MS_FIRST;
+    logged.forgetAll();
+  }
+
+  /** Records that the connection has ended or could not be made. */
+  void failed(String cause) {
+    subscribed = false;
+    if (!context.threads().loop().isShuttingDown() && logged.isNews(cause)) {
+      LOG.warn("Not connected to the MQTT broker {}, retrying: {}", options.url(), cause);
+    }
+  }
+
+  private void retry(String cause) {
+    failed(cause);
+    reconnectLater();
+  }
+
+  private void reconnectLater() {
+    if (!context.threads().loop().isShuttingDown()) {
+      context.threads().loop().schedule(this::start, reconnectMs, TimeUnit.MILLISECONDS);
+      reconnectMs = Math.min(RECONNECT_MS_MAX, 2 * reconnectMs);
+    }
+  }
+}

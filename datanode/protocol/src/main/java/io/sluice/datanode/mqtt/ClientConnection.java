@@ -1,0 +1,217 @@
+package io.sluice.datanode.mqtt;
+
+import static io.netty.handler.codec.mqtt.MqttConnectReturnCode.CONNECTION_REFUSED_UNACCEPTABLE_PROTOCOL_VERSION;
+
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.mqtt.MqttConnectMessage;
+import io.netty.handler.codec.mqtt.MqttMessage;
+import io.netty.handler.codec.mqtt.MqttMessageBuilders;
+import io.netty.handler.codec.mqtt.MqttProperties;
+import io.netty.handler.codec.mqtt.MqttQoS;
+import io.netty.handler.codec.mqtt.MqttSubscribeMessage;
+import io.netty.handler.codec.mqtt.MqttUnacceptableProtocolVersionException;
+import io.netty.handler.codec.mqtt.MqttUnsubscribeMessage;
+import io.netty.handler.ssl.SslHandler;
+import io.sluice.common.status.StatusCode;
+import io.sluice.datanode.mqtt.ClientReplies.Refusal;
+import io.sluice.datanode.session.Session;
+import io.sluice.datanode.write.WriteOutcome;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+
+/** The connection of a client that publishes to this node. Event loop only. */
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the channel.
+final class ClientConnection extends MqttConnection {
+  private static final int CLIENT_ID_CHARS_MAX = 256;
+
+  private final MqttListener listener;
+  private final String address;
+  private final boolean tlsRequired;
+  private Future<?> connectTimeout;
+
+  /** Null until the CONNECT packet has arrived, like {@link #id}. */
+  private ClientReplies replies;
+
+  private ClientSessions.Id id;
+
+  ClientConnection(
+      MqttContext context, MqttListener listener, String address, boolean tlsRequired) {
+    super(context);
+    this.listener = listener;
+    this.address = address;
+    this.tlsRequired = tlsRequired;
+  }
+
+  @Override
+  public void handlerAdded(ChannelHandlerContext added) {
+    super.handlerAdded(added);
+    long timeoutMs = context.options().timeoutMs();
+    connectTimeout =
+        added
+            .executor()
+            .schedule(
+                () -> fail(Fault.TIMEOUT, "it sent no CONNECT packet within " + timeoutMs + " ms"),
+                timeoutMs,
+                TimeUnit.MILLISECONDS);
+  }
+
+  @Override
+  void onControlPacket(MqttMessage packet) {
+    if (replies == null && packet instanceof MqttConnectMessage connect) {
+      connect(connect);
+      return;
+    }
+    switch (packet.fixedHeader().messageType()) {
+      case PINGREQ -> ctx.writeAndFlush(MqttMessage.PINGRESP);
+      case SUBSCRIBE -> {
+        listener.warn(
+            address,
+            "subscribe",
+            "Refused a subscription of "
+                + describe()
+                + ": Sluice stores messages and does not forward them. Subscribe at a broker.");
+        ctx.writeAndFlush(replies.refuse((MqttSubscribeMessage) packet));
+      }
+      case UNSUBSCRIBE -> ctx.writeAndFlush(ClientReplies.confirm((MqttUnsubscribeMessage) packet));
+      case DISCONNECT -> {
+        framer.stop();
+        close();
+      }
+      default -> {
+        framer.stop();
+        fail(
+            Fault.PROTOCOL,
+            "it sent an unexpected " + packet.fixedHeader().messageType() + " packet");
+      }
+    }
+  }
+
+  private void connect(MqttConnectMessage connect) {
+    connectTimeout.cancel(false);
+    framer.pause(true);
+    replies = new ClientReplies(connect.variableHeader());
+    String clientId = connect.payload().clientIdentifier();
+    String user = connect.payload().userName();
+    byte[] password = connect.payload().passwordInBytes();
+    id = new ClientSessions.Id(user, clientId.isEmpty() ? UUID.randomUUID().toString() : clientId);
+    if (tlsRequired && ctx.pipeline().get(SslHandler.class) == null) {
+      refuse(Refusal.NOT_AUTHORIZED, "this node accepts only TLS clients (enable_thrift_ssl=true)");
+    } else if (clientId.length() > CLIENT_ID_CHARS_MAX) {
+      refuse(Refusal.BAD_ID, "the client ID has more than " + CLIENT_ID_CHARS_MAX + " characters");
+    } else if (replies.asksForExtendedAuthentication()) {
+      refuse(Refusal.BAD_METHOD, "only a user name and password are supported for authentication");
+    } else if (user == null || password == null) {
+      refuse(Refusal.NOT_AUTHORIZED, "the name and password of a Sluice user are required");
+    } else {
+      String secret = new String(password, StandardCharsets.UTF_8);
+      context
+          .threads()
+          .call(
+              context.threads().logins(),
+              () -> Login.attempt(context, user, secret, address),
+              login -> loggedIn(connect, login));
+    }
+  }
+
+  private void loggedIn(MqttConnectMessage connect, Login login) {
+    if (login.session() == null) {
+      boolean wrong = login.failure().code() == StatusCode.WRONG_PASSWORD;
+      refuse(wrong ? Refusal.BAD_PASSWORD : Refusal.UNAVAILABLE, login.failure().getMessage());
+      return;
+    }
+    listener
+        .sessions()
+        .attach(
+            id,
+            !connect.variableHeader().isCleanSession(),
+            replies.keepsSession(),
+            this,
+            (scope, resumed) -> accept(connect, login.session(), scope, resumed));
+  }
+
+  private void accept(
+      MqttConnectMessage connect, Session session, Redeliveries.Scope scope, boolean resumed) {
+    if (isOpen()) {
+      boolean assigned = connect.payload().clientIdentifier().isEmpty();
+      ctx.write(
+          replies.accept(
+              resumed, assigned ? id.clientId() : null, context.options().messageBytesMax()));
+      expectTrafficWithin(connect.variableHeader().keepAliveTimeSeconds() * 1_500L);
+    }
+    receive(session, scope, listener.messages(), duplicate -> duplicate && !replies.hasReasons());
+  }
+
+  private void refuse(Refusal refusal, String cause) {
+    ctx.write(replies.refuse(refusal, cause));
+    fail(refusal == Refusal.UNAVAILABLE ? Fault.UNAVAILABLE : Fault.LOGIN, cause);
+  }
+
+  /**
+   * MQTT 3.1.1 can report an error only by closing the connection. The client then sends the
+   * message again, and it must be acknowledged, or it would block all later messages. A client that
+   * keeps sending bad messages is disconnected only once a minute, so that its good ones arrive.
+   */
+  @Override
+  public void completed(Message message, WriteOutcome outcome) {
+    if (outcome.done()) {
+      acknowledge(message, SUCCESS, MqttProperties.NO_PROPERTIES);
+    } else if (replies.hasReasons()) {
+      acknowledge(message, ClientReplies.reasonCode(outcome), replies.reason(outcome.text()));
+    } else if (message.qos == MqttQoS.AT_MOST_ONCE
+        || message.duplicate
+        || !listener.mayDisconnect(id)) {
+      acknowledge(message, SUCCESS, MqttProperties.NO_PROPERTIES);
+    } else {
+      fail(Fault.REJECTED_MESSAGE, "its message was rejected: " + outcome.text());
+    }
+  }
+
+  @Override
+  public boolean retries(long failingMs) {
+    return failingMs < context.options().timeoutMs();
+  }
+
+  @Override
+  void onMalformed(Throwable cause) {
+    if (replies == null && cause instanceof MqttUnacceptableProtocolVersionException) {
+      ctx.write(
+          MqttMessageBuilders.connAck()
+              .returnCode(CONNECTION_REFUSED_UNACCEPTABLE_PROTOCOL_VERSION)
+              .build());
+    }
+    super.onMalformed(cause);
+  }
+
+  @Override
+  void onFault(Fault fault, String cause) {
+    listener.disconnected(address, describe(), fault, cause);
+    if (isReceiving() && replies.hasReasons()) {
+      ctx.write(replies.disconnect(fault, cause));
+    }
+  }
+
+  private String describe() {
+    return id == null
+        ? "an MQTT client at " + address
+        : "the MQTT client '%.64s' at %s".formatted(id.clientId(), address);
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext unused, Throwable cause) {
+    if (cause instanceof IOException) {
+      close();
+    } else {
+      framer.stop();
+      fail(Fault.PROTOCOL, String.valueOf(cause));
+    }
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext inactive) {
+    connectTimeout.cancel(false);
+    super.channelInactive(inactive);
+  }
+}

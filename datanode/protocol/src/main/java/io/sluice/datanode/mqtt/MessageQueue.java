@@ -1,0 +1,179 @@
+package io.sluice.datanode.mqtt;
+
+import io.netty.util.concurrent.EventExecutor;
+import io.sluice.common.status.StatusCode;
+import io.sluice.datanode.write.WriteOutcome;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Writes the messages of one connection in order. One batch is with a worker at a time, and the
+ * messages that arrive meanwhile form the next batch. After a temporary failure, the queue retries
+ * from the first message that failed. Event loop only.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // Timers that are never cancelled.
+final class MessageQueue {
+  /** The size of a batch, and of the waiting messages at which the connection is no longer read. */
+  private static final int BATCH_BYTES = 32 << 10;
+
+  private static final long RETRY_MS_FIRST = 100;
+  private static final long RETRY_MS_MAX = 2_000;
+
+  private final MqttContext context;
+  private final EventExecutor loop;
+  private final MessageWriter writer;
+  private final MqttMetrics.Messages counters;
+  private final Owner owner;
+  private final Deque<Message> waiting = new ArrayDeque<>();
+  private int waitingBytes;
+  private boolean busy;
+  private boolean abandoned;
+
+  /** Set by {@link #close}; runs once. */
+  private Runnable whenDrained;
+
+  /** Zero unless the first waiting message has failed. */
+  private long retryMs;
+
+  private long failingSinceMs;
+
+  /** The connection that the messages came from. */
+  interface Owner {
+    /** Reports, in the order of arrival, that a message is durable or can never be stored. */
+    void completed(Message message, WriteOutcome outcome);
+
+    /** Reports that messages were completed or have left the queue. */
+    void progressed();
+
+    /** Returns whether to retry a message that has been failing for the given time. */
+    boolean retries(long failingMs);
+
+    /** Reports that the remaining messages were discarded without an acknowledgement. */
+    void abandoned(WriteOutcome cause);
+  }
+
+  MessageQueue(
+      MqttContext context, MessageWriter writer, MqttMetrics.Messages counters, Owner owner) {
+    this.context = context;
+    this.loop = context.threads().loop();
+    this.writer = writer;
+    this.counters = counters;
+    this.owner = owner;
+  }
+
+  void add(Message message) {
+    waiting.add(message);
+    waitingBytes += message.sizeBytes();
+    proceed();
+  }
+
+  boolean isFull() {
+    return waitingBytes >= BATCH_BYTES;
+  }
+
+  /** Writes the remaining messages, and then runs {@code action}. */
+  void close(Runnable action) {
+    whenDrained = action;
+    proceed();
+  }
+
+  private void proceed() {
+    if (busy) {
+      return;
+    }
+    while (abandoned && !waiting.isEmpty()) {
+      take().frame.release().run();
+      counters.abandoned().increment();
+    }
+    if (!waiting.isEmpty()) {
+      writeBatch();
+    } else if (whenDrained != null) {
+      Runnable action = whenDrained;
+      whenDrained = null;
+      action.run();
+    }
+  }
+
+  private Message take() {
+    Message message = waiting.remove();
+    waitingBytes -= message.sizeBytes();
+    return message;
+  }
+
+  private void writeBatch() {
+    List<Message> batch = new ArrayList<>();
+    int bytes = 0;
+    do {
+      bytes += waiting.element().sizeBytes();
+      batch.add(take());
+    } while (!waiting.isEmpty() && bytes + waiting.element().sizeBytes() <= BATCH_BYTES);
+    busy = true;
+    MqttThreads threads = context.threads();
+    threads.call(
+        bytes > BATCH_BYTES ? threads.largeWrites() : threads.writes(),
+        () -> writer.write(batch),
+        outcomes -> written(batch, outcomes));
+  }
+
+  private void written(List<Message> batch, List<WriteOutcome> outcomes) {
+    long delayMs = 0;
+    for (Message message : batch) {
+      delayMs = Math.max(delayMs, message.arrival.delayMs());
+    }
+    if (delayMs == 0) {
+      complete(batch, outcomes);
+    } else {
+      loop.schedule(() -> complete(batch, outcomes), delayMs, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private void complete(List<Message> batch, List<WriteOutcome> outcomes) {
+    int done = 0;
+    while (done < batch.size() && MessageWriter.isFinal(outcomes.get(done))) {
+      Message message = batch.get(done);
+      WriteOutcome outcome = outcomes.get(done++);
+      message.frame.release().run();
+      if (!message.stale) {
+        (outcome.done() ? counters.stored() : counters.rejected()).increment();
+      }
+      owner.completed(message, outcome);
+      retryMs = 0;
+    }
+    // Later messages are written again too, so that the last value of a point still wins.
+    for (int i = batch.size() - 1; i >= done; i--) {
+      waiting.addFirst(batch.get(i));
+      waitingBytes += batch.get(i).sizeBytes();
+    }
+    if (done == batch.size()) {
+      resume();
+    } else {
+      retryOrAbandon(outcomes.get(done));
+    }
+  }
+
+  private void retryOrAbandon(WriteOutcome failure) {
+    long nowMs = context.clock().nowMs();
+    if (retryMs == 0) {
+      failingSinceMs = nowMs;
+    }
+    if (failure.code() == StatusCode.NOT_LOGGED_IN || !owner.retries(nowMs - failingSinceMs)) {
+      abandoned = true;
+      owner.abandoned(failure);
+      resume();
+      return;
+    }
+    counters.retries().increment();
+    retryMs = Math.min(RETRY_MS_MAX, Math.max(RETRY_MS_FIRST, 2 * retryMs));
+    loop.schedule(this::resume, retryMs, TimeUnit.MILLISECONDS);
+    owner.progressed();
+  }
+
+  private void resume() {
+    busy = false;
+    proceed();
+    owner.progressed();
+  }
+}

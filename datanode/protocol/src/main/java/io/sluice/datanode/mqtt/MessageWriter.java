@@ -1,0 +1,136 @@
+package io.sluice.datanode.mqtt;
+
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.status.StatusException;
+import io.sluice.datanode.mqtt.payload.Payload;
+import io.sluice.datanode.session.LogText;
+import io.sluice.datanode.session.SessionWriter;
+import io.sluice.datanode.session.TextRow;
+import io.sluice.datanode.session.TypedRow;
+import io.sluice.datanode.write.WriteOutcome;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Parses batches of messages and writes their rows. It blocks, and serves one batch at a time. */
+final class MessageWriter {
+  private static final Logger LOG = LoggerFactory.getLogger(MessageWriter.class);
+  private static final int TOPIC_CHARS_SHOWN = 100;
+
+  private final SessionWriter writer;
+  private final MqttContext context;
+
+  MessageWriter(SessionWriter writer, MqttContext context) {
+    this.writer = writer;
+    this.context = context;
+  }
+
+  /** Returns whether a message is stored or can never be stored. */
+  static boolean isFinal(WriteOutcome outcome) {
+    return !outcome.worthRetrying() && outcome.code() != StatusCode.NOT_LOGGED_IN;
+  }
+
+  /** Returns one outcome for each message. */
+  List<WriteOutcome> write(List<Message> batch) {
+    try {
+      List<Payload> payloads = batch.stream().map(this::parse).toList();
+      List<WriteOutcome> outcomes = new ArrayList<>(batch.size());
+      for (List<Payload> run : runs(payloads)) {
+        outcomes.addAll(writeTogether(run));
+      }
+      for (int i = 0; i < batch.size(); i++) {
+        if (payloads.get(i).problem() != null && isFinal(outcomes.get(i))) {
+          outcomes.set(i, reject(batch.get(i), payloads.get(i).problem()));
+        }
+      }
+      return outcomes;
+    } catch (RuntimeException e) {
+      LOG.error("Could not write {} MQTT messages", batch.size(), e);
+      return Collections.nCopies(
+          batch.size(), new WriteOutcome(StatusCode.INTERNAL_ERROR, e.toString(), true));
+    }
+  }
+
+  private Payload parse(Message message) {
+    if (message.stale) {
+      return Payload.EMPTY;
+    }
+    if (message.frame.oversizedBytes() > 0) {
+      return Payload.malformed(
+          Message.tooLarge(message.frame.oversizedBytes(), context.options().messageBytesMax()));
+    }
+    return context
+        .parser()
+        .parse(message.topic, message.payload, () -> message.arrival.timeMs(message.topic));
+  }
+
+  private WriteOutcome reject(Message message, String problem) {
+    StatusException cause =
+        new StatusException(
+            StatusCode.ILLEGAL_PARAMETER,
+            "MQTT topic " + LogText.sanitize(message.topic, TOPIC_CHARS_SHOWN) + ": " + problem);
+    writer.reportMalformed(cause);
+    return WriteOutcome.refused(cause);
+  }
+
+  /** Groups consecutive payloads whose rows one call can write. */
+  private static List<List<Payload>> runs(List<Payload> payloads) {
+    List<List<Payload>> runs = new ArrayList<>();
+    int from = 0;
+    for (int to = 1; to <= payloads.size(); to++) {
+      if (to == payloads.size() || payloads.get(to).isTyped() != payloads.get(from).isTyped()) {
+        runs.add(payloads.subList(from, to));
+        from = to;
+      }
+    }
+    return runs;
+  }
+
+  private List<WriteOutcome> writeTogether(List<Payload> payloads) {
+    List<WriteOutcome> outcomes = new ArrayList<>(payloads.size());
+    try {
+      List<WriteOutcome> rows = writeRows(payloads);
+      int from = 0;
+      for (Payload payload : payloads) {
+        outcomes.add(worst(rows.subList(from, from + payload.rowCount())));
+        from += payload.rowCount();
+      }
+    } catch (StatusException e) {
+      if (e.code() != StatusCode.NO_PERMISSION || payloads.size() == 1) {
+        return Collections.nCopies(payloads.size(), WriteOutcome.refused(e));
+      }
+      // One forbidden row fails the whole call, but must not fail the other messages.
+      payloads.forEach(payload -> outcomes.addAll(writeTogether(List.of(payload))));
+    }
+    return outcomes;
+  }
+
+  private List<WriteOutcome> writeRows(List<Payload> payloads) throws StatusException {
+    List<TypedRow> typed = new ArrayList<>();
+    List<TextRow> texts = new ArrayList<>();
+    for (Payload payload : payloads) {
+      typed.addAll(payload.typed());
+      texts.addAll(payload.texts());
+    }
+    if (!texts.isEmpty()) {
+      return writer.writeTextRows(texts.size(), texts::get);
+    }
+    return typed.isEmpty() ? List.of() : writer.writeRowsConverting(typed.size(), typed::get);
+  }
+
+  /** A row that is worth a retry outweighs one that was rejected. */
+  private static WriteOutcome worst(List<WriteOutcome> rows) {
+    WriteOutcome worst = WriteOutcome.DONE;
+    for (WriteOutcome row : rows) {
+      if (!isFinal(row)) {
+        return row;
+      }
+      if (worst.done()) {
+        worst = row;
+      }
+    }
+    return worst;
+  }
+}

@@ -1,0 +1,245 @@
+package io.sluice.datanode.mqtt;
+
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPipeline;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.codec.mqtt.MqttDecoder;
+import io.netty.handler.codec.mqtt.MqttEncoder;
+import io.netty.handler.codec.mqtt.MqttFixedHeader;
+import io.netty.handler.codec.mqtt.MqttMessage;
+import io.netty.handler.codec.mqtt.MqttMessageIdVariableHeader;
+import io.netty.handler.codec.mqtt.MqttMessageType;
+import io.netty.handler.codec.mqtt.MqttProperties;
+import io.netty.handler.codec.mqtt.MqttPubReplyMessageVariableHeader;
+import io.netty.handler.codec.mqtt.MqttPublishMessage;
+import io.netty.handler.codec.mqtt.MqttQoS;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.netty.handler.timeout.IdleStateEvent;
+import io.netty.handler.timeout.IdleStateHandler;
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.tls.TlsFailure;
+import io.sluice.datanode.session.Session;
+import io.sluice.datanode.write.WriteOutcome;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/**
+ * The receiving end of an MQTT connection, with a client or with a broker. It queues messages,
+ * acknowledges them after they are written, and stops reading while its queue is full. Event loop
+ * only.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the channel.
+abstract class MqttConnection extends SimpleChannelInboundHandler<MqttMessage>
+    implements MessageQueue.Owner {
+  static final byte SUCCESS = 0;
+
+  final MqttContext context;
+  final PacketFramer framer;
+
+  /** Completes when the connection is closed and its last message has been written. */
+  final CompletableFuture<Void> finished = new CompletableFuture<>();
+
+  ChannelHandlerContext ctx;
+
+  /** Null before {@link #receive}, like the two fields below. */
+  private MessageQueue queue;
+
+  private Session session;
+  private Redeliveries.Scope redeliveries;
+  private boolean closed;
+  private boolean inactive;
+
+  MqttConnection(MqttContext context) {
+    this.context = context;
+    this.framer = new PacketFramer(context.budget(), context.options().timeoutMs(), this::fail);
+  }
+
+  /** Handles a packet other than PUBLISH and PUBREL. */
+  abstract void onControlPacket(MqttMessage packet);
+
+  /** Reports why this node closes the connection. Called at most once. */
+  abstract void onFault(Fault fault, String cause);
+
+  /** Handles a packet that Netty could not decode. */
+  void onMalformed(Throwable cause) {
+    fail(Fault.PROTOCOL, "it sent a malformed packet: " + cause.getMessage());
+  }
+
+  final void install(ChannelPipeline pipeline) {
+    // The framer enforces the limits.
+    pipeline.addLast(
+        MqttEncoder.INSTANCE, framer, new MqttDecoder(Integer.MAX_VALUE, Integer.MAX_VALUE), this);
+  }
+
+  /**
+   * Begins to accept messages. The connection closes {@code writing} when it has finished.
+   *
+   * @param skipsOversized see {@link PacketFramer#open}
+   */
+  final void receive(
+      Session writing,
+      Redeliveries.Scope scope,
+      MqttMetrics.Messages counters,
+      Predicate<Boolean> skipsOversized) {
+    session = writing;
+    redeliveries = scope;
+    queue = new MessageQueue(context, new MessageWriter(writing.writer(), context), counters, this);
+    if (inactive) {
+      finish();
+    } else {
+      framer.open(context.options().messageBytesMax(), skipsOversized);
+      progressed();
+    }
+  }
+
+  final boolean isReceiving() {
+    return queue != null;
+  }
+
+  /** Closes the connection if the peer sends nothing for the given time. Zero waits forever. */
+  final void expectTrafficWithin(long timeoutMs) {
+    ctx.pipeline().addFirst(new IdleStateHandler(timeoutMs, 0, 0, TimeUnit.MILLISECONDS));
+  }
+
+  @Override
+  public void handlerAdded(ChannelHandlerContext added) {
+    ctx = added;
+  }
+
+  @Override
+  protected final void channelRead0(ChannelHandlerContext unused, MqttMessage packet) {
+    PacketFramer.Frame frame = framer.claim();
+    if (frame == null) {
+      return; // The decoder's remainder of a malformed packet, which was reported.
+    }
+    if (packet instanceof MqttPublishMessage publish && isReceiving()) {
+      enqueue(publish, frame);
+      return;
+    }
+    frame.release().run();
+    if (packet.decoderResult().isFailure()) {
+      framer.stop();
+      onMalformed(packet.decoderResult().cause());
+    } else if (packet.fixedHeader().messageType() == MqttMessageType.PUBREL && isReceiving()) {
+      int packetId = ((MqttMessageIdVariableHeader) packet.variableHeader()).messageId();
+      redeliveries.forget(packetId);
+      reply(MqttMessageType.PUBCOMP, packetId, SUCCESS, MqttProperties.NO_PROPERTIES);
+      ctx.flush();
+    } else {
+      onControlPacket(packet);
+    }
+  }
+
+  private void enqueue(MqttPublishMessage packet, PacketFramer.Frame frame) {
+    ArrivalClock.Arrival arrival = context.arrivals().arrive();
+    MqttFixedHeader header = packet.fixedHeader();
+    if (header.qosLevel() != MqttQoS.AT_MOST_ONCE) {
+      arrival = redeliveries.arrival(packet.variableHeader().packetId(), header.isDup(), arrival);
+    }
+    queue.add(new Message(packet, arrival, frame, isStale(packet)));
+    applyBackPressure();
+  }
+
+  /** Returns whether a message is to be acknowledged without being stored. */
+  boolean isStale(MqttPublishMessage packet) {
+    return false;
+  }
+
+  /** Sends PUBACK or PUBREC. MQTT 3.1.1 omits the reason code and the properties. */
+  final void acknowledge(Message message, byte reasonCode, MqttProperties properties) {
+    if (message.qos == MqttQoS.AT_MOST_ONCE || !isOpen()) {
+      return;
+    }
+    boolean once = message.qos == MqttQoS.EXACTLY_ONCE;
+    reply(
+        once ? MqttMessageType.PUBREC : MqttMessageType.PUBACK,
+        message.packetId,
+        reasonCode,
+        properties);
+    if (!once || reasonCode != SUCCESS) {
+      redeliveries.forget(message.packetId);
+    }
+  }
+
+  private void reply(MqttMessageType type, int packetId, byte reason, MqttProperties properties) {
+    ctx.write(
+        new MqttMessage(
+            new MqttFixedHeader(type, false, MqttQoS.AT_MOST_ONCE, false, 0),
+            new MqttPubReplyMessageVariableHeader(packetId, reason, properties)));
+  }
+
+  @Override
+  public final void progressed() {
+    ctx.flush();
+    applyBackPressure();
+  }
+
+  private void applyBackPressure() {
+    if (isReceiving()) {
+      framer.pause(queue.isFull() || !ctx.channel().isWritable());
+    }
+  }
+
+  @Override
+  public final void abandoned(WriteOutcome cause) {
+    fail(
+        cause.code() == StatusCode.NOT_LOGGED_IN ? Fault.LOGIN : Fault.UNAVAILABLE,
+        "its messages cannot be written (status %d): %s".formatted(cause.code(), cause.text()));
+  }
+
+  @Override
+  public final void channelWritabilityChanged(ChannelHandlerContext unused) {
+    // Not at once, because this event also occurs in the middle of a write.
+    ctx.executor().execute(this::applyBackPressure);
+  }
+
+  @Override
+  public final void userEventTriggered(ChannelHandlerContext unused, Object event) {
+    if (event instanceof IdleStateEvent && !isHeldBack()) {
+      fail(Fault.TIMEOUT, "it was silent for longer than the keep-alive interval allows");
+    } else if (event instanceof SslHandshakeCompletionEvent handshake && !handshake.isSuccess()) {
+      fail(Fault.PROTOCOL, "the TLS handshake failed: " + TlsFailure.reason(handshake.cause()));
+    }
+  }
+
+  private boolean isHeldBack() {
+    return framer.awaitsMemory() || (isReceiving() && queue.isFull());
+  }
+
+  final boolean isOpen() {
+    return !closed && ctx.channel().isActive();
+  }
+
+  /** Closes the connection because of a fault. Queued messages are still written. */
+  final void fail(Fault fault, String cause) {
+    if (!closed) {
+      closed = true;
+      onFault(fault, cause);
+      close();
+    }
+  }
+
+  final void close() {
+    closed = true;
+    ctx.flush();
+    ctx.close();
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext unused) {
+    closed = true;
+    inactive = true;
+    if (isReceiving()) {
+      finish();
+    }
+  }
+
+  private void finish() {
+    queue.close(
+        () -> {
+          session.close();
+          finished.complete(null);
+        });
+  }
+}

@@ -1,0 +1,22 @@
+package io.sluice.datanode.mqtt;
+
+import io.sluice.common.time.MonotonicClock;
+import io.sluice.datanode.mqtt.payload.PayloadParser;
+import io.sluice.datanode.rpc.InFlightBytes;
+import io.sluice.datanode.session.Sessions;
+
+/**
+ * What all MQTT connections of a node share.
+ *
+ * @param budget the memory for large packets
+ */
+record MqttContext(
+    MqttOptions options,
+    Sessions sessions,
+    PayloadParser parser,
+    MqttThreads threads,
+    InFlightBytes budget,
+    ArrivalClock arrivals,
+    Redeliveries redeliveries,
+    MqttMetrics metrics,
+    MonotonicClock clock) {}

@@ -1,0 +1,70 @@
+package io.sluice.datanode.mqtt;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.netty.handler.ssl.SslContext;
+import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.WallClock;
+import io.sluice.datanode.mqtt.payload.PayloadParser;
+import io.sluice.datanode.rpc.InFlightBytes;
+import io.sluice.datanode.rpc.PortSecurity;
+import io.sluice.datanode.rpc.TcpListener;
+import io.sluice.datanode.session.Sessions;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.function.Supplier;
+
+/** Stores the messages of MQTT clients and of a broker. */
+public final class MqttService implements AutoCloseable {
+  private final MqttContext context;
+
+  /** Creates the service, which receives nothing before {@link #listen} or {@link #subscribe}. */
+  public MqttService(
+      MqttOptions options,
+      Sessions sessions,
+      PayloadParser parser,
+      MeterRegistry registry,
+      MonotonicClock clock,
+      WallClock wallClock) {
+    context =
+        new MqttContext(
+            options,
+            sessions,
+            parser,
+            new MqttThreads(options.handlers()),
+            new InFlightBytes(options.budgetBytes()),
+            new ArrivalClock(wallClock),
+            new Redeliveries(),
+            new MqttMetrics(registry),
+            clock);
+  }
+
+  /**
+   * Opens the port for clients, and returns its number.
+   *
+   * @param port 0 selects a free port
+   * @param security asked for each new connection
+   * @throws IOException if the address cannot be bound
+   */
+  public int listen(String host, int port, int connectionsMax, Supplier<PortSecurity> security)
+      throws IOException {
+    MqttListener listener = new MqttListener(context, connectionsMax, security);
+    InetSocketAddress bound =
+        (InetSocketAddress)
+            TcpListener.bind(context.threads().loop(), host, port, listener::admit).localAddress();
+    return bound.getPort();
+  }
+
+  /**
+   * Subscribes to a broker in the background.
+   *
+   * @param tls asked for each connection, if the broker's URL requires TLS
+   */
+  public void subscribe(BrokerOptions broker, Supplier<SslContext> tls) {
+    new BrokerSubscription(context, broker, tls).start();
+  }
+
+  @Override
+  public void close() {
+    context.threads().close();
+  }
+}

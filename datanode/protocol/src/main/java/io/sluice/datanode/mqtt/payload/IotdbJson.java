@@ -1,0 +1,179 @@
+package io.sluice.datanode.mqtt.payload;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.datanode.session.TextRow;
+import io.sluice.datanode.session.TypedRow;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.LongSupplier;
+import org.apache.tsfile.enums.TSDataType;
+import org.apache.tsfile.utils.Binary;
+
+/**
+ * Reads IoTDB's JSON payload: an object with one row ({@code timestamp}) or several rows ({@code
+ * timestamps}) of one device, or an array of such objects.
+ */
+final class IotdbJson {
+  private final List<TypedRow> typed = new ArrayList<>();
+  private final List<TextRow> texts = new ArrayList<>();
+
+  /** What the rows of one object share. The types are empty if the object declares none. */
+  private record Columns(String device, List<String> names, List<TSDataType> types) {}
+
+  private IotdbJson() {}
+
+  static boolean matches(JsonNode json) {
+    JsonNode first = json.isArray() ? json.path(0) : json;
+    return first.has("device") && first.path("measurements").path(0).isTextual();
+  }
+
+  static Payload read(JsonNode json, LongSupplier arrivalMs) throws MalformedPayloadException {
+    IotdbJson reader = new IotdbJson();
+    if (json.isArray()) {
+      for (JsonNode element : json) {
+        // Without timestamps, two elements for one series would overwrite each other.
+        reader.readObject(element, null);
+      }
+    } else {
+      reader.readObject(json, arrivalMs);
+    }
+    if (!reader.typed.isEmpty() && !reader.texts.isEmpty()) {
+      throw new MalformedPayloadException(
+          "only some elements of the array have \"datatypes\". Add them to all elements");
+    }
+    return new Payload(reader.typed, reader.texts, null);
+  }
+
+  private void readObject(JsonNode object, LongSupplier arrivalMs)
+      throws MalformedPayloadException {
+    Columns columns = columns(object);
+    if (object.hasNonNull("timestamp")) {
+      addRow(columns, timeMs(object.get("timestamp")), object.path("values"));
+    } else if (object.hasNonNull("timestamps")) {
+      JsonNode times = array(object.get("timestamps"), "timestamps");
+      JsonNode rows = array(object.path("values"), "values", times.size(), "timestamps");
+      for (int i = 0; i < times.size(); i++) {
+        addRow(columns, timeMs(times.get(i)), rows.get(i));
+      }
+    } else if (arrivalMs != null) {
+      addRow(columns, arrivalMs.getAsLong(), object.path("values"));
+    } else {
+      throw new MalformedPayloadException(
+          "each element of the array needs \"timestamp\" or \"timestamps\"");
+    }
+  }
+
+  private static Columns columns(JsonNode object) throws MalformedPayloadException {
+    if (!object.path("device").isTextual()) {
+      throw new MalformedPayloadException("\"device\" must be a path such as \"root.plant.pump\"");
+    }
+    List<String> names = new ArrayList<>();
+    for (JsonNode name : array(object.path("measurements"), "measurements")) {
+      names.add(Limits.checkPath(text(name)));
+    }
+    List<TSDataType> types = new ArrayList<>();
+    if (object.hasNonNull("datatypes")) {
+      for (JsonNode type :
+          array(object.get("datatypes"), "datatypes", names.size(), "measurements")) {
+        try {
+          types.add(TSDataType.valueOf(type.asText().toUpperCase(Locale.ROOT)));
+        } catch (IllegalArgumentException e) {
+          throw new MalformedPayloadException(type, "a data type", e);
+        }
+      }
+    }
+    return new Columns(Limits.checkPath(object.get("device").textValue()), names, types);
+  }
+
+  private void addRow(Columns columns, long timeMs, JsonNode row) throws MalformedPayloadException {
+    array(row, "values", columns.names().size(), "measurements");
+    Limits.checkRows(typed.size() + texts.size() + 1);
+    if (columns.types().isEmpty()) {
+      List<String> names = new ArrayList<>();
+      List<String> values = new ArrayList<>();
+      for (int i = 0; i < row.size(); i++) {
+        // A null is omitted, because no type can be inferred from it.
+        if (!row.get(i).isNull()) {
+          names.add(columns.names().get(i));
+          values.add(text(row.get(i)));
+        }
+      }
+      texts.add(new TextRow(columns.device(), false, timeMs, names, values));
+    } else {
+      List<Object> values = new ArrayList<>();
+      for (int i = 0; i < row.size(); i++) {
+        values.add(row.get(i).isNull() ? null : value(columns.types().get(i), row.get(i)));
+      }
+      typed.add(
+          new TypedRow(columns.device(), false, timeMs, columns.names(), columns.types(), values));
+    }
+  }
+
+  private static Object value(TSDataType type, JsonNode json) throws MalformedPayloadException {
+    String text = text(json);
+    try {
+      return switch (type) {
+        case BOOLEAN -> bool(text);
+        case INT32 -> Integer.valueOf(text);
+        case INT64, TIMESTAMP -> Long.valueOf(text);
+        case FLOAT -> Float.valueOf(text);
+        case DOUBLE -> Double.valueOf(text);
+        case DATE -> date(LocalDate.parse(text));
+        case TEXT, STRING, BLOB -> new Binary(text, StandardCharsets.UTF_8);
+        default -> throw new MalformedPayloadException(type, "a supported data type", null);
+      };
+    } catch (NumberFormatException | DateTimeException e) {
+      throw new MalformedPayloadException(json, "a value of type " + type, e);
+    }
+  }
+
+  private static Boolean bool(String text) throws MalformedPayloadException {
+    return switch (text.toLowerCase(Locale.ROOT)) {
+      case "true", "1" -> true;
+      case "false", "0" -> false;
+      default -> throw new MalformedPayloadException(text, "a value of type BOOLEAN", null);
+    };
+  }
+
+  private static Integer date(LocalDate date) {
+    return date.getYear() * 10_000 + date.getMonthValue() * 100 + date.getDayOfMonth();
+  }
+
+  private static long timeMs(JsonNode json) throws MalformedPayloadException {
+    try {
+      // Python's time.time() * 1000 has a fraction.
+      return json.isFloatingPointNumber() && json.canConvertToLong()
+          ? json.longValue()
+          : Long.parseLong(json.asText());
+    } catch (NumberFormatException e) {
+      throw new MalformedPayloadException(json, "a timestamp in milliseconds", e);
+    }
+  }
+
+  private static String text(JsonNode json) throws MalformedPayloadException {
+    if (json.isContainerNode()) {
+      throw new MalformedPayloadException(json, "a number, string or boolean", null);
+    }
+    return json.asText();
+  }
+
+  private static JsonNode array(JsonNode json, String key) throws MalformedPayloadException {
+    if (!json.isArray()) {
+      throw new MalformedPayloadException("\"" + key + "\" must be an array");
+    }
+    return json;
+  }
+
+  private static JsonNode array(JsonNode json, String key, int size, String other)
+      throws MalformedPayloadException {
+    if (array(json, key).size() != size) {
+      throw new MalformedPayloadException(
+          "\"%s\" has %d elements, but \"%s\" has %d".formatted(key, json.size(), other, size));
+    }
+    return json;
+  }
+}

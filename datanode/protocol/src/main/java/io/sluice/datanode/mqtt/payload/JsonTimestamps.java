@@ -1,0 +1,68 @@
+package io.sluice.datanode.mqtt.payload;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.datanode.lineprotocol.Precision;
+import java.math.BigDecimal;
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Finds and reads the timestamp of a plain JSON object. */
+final class JsonTimestamps {
+  /** In the order of preference, and in any case. */
+  private static final List<String> KEYS = List.of("timestamp", "time", "ts");
+
+  private static final Pattern NUMBER = Pattern.compile("-?\\d{1,19}(\\.\\d{1,9})?");
+
+  private static final DateTimeFormatter ISO_8601 =
+      new DateTimeFormatterBuilder()
+          .append(DateTimeFormatter.ISO_LOCAL_DATE_TIME)
+          .appendPattern("[XXX][XX][X]")
+          .toFormatter(Locale.ROOT);
+
+  private JsonTimestamps() {}
+
+  /** Returns the key that holds the timestamp, or null if there is none. */
+  static String key(JsonNode json) {
+    for (String key : KEYS) {
+      for (Map.Entry<String, JsonNode> member : json.properties()) {
+        JsonNode value = member.getValue();
+        if (member.getKey().equalsIgnoreCase(key) && (value.isNumber() || value.isTextual())) {
+          return member.getKey();
+        }
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Converts a date and time, or a number whose size tells its unit.
+   *
+   * @param zone of a text without an offset
+   */
+  static long toMillis(JsonNode value, ZoneId zone) throws MalformedPayloadException {
+    String text = value.asText();
+    try {
+      if (value.isTextual() && !NUMBER.matcher(text).matches()) {
+        return ZonedDateTime.parse(text.replace(' ', 'T'), ISO_8601.withZone(zone))
+            .toInstant()
+            .toEpochMilli();
+      }
+      BigDecimal number = new BigDecimal(text);
+      long whole = number.toBigInteger().longValueExact();
+      Precision unit = Precision.guess(whole);
+      return unit == Precision.SECONDS
+          ? number.movePointRight(3).longValue()
+          : unit.toMillis(whole);
+    } catch (DateTimeException | ArithmeticException | NumberFormatException e) {
+      throw new MalformedPayloadException(
+          value, "a timestamp. Send the time since 1970 or a text like 2025-06-01T12:00:00Z", e);
+    }
+  }
+}

@@ -1,0 +1,62 @@
+package io.sluice.datanode.mqtt.payload;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+
+/** Reads JSON, including the forms of numbers that sensors print. Thread-safe. */
+final class LenientJson {
+  private static final int DEPTH_MAX = 16;
+
+  private static final ObjectReader READER =
+      JsonMapper.builder(
+              JsonFactory.builder()
+                  .streamReadConstraints(
+                      StreamReadConstraints.builder().maxNestingDepth(DEPTH_MAX).build())
+                  .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+                  .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                  .enable(
+                      JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS,
+                      JsonReadFeature.ALLOW_LEADING_ZEROS_FOR_NUMBERS,
+                      JsonReadFeature.ALLOW_LEADING_PLUS_SIGN_FOR_NUMBERS,
+                      JsonReadFeature.ALLOW_LEADING_DECIMAL_POINT_FOR_NUMBERS,
+                      JsonReadFeature.ALLOW_TRAILING_DECIMAL_POINT_FOR_NUMBERS)
+                  .build())
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .build()
+          .readerFor(JsonNode.class);
+
+  private LenientJson() {}
+
+  /** Returns a missing node if the payload is blank. */
+  static JsonNode read(byte[] payload) throws MalformedPayloadException {
+    // C programs often send the terminator of their string.
+    int length =
+        payload.length > 0 && payload[payload.length - 1] == 0
+            ? payload.length - 1
+            : payload.length;
+    try {
+      return READER.readTree(payload, 0, length);
+    } catch (StreamConstraintsException e) {
+      throw new MalformedPayloadException("the JSON exceeds a limit: " + e.getOriginalMessage());
+    } catch (JsonProcessingException e) {
+      JsonLocation at = e.getLocation();
+      throw new MalformedPayloadException(
+          "the payload is neither a number nor valid JSON"
+              + (at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr())
+              + ": "
+              + e.getOriginalMessage());
+    } catch (IOException e) {
+      throw new MalformedPayloadException("the payload is not valid text: " + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,122 @@
+package io.sluice.datanode.mqtt.payload;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sluice.datanode.lineprotocol.LinePaths;
+import io.sluice.datanode.session.TypedRow;
+import java.nio.charset.StandardCharsets;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+import org.apache.tsfile.enums.TSDataType;
+import org.apache.tsfile.utils.Binary;
+
+/**
+ * Reads JSON of any shape. The path of a value consists of the topic's path and the keys and array
+ * indexes that lead to the value.
+ */
+final class PlainJson {
+  /** DOUBLE represents all integers up to this one exactly. */
+  private static final long DOUBLE_EXACT_MAX = 1L << 53;
+
+  private final List<TypedRow> rows = new ArrayList<>();
+
+  private PlainJson() {}
+
+  /**
+   * Reads a message.
+   *
+   * @param topic the nodes of the topic's path
+   */
+  static Payload read(JsonNode json, List<String> topic, ZoneId zone, LongSupplier arrivalMs)
+      throws MalformedPayloadException {
+    PlainJson reader = new PlainJson();
+    String path = String.join(".", topic);
+    if (json.isValueNode()) {
+      // A series needs a device below root.
+      int last = topic.size() - 1;
+      Row row = new Row();
+      row.add(last > 1 ? topic.get(last) : "value", json);
+      reader.add(row, last > 1 ? String.join(".", topic.subList(0, last)) : path, arrivalMs);
+    } else if (json.isArray() && allHaveTimestamps(json)) {
+      for (JsonNode element : json) {
+        reader.readReading(element, path, zone, arrivalMs);
+      }
+    } else {
+      reader.readReading(json, path, zone, arrivalMs);
+    }
+    return new Payload(reader.rows, List.of(), null);
+  }
+
+  private static boolean allHaveTimestamps(JsonNode array) {
+    return array.valueStream().allMatch(element -> JsonTimestamps.key(element) != null);
+  }
+
+  private void readReading(JsonNode json, String device, ZoneId zone, LongSupplier arrivalMs)
+      throws MalformedPayloadException {
+    String key = JsonTimestamps.key(json);
+    if (key == null) {
+      readContainer(json, device, arrivalMs);
+    } else {
+      long timeMs = JsonTimestamps.toMillis(((ObjectNode) json).remove(key), zone);
+      readContainer(json, device, () -> timeMs);
+    }
+  }
+
+  private void readContainer(JsonNode json, String device, LongSupplier timeMs)
+      throws MalformedPayloadException {
+    Row row = new Row();
+    Iterator<Map.Entry<String, JsonNode>> members = json.properties().iterator();
+    for (int i = 0; i < json.size(); i++) {
+      Map.Entry<String, JsonNode> member =
+          json.isArray() ? Map.entry(Integer.toString(i), json.get(i)) : members.next();
+      if (member.getKey().isEmpty()) {
+        throw new MalformedPayloadException("a key of the JSON is empty");
+      }
+      String node = Limits.checkPath(LinePaths.node(member.getKey()));
+      if (member.getValue().isContainerNode()) {
+        readContainer(member.getValue(), Limits.checkPath(device + "." + node), timeMs);
+      } else {
+        row.add(node, member.getValue());
+      }
+    }
+    add(row, device, timeMs);
+  }
+
+  private void add(Row row, String device, LongSupplier timeMs) throws MalformedPayloadException {
+    if (!row.names.isEmpty()) {
+      rows.add(new TypedRow(device, false, timeMs.getAsLong(), row.names, row.types, row.values));
+      Limits.checkRows(rows.size());
+    }
+  }
+
+  /** The values of one device. */
+  private static final class Row {
+    final List<String> names = new ArrayList<>();
+    final List<TSDataType> types = new ArrayList<>();
+    final List<Object> values = new ArrayList<>();
+
+    /** Integers are DOUBLE too, because a sensor that sends 21 may send 21.5 next. */
+    void add(String name, JsonNode value) {
+      if (value.isBoolean()) {
+        add(name, TSDataType.BOOLEAN, value.booleanValue());
+      } else if (value.isTextual()) {
+        add(name, TSDataType.TEXT, new Binary(value.textValue(), StandardCharsets.UTF_8));
+      } else if (value.isLong()
+          && (value.longValue() > DOUBLE_EXACT_MAX || value.longValue() < -DOUBLE_EXACT_MAX)) {
+        add(name, TSDataType.INT64, value.longValue());
+      } else if (value.isNumber()) {
+        add(name, TSDataType.DOUBLE, value.doubleValue());
+      }
+    }
+
+    private void add(String name, TSDataType type, Object value) {
+      names.add(name);
+      types.add(type);
+      values.add(value);
+    }
+  }
+}

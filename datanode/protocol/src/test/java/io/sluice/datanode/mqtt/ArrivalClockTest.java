@@ -1,0 +1,43 @@
+package io.sluice.datanode.mqtt;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class ArrivalClockTest {
+  private static final long START_MS = 1_700_000_000_000L;
+
+  private long nowMs = START_MS;
+  private final ArrivalClock clock = new ArrivalClock(() -> nowMs);
+
+  @Test
+  void topicsAdvanceIndependently() {
+    assertThat(clock.arrive().timeMs("a")).isEqualTo(START_MS);
+    assertThat(clock.arrive().timeMs("a")).isEqualTo(START_MS + 1);
+    assertThat(clock.arrive().timeMs("b")).isEqualTo(START_MS);
+  }
+
+  @Test
+  void aBurstIsHeldBackOnceItIsASecondAhead() {
+    ArrivalClock.Arrival last = null;
+    for (int i = 0; i <= 1_200; i++) {
+      last = clock.arrive();
+      assertThat(last.timeMs("a")).isEqualTo(START_MS + i);
+    }
+
+    assertThat(last.delayMs()).isEqualTo(200);
+    nowMs += 200;
+    assertThat(last.delayMs()).isZero();
+  }
+
+  @Test
+  void followsAClockThatIsSetBack() {
+    assertThat(clock.arrive().timeMs("a")).isEqualTo(START_MS);
+    ArrivalClock.Arrival queued = clock.arrive();
+
+    nowMs -= 3_600_000;
+
+    assertThat(queued.timeMs("a")).isEqualTo(nowMs);
+    assertThat(clock.arrive().timeMs("a")).isEqualTo(nowMs + 1);
+  }
+}

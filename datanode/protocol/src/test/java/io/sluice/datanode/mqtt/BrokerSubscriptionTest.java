@@ -1,0 +1,132 @@
+package io.sluice.datanode.mqtt;
+
+import static io.netty.handler.codec.mqtt.MqttMessageType.CONNECT;
+import static io.netty.handler.codec.mqtt.MqttMessageType.PUBACK;
+import static io.netty.handler.codec.mqtt.MqttMessageType.SUBSCRIBE;
+import static io.sluice.datanode.mqtt.MqttPeer.duplicate;
+import static io.sluice.datanode.mqtt.MqttPeer.message;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.handler.codec.mqtt.MqttConnectMessage;
+import io.netty.handler.codec.mqtt.MqttConnectReturnCode;
+import io.netty.handler.codec.mqtt.MqttMessageBuilders;
+import io.netty.handler.codec.mqtt.MqttQoS;
+import io.sluice.common.config.BrokerUrl;
+import io.sluice.common.status.StatusCode;
+import io.sluice.datanode.statement.FakeRegionAccess;
+import io.sluice.storage.region.ApplyResult;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The subscription against a broker that the test plays. */
+@Tag("slow")
+@Timeout(120)
+class BrokerSubscriptionTest extends MqttFixture {
+  private ServerSocket listener;
+
+  @BeforeEach
+  void subscribe() throws Exception {
+    listener = opened(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
+    listener.setSoTimeout(60_000);
+    service(LONG_TIMEOUT_MS)
+        .subscribe(
+            new BrokerOptions(
+                new BrokerUrl(false, "127.0.0.1", listener.getLocalPort()),
+                List.of("plant/#"),
+                "edge",
+                new BrokerOptions.Account("reader", "secret"),
+                new BrokerOptions.Account("root", "root")),
+            () -> null);
+  }
+
+  private MqttPeer answer(MqttConnectReturnCode code) throws Exception {
+    MqttPeer broker = opened(new MqttPeer(listener.accept()));
+    MqttConnectMessage connect = (MqttConnectMessage) broker.expect(CONNECT);
+    assertThat(connect.variableHeader().isCleanSession()).isFalse();
+    assertThat(connect.payload().userName()).isEqualTo("reader");
+    broker.send(MqttMessageBuilders.connAck().returnCode(code).sessionPresent(true).build());
+    return broker;
+  }
+
+  private MqttPeer accept(MqttQoS granted) throws Exception {
+    MqttPeer broker = answer(MqttConnectReturnCode.CONNECTION_ACCEPTED);
+    broker.expect(SUBSCRIBE);
+    broker.send(MqttMessageBuilders.subAck().packetId(1).addGrantedQos(granted).build());
+    return broker;
+  }
+
+  private boolean subscribed() {
+    return cluster.meters.get("sluice.mqtt.broker.subscribed").gauge().value() == 1;
+  }
+
+  @Test
+  void aMessageThatWasNotAcknowledgedIsStoredOnceAfterReconnecting() throws Exception {
+    FakeRegionAccess region = region("root.plant");
+    CompletableFuture<Void> disk = new CompletableFuture<>();
+    region.onDisk = disk;
+    MqttPeer first = accept(MqttQoS.AT_LEAST_ONCE);
+    first.send(message(1, 1, "plant/t", "1"));
+    eventually(() -> subscribed() && region.pointsOf("root.plant", "t") == 1);
+    first.close();
+    eventually(() -> !subscribed());
+    disk.complete(null);
+
+    MqttPeer second = accept(MqttQoS.AT_LEAST_ONCE);
+    second.send(duplicate(1, 1, "plant/t", "1"));
+
+    second.expect(PUBACK, 1);
+    assertThat(points("root.plant", "t")).containsExactly("0=1.0");
+  }
+
+  @Test
+  void retriesForAsLongAsAFailureLasts() throws Exception {
+    FakeRegionAccess region = region("root.plant");
+    region.beforeEach =
+        () -> {
+          if (count("sluice.mqtt.retries") < 2) {
+            elapsedMs.addAndGet(LONG_TIMEOUT_MS);
+            region.answerNext(new ApplyResult.Refused(StatusCode.READ_ONLY, "the disk is full"));
+          }
+        };
+    MqttPeer broker = accept(MqttQoS.AT_LEAST_ONCE);
+
+    broker.send(message(1, 1, "plant/t", "1"));
+
+    broker.expect(PUBACK, 1);
+    assertThat(points("root.plant", "t")).containsExactly("0=1.0");
+  }
+
+  @Test
+  void skipsMalformedOversizedAndRetainedMessages() throws Exception {
+    MqttPeer broker = accept(MqttQoS.AT_LEAST_ONCE);
+
+    broker.send(
+        message(1, 1, "plant/t", "warm"),
+        message(1, 2, "plant/t", "2" + " ".repeat(3 * MESSAGE_BYTES_MAX)),
+        message(1, 3, "plant/t", "3", false, true),
+        message(1, 4, "plant/t", "4"));
+
+    for (int id = 1; id <= 4; id++) {
+      broker.expect(PUBACK, id);
+    }
+    assertThat(points("root.plant", "t")).containsExactly("0=4.0");
+    assertThat(messages("rejected")).isEqualTo(2);
+    assertThat(messages("stored")).isEqualTo(1);
+  }
+
+  @Test
+  void aRefusedLoginOrTopicIsNotASubscription() throws Exception {
+    answer(MqttConnectReturnCode.CONNECTION_REFUSED_NOT_AUTHORIZED).expectClosed();
+    MqttPeer broker = accept(MqttQoS.FAILURE);
+    broker.send(message(1, 1, "plant/t", "1"));
+    broker.expect(PUBACK, 1);
+
+    assertThat(subscribed()).isFalse();
+  }
+}

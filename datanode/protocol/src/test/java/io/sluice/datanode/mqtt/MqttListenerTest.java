@@ -1,0 +1,403 @@
+package io.sluice.datanode.mqtt;
+
+import static io.netty.handler.codec.mqtt.MqttMessageType.CONNACK;
+import static io.netty.handler.codec.mqtt.MqttMessageType.DISCONNECT;
+import static io.netty.handler.codec.mqtt.MqttMessageType.PUBACK;
+import static io.netty.handler.codec.mqtt.MqttMessageType.PUBCOMP;
+import static io.netty.handler.codec.mqtt.MqttMessageType.PUBREC;
+import static io.netty.handler.codec.mqtt.MqttMessageType.SUBACK;
+import static io.netty.handler.codec.mqtt.MqttVersion.MQTT_3_1_1;
+import static io.netty.handler.codec.mqtt.MqttVersion.MQTT_5;
+import static io.sluice.datanode.mqtt.MqttPeer.duplicate;
+import static io.sluice.datanode.mqtt.MqttPeer.message;
+import static io.sluice.datanode.mqtt.MqttPeer.release;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.handler.codec.mqtt.MqttConnAckVariableHeader;
+import io.netty.handler.codec.mqtt.MqttMessage;
+import io.netty.handler.codec.mqtt.MqttMessageBuilders;
+import io.netty.handler.codec.mqtt.MqttProperties;
+import io.netty.handler.codec.mqtt.MqttQoS;
+import io.netty.handler.codec.mqtt.MqttReasonCodeAndPropertiesVariableHeader;
+import io.netty.handler.codec.mqtt.MqttSubAckMessage;
+import io.netty.handler.codec.mqtt.MqttVersion;
+import io.sluice.common.rights.Privilege;
+import io.sluice.common.status.StatusCode;
+import io.sluice.datanode.rpc.PortSecurity;
+import io.sluice.datanode.statement.FakeRegionAccess;
+import io.sluice.storage.region.ApplyResult;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.util.Arrays;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** MQTT clients against a real port. */
+@Tag("slow")
+@Timeout(120)
+class MqttListenerTest extends MqttFixture {
+  private static final ApplyResult NO_LEADER =
+      new ApplyResult.Unavailable(StatusCode.DISPATCH_ERROR, "no leader");
+
+  private int port;
+
+  private void listen(long timeoutMs) throws Exception {
+    port = service(timeoutMs).listen("127.0.0.1", 0, 100, () -> PortSecurity.NONE);
+  }
+
+  private MqttPeer open() throws Exception {
+    if (port == 0) {
+      listen(LONG_TIMEOUT_MS);
+    }
+    return opened(new MqttPeer(new Socket(InetAddress.getLoopbackAddress(), port)));
+  }
+
+  private static MqttMessageBuilders.ConnectBuilder login(MqttVersion version, String user) {
+    return MqttMessageBuilders.connect()
+        .protocolVersion(version)
+        .clientId("")
+        .cleanSession(true)
+        .username(user)
+        .password(user.getBytes(UTF_8));
+  }
+
+  private static MqttConnAckVariableHeader connect(
+      MqttPeer peer, MqttMessageBuilders.ConnectBuilder login) throws Exception {
+    peer.send(login.build());
+    return (MqttConnAckVariableHeader) peer.expect(CONNACK).variableHeader();
+  }
+
+  private MqttPeer connect(MqttMessageBuilders.ConnectBuilder login) throws Exception {
+    MqttPeer peer = open();
+    assertThat(connect(peer, login).connectReturnCode().byteValue()).isZero();
+    return peer;
+  }
+
+  private MqttPeer client(MqttVersion version) throws Exception {
+    return connect(login(version, "root"));
+  }
+
+  private MqttPeer persistentClient() throws Exception {
+    return connect(login(MQTT_3_1_1, "root").clientId("gateway").cleanSession(false));
+  }
+
+  private static String reason(MqttProperties properties) {
+    return (String) properties.getProperty(MqttProperties.REASON_STRING).value();
+  }
+
+  private static void assertDisconnected(MqttPeer peer, int reasonCode, String reason)
+      throws Exception {
+    var header =
+        (MqttReasonCodeAndPropertiesVariableHeader) peer.expect(DISCONNECT).variableHeader();
+    assertThat(header.reasonCode()).isEqualTo((byte) reasonCode);
+    assertThat(reason(header.properties())).contains(reason);
+    peer.expectClosed();
+  }
+
+  private double disconnects(String cause) {
+    return count("sluice.mqtt.disconnects", "cause", cause);
+  }
+
+  @Test
+  void acknowledgesInOrderAndOnlyWhenDurable() throws Exception {
+    FakeRegionAccess region = region("root.plant");
+    CompletableFuture<Void> disk = new CompletableFuture<>();
+    region.onDisk = disk;
+    MqttPeer client = client(MQTT_3_1_1);
+
+    client.send(message(1, 7, "plant/t", "21"), message(2, 8, "plant/t", "21.5"));
+    client.send(message(0, 0, "plant/t", "22"), message(1, 9, "plant/t", "22.5"));
+    eventually(() -> region.pointsOf("root.plant", "t") > 0);
+    client.ping();
+    disk.complete(null);
+
+    client.expect(PUBACK, 7);
+    client.expect(PUBREC, 8);
+    client.expect(PUBACK, 9);
+    client.send(release(8));
+    client.expect(PUBCOMP, 8);
+    assertThat(points("root.plant", "t")).containsExactly("0=21.0", "1=21.5", "2=22.0", "3=22.5");
+    assertThat(messages("stored")).isEqualTo(4);
+  }
+
+  @Test
+  void stopsReadingOneClientWhileItsWritesWaitAndServesOthers() throws Exception {
+    CompletableFuture<Void> disk = new CompletableFuture<>();
+    FakeRegionAccess region = region("root.slow");
+    region.onDisk = disk;
+    MqttPeer client = client(MQTT_3_1_1);
+    String payload = "1" + " ".repeat(1_000);
+    for (int id = 1; id <= 50; id++) {
+      client.send(message(1, id, "slow/t", payload));
+    }
+    client.send(MqttMessage.PINGREQ);
+
+    MqttPeer other = client(MQTT_3_1_1);
+    other.send(message(1, 1, "fast/t", "1"));
+    other.expect(PUBACK, 1);
+    disk.complete(null);
+
+    client.expect(PUBACK, 1); // Not PINGRESP: the ping had not been read.
+    eventually(() -> region.pointsOf("root.slow", "t") == 50);
+  }
+
+  @Test
+  void storesWhatAClientSentJustBeforeItLeft() throws Exception {
+    MqttPeer client = client(MQTT_3_1_1);
+    for (int i = 0; i < 900; i++) {
+      client.send(message(0, 0, "plant/t", Integer.toString(i)));
+    }
+    client.send(MqttMessage.DISCONNECT);
+    client.close();
+
+    eventually(() -> messages("stored") == 900);
+    assertThat(points("root.plant", "t")).hasSize(900).endsWith("899=899.0");
+  }
+
+  @Test
+  void retriesATemporaryFailureWithTheSameTimestamp() throws Exception {
+    FakeRegionAccess region = region("root.plant");
+    region.answerNext(NO_LEADER);
+    MqttPeer client = client(MQTT_3_1_1);
+
+    client.send(message(1, 1, "plant/t", "1"), message(1, 2, "plant/t", "2"));
+
+    client.expect(PUBACK, 1);
+    client.expect(PUBACK, 2);
+    assertThat(points("root.plant", "t")).containsExactly("0=1.0", "1=2.0");
+    assertThat(count("sluice.mqtt.retries")).isEqualTo(1);
+  }
+
+  @Test
+  void disconnectsWithoutAcknowledgementIfAFailureLasts() throws Exception {
+    FakeRegionAccess region = region("root.plant");
+    MqttPeer client = client(MQTT_5);
+    region.beforeEach =
+        () -> {
+          region.answerNext(NO_LEADER);
+          elapsedMs.addAndGet(LONG_TIMEOUT_MS);
+        };
+
+    client.send(message(1, 1, "plant/t", "1"));
+
+    assertDisconnected(client, 0x89, "no leader");
+    eventually(() -> messages("abandoned") == 1);
+  }
+
+  @Test
+  void mqtt5ReportsARejectionAndContinues() throws Exception {
+    cluster.grant("ann", "root.plant.**", Privilege.INSERT_TIMESERIES);
+    CompletableFuture<Void> disk = new CompletableFuture<>();
+    region("root.plant").onDisk = disk;
+    MqttPeer client = connect(login(MQTT_5, "ann"));
+
+    client.send(message(1, 1, "plant/t", "1"), message(1, 2, "plant/t", "{\"a\":"));
+    client.send(message(2, 3, "office/t", "3"), message(1, 4, "plant/t", "true"));
+    client.send(message(1, 5, "plant/t", "5"));
+    client.ping(); // The last four messages now share a batch.
+    disk.complete(null);
+
+    assertThat(client.expect(PUBACK, 1).reasonCode()).isZero();
+    var malformed = client.expect(PUBACK, 2);
+    assertThat(malformed.reasonCode()).isEqualTo((byte) 0x99);
+    assertThat(reason(malformed.properties())).contains("plant/t", "line 1");
+    assertThat(client.expect(PUBREC, 3).reasonCode()).isEqualTo((byte) 0x87);
+    assertThat(client.expect(PUBACK, 4).reasonCode()).isEqualTo((byte) 0x83);
+    assertThat(client.expect(PUBACK, 5).reasonCode()).isZero();
+    assertThat(points("root.plant", "t")).containsExactly("0=1.0", "2=5.0");
+    assertThat(messages("rejected")).isEqualTo(3);
+    assertThat(count("sluice.writes.rejected", "code", "303")).isEqualTo(1);
+  }
+
+  @Test
+  void mqtt311ReportsARejectionByClosingButIsNotBlockedByIt() throws Exception {
+    MqttPeer first = persistentClient();
+    first.send(message(1, 1, "plant/t", "warm"));
+    first.expectClosed();
+    assertThat(disconnects("rejected_message")).isEqualTo(1);
+
+    MqttPeer second = persistentClient();
+    second.send(message(1, 2, "plant/t", "cold"));
+    second.expect(PUBACK, 2);
+    elapsedMs.addAndGet(60_000);
+    second.send(duplicate(1, 1, "plant/t", "warm"), message(1, 3, "plant/t", "1"));
+    second.expect(PUBACK, 1);
+    second.expect(PUBACK, 3);
+    assertThat(points("root.plant", "t")).containsExactly("0=1.0");
+  }
+
+  @Test
+  void aRedeliveredMessageAddsNoPoint() throws Exception {
+    FakeRegionAccess region = region("root.plant");
+    MqttPeer first = persistentClient();
+    first.send(message(2, 1, "plant/t", "1"));
+    first.expect(PUBREC, 1);
+    CompletableFuture<Void> disk = new CompletableFuture<>();
+    region.onDisk = disk;
+    first.send(message(1, 2, "plant/t", "2"));
+    first.ping();
+    nowMs.addAndGet(500);
+
+    MqttPeer second = open();
+    second.send(login(MQTT_3_1_1, "root").clientId("gateway").cleanSession(false).build());
+    first.expectClosed();
+    disk.complete(null);
+    var accepted = (MqttConnAckVariableHeader) second.expect(CONNACK).variableHeader();
+    assertThat(accepted.isSessionPresent()).isTrue();
+    second.send(duplicate(2, 1, "plant/t", "1"), duplicate(1, 2, "plant/t", "2"));
+    second.expect(PUBREC, 1);
+    second.expect(PUBACK, 2);
+    second.send(release(1));
+    second.expect(PUBCOMP, 1);
+    assertThat(points("root.plant", "t")).containsExactly("0=1.0", "1=2.0");
+
+    // The identifiers are free again, and the first transmissions of these messages were lost.
+    second.send(duplicate(2, 1, "plant/t", "3"), duplicate(1, 2, "plant/t", "4"));
+    second.expect(PUBREC, 1);
+    second.expect(PUBACK, 2);
+    assertThat(points("root.plant", "t")).containsExactly("0=1.0", "1=2.0", "500=3.0", "501=4.0");
+  }
+
+  @Test
+  void oneUserCannotTakeOverTheClientOfAnother() throws Exception {
+    MqttPeer client = persistentClient();
+    connect(login(MQTT_3_1_1, "ann").clientId("gateway"));
+
+    client.ping();
+  }
+
+  @Test
+  void refusesWrongAndMissingCredentials() throws Exception {
+    byte[] wrong = "guess".getBytes(UTF_8);
+
+    assertThat(
+            Arrays.asList(
+                connect(open(), login(MQTT_3_1_1, "root").password(wrong)),
+                connect(open(), login(MQTT_5, "root").password(wrong)),
+                connect(open(), MqttMessageBuilders.connect().clientId("anonymous"))))
+        .extracting(answer -> answer.connectReturnCode().byteValue() & 0xFF)
+        .containsExactly(0x04, 0x86, 0x05);
+    eventually(() -> disconnects("login") == 3);
+  }
+
+  @Test
+  void storesNothingThatFollowsAFailedLogin() throws Exception {
+    MqttPeer client = open();
+    byte[] login = client.encode(login(MQTT_3_1_1, "root").password(new byte[1]).build());
+    byte[] message = client.encode(message(1, 1, "plant/t", "1"));
+    byte[] both = Arrays.copyOf(login, login.length + message.length);
+    System.arraycopy(message, 0, both, login.length, message.length);
+
+    client.sendBytes(both);
+
+    client.expect(CONNACK);
+    client.expectClosed();
+    assertThat(cluster.databases).isEmpty();
+  }
+
+  @Test
+  void disconnectsADroppedUserWithoutAcknowledgement() throws Exception {
+    MqttPeer client = persistentClient();
+    droppedUsers.add("root");
+
+    client.send(duplicate(1, 1, "plant/t", "1"));
+
+    client.expectClosed();
+    assertThat(disconnects("login")).isEqualTo(1);
+  }
+
+  @Test
+  void refusesSubscriptions() throws Exception {
+    MqttPeer client = client(MQTT_3_1_1);
+
+    client.send(
+        MqttMessageBuilders.subscribe()
+            .messageId(1)
+            .addSubscription(MqttQoS.AT_MOST_ONCE, "#")
+            .build());
+
+    assertThat(((MqttSubAckMessage) client.expect(SUBACK)).payload().reasonCodes())
+        .containsExactly(0x80);
+    client.ping();
+  }
+
+  @Test
+  void refusesAnOversizedMessageByItsHeader() throws Exception {
+    MqttPeer client = client(MQTT_5);
+
+    client.sendBytes(new byte[] {0x32, -1, -1, -1, 0x7F});
+
+    assertDisconnected(client, 0x95, "mqtt_max_message_size=" + MESSAGE_BYTES_MAX);
+    assertThat(disconnects("too_large")).isEqualTo(1);
+  }
+
+  @Test
+  void largeMessagesShareALimitedBudgetThatSmallOnesDoNotNeed() throws Exception {
+    String large = "1" + " ".repeat(MESSAGE_BYTES_MAX - 100);
+    MqttPeer[] stalled = {client(MQTT_3_1_1), client(MQTT_3_1_1)};
+    for (MqttPeer client : stalled) {
+      client.sendBytes(Arrays.copyOf(client.encode(message(1, 1, "plant/t", large)), 100));
+    }
+    MqttPeer client = client(MQTT_3_1_1);
+    client.send(message(1, 1, "plant/t", "1"));
+    client.expect(PUBACK, 1);
+
+    stalled[0].close();
+    for (int id = 2; id < 6; id++) {
+      client.send(message(1, id, "plant/t", large));
+      client.expect(PUBACK, id);
+    }
+  }
+
+  @Test
+  void closesConnectionsThatStall() throws Exception {
+    listen(100);
+    MqttPeer silent = open();
+    MqttPeer halfway = open();
+    halfway.sendBytes(new byte[] {0x10, 100, 0});
+
+    silent.expectClosed();
+    halfway.expectClosed();
+    assertThat(disconnects("timeout")).isEqualTo(2);
+  }
+
+  @Test
+  void closesAConnectionThatMissesItsKeepAlive() throws Exception {
+    assertDisconnected(connect(login(MQTT_5, "root").keepAlive(1)), 0x8D, "keep-alive");
+  }
+
+  @Test
+  void closesOtherProtocolsAndMalformedPackets() throws Exception {
+    MqttPeer browser = open();
+    browser.sendBytes("GET / HTTP/1.1\r\n\r\n".getBytes(UTF_8));
+    browser.expectClosed();
+
+    MqttPeer client = client(MQTT_5);
+    client.sendBytes(new byte[] {0x30, 3, 0, 50, 'a'});
+    assertDisconnected(client, 0x82, "exceed its length");
+    assertThat(disconnects("protocol")).isEqualTo(2);
+  }
+
+  @Test
+  void damagedPacketsLeakNoConnectionAndNoMemory() throws Exception {
+    Random random = new Random(1);
+    for (int i = 0; i < 200; i++) {
+      try (MqttPeer client = client(i % 2 == 0 ? MQTT_5 : MQTT_3_1_1)) {
+        byte[] packet = client.encode(message(1, 1, "plant/t", "{\"a\":1}"));
+        for (int flips = 1 + random.nextInt(3); flips > 0; flips--) {
+          packet[random.nextInt(packet.length)] = (byte) random.nextInt();
+        }
+        client.sendBytes(packet);
+      }
+    }
+
+    eventually(() -> cluster.meters.get("sluice.mqtt.connections").gauge().value() == 0);
+    MqttPeer client = client(MQTT_3_1_1);
+    client.send(message(1, 1, "other/t", "1" + " ".repeat(MESSAGE_BYTES_MAX - 100)));
+    client.expect(PUBACK, 1);
+  }
+}

@@ -1,0 +1,246 @@
+package io.sluice.datanode.mqtt.payload;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.common.status.StatusException;
+import io.sluice.datanode.lineprotocol.LineWriter;
+import io.sluice.datanode.mqtt.payload.PayloadParser.Format;
+import io.sluice.datanode.session.TextRow;
+import io.sluice.datanode.session.TypedRow;
+import io.sluice.datanode.statement.schema.LegalPath;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** In the payloads of this test, single quotes stand for double quotes. */
+class PayloadParserTest {
+  private static final long ARRIVAL_MS = 99;
+
+  private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
+  private final LineWriter lines = new LineWriter(meters, () -> 0, () -> 0);
+  private Format format = Format.AUTO;
+  private String prefix = "root";
+
+  private Payload parse(String topic, byte[] payload) throws StatusException {
+    return new PayloadParser(format, prefix, ZoneOffset.ofHours(1), lines)
+        .parse(topic, payload, () -> ARRIVAL_MS);
+  }
+
+  private Payload parse(String topic, String payload) throws StatusException {
+    return parse(topic, payload.replace('\'', '"').getBytes(UTF_8));
+  }
+
+  private List<String> points(String topic, String payload) throws StatusException {
+    Payload parsed = parse(topic, payload);
+    assertThat(parsed.problem()).isNull();
+    List<String> points = new ArrayList<>();
+    for (TypedRow row : parsed.typed()) {
+      for (int i = 0; i < row.values().size(); i++) {
+        String value = row.types().get(i) + " " + row.values().get(i);
+        points.add(point(row.device(), row.measurements().get(i), row.timeMs(), value));
+      }
+    }
+    for (TextRow row : parsed.texts()) {
+      for (int i = 0; i < row.values().size(); i++) {
+        points.add(
+            point(row.device(), row.measurements().get(i), row.timeMs(), row.values().get(i)));
+      }
+    }
+    return points;
+  }
+
+  private static String point(String device, String measurement, long timeMs, String value)
+      throws StatusException {
+    return LegalPath.of(device + "." + measurement) + " @" + timeMs + " " + value;
+  }
+
+  private String problem(String payload) throws StatusException {
+    Payload parsed = parse("a/b", payload);
+    assertThat(parsed.rowCount()).isZero();
+    return parsed.problem();
+  }
+
+  private long timeOf(String timestamp) throws StatusException {
+    return parse("a", "{'v':1,'Time':" + timestamp + "}").typed().get(0).timeMs();
+  }
+
+  @Test
+  void aBareValueIsStoredAtThePathOfItsTopic() throws Exception {
+    assertThat(points("a/b/t", "21")).containsExactly("root.a.b.t @99 DOUBLE 21.0");
+    assertThat(points("a/t", " +021.5\r\n")).containsExactly("root.a.t @99 DOUBLE 21.5");
+    assertThat(points("a/t", "-1e3\0")).containsExactly("root.a.t @99 DOUBLE -1000.0");
+    assertThat(points("a/t", "NaN")).containsExactly("root.a.t @99 DOUBLE NaN");
+    assertThat(points("a/t", "true")).containsExactly("root.a.t @99 BOOLEAN true");
+    assertThat(points("a/t", "'x=1'")).containsExactly("root.a.t @99 TEXT x=1");
+    assertThat(points("t", "1")).containsExactly("root.t.value @99 DOUBLE 1.0");
+    assertThat(points("a/t", "")).isEmpty();
+    assertThat(points("a/t", "null")).isEmpty();
+  }
+
+  @Test
+  void everyTopicLevelBecomesOneNode() throws Exception {
+    assertThat(points("/a//hall 1/10.0.0.7/42/*/x`y/Küche/", "1"))
+        .containsExactly("root.a.`hall 1`.`10.0.0.7`.`42`.`*`.`x``y`.Küche @99 DOUBLE 1.0");
+    assertThat(parse("//", "1").problem()).contains("no level");
+    assertThat(parse("root..a", "1").problem()).contains("legal path");
+    assertThat(parse("a".repeat(513), "1").problem()).contains("512");
+  }
+
+  @Test
+  void thePrefixAppliesUnlessTheTopicBeginsWithRoot() throws Exception {
+    prefix = "root.site";
+
+    assertThat(points("t", "1")).containsExactly("root.site.t @99 DOUBLE 1.0");
+    assertThat(points("root.a.t", "1")).containsExactly("root.a.t @99 DOUBLE 1.0");
+    assertThat(points("root/a/t", "1")).containsExactly("root.a.t @99 DOUBLE 1.0");
+  }
+
+  @Test
+  void nestedJsonExtendsThePath() throws Exception {
+    assertThat(
+            points(
+                "a",
+                "{'ts':5,'id':'007','big':9007199254740993,'no':null,'m':{'x.y':1,'v':[2,3]}}"))
+        .containsExactlyInAnyOrder(
+            "root.a.id @5 TEXT 007",
+            "root.a.big @5 INT64 9007199254740993",
+            "root.a.m.`x.y` @5 DOUBLE 1.0",
+            "root.a.m.v.`0` @5 DOUBLE 2.0",
+            "root.a.m.v.`1` @5 DOUBLE 3.0");
+  }
+
+  @Test
+  void anArrayHoldsReadingsOnlyIfEachHasATimestamp() throws Exception {
+    assertThat(points("a", "[{'ts':1,'v':1},{'ts':2,'v':2}]"))
+        .containsExactly("root.a.v @1 DOUBLE 1.0", "root.a.v @2 DOUBLE 2.0");
+    assertThat(points("a", "[{'v':1},{'v':2}]"))
+        .containsExactly("root.a.`0`.v @99 DOUBLE 1.0", "root.a.`1`.v @99 DOUBLE 2.0");
+  }
+
+  @Test
+  void timestampsMayHaveAnyUsualForm() throws Exception {
+    for (String timestamp :
+        List.of(
+            "1700000000.123",
+            "1700000000123",
+            "1700000000123.9",
+            "'1700000000123'",
+            "1700000000123456",
+            "1700000000123456789",
+            "'2023-11-14T22:13:20.123Z'",
+            "'2023-11-15T00:13:20.123+02:00'",
+            "'2023-11-15T00:13:20.123+0200'",
+            "'2023-11-14 23:13:20.123'")) {
+      assertThat(timeOf(timestamp)).as(timestamp).isEqualTo(1_700_000_000_123L);
+    }
+    assertThat(timeOf("1700000000")).isEqualTo(1_700_000_000_000L);
+    assertThat(problem("{'time':'noon','v':1}")).contains("\"noon\" is not a timestamp");
+    assertThat(problem("{'time':1e300,'v':1}")).contains("is not a timestamp");
+  }
+
+  @Test
+  void readsAllFormsOfIotdbJson() throws Exception {
+    String one = "{'device':'root.a.d','timestamp':1,'measurements':['s','t'],'values':[0.5,'x']}";
+    String several =
+        "{'device':'root.a.e','timestamps':[2,'3'],'measurements':['s','t'],"
+            + "'values':[[1,null],[2,true]]}";
+
+    assertThat(points("any", one)).containsExactly("root.a.d.s @1 0.5", "root.a.d.t @1 x");
+    assertThat(points("any", several))
+        .containsExactly("root.a.e.s @2 1", "root.a.e.s @3 2", "root.a.e.t @3 true");
+    assertThat(points("any", "[" + one + "," + several + "]")).hasSize(5);
+    assertThat(
+            points(
+                "any",
+                "{'device':'root.a','measurements':['i','f','t','d'],"
+                    + "'values':['1',2,3,'2024-02-29'],'datatypes':['INT32','FLOAT','TEXT','DATE']}"))
+        .containsExactly(
+            "root.a.i @99 INT32 1",
+            "root.a.f @99 FLOAT 2.0",
+            "root.a.t @99 TEXT 3",
+            "root.a.d @99 DATE 20240229");
+  }
+
+  @Test
+  void namesWhatIsWrongWithIotdbJson() throws Exception {
+    String start = "{'device':'root.a','measurements':['s'],";
+
+    assertThat(problem(start + "'values':[1,2]}")).contains("\"values\" has 2 elements");
+    assertThat(problem(start + "'timestamps':[1,2],'values':[[1]]}")).contains("\"timestamps\"");
+    assertThat(problem(start + "'timestamp':'x','values':[1]}")).contains("milliseconds");
+    assertThat(problem(start + "'values':[[1]]}")).contains("[1] is not");
+    assertThat(problem(start + "'values':[1.5],'datatypes':['INT32']}")).contains("INT32");
+    assertThat(problem(start + "'values':[1],'datatypes':['INT']}")).contains("not a data type");
+    assertThat(problem("[" + start + "'values':[1]}]")).contains("needs \"timestamp\"");
+  }
+
+  @Test
+  void lineProtocolIsStoredBelowTheFirstLevel() throws Exception {
+    assertThat(
+            points(
+                "farm/ignored",
+                "cpu,host=a v=1 1700000000123456789\ncpu v=2i 1700000000123\ncpu s='x'"))
+        .containsExactly(
+            "root.farm.cpu.host.a.v @1700000000123 DOUBLE 1.0",
+            "root.farm.cpu.v @1700000000123 INT64 2",
+            "root.farm.cpu.s @99 TEXT x");
+  }
+
+  @Test
+  void aMalformedLineRejectsOnlyItselfAndCollisionsAreCounted() throws Exception {
+    Payload parsed = parse("a", "m v=1 1700000000123000001\nm v=\nm v=2 1700000000123000002");
+
+    assertThat(parsed.rowCount()).isEqualTo(2);
+    assertThat(parsed.problem()).contains("line 2");
+    assertThat(meters.get("sluice.line.protocol.collisions").counter().count()).isEqualTo(1);
+  }
+
+  @Test
+  void aConfiguredFormatExcludesTheOther() throws Exception {
+    format = Format.JSON;
+    assertThat(problem("m v=1")).contains("JSON");
+    format = Format.LINE;
+    assertThat(problem("21.5")).contains("line 1");
+  }
+
+  @Test
+  void rejectsMalformedAndExcessiveJson() throws Exception {
+    assertThat(problem("{'a':1,\n'b':}")).contains("line 2");
+    assertThat(problem("21,5")).contains("neither a number");
+    assertThat(problem("21 5")).contains("neither a number");
+    assertThat(problem("{'a':1,'a':2}")).contains("Duplicate");
+    assertThat(problem("{'':1}")).contains("empty");
+    assertThat(problem("[".repeat(100_000))).contains("depth", "16");
+    assertThat(problem("1".repeat(100_000))).contains("limit");
+    assertThat(problem("[" + "[1],".repeat(50_000) + "[1]]")).contains("50000 rows");
+  }
+
+  @Test
+  void damagedPayloadsNeverThrow() throws Exception {
+    List<String> seeds =
+        List.of(
+            "[{'device':'root.a','timestamps':[1],'measurements':['s','d'],"
+                + "'values':[[1,'2024-01-01']],'datatypes':['INT32','DATE']}]",
+            "{'device':'root.a','timestamp':1.5e3,'measurements':['s'],'values':[1]}",
+            "[{'time':'2023-11-14T22:13:20Z','a':{'b':[1,true]}},{'ts':1700000000.5e0}]",
+            "m,t=a v=1i,s='x' 1700000000");
+    byte[] alphabet = "{}[]\",:=.e-09 \0`".getBytes(UTF_8);
+    Random random = new Random(1);
+    int rejected = 0;
+    for (int i = 0; i < 10_000; i++) {
+      byte[] payload = seeds.get(i % seeds.size()).replace('\'', '"').getBytes(UTF_8);
+      for (int flips = 1 + random.nextInt(2); flips > 0; flips--) {
+        payload[random.nextInt(payload.length)] =
+            random.nextInt(4) == 0
+                ? (byte) random.nextInt()
+                : alphabet[random.nextInt(alphabet.length)];
+      }
+      rejected += parse("a/b", payload).problem() == null ? 0 : 1;
+    }
+    assertThat(rejected).isBetween(1, 9_999);
+  }
+}

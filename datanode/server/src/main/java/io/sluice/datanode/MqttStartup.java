@@ -1,0 +1,88 @@
+package io.sluice.datanode;
+
+import io.sluice.common.config.MqttParameters;
+import io.sluice.common.config.Settings;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.time.WallClock;
+import io.sluice.datanode.lineprotocol.LineWriter;
+import io.sluice.datanode.mqtt.BrokerOptions;
+import io.sluice.datanode.mqtt.MqttOptions;
+import io.sluice.datanode.mqtt.MqttService;
+import io.sluice.datanode.mqtt.payload.PayloadParser;
+import io.sluice.datanode.session.Sessions;
+import java.io.IOException;
+import java.time.ZoneId;
+import java.util.Locale;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts the MQTT listener and the subscription to a broker, if the configuration asks for them.
+ */
+final class MqttStartup {
+  private static final Logger LOG = LoggerFactory.getLogger(MqttStartup.class);
+
+  /** Connections beyond the limit of sessions, so that a refused client learns the reason. */
+  private static final int SPARE_CONNECTIONS = 100;
+
+  private MqttStartup() {}
+
+  static void start(
+      NodeEnvironment node,
+      ClusterServices cluster,
+      Sessions sessions,
+      LineWriter lines,
+      Resources resources)
+      throws IOException {
+    Settings settings = node.settings;
+    Optional<BrokerOptions> broker = broker(settings, cluster);
+    if (!settings.get(MqttParameters.ENABLED) && broker.isEmpty()) {
+      return;
+    }
+    MqttService service =
+        resources.add(
+            new MqttService(
+                MqttOptions.of(settings),
+                sessions,
+                parser(settings, lines),
+                node.metrics.registry(),
+                node.clock,
+                WallClock.SYSTEM));
+    if (settings.get(MqttParameters.ENABLED)) {
+      int port =
+          service.listen(
+              settings.get(MqttParameters.HOST),
+              settings.get(MqttParameters.PORT),
+              node.options.connections().clients() + SPARE_CONNECTIONS,
+              node.certificates::port);
+      LOG.info("Serving MQTT on port {}", port);
+    }
+    broker.ifPresent(
+        options -> service.subscribe(options, () -> node.certificates.identity().connecting()));
+  }
+
+  private static Optional<BrokerOptions> broker(Settings settings, ClusterServices cluster)
+      throws IOException {
+    // Every broker must accept 23 letters and digits.
+    String clientId = "sluice%.8sn%d".formatted(cluster.joined.clusterId(), cluster.nodeId());
+    try {
+      return BrokerOptions.of(settings, clientId);
+    } catch (IllegalArgumentException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  private static PayloadParser parser(Settings settings, LineWriter lines) throws IOException {
+    try {
+      return new PayloadParser(
+          PayloadParser.Format.valueOf(
+              settings.get(MqttParameters.FORMAT).toUpperCase(Locale.ROOT)),
+          settings.get(MqttParameters.PATH_PREFIX),
+          ZoneId.systemDefault(),
+          lines);
+    } catch (StatusException e) {
+      throw new IOException("mqtt_path_prefix: " + e.getMessage(), e);
+    }
+  }
+}
