@@ -1,5 +1,6 @@
 package io.sluice.tools.bench;
 
+import io.sluice.tools.figures.Figures;
 import io.sluice.tools.fleet.FleetBench;
 import io.sluice.tools.local.LocalNode;
 import io.sluice.tools.local.ScratchFolder;
@@ -8,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import picocli.CommandLine;
 
 /**
@@ -21,6 +22,16 @@ import picocli.CommandLine;
     description =
         "Measures ingestion and upload between two clusters of one ConfigNode and one DataNode.")
 public final class Bench implements Callable<Integer> {
+  /** The other benchmarks, by the option that selects them. */
+  private static final Map<String, Supplier<Callable<Integer>>> MODES =
+      Map.of(
+          QueryBench.FLAG, QueryBench::new,
+          TlsBench.FLAG, TlsBench::new,
+          SendersBench.FLAG, SendersBench::new,
+          PrefixBench.FLAG, PrefixBench::new,
+          FleetBench.FLAG, FleetBench::new,
+          PlantBench.FLAG, PlantBench::new);
+
   @CommandLine.Option(
       names = "--devices",
       defaultValue = "100",
@@ -99,31 +110,29 @@ public final class Bench implements Callable<Integer> {
       description = "compares uploads with a prefix and without instead; with --help, its options")
   private boolean prefix;
 
+  @CommandLine.Option(
+      names = PlantBench.FLAG,
+      description = "measures a live pipe of 1,000 sensors instead; with --help, its options")
+  private boolean plant;
+
   public static void main(String[] arguments) {
     System.exit(new CommandLine(asked(List.of(arguments))).execute(arguments));
   }
 
   private static Callable<Integer> asked(List<String> arguments) {
-    if (arguments.contains(QueryBench.FLAG)) {
-      return new QueryBench();
-    }
-    if (arguments.contains(TlsBench.FLAG)) {
-      return new TlsBench();
-    }
-    if (arguments.stream().anyMatch(one -> one.split("=")[0].equals(SendersBench.FLAG))) {
-      return new SendersBench();
-    }
-    if (arguments.contains(PrefixBench.FLAG)) {
-      return new PrefixBench();
-    }
-    boolean fleet = arguments.stream().anyMatch(one -> one.split("=")[0].equals(FleetBench.FLAG));
-    return fleet ? new FleetBench() : new Bench();
+    return arguments.stream()
+        .map(argument -> argument.split("=", 2)[0])
+        .filter(MODES::containsKey)
+        .findFirst()
+        .map(MODES::get)
+        .orElse(Bench::new)
+        .get();
   }
 
   @Override
   public Integer call() throws Exception {
     Workload workload = new Workload(devices, measurements, rows, tabletRows, seed);
-    List<Map<String, Double>> figures = new ArrayList<>();
+    List<Figures> figures = new ArrayList<>();
     for (int round = 1; round <= rounds; round++) {
       try (ScratchFolder folder = new ScratchFolder("sluice-bench")) {
         if (keep) {
@@ -132,42 +141,24 @@ public final class Bench implements Callable<Integer> {
         }
         figures.add(
             new BenchRound(
-                    workload, threads, trickleRows, LocalNode.Launcher.fromSystem(), folder.path())
+                    workload,
+                    threads,
+                    trickleRows,
+                    LocalNode.Launcher.withDefaultMemory(),
+                    folder.path())
                 .run());
-        System.err.printf("round %d of %d: %s%n", round, rounds, json(figures.get(round - 1), ""));
-      } catch (BenchRound.WrongResultException e) {
+        System.err.printf("round %d of %d: %s%n", round, rounds, figures.get(round - 1).json(""));
+      } catch (WrongResultException e) {
         System.err.println("bench: no figures, round " + round + " went wrong: " + e.getMessage());
         return 1;
       }
     }
-    Map<String, Double> medians =
-        figures.get(0).keySet().stream()
-            .collect(
-                Collectors.toMap(
-                    name -> name,
-                    name -> median(figures, name),
-                    (a, b) -> a,
-                    java.util.LinkedHashMap::new));
     System.out.printf(
         Locale.ROOT,
         "{%n  \"points\": %d,%n  \"rounds\": %d,%n  \"median\": %s%n}%n",
         workload.points(),
         rounds,
-        json(medians, "  "));
+        Figures.medians(figures).json("  "));
     return 0;
-  }
-
-  private static double median(List<Map<String, Double>> rounds, String name) {
-    double[] sorted = rounds.stream().mapToDouble(round -> round.get(name)).sorted().toArray();
-    return sorted[sorted.length / 2];
-  }
-
-  private static String json(Map<String, Double> figures, String indent) {
-    return figures.entrySet().stream()
-        .map(
-            figure ->
-                String.format(
-                    Locale.ROOT, "%s  \"%s\": %.3f", indent, figure.getKey(), figure.getValue()))
-        .collect(Collectors.joining(",\n", "{\n", "\n" + indent + "}"));
   }
 }

@@ -1,5 +1,8 @@
 package io.sluice.tools.bench;
 
+import io.sluice.tools.figures.Figures;
+import io.sluice.tools.local.LocalCluster;
+import java.util.concurrent.TimeUnit;
 import org.apache.iotdb.isession.SessionDataSet;
 import org.apache.iotdb.rpc.IoTDBConnectionException;
 import org.apache.iotdb.rpc.StatementExecutionException;
@@ -7,6 +10,15 @@ import org.apache.iotdb.session.Session;
 
 /** A session of the published library, with its defaults. */
 record BenchClient(Session session) implements AutoCloseable {
+  static final int ARRIVAL_SECONDS_MAX = 300;
+
+  private static final long POLL_MS = 50;
+
+  /** Connects to the first DataNode. */
+  static BenchClient of(LocalCluster cluster) throws IoTDBConnectionException {
+    return at("127.0.0.1", cluster.clientPort(0));
+  }
+
   static BenchClient at(String host, int port) throws IoTDBConnectionException {
     return at(host, port, true);
   }
@@ -46,6 +58,21 @@ record BenchClient(Session session) implements AutoCloseable {
       }
     }
     return sum;
+  }
+
+  void execute(String statement) throws IoTDBConnectionException, StatementExecutionException {
+    session.executeNonQueryStatement(statement);
+  }
+
+  /** Waits until the database has exactly so many points. */
+  void awaitCount(String database, long points) throws Exception {
+    long startNs = System.nanoTime();
+    for (long count = count(database); count != points; count = count(database)) {
+      if (count > points || Figures.secondsSince(startNs) > ARRIVAL_SECONDS_MAX) {
+        throw new WrongResultException(database + " holds " + count + " of " + points + " points");
+      }
+      TimeUnit.MILLISECONDS.sleep(POLL_MS);
+    }
   }
 
   boolean has(String query) throws IoTDBConnectionException, StatementExecutionException {

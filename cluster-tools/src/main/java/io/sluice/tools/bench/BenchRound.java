@@ -1,5 +1,6 @@
 package io.sluice.tools.bench;
 
+import io.sluice.tools.figures.Figures;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
 import java.io.IOException;
@@ -7,13 +8,11 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Arrays;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.apache.iotdb.isession.SessionDataSet;
 import org.apache.iotdb.rpc.IoTDBConnectionException;
 import org.apache.iotdb.rpc.StatementExecutionException;
@@ -23,8 +22,6 @@ import org.apache.iotdb.rpc.StatementExecutionException;
  * single rows. Confined to one thread.
  */
 final class BenchRound {
-  private static final long ARRIVAL_MS_MAX = 300_000;
-  private static final long POLL_MS = 50;
   private static final long TRICKLE_POLL_MS = 5;
   private static final int SAMPLES = 200;
 
@@ -33,7 +30,7 @@ final class BenchRound {
   private final int trickleRows;
   private final LocalNode.Launcher launcher;
   private final Path folder;
-  private final Map<String, Double> figures = new LinkedHashMap<>();
+  private final Figures figures = new Figures();
 
   BenchRound(
       Workload workload,
@@ -48,25 +45,18 @@ final class BenchRound {
     this.folder = folder;
   }
 
-  /** A count or a value differs from what was written, so the round gives no figures. */
-  static final class WrongResultException extends Exception {
-    WrongResultException(String message) {
-      super(message);
-    }
-  }
-
   /** Figures by name; units are last in the names. */
-  Map<String, Double> run() throws Exception {
+  Figures run() throws Exception {
     try (LocalCluster edge = new LocalCluster("edge", folder, launcher, Map.of());
         LocalCluster cloud = new LocalCluster("cloud", folder, launcher, Map.of())) {
       startTimed(edge, "edge");
       startTimed(cloud, "cloud");
       residentMemory(edge, "edge", "idle");
       ingest(edge);
-      try (BenchClient at = BenchClient.at("127.0.0.1", edge.clientPort(0));
-          BenchClient there = BenchClient.at("127.0.0.1", cloud.clientPort(0))) {
-        at.session().executeNonQueryStatement("flush");
-        requireCount(at, "edge");
+      try (BenchClient at = BenchClient.of(edge);
+          BenchClient there = BenchClient.of(cloud)) {
+        at.execute("flush");
+        at.awaitCount(Workload.DATABASE, workload.points());
         upload(at, there, edge, cloud);
         checkValues(there);
         figures.put("plain_copy_with_fsync_s", plainCopySeconds(edge));
@@ -82,24 +72,15 @@ final class BenchRound {
     return figures;
   }
 
-  /**
-   * The CPU time of a cluster's processes so far, which says more than the clock on a machine with
-   * other load.
-   */
-  private static double cpuSeconds(LocalCluster cluster) {
-    return cluster.nodes().stream().mapToDouble(LocalNode::cpuSeconds).sum();
-  }
-
   private void startTimed(LocalCluster cluster, String name)
       throws IOException, InterruptedException {
     long from = System.nanoTime();
     cluster.addConfigNode().start();
-    long between = System.nanoTime();
+    figures.put(name + "_confignode_start_s", Figures.secondsSince(from));
+    from = System.nanoTime();
     cluster.addDataNode().start();
-    long to = System.nanoTime();
-    figures.put(name + "_confignode_start_s", seconds(from, between));
-    figures.put(name + "_datanode_start_s", seconds(between, to));
-    figures.put(name + "_start_cpu_s", cpuSeconds(cluster));
+    figures.put(name + "_datanode_start_s", Figures.secondsSince(from));
+    figures.put(name + "_start_cpu_s", cluster.cpuSeconds());
   }
 
   private void stopTimed(LocalCluster cluster, String name) throws InterruptedException {
@@ -107,7 +88,7 @@ final class BenchRound {
     for (int i = nodes.size() - 1; i >= 0; i--) {
       long from = System.nanoTime();
       nodes.get(i).stop();
-      figures.put(name + "_" + nodes.get(i).role() + "_stop_s", seconds(from, System.nanoTime()));
+      figures.put(name + "_" + nodes.get(i).role() + "_stop_s", Figures.secondsSince(from));
     }
   }
 
@@ -119,43 +100,26 @@ final class BenchRound {
   }
 
   private void ingest(LocalCluster edge) throws Exception {
-    double cpuFrom = cpuSeconds(edge);
+    double cpuFrom = edge.cpuSeconds();
     double seconds = new Ingest(workload, clientThreads).into("127.0.0.1", edge.clientPort(0));
     figures.put("ingest_points_per_s", workload.points() / seconds);
-    figures.put("ingest_edge_cpu_s", cpuSeconds(edge) - cpuFrom);
+    figures.put("ingest_edge_cpu_s", edge.cpuSeconds() - cpuFrom);
   }
 
   private void upload(
       BenchClient edge, BenchClient cloud, LocalCluster edgeNodes, LocalCluster cloudNodes)
       throws Exception {
-    edge.session()
-        .executeNonQueryStatement(
-            "CREATE PIPESINK cloud AS IoTDB (ip='127.0.0.1',port="
-                + cloudNodes.clientPort(0)
-                + ")");
-    double edgeCpuFrom = cpuSeconds(edgeNodes);
-    double cloudCpuFrom = cpuSeconds(cloudNodes);
+    edge.execute(
+        "CREATE PIPESINK cloud AS IoTDB (ip='127.0.0.1',port=" + cloudNodes.clientPort(0) + ")");
+    double edgeCpuFrom = edgeNodes.cpuSeconds();
+    double cloudCpuFrom = cloudNodes.cpuSeconds();
     long from = System.nanoTime();
-    edge.session().executeNonQueryStatement("CREATE PIPE bench TO cloud");
-    edge.session().executeNonQueryStatement("START PIPE bench");
-    while (cloud.count() != workload.points()) {
-      if (seconds(from, System.nanoTime()) * 1_000 > ARRIVAL_MS_MAX) {
-        requireCount(cloud, "cloud");
-      }
-      TimeUnit.MILLISECONDS.sleep(POLL_MS);
-    }
-    figures.put("upload_s", seconds(from, System.nanoTime()));
-    figures.put("upload_edge_cpu_s", cpuSeconds(edgeNodes) - edgeCpuFrom);
-    figures.put("upload_cloud_cpu_s", cpuSeconds(cloudNodes) - cloudCpuFrom);
-  }
-
-  private void requireCount(BenchClient client, String side)
-      throws WrongResultException, IoTDBConnectionException, StatementExecutionException {
-    long count = client.count();
-    if (count != workload.points()) {
-      throw new WrongResultException(
-          side + " holds " + count + " of " + workload.points() + " points");
-    }
+    edge.execute("CREATE PIPE bench TO cloud");
+    edge.execute("START PIPE bench");
+    cloud.awaitCount(Workload.DATABASE, workload.points());
+    figures.put("upload_s", Figures.secondsSince(from));
+    figures.put("upload_edge_cpu_s", edgeNodes.cpuSeconds() - edgeCpuFrom);
+    figures.put("upload_cloud_cpu_s", cloudNodes.cpuSeconds() - cloudCpuFrom);
   }
 
   private void checkValues(BenchClient cloud)
@@ -186,12 +150,8 @@ final class BenchRound {
    * What the file system alone takes for the same sealed files: copied one by one, each with fsync.
    */
   private double plainCopySeconds(LocalCluster edge) throws IOException {
-    Path home = edge.dataNodes().get(0).home();
     Path target = Files.createDirectories(folder.resolve("copy"));
-    List<Path> files;
-    try (Stream<Path> all = Files.walk(home.resolve("data"))) {
-      files = all.filter(path -> path.toString().endsWith(".tsfile")).toList();
-    }
+    List<Path> files = edge.dataNodes().get(0).tsFiles();
     long from = System.nanoTime();
     int number = 0;
     for (Path file : files) {
@@ -212,7 +172,7 @@ final class BenchRound {
     figures.put(
         "sealed_mb",
         Files.walk(target).filter(Files::isRegularFile).mapToLong(BenchRound::size).sum() / 1e6);
-    return seconds(from, System.nanoTime());
+    return Figures.secondsSince(from);
   }
 
   private static long size(Path file) {
@@ -224,26 +184,19 @@ final class BenchRound {
    * it.
    */
   private void trickle(BenchClient edge, BenchClient cloud) throws Exception {
-    double[] lagMs = new double[trickleRows];
+    List<Double> lagMs = new ArrayList<>();
     for (int row = 0; row < trickleRows; row++) {
-      edge.session()
-          .executeNonQueryStatement(
-              "insert into root.trickle.d(time,v) values(" + (row + 1) + "," + row + ")");
+      edge.execute("insert into root.trickle.d(time,v) values(" + (row + 1) + "," + row + ")");
       long from = System.nanoTime();
       while (!cloud.has("select v from root.trickle.d where time=" + (row + 1))) {
-        if (seconds(from, System.nanoTime()) * 1_000 > ARRIVAL_MS_MAX) {
+        if (Figures.secondsSince(from) > BenchClient.ARRIVAL_SECONDS_MAX) {
           throw new WrongResultException("row " + row + " of the trickle never arrived");
         }
         TimeUnit.MILLISECONDS.sleep(TRICKLE_POLL_MS);
       }
-      lagMs[row] = seconds(from, System.nanoTime()) * 1_000;
+      lagMs.add(Figures.secondsSince(from) * 1_000);
     }
-    Arrays.sort(lagMs);
-    figures.put("trickle_lag_p50_ms", lagMs[trickleRows / 2]);
-    figures.put("trickle_lag_p99_ms", lagMs[Math.min(trickleRows - 1, trickleRows * 99 / 100)]);
-  }
-
-  private static double seconds(long fromNs, long toNs) {
-    return (toNs - fromNs) / 1e9;
+    figures.put("trickle_lag_p50_ms", Figures.percentile(lagMs, 50));
+    figures.put("trickle_lag_p99_ms", Figures.percentile(lagMs, 99));
   }
 }

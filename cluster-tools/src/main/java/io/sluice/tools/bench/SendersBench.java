@@ -1,6 +1,7 @@
 package io.sluice.tools.bench;
 
 import io.sluice.common.sync.HeartbeatInterval;
+import io.sluice.tools.figures.Figures;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
 import io.sluice.tools.local.ScratchFolder;
@@ -9,9 +10,7 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -78,17 +77,13 @@ final class SendersBench implements Callable<Integer> {
       }
     }
     double minutes = (System.nanoTime() - startNs) / 60e9;
-    Collections.sort(querySeconds);
-    System.out.printf(
-        Locale.ROOT,
-        "{%n  \"senders\": %d,%n  \"show_senders_median_s\": %.3f,%n"
-            + "  \"show_senders_max_s\": %.3f,%n  \"show_senders_node_cpu_s\": %.3f,%n"
-            + "  \"metadata_entries_per_minute\": %.1f%n}%n",
-        senders,
-        querySeconds.get(querySeconds.size() / 2),
-        querySeconds.get(querySeconds.size() - 1),
-        queryCpuSeconds / querySeconds.size(),
-        (metadataRevision(node) - revisionBefore) / minutes);
+    Figures figures = new Figures();
+    figures.put("senders", senders);
+    figures.put("show_senders_median_s", Figures.percentile(querySeconds, 50));
+    figures.put("show_senders_max_s", Figures.percentile(querySeconds, 100));
+    figures.put("show_senders_node_cpu_s", queryCpuSeconds / querySeconds.size());
+    figures.put("metadata_entries_per_minute", (metadataRevision(node) - revisionBefore) / minutes);
+    System.out.println(figures.json(""));
     return 0;
   }
 

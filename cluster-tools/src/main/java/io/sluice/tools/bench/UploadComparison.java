@@ -1,11 +1,11 @@
 package io.sluice.tools.bench;
 
+import io.sluice.tools.figures.Figures;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
 import io.sluice.tools.local.ScratchFolder;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,7 +18,6 @@ import picocli.CommandLine;
  * nodes, so that other load affects them equally.
  */
 abstract class UploadComparison implements Callable<Integer> {
-  private static final long ARRIVAL_MS_MAX = 300_000;
   private static final long POLL_MS = 10;
   private static final int MEASUREMENTS = 10;
   private static final int TABLET_ROWS = 1_000;
@@ -102,22 +101,21 @@ abstract class UploadComparison implements Callable<Integer> {
       edge.start(1, 1);
       cloud.start(1, 1);
       new Ingest(workload, 2).into("127.0.0.1", edge.clientPort(0));
-      try (BenchClient at = BenchClient.at("127.0.0.1", edge.clientPort(0));
-          BenchClient there = BenchClient.at("127.0.0.1", cloud.clientPort(0))) {
+      try (BenchClient at = BenchClient.of(edge);
+          BenchClient there = BenchClient.of(cloud)) {
         String sink =
             " AS IoTDB (ip='127.0.0.1', port=%d, rate_limit_bytes_per_second=%d"
                 .formatted(cloud.clientPort(0), lineMbit * BYTES_PER_MBIT);
-        at.session().executeNonQueryStatement("flush");
+        at.execute("flush");
         Variant other = variant();
         for (Variant variant : List.of(Variant.PLAIN, other)) {
-          at.session()
-              .executeNonQueryStatement(
-                  "CREATE PIPESINK "
-                      + variant.name()
-                      + "_sink"
-                      + sink
-                      + variant.sinkAttributes()
-                      + ")");
+          at.execute(
+              "CREATE PIPESINK "
+                  + variant.name()
+                  + "_sink"
+                  + sink
+                  + variant.sinkAttributes()
+                  + ")");
         }
         List<Upload> plain = new ArrayList<>();
         List<Upload> varied = new ArrayList<>();
@@ -146,10 +144,10 @@ abstract class UploadComparison implements Callable<Integer> {
       LocalCluster cloudNodes)
       throws Exception {
     String database = variant.atCloud(Workload.DATABASE);
-    double cpuFrom = cpuSeconds(edgeNodes) + cpuSeconds(cloudNodes);
+    double cpuFrom = edgeNodes.cpuSeconds() + cloudNodes.cpuSeconds();
     long from = System.nanoTime();
-    edge.session().executeNonQueryStatement(variant.createPipe());
-    edge.session().executeNonQueryStatement("START PIPE bench");
+    edge.execute(variant.createPipe());
+    edge.execute("START PIPE bench");
     // Counting everything again and again would take a quarter of a core from the upload.
     String lastRow =
         "select %s from %s where time=%d"
@@ -158,68 +156,44 @@ abstract class UploadComparison implements Callable<Integer> {
                 variant.atCloud(Workload.device(workload.devices() - 1)),
                 Workload.timeMs(workload.rows() - 1));
     while (!cloud.has(lastRow) || cloud.count(database) != workload.points()) {
-      if (seconds(from) * 1_000 > ARRIVAL_MS_MAX) {
+      if (Figures.secondsSince(from) > BenchClient.ARRIVAL_SECONDS_MAX) {
         throw new IllegalStateException("the cloud counts " + cloud.count(database) + " points");
       }
       TimeUnit.MILLISECONDS.sleep(POLL_MS);
     }
     Upload upload =
-        new Upload(seconds(from), cpuSeconds(edgeNodes) + cpuSeconds(cloudNodes) - cpuFrom);
+        new Upload(
+            Figures.secondsSince(from), edgeNodes.cpuSeconds() + cloudNodes.cpuSeconds() - cpuFrom);
     System.err.printf(
         Locale.ROOT,
         "%s: %.3f s, %.2f s of CPU%n",
         variant.name(),
         upload.seconds(),
         upload.cpuSeconds());
-    edge.session().executeNonQueryStatement("DROP PIPE bench");
-    cloud.session().executeNonQueryStatement("DELETE DATABASE " + database);
+    edge.execute("DROP PIPE bench");
+    cloud.execute("DELETE DATABASE " + database);
     return upload;
-  }
-
-  private static double cpuSeconds(LocalCluster cluster) {
-    return cluster.nodes().stream().mapToDouble(LocalNode::cpuSeconds).sum();
-  }
-
-  private static double seconds(long fromNs) {
-    return (System.nanoTime() - fromNs) / 1e9;
   }
 
   private static void print(
       Workload workload, String name, List<Upload> plain, List<Upload> varied) {
-    double plainSeconds = median(plain.stream().mapToDouble(Upload::seconds).toArray());
-    double variedSeconds = median(varied.stream().mapToDouble(Upload::seconds).toArray());
-    double plainCpu = median(plain.stream().mapToDouble(Upload::cpuSeconds).toArray());
-    double variedCpu = median(varied.stream().mapToDouble(Upload::cpuSeconds).toArray());
-    System.out.printf(
-        Locale.ROOT,
-        """
-        {
-          "points": %d,
-          "rounds": %d,
-          "plain_upload_s": %.3f,
-          "%s_upload_s": %.3f,
-          "%s_to_plain_speed": %.3f,
-          "plain_cpu_s": %.2f,
-          "%s_cpu_s": %.2f,
-          "%s_to_plain_cpu": %.3f
-        }
-        """,
-        workload.points(),
-        plain.size(),
-        plainSeconds,
-        name,
-        variedSeconds,
-        name,
-        plainSeconds / variedSeconds,
-        plainCpu,
-        name,
-        variedCpu,
-        name,
-        variedCpu / plainCpu);
+    Upload usual = median(plain);
+    Upload other = median(varied);
+    Figures figures = new Figures();
+    figures.put("points", (double) workload.points());
+    figures.put("rounds", plain.size());
+    figures.put("plain_upload_s", usual.seconds());
+    figures.put(name + "_upload_s", other.seconds());
+    figures.put(name + "_to_plain_speed", usual.seconds() / other.seconds());
+    figures.put("plain_cpu_s", usual.cpuSeconds());
+    figures.put(name + "_cpu_s", other.cpuSeconds());
+    figures.put(name + "_to_plain_cpu", other.cpuSeconds() / usual.cpuSeconds());
+    System.out.println(figures.json(""));
   }
 
-  private static double median(double[] values) {
-    Arrays.sort(values);
-    return values[values.length / 2];
+  private static Upload median(List<Upload> uploads) {
+    return new Upload(
+        Figures.percentile(uploads.stream().map(Upload::seconds).toList(), 50),
+        Figures.percentile(uploads.stream().map(Upload::cpuSeconds).toList(), 50));
   }
 }

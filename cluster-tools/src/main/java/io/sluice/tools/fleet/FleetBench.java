@@ -1,17 +1,14 @@
 package io.sluice.tools.fleet;
 
+import io.sluice.tools.figures.Figures;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
 import io.sluice.tools.local.ScratchFolder;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import org.apache.iotdb.isession.SessionDataSet;
 import org.apache.iotdb.session.Session;
 import picocli.CommandLine;
@@ -67,7 +64,7 @@ public final class FleetBench implements Callable<Integer> {
       description = "leave the receiver's folder in place, with its data and logs")
   private boolean keep;
 
-  private final Map<String, Double> figures = new LinkedHashMap<>();
+  private final Figures figures = new Figures();
 
   @Override
   public Integer call() throws Exception {
@@ -83,7 +80,7 @@ public final class FleetBench implements Callable<Integer> {
       LocalNode receiver = cloud.addDataNode(Map.of("SLUICE_HEAP", heap));
       receiver.start();
       int port = cloud.clientPort(0);
-      figures.put("heap_idle_mb", heapMb(receiver));
+      figures.put("heap_idle_mb", receiver.liveHeapBytes() / 1e6);
       Path sent = Files.createDirectories(folder.path().resolve("edges"));
       try (Fleet fleet = new Fleet(edges, databases > 0 ? databases : edges, each, sent, port)) {
         fleet.write(files);
@@ -102,10 +99,7 @@ public final class FleetBench implements Callable<Integer> {
       System.err.println("bench: no figures: " + e.getMessage());
       return 1;
     }
-    System.out.println(
-        figures.entrySet().stream()
-            .map(one -> String.format(Locale.ROOT, "  \"%s\": %.3f", one.getKey(), one.getValue()))
-            .collect(Collectors.joining(",\n", "{\n", "\n}")));
+    System.out.println(figures.json(""));
     return 0;
   }
 
@@ -120,26 +114,8 @@ public final class FleetBench implements Callable<Integer> {
     figures.put(when + "median_sender_s", median);
     figures.put(when + "slowest_to_median_sender", last / median);
     figures.put(when + "receiver_cpu_s", receiver.cpuSeconds() - cpuFrom);
-    figures.put(when + "heap_mb", heapMb(receiver));
+    figures.put(when + "heap_mb", receiver.liveHeapBytes() / 1e6);
     figures.put(when + "resident_mb", receiver.residentBytes() / 1e6);
-  }
-
-  /** What is in use after a full collection. */
-  private static double heapMb(LocalNode node) throws IOException, InterruptedException {
-    Process histogram =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
-                Long.toString(node.pid()),
-                "GC.class_histogram")
-            .redirectErrorStream(true)
-            .start();
-    String text =
-        new String(histogram.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-    String total = text.substring(text.lastIndexOf('\n') + 1);
-    if (histogram.waitFor() != 0 || !total.startsWith("Total")) {
-      throw new IOException("no heap figures from jcmd: " + total);
-    }
-    return Long.parseLong(total.substring(total.lastIndexOf(' ') + 1)) / 1e6;
   }
 
   private static void requireCount(int port, long expected) throws Exception {

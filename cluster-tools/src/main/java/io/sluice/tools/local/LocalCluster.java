@@ -149,6 +149,11 @@ public final class LocalCluster implements AutoCloseable {
     return dataNodes.get(dataNode).port("dn_rpc_port");
   }
 
+  /** Returns the CPU time of all nodes, which other load affects less than elapsed time. */
+  public double cpuSeconds() {
+    return nodes().stream().mapToDouble(LocalNode::cpuSeconds).sum();
+  }
+
   public String name() {
     return name;
   }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * One node as a process of its own. Confined to one thread, but {@link #kill9} may come from any.
@@ -22,6 +23,9 @@ public final class LocalNode implements AutoCloseable {
   private static final long STOP_MS_MAX = 60_000;
   private static final long POLL_MS = 20;
   private static final String READY = "ready";
+
+  /** If this variable is not empty, the launcher does not size the heap by the machine's memory. */
+  private static final String SHARED_MACHINE = "SLUICE_SHARED_MACHINE";
 
   private final Launcher launcher;
   private final String role;
@@ -47,6 +51,11 @@ public final class LocalNode implements AutoCloseable {
           Path.of(System.getProperty("sluice.launcher", "sluice")).toAbsolutePath(),
           Path.of(System.getProperty("sluice.conf", "conf")).toAbsolutePath(),
           Map.of());
+    }
+
+    /** Like {@link #fromSystem}, for nodes that size their memory as if they were alone. */
+    public static Launcher withDefaultMemory() {
+      return fromSystem().with(Map.of(SHARED_MACHINE, ""));
     }
 
     Launcher with(Map<String, String> more) {
@@ -81,6 +90,7 @@ public final class LocalNode implements AutoCloseable {
     List<String> command = new ArrayList<>(List.of(launcher.script().toString(), "run", role));
     command.addAll(List.of("--home", home.toString(), "--conf", home.resolve("conf").toString()));
     ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().put(SHARED_MACHINE, "true");
     builder.environment().putAll(launcher.environment());
     builder
         .environment()
@@ -195,16 +205,50 @@ public final class LocalNode implements AutoCloseable {
 
   /** Resident memory, in bytes; 0 where the system does not tell. */
   public long residentBytes() throws IOException {
-    Path status = Path.of("/proc/" + pid() + "/status");
-    if (!Files.exists(status)) {
+    return processCounter("status", "VmRSS:") * 1024;
+  }
+
+  /** Returns the bytes that the process has written to storage; 0 if the system does not tell. */
+  public long writtenBytes() throws IOException {
+    return processCounter("io", "write_bytes:");
+  }
+
+  private long processCounter(String file, String label) throws IOException {
+    Path counters = Path.of("/proc/" + pid(), file);
+    if (!Files.exists(counters)) {
       return 0;
     }
-    for (String line : Files.readAllLines(status)) {
-      if (line.startsWith("VmRSS:")) {
-        return Long.parseLong(line.replaceAll("\\D", "")) * 1024;
+    for (String line : Files.readAllLines(counters)) {
+      if (line.startsWith(label)) {
+        return Long.parseLong(line.replaceAll("\\D", ""));
       }
     }
     return 0;
+  }
+
+  /** Returns the node's data files. */
+  public List<Path> tsFiles() throws IOException {
+    try (Stream<Path> all = Files.walk(home.resolve("data"))) {
+      return all.filter(path -> path.toString().endsWith(".tsfile")).toList();
+    }
+  }
+
+  /** Runs a full garbage collection and returns the heap that is in use afterwards. */
+  public long liveHeapBytes() throws IOException, InterruptedException {
+    Process histogram =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
+                Long.toString(pid()),
+                "GC.class_histogram")
+            .redirectErrorStream(true)
+            .start();
+    String text =
+        new String(histogram.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+    String total = text.substring(text.lastIndexOf('\n') + 1);
+    if (histogram.waitFor() != 0 || !total.startsWith("Total")) {
+      throw new IOException("no heap figures from jcmd: " + total);
+    }
+    return Long.parseLong(total.substring(total.lastIndexOf(' ') + 1));
   }
 
   /** CPU time of the process since its start; 0 where the system does not tell. */

@@ -1,0 +1,2 @@
+/** What the benchmarks have in common: named figures, their JSON form, and percentiles. */
+package io.sluice.tools.figures;
