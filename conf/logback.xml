@@ -22,7 +22,13 @@
     <encoder><pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %msg%n</pattern></encoder>
   </appender>
 
-  <logger name="sync" level="INFO" additivity="false"><appender-ref ref="SYNC"/></logger>
+  <!-- A copy of both logs on standard output. It is off unless the property is set, as it is in containers. -->
+  <appender name="CONSOLE" class="ch.qos.logback.core.ConsoleAppender">
+    <filter class="ch.qos.logback.classic.filter.ThresholdFilter"><level>${sluice.console.level:-OFF}</level></filter>
+    <encoder><pattern>${LINE}</pattern></encoder>
+  </appender>
+
+  <logger name="sync" level="INFO" additivity="false"><appender-ref ref="SYNC"/><appender-ref ref="CONSOLE"/></logger>
   <logger name="io.sluice" level="INFO"/>
-  <root level="WARN"><appender-ref ref="NODE"/></root>
+  <root level="WARN"><appender-ref ref="NODE"/><appender-ref ref="CONSOLE"/></root>
 </configuration>

@@ -152,6 +152,7 @@ case "$role" in
   standalone | confignode | datanode)
     addresses "$role"
     memory "$role"
+    export SLUICE_JAVA_OPTS="-Dsluice.console.level=TRACE ${SLUICE_JAVA_OPTS:-}"
     exec /opt/sluice/sluice run "$role" --home "$home" --conf "$conf"
     ;;
   cli) exec /opt/sluice/sluice cli "$@" ;;

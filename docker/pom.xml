@@ -81,6 +81,7 @@
                 <resource><directory>${project.basedir}/../cluster-tools/target/licenses</directory><targetPath>licenses</targetPath></resource>
                 <resource><directory>${project.basedir}/..</directory><includes><include>sluice</include><include>LICENSE</include><include>NOTICE</include><include>README.md</include><include>CHANGELOG.md</include></includes></resource>
                 <resource><directory>${project.basedir}/../docs</directory><targetPath>docs</targetPath></resource>
+                <resource><directory>${project.basedir}/../monitoring</directory><targetPath>monitoring</targetPath></resource>
               </resources>
             </configuration>
           </execution>
@@ -105,6 +106,9 @@
                   <tarfileset dir="${project.build.directory}/dist" prefix="${release}" includes="sluice" filemode="755"/>
                 </tar>
                 <checksum file="${archive}" algorithm="SHA-256" fileext=".sha256" pattern="{0}  {1}" forceoverwrite="true"/>
+                <copy file="${project.basedir}/debian/sluice@.service" tofile="${project.build.directory}/sluice.service" overwrite="true">
+                  <filterchain><replacestring from="%i" to="standalone"/></filterchain>
+                </copy>
               </target>
             </configuration>
           </execution>
@@ -123,6 +127,54 @@
                   <env key="JAVA_HOME" value="${java.home}"/>
                 </exec>
               </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- The Debian package, target/sluice_VERSION_all.deb. It is not compressed, because it consists mostly of jars. -->
+      <plugin>
+        <groupId>org.vafer</groupId><artifactId>jdeb</artifactId><version>1.15</version>
+        <executions>
+          <execution>
+            <id>debian-package</id>
+            <phase>package</phase>
+            <goals><goal>jdeb</goal></goals>
+            <configuration>
+              <skipPOMs>false</skipPOMs>
+              <attach>false</attach>
+              <compression>none</compression>
+              <deb>${project.build.directory}/sluice_${project.version}_all.deb</deb>
+              <controlDir>${project.basedir}/debian/control</controlDir>
+              <dataSet>
+                <data>
+                  <type>directory</type><src>${project.build.directory}/dist</src>
+                  <includes>VERSION,lib/**/*.jar,conf/*.properties,conf/logback.xml</includes>
+                  <mapper><type>perm</type><prefix>/usr/lib/sluice</prefix></mapper>
+                </data>
+                <data>
+                  <type>file</type><src>${project.build.directory}/dist/sluice</src>
+                  <mapper><type>perm</type><prefix>/usr/lib/sluice</prefix><filemode>755</filemode></mapper>
+                </data>
+                <data>
+                  <type>file</type><src>${project.basedir}/debian/sluice</src>
+                  <mapper><type>perm</type><prefix>/usr/bin</prefix><filemode>755</filemode></mapper>
+                </data>
+                <data>
+                  <type>directory</type><src>${project.build.directory}/dist/conf</src>
+                  <includes>*.properties,logback.xml</includes>
+                  <conffile>true</conffile>
+                  <mapper><type>perm</type><prefix>/etc/sluice</prefix></mapper>
+                </data>
+                <data>
+                  <type>files</type><dst>/lib/systemd/system</dst>
+                  <paths><path>${project.build.directory}/sluice.service</path><path>${project.basedir}/debian/sluice@.service</path></paths>
+                </data>
+                <data>
+                  <type>directory</type><src>${project.build.directory}/dist</src>
+                  <includes>*.md,LICENSE,NOTICE,docs/**,licenses/**,monitoring/**</includes>
+                  <mapper><type>perm</type><prefix>/usr/share/doc/sluice</prefix></mapper>
+                </data>
+              </dataSet>
             </configuration>
           </execution>
         </executions>
