@@ -4,10 +4,12 @@ import io.sluice.cli.server.ServerAddress;
 import io.sluice.cli.server.TrustStore;
 import io.sluice.cli.shell.InteractiveShell;
 import io.sluice.cli.shell.Outcome;
+import io.sluice.cli.shell.OutputFormat;
 import io.sluice.cli.shell.ScriptRun;
 import io.sluice.cli.shell.StatementRunner;
 import io.sluice.cli.time.ElapsedClock;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.Reader;
 import java.io.StringReader;
 import java.nio.charset.CharacterCodingException;
@@ -147,6 +149,14 @@ public final class Cli implements Callable<Integer> {
       description = "Run the statements in this file and exit.")
   private Path script;
 
+  @Option(
+      names = "--format",
+      paramLabel = "FORMAT",
+      defaultValue = "table",
+      description =
+          "table (default), or csv or json, which print only the rows to standard output.")
+  private OutputFormat format;
+
   @Option(names = "--keep-going", description = "Continue a script after a statement fails.")
   private boolean keepGoing;
 
@@ -246,7 +256,9 @@ public final class Cli implements Callable<Integer> {
     String name = script == null ? "standard input" : script.toString();
     try {
       if (script == null) {
-        return runScript(console.in(), name);
+        // A decoder of its own refuses other encodings; by its name, letters would be replaced.
+        return runScript(
+            new InputStreamReader(console.in(), StandardCharsets.UTF_8.newDecoder()), name);
       }
       try (Reader reader = Files.newBufferedReader(script, StandardCharsets.UTF_8)) {
         return runScript(reader, name);
@@ -297,16 +309,19 @@ public final class Cli implements Callable<Integer> {
     }
   }
 
+  private StatementRunner runner() {
+    return new StatementRunner(
+        address(), format, console.out(), console.err(), ElapsedClock.SYSTEM);
+  }
+
   private int runScript(Reader reader, String name) throws IOException {
-    try (StatementRunner runner =
-        new StatementRunner(address(), console.out(), console.err(), ElapsedClock.SYSTEM)) {
+    try (StatementRunner runner = runner()) {
       return ExitStatus.of(new ScriptRun(runner, console.err(), keepGoing, name).run(reader));
     }
   }
 
   private int runShell() throws IOException {
-    try (StatementRunner runner =
-        new StatementRunner(address(), console.out(), console.err(), ElapsedClock.SYSTEM)) {
+    try (StatementRunner runner = runner()) {
       // Before the terminal is taken over: without a server it is left as it was.
       if (runner.connect() != Outcome.DONE) {
         return ExitStatus.FAILED;

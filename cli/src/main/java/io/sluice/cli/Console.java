@@ -5,11 +5,10 @@ import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.io.InputStreamReader;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
-import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import org.jline.terminal.spi.SystemStream;
 import org.jline.terminal.spi.TerminalProvider;
@@ -17,14 +16,14 @@ import org.jline.terminal.spi.TerminalProvider;
 /**
  * The streams a command reads and prints to, always UTF-8.
  *
- * @param in scripts come from here
+ * @param in scripts and files to import come from here
  * @param data standard output as it is, for files that are written to it; unlike {@code out} it
  *     throws when its reader is gone
  * @param interactive whether a person sits at both ends, so that a prompt makes sense
  * @param liveErrors whether the error stream is a terminal, so that a line can be overwritten
  */
 record Console(
-    Reader in,
+    InputStream in,
     PrintWriter out,
     PrintWriter err,
     OutputStream data,
@@ -37,9 +36,7 @@ record Console(
     System.setProperty("jdk.console", "java.base");
     boolean terminal = System.console() != null;
     return new Console(
-        // A decoder of its own refuses other encodings; by its name, letters would be replaced.
-        new InputStreamReader(
-            new FileInputStream(FileDescriptor.in), StandardCharsets.UTF_8.newDecoder()),
+        new FileInputStream(FileDescriptor.in),
         writer(FileDescriptor.out),
         writer(FileDescriptor.err),
         new FileOutputStream(FileDescriptor.out),

@@ -79,8 +79,10 @@ final class ExportCommand implements Callable<Integer> {
       try (ResultRows rows = withRows.rows();
           ExportTarget to = toStandardOutput() ? standardOutput() : ExportTarget.file(target)) {
         TimeText times = new TimeText(address.zone(), connection.precision());
-        long lines = new CsvExport(layout, forSpreadsheets, times).run(rows, to);
+        CsvExport export = new CsvExport(layout, forSpreadsheets, times);
+        long lines = export.run(rows, to);
         report("Exported " + lines + " lines to " + targetName() + ".");
+        warnOfFormulas(export.formulas());
         return ExitStatus.OK;
       }
     } catch (BadColumnsException | RefusedException | UnreachableException e) {
@@ -96,6 +98,18 @@ final class ExportCommand implements Callable<Integer> {
    */
   private boolean toStandardOutput() {
     return target == null || OWN_OUTPUT.contains(target.normalize().toString());
+  }
+
+  private void warnOfFormulas(long count) {
+    if (count > 0) {
+      cli.console()
+          .err()
+          .println(
+              "WARN: texts that start with =, +, - or @: "
+                  + count
+                  + ". A spreadsheet would run them as formulas. To open the file in one, export"
+                  + " it with --spreadsheet.");
+    }
   }
 
   private ExportTarget standardOutput() {

@@ -5,15 +5,17 @@ import io.sluice.cli.load.ImportResult;
 import io.sluice.cli.load.ImportStoppedException;
 import io.sluice.cli.load.layout.BadLayoutException;
 import io.sluice.cli.load.layout.ImportOptions;
+import io.sluice.cli.load.layout.TimeOptions;
 import io.sluice.cli.server.RefusedException;
+import io.sluice.cli.server.SeriesCatalog;
 import io.sluice.cli.server.ServerCatalog;
 import io.sluice.cli.server.SessionTablets;
+import io.sluice.cli.server.TabletSink;
 import io.sluice.cli.server.UnreachableException;
 import io.sluice.cli.time.ElapsedClock;
 import io.sluice.cli.value.BadValueException;
 import io.sluice.cli.value.DateForm;
 import io.sluice.cli.value.DecimalMark;
-import io.sluice.cli.value.TimeReading;
 import io.sluice.cli.value.TimeText;
 import io.sluice.cli.value.TimeUnit;
 import io.sluice.cli.value.ValueText;
@@ -57,7 +59,8 @@ final class ImportCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "FILE",
-      description = "The file: UTF-8, or UTF-16 with a byte-order mark; also as .gz.")
+      description =
+          "The file: UTF-8, or UTF-16 with a byte-order mark; also as .gz. Use - for standard input.")
   private Path file;
 
   @Option(
@@ -67,10 +70,35 @@ final class ImportCommand implements Callable<Integer> {
   private String into;
 
   @Option(
+      names = "--dry-run",
+      description =
+          "Check the whole file and show how its first rows would be stored; write nothing.")
+  private boolean dryRun;
+
+  @Option(
+      names = "--header-line",
+      paramLabel = "LINE",
+      description = "Line with the column names, from 1; 0 if there is none (default: detected).")
+  private Integer headerLine;
+
+  @Option(
+      names = "--time-column",
+      paramLabel = "COLUMN",
+      description = "The column with the times, by title or number (default: detected).")
+  private String timeColumn;
+
+  @Option(
+      names = "--start",
+      paramLabel = "TIME",
+      description = "For a file of elapsed times: the date and time from which they are counted.")
+  private String start;
+
+  @Option(
       names = "--zone",
       paramLabel = "ZONE",
       description =
-          "Time zone of times that have none (default: UTC); local is the session's zone.")
+          "Time zone of times that have none (default: the zone that the file names, or UTC);"
+              + " local is the session's zone.")
   private String zone;
 
   @Option(
@@ -164,21 +192,42 @@ final class ImportCommand implements Callable<Integer> {
   public Integer call() {
     ImportOptions options = options(TimeText.utc().in(zone()));
     PrintWriter err = cli.console().err();
-    if (!Files.isRegularFile(file)) {
-      err.println("Msg: " + whyNoFile() + ": " + file);
+    if (!ImportSource.isStandardInput(file) && (Files.isDirectory(file) || !Files.exists(file))) {
+      String reason = Files.exists(file) ? "a directory, not a file" : "no such file";
+      err.println("Msg: " + reason + ": " + file);
       return ExitStatus.FAILED;
     }
+    try (ImportSource source = ImportSource.open(file, cli.console().in())) {
+      return run(source, options.times());
+    } catch (IOException e) {
+      err.println("Msg: cannot read " + file + ": " + FileReason.of(e));
+      return ExitStatus.FAILED;
+    }
+  }
+
+  private int run(ImportSource source, TimeText defaultTimes) {
+    PrintWriter err = cli.console().err();
     ElapsedClock clock = ElapsedClock.SYSTEM;
     long beginMs = clock.nowMs();
-    String name = file.getFileName().toString();
+    long bytes = source.file().toFile().length();
     ImportProgress progress =
-        new ImportProgress(err, cli.console().liveErrors(), name, file.toFile().length(), clock);
-    try (ServerCatalog catalog = ServerCatalog.open(cli.address());
-        SessionTablets tablets = SessionTablets.open(cli.address())) {
-      TimeText times = new TimeText(options.times().zone(), catalog.precision());
-      ImportResult result = new CsvImport(file, options(times), catalog, tablets, progress).run();
+        new ImportProgress(err, cli.console().liveErrors(), source.name(), bytes, clock);
+    try (ServerCatalog server = openCatalog();
+        SessionTablets tablets = dryRun ? null : SessionTablets.open(cli.address())) {
+      TimeText times =
+          server == null ? defaultTimes : new TimeText(defaultTimes.zone(), server.precision());
+      SeriesCatalog catalog =
+          server == null ? device -> new SeriesCatalog.Device(Map.of(), false) : server;
+      TabletSink sink = dryRun ? (tablet, isAligned) -> {} : tablets;
+      ImportResult result =
+          new CsvImport(source.file(), options(times), catalog, sink, progress).run();
       progress.end();
-      new ImportSummary(times, cli.address().zone(), zone != null)
+      boolean zoneInFile = result.zoneOfFile() != null;
+      new ImportSummary(
+              zoneInFile ? times.in(result.zoneOfFile()) : times,
+              cli.address().zone(),
+              zone != null || zoneInFile,
+              dryRun)
           .print(result, clock.nowMs() - beginMs, cli.console().out(), err);
       return ExitStatus.of(isWhole(result));
     } catch (BadLayoutException | RefusedException | UnreachableException e) {
@@ -192,11 +241,19 @@ final class ImportCommand implements Callable<Integer> {
     }
   }
 
-  private String whyNoFile() {
-    if (Files.isDirectory(file)) {
-      return "a directory, not a file";
+  /** Null if a dry run finds no server. */
+  private ServerCatalog openCatalog() throws RefusedException, UnreachableException {
+    try {
+      return ServerCatalog.open(cli.address());
+    } catch (UnreachableException e) {
+      if (!dryRun) {
+        throw e;
+      }
+      cli.console()
+          .err()
+          .println("WARN: " + e.getMessage() + "; the dry run assumes that all series are new");
+      return null;
     }
-    return Files.exists(file) ? "not a file that can be read twice" : "no such file";
   }
 
   /** Whether the server has everything that the file holds. */
@@ -222,6 +279,9 @@ final class ImportCommand implements Callable<Integer> {
     if (batchRows < 1 || batchRows > BATCH_ROWS_MAX) {
       throw wrong("--batch must be 1 to " + BATCH_ROWS_MAX + ", not " + batchRows);
     }
+    if (headerLine != null && headerLine < 0) {
+      throw wrong("--header-line must be 0 or more, not " + headerLine);
+    }
     Map<String, TSDataType> columnTypes = new LinkedHashMap<>();
     for (Map.Entry<String, String> type : types.entrySet()) {
       try {
@@ -233,7 +293,8 @@ final class ImportCommand implements Callable<Integer> {
     return new ImportOptions(
         into,
         times,
-        timeReading(times),
+        timeOptions(times),
+        headerLine,
         aligned,
         batchRows,
         separator,
@@ -247,15 +308,19 @@ final class ImportCommand implements Callable<Integer> {
         skip);
   }
 
-  private TimeReading timeReading(TimeText times) {
+  private TimeOptions timeOptions(TimeText times) {
     if (timeFormat != null && timeUnit != null) {
       throw wrong("--time-format and --time-unit cannot be used together");
     }
+    if (start != null && (timeFormat != null || TimeText.zoneOf(start) == TimeText.Zone.NO_DATE)) {
+      throw wrong("--start needs a time such as '2026-01-15 08:00:00', and no --time-format");
+    }
     try {
       if (timeFormat != null) {
-        return DateForm.ofPattern(timeFormat, times);
+        DateForm.ofPattern(timeFormat, times);
       }
-      return timeUnit == null ? null : TimeUnit.ofWord(timeUnit).reading(times);
+      TimeUnit unit = timeUnit == null ? null : TimeUnit.ofWord(timeUnit);
+      return new TimeOptions(zone != null, timeColumn, timeFormat, unit, start);
     } catch (BadValueException e) {
       throw wrong("--time-unit: " + e.getMessage());
     } catch (IllegalArgumentException e) {

@@ -2,6 +2,7 @@ package io.sluice.cli;
 
 import io.sluice.cli.load.ImportResult;
 import io.sluice.cli.load.layout.AssumedMark;
+import io.sluice.cli.table.TablePrinter;
 import io.sluice.cli.value.DecimalMark;
 import io.sluice.cli.value.TimeText;
 import io.sluice.cli.value.ValueText;
@@ -18,15 +19,22 @@ import java.util.stream.Collectors;
  * @param times writes times as they were read
  * @param promptZone the zone in which the prompt shows them
  * @param zoneChosen whether the caller named the zone of times without one
+ * @param dryRun whether nothing was written
  */
-record ImportSummary(TimeText times, ZoneId promptZone, boolean zoneChosen) {
+record ImportSummary(TimeText times, ZoneId promptZone, boolean zoneChosen, boolean dryRun) {
   /** Prints the result to {@code out} and what may surprise to {@code err}. */
   void print(ImportResult result, long elapsedMs, PrintWriter out, PrintWriter err) {
+    if (dryRun && result.rows() > 0) {
+      TablePrinter table = new TablePrinter(result.preview().titles(), out);
+      result.preview().rows(times).forEach(table::row);
+      table.end();
+    }
     StringBuilder line = new StringBuilder();
     line.append(
         String.format(
             Locale.ROOT,
-            "Imported %d values in %d rows from %d lines in %.3fs.",
+            "%s %d values in %d rows from %d lines in %.3fs.",
+            dryRun ? "Dry run, nothing was written. Found" : "Imported",
             result.values(),
             result.rows(),
             result.lines() - result.badLines() - result.emptyLines(),
@@ -38,6 +46,10 @@ record ImportSummary(TimeText times, ZoneId promptZone, boolean zoneChosen) {
       line.append(" Bad lines, not imported: ").append(result.badLines()).append('.');
     }
     out.println(line);
+    result.remarks().forEach(out::println);
+    if (!result.missing().isEmpty()) {
+      out.println("Missing readings, such as NAN or ---: " + counts(result.missing()) + ".");
+    }
     if (!result.leftOut().isEmpty()) {
       out.println("Values left out: " + counts(result.leftOut()) + ".");
     }
@@ -99,8 +111,9 @@ record ImportSummary(TimeText times, ZoneId promptZone, boolean zoneChosen) {
               + name(zone)
               + ", and the prompt shows "
               + name(promptZone)
-              + ": if they are of another zone, delete these rows and import again with --zone"
-              + " local or its name");
+              + ": if they are of another zone, "
+              + (dryRun ? "import" : "delete these rows and import again")
+              + " with --zone local or its name");
     }
   }
 

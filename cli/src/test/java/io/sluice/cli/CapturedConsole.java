@@ -1,9 +1,9 @@
 package io.sluice.cli;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintWriter;
-import java.io.StringReader;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 
@@ -28,7 +28,12 @@ final class CapturedConsole {
   int run(String... arguments) {
     return Cli.run(
         new Console(
-            new StringReader(in), new PrintWriter(out), new PrintWriter(err), data, false, false),
+            new ByteArrayInputStream(in.getBytes(StandardCharsets.UTF_8)),
+            new PrintWriter(out),
+            new PrintWriter(err),
+            data,
+            false,
+            false),
         arguments);
   }
 

@@ -159,7 +159,7 @@ class ImportLayoutsTest extends ImportFixture {
 
   @Test
   void oneValueThatIsNoneLeavesTheOthersOfItsLine() throws Exception {
-    String csv = "time,a,b\n2026-12-17 08:00,n/a,1\n2026-12-17 08:01,2.5,2\n";
+    String csv = "time,a,b\n2026-12-17 08:00,Bad,1\n2026-12-17 08:01,2.5,2\n";
 
     assertThat(runInto(csv)).isEqualTo(1);
     assertThat(server.points())
@@ -169,7 +169,7 @@ class ImportLayoutsTest extends ImportFixture {
                 "root.a.b.b", Map.of(T8, 1L, T8 + MINUTE, 2L)));
     assertThat(console.out()).contains("Values left out: 1 in column a.");
 
-    assertThat(runInto(csv, "--null", "n/a")).isZero();
+    assertThat(runInto(csv, "--null", "Bad")).isZero();
   }
 
   @Test
@@ -229,7 +229,9 @@ class ImportLayoutsTest extends ImportFixture {
     assertThat(runInto(new byte[] {'P', 'K', 3, 4, 0, 0})).isEqualTo(1);
     assertThat(console.err()).contains("an Excel workbook").contains("save the sheet as CSV");
 
-    assertThat(runInto("Temp \u00b0C,v\n".getBytes(StandardCharsets.ISO_8859_1))).isEqualTo(1);
+    assertThat(
+            runInto("\u0412\u0440\u0435\u043c\u044f,v\n".getBytes(Charset.forName("windows-1251"))))
+        .isEqualTo(1);
     assertThat(console.err()).contains("line 1: bytes that are not UTF-8").contains("--encoding");
   }
 

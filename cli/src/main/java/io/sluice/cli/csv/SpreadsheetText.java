@@ -20,6 +20,11 @@ public final class SpreadsheetText {
     return guarded.startsWith("'") && beginsFormula(guarded) ? guarded.substring(1) : guarded;
   }
 
+  /** Whether a spreadsheet would evaluate the text as it is. */
+  public static boolean isFormula(String text) {
+    return !text.startsWith("'") && beginsFormula(text);
+  }
+
   private static boolean beginsFormula(String text) {
     int at = 0;
     while (at < text.length() && text.charAt(at) == '\'') {

@@ -114,6 +114,11 @@ public final class TextFile {
     return charset;
   }
 
+  /** The same file in another charset. */
+  public TextFile in(Charset other) {
+    return new TextFile(file, packed, other);
+  }
+
   /** The bytes as stored, still compressed. */
   public InputStream bytes() throws IOException {
     return Files.newInputStream(file);

@@ -23,6 +23,7 @@ public final class CsvExport {
   private final ExportLayout layout;
   private final boolean forSpreadsheets;
   private final TimeText times;
+  private long formulas;
 
   /**
    * @param forSpreadsheets whether texts are guarded from being taken for formulas
@@ -68,9 +69,7 @@ public final class CsvExport {
     long lines = 0;
     while (rows.next()) {
       List<String> row = rows.texts(times);
-      if (forSpreadsheets) {
-        guard(row, rows.types());
-      }
+      guardOrCount(row, rows.types());
       if (devices == null) {
         out.write(row);
         lines++;
@@ -81,10 +80,20 @@ public final class CsvExport {
     return lines;
   }
 
-  private static void guard(List<String> row, List<TSDataType> types) {
+  /** How many of the written texts a spreadsheet would evaluate. */
+  public long formulas() {
+    return formulas;
+  }
+
+  private void guardOrCount(List<String> row, List<TSDataType> types) {
     for (int i = 0; i < row.size(); i++) {
-      if (row.get(i) != null && isText(types.get(i))) {
+      if (row.get(i) == null || !isText(types.get(i))) {
+        continue;
+      }
+      if (forSpreadsheets) {
         row.set(i, SpreadsheetText.guarded(row.get(i)));
+      } else if (SpreadsheetText.isFormula(row.get(i))) {
+        formulas++;
       }
     }
   }

@@ -7,10 +7,12 @@ import io.sluice.cli.csv.NotTextException;
 import io.sluice.cli.csv.TextFile;
 import io.sluice.cli.load.layout.BadLayoutException;
 import io.sluice.cli.load.layout.CsvLayout;
+import io.sluice.cli.load.layout.DecodedTable;
 import io.sluice.cli.load.layout.EscapeSigns;
 import io.sluice.cli.load.layout.FileSample;
 import io.sluice.cli.load.layout.ImportOptions;
 import io.sluice.cli.load.layout.LayoutSearch;
+import io.sluice.cli.load.layout.SkippedLines;
 import io.sluice.cli.load.layout.TableStart;
 import io.sluice.cli.server.RefusedException;
 import io.sluice.cli.server.SeriesCatalog;
@@ -19,6 +21,8 @@ import io.sluice.cli.server.UnreachableException;
 import io.sluice.cli.value.BadValueException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Imports one file. For one run, on one thread. */
 public final class CsvImport {
@@ -35,6 +39,9 @@ public final class CsvImport {
   private TableStart start;
   private CsvLayout layout;
   private CsvFormat format;
+
+  /** Null during the first pass, which finds these lines. */
+  private SkippedLines skipped;
 
   public CsvImport(
       Path path,
@@ -70,12 +77,14 @@ public final class CsvImport {
           ImportStoppedException,
           RefusedException,
           UnreachableException {
+    DecodedTable table;
     try {
-      file = TextFile.of(path, options.charset());
+      table = DecodedTable.of(TextFile.of(path, options.charset()), options);
     } catch (NotTextException e) {
       throw new BadLayoutException(e.getMessage());
     }
-    start = TableStart.of(file, options.separator());
+    file = table.file();
+    start = table.start();
     if (start == null) {
       return ImportResult.NOTHING;
     }
@@ -83,6 +92,11 @@ public final class CsvImport {
     format = format(Boolean.TRUE.equals(options.escapes()));
     FileSample look = look();
     look.decide();
+    skipped = look.skipped();
+    List<String> remarks = new ArrayList<>(look.remarks());
+    if (table.encodingAssumed()) {
+      remarks.add("The file is not UTF-8 and was read as windows-1252; --encoding overrides that.");
+    }
     ImportTally tally = new ImportTally();
     try (TabletPipeline pipeline = new TabletPipeline(sink)) {
       RowReader reader = new RowReader(layout, look, options, catalog);
@@ -92,7 +106,7 @@ public final class CsvImport {
       if (!tally.inOrder()) {
         findReplaced(reader, tally, SeenValues.partsFor(pipeline.values() + pipeline.rows()));
       }
-      return tally.result(pipeline.rows(), pipeline.values(), look);
+      return tally.result(pipeline.rows(), pipeline.values(), look, remarks);
     }
   }
 
@@ -113,9 +127,7 @@ public final class CsvImport {
     read(
         ImportWatcher.Pass.TYPES,
         record -> {
-          if (record instanceof CsvRecord.Fields fields) {
-            look.see(record.line(), fields.fields());
-          }
+          look.see(record);
           if (mayEscape) {
             signs.see(record);
           }
@@ -193,12 +205,14 @@ public final class CsvImport {
           ImportStoppedException,
           RefusedException,
           UnreachableException {
-    long firstLine = start.line() + (layout.hasHeader() ? 1 : 0);
+    long firstLine = start.head().dataLine();
     long read = 0;
     try (CountingInput in = new CountingInput(file.bytes());
         CsvReader reader = new CsvReader(file.text(in), format)) {
       for (CsvRecord record = reader.next(); record != null; record = reader.next()) {
-        if (record.line() >= firstLine && !record.isBlank()) {
+        if (record.line() >= firstLine
+            && !record.isBlank()
+            && (skipped == null || !skipped.contains(record))) {
           records.take(record);
         }
         if (++read % LINES_BETWEEN_REPORTS == 0) {

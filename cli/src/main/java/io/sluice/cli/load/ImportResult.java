@@ -2,6 +2,7 @@ package io.sluice.cli.load;
 
 import io.sluice.cli.load.layout.AssumedMark;
 import io.sluice.cli.value.TimeUnit;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 
@@ -22,8 +23,12 @@ import java.util.Map;
  * @param firstTime the earliest time, in the server's unit
  * @param lastTime the latest
  * @param zoneMissing whether times named no zone
+ * @param zoneOfFile the zone in which those were read, where the file named it; or null
  * @param numberUnit what times that are numbers count, where the file decided it; or null
  * @param assumedMarks columns whose numbers could as well be others
+ * @param missing placeholders for missing readings, by column
+ * @param remarks what was skipped and assumed, in sentences
+ * @param preview the first rows
  */
 public record ImportResult(
     long lines,
@@ -40,10 +45,33 @@ public record ImportResult(
     long firstTime,
     long lastTime,
     boolean zoneMissing,
+    ZoneId zoneOfFile,
     TimeUnit numberUnit,
-    List<AssumedMark> assumedMarks) {
+    List<AssumedMark> assumedMarks,
+    Map<String, Long> missing,
+    List<String> remarks,
+    RowPreview preview) {
   /** Of a file without a line. */
   static final ImportResult NOTHING =
       new ImportResult(
-          0, 0, 0, 0, 0, Map.of(), Map.of(), Map.of(), 0, 0, 0, 0, 0, false, null, List.of());
+          0,
+          0,
+          0,
+          0,
+          0,
+          Map.of(),
+          Map.of(),
+          Map.of(),
+          0,
+          0,
+          0,
+          0,
+          0,
+          false,
+          null,
+          null,
+          List.of(),
+          Map.of(),
+          List.of(),
+          new RowPreview());
 }

@@ -2,6 +2,7 @@ package io.sluice.cli.load;
 
 import io.sluice.cli.load.layout.FileSample;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Counts how many lines of a file are imported, replaced, empty or bad. */
@@ -15,6 +16,8 @@ final class ImportTally {
   private Replacements replaced = new Replacements();
   private final Map<String, Long> leftOut = new LinkedHashMap<>();
   private final Map<String, Long> notNumbers = new LinkedHashMap<>();
+  private final Map<String, Long> missing = new LinkedHashMap<>();
+  private final RowPreview preview = new RowPreview();
 
   void badLine() {
     lines++;
@@ -24,6 +27,8 @@ final class ImportTally {
   /** A row that is sent. */
   void row(RowReader.Row row) {
     lines++;
+    preview.see(row);
+    row.missing().forEach(title -> missing.merge(title, 1L, Long::sum));
     if (row.parts().isEmpty()) {
       emptyLines++;
       return;
@@ -62,8 +67,9 @@ final class ImportTally {
    * @param rows that the server has acknowledged
    * @param values that the server has acknowledged
    * @param look how the lines were read
+   * @param remarks what was skipped and assumed
    */
-  ImportResult result(long rows, long values, FileSample look) {
+  ImportResult result(long rows, long values, FileSample look, List<String> remarks) {
     return new ImportResult(
         lines,
         rows - replaced.rows(),
@@ -78,8 +84,12 @@ final class ImportTally {
         replaced.firstLine(),
         firstTime,
         lastTime,
-        look.zoneMissing(),
-        look.numberUnit(),
-        look.assumed());
+        look.times().zoneMissing(),
+        look.times().zoneOfFile(),
+        look.times().numberUnit(),
+        look.assumed(),
+        missing,
+        remarks,
+        preview);
   }
 }

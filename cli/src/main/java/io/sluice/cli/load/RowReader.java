@@ -40,8 +40,12 @@ final class RowReader {
   /** A value that does not fit its series' type. */
   record LeftOut(String title, String reason) {}
 
-  /** What a line holds. */
-  record Row(long line, long time, List<Part> parts, List<LeftOut> leftOut) {}
+  /**
+   * What a line holds.
+   *
+   * @param missing titles of the columns that have a placeholder for a missing reading
+   */
+  record Row(long line, long time, List<Part> parts, List<LeftOut> leftOut, List<String> missing) {}
 
   private final CsvLayout layout;
   private final FileSample look;
@@ -59,7 +63,7 @@ final class RowReader {
   RowReader(CsvLayout layout, FileSample look, ImportOptions options, SeriesCatalog catalog) {
     this.layout = layout;
     this.look = look;
-    this.times = look.timeReading();
+    this.times = look.times().reading();
     this.options = options;
     this.catalog = catalog;
     this.paths = new LinePaths(layout, options.into());
@@ -79,9 +83,10 @@ final class RowReader {
     long time = times.read(layout.timeText(fields));
     List<Part> parts = new ArrayList<>(1);
     List<LeftOut> leftOut = new ArrayList<>(0);
+    List<String> missing = new ArrayList<>(0);
     for (Target target :
         layout.devicesKnown() ? headerTargets() : List.of(target(paths.of(fields)))) {
-      Object[] values = values(fields, target.plan(), leftOut);
+      Object[] values = values(fields, target.plan(), leftOut, missing);
       if (values != null) {
         parts.add(new Part(target, values));
       }
@@ -89,7 +94,7 @@ final class RowReader {
     if (parts.isEmpty() && !leftOut.isEmpty()) {
       throw new BadValueException(leftOut.get(0).reason());
     }
-    return new Row(record.line(), time, parts, leftOut);
+    return new Row(record.line(), time, parts, leftOut, missing);
   }
 
   Iterable<Target> targets() {
@@ -127,19 +132,24 @@ final class RowReader {
   }
 
   /** The values of one device in this line, or null if there is none. */
-  private Object[] values(List<CsvField> fields, DevicePlan plan, List<LeftOut> leftOut) {
+  private Object[] values(
+      List<CsvField> fields, DevicePlan plan, List<LeftOut> leftOut, List<String> missing) {
     Object[] values = new Object[plan.values().size()];
     boolean any = false;
     for (int i = 0; i < values.length; i++) {
       DevicePlan.Value value = plan.values().get(i);
-      CsvField field = fields.get(value.field());
+      CsvField field = CsvLayout.field(fields, value.field());
       if (!isMissing(field, value.type())) {
         try {
           values[i] = value(field.text(), value, options.times());
           any = true;
         } catch (BadValueException e) {
-          String reason = "column " + value.title() + ": " + e.getMessage();
-          leftOut.add(new LeftOut(value.title(), reason));
+          if (ValueText.isPlaceholder(field.text())) {
+            missing.add(value.title());
+          } else {
+            String reason = "column " + value.title() + ": " + e.getMessage();
+            leftOut.add(new LeftOut(value.title(), reason));
+          }
         }
       }
     }

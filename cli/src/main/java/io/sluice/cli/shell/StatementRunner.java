@@ -6,14 +6,14 @@ import io.sluice.cli.server.ResultRows;
 import io.sluice.cli.server.ServerAddress;
 import io.sluice.cli.server.ServerConnection;
 import io.sluice.cli.server.UnreachableException;
-import io.sluice.cli.table.TablePrinter;
 import io.sluice.cli.time.ElapsedClock;
 import io.sluice.cli.value.TimeText;
 import io.sluice.cli.value.ValueText;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.time.DateTimeException;
 import java.time.ZoneId;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -29,6 +29,11 @@ public final class StatementRunner implements AutoCloseable {
 
   private final PrintWriter out;
   private final PrintWriter err;
+  private final OutputFormat format;
+
+  /** Takes confirmations and counts, which would disturb a program that reads the rows. */
+  private final PrintWriter messages;
+
   private final ElapsedClock clock;
   private final AtomicBoolean interrupted = new AtomicBoolean();
   private ServerAddress address;
@@ -42,6 +47,18 @@ public final class StatementRunner implements AutoCloseable {
    */
   public StatementRunner(
       ServerAddress address, PrintWriter out, PrintWriter err, ElapsedClock clock) {
+    this(address, OutputFormat.TABLE, out, err, clock);
+  }
+
+  /** Prints rows in the given format. */
+  public StatementRunner(
+      ServerAddress address,
+      OutputFormat format,
+      PrintWriter out,
+      PrintWriter err,
+      ElapsedClock clock) {
+    this.format = format;
+    this.messages = format == OutputFormat.TABLE ? out : new PrintWriter(Writer.nullWriter());
     this.address = address;
     this.out = out;
     this.err = err;
@@ -111,7 +128,7 @@ public final class StatementRunner implements AutoCloseable {
     if (command instanceof OwnCommand.SetTimeZone set) {
       return setTimeZone(set.zone());
     }
-    out.println("Time zone: " + address.zone().getId());
+    (format == OutputFormat.TABLE ? out : err).println("Time zone: " + address.zone().getId());
     return Outcome.DONE;
   }
 
@@ -124,7 +141,7 @@ public final class StatementRunner implements AutoCloseable {
     }
     connected().setZone(zone);
     address = address.withZone(zone);
-    out.println("Time zone: " + zone.getId());
+    messages.println("Time zone: " + zone.getId());
     return Outcome.DONE;
   }
 
@@ -135,19 +152,20 @@ public final class StatementRunner implements AutoCloseable {
     if (answer instanceof Answer.Rows withRows) {
       try (ResultRows rows = withRows.rows()) {
         return print(rows, beginMs);
+      } catch (IOException e) {
+        return failed("cannot print the rows: " + e.getMessage());
       }
     }
-    out.println("Msg: The statement is executed successfully.");
+    messages.println("Msg: The statement is executed successfully.");
     return Outcome.DONE;
   }
 
   private Outcome print(ResultRows rows, long beginMs)
-      throws RefusedException, UnreachableException {
+      throws IOException, RefusedException, UnreachableException {
     TimeText times = new TimeText(address.zone(), connected().precision());
-    List<String> names = rows.names();
     long count = 0;
     boolean stopped = false;
-    TablePrinter table = new TablePrinter(names, out);
+    RowPrinter table = RowPrinter.start(format, rows, out);
     while (!stopped && rows.next()) {
       table.row(rows.texts(times));
       count++;
@@ -157,8 +175,9 @@ public final class StatementRunner implements AutoCloseable {
     if (stopped) {
       return failed("stopped after " + count + " rows");
     }
-    out.println(count == 0 ? "Empty set." : "Total line number = " + count);
-    out.println(String.format(Locale.ROOT, "It costs %.3fs", (clock.nowMs() - beginMs) / 1000.0));
+    messages.println(count == 0 ? "Empty set." : "Total line number = " + count);
+    messages.println(
+        String.format(Locale.ROOT, "It costs %.3fs", (clock.nowMs() - beginMs) / 1000.0));
     return Outcome.DONE;
   }
 

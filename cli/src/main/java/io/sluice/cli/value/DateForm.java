@@ -10,6 +10,8 @@ import java.time.format.ResolverStyle;
 import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalAccessor;
 import java.util.Locale;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** Dates as people and spreadsheets write them, where the year does not stand first. */
 public enum DateForm {
@@ -19,11 +21,21 @@ public enum DateForm {
   MONTH_NAME("dd-MMM-yyyy", "d[-][ ][/]MMM[-][ ][/]", ""),
   MONTH_NAME_FIRST("MMM dd yyyy", "MMM d[,][ ]", ""),
   YEAR_DOTS("yyyy.MM.dd", "", ".M.d"),
-  /** Sortable digits, as loggers name files; 14 of them or 8. */
+  /** With a time of day that {@link TimeText} does not read, such as one with AM or PM. */
+  YEAR_FIRST("yyyy-MM-dd", "", "[-M-d][/M/d]"),
+  /** Sortable digits, as loggers name files; 8, 10, 12 or 14 of them. */
   DIGITS("yyyyMMddHHmmss", "", "MMdd");
 
   /** Two digits of a year are 1970 to 2069. */
   private static final int TWO_DIGIT_YEARS_FROM = 1970;
+
+  private static final Pattern HALF_OF_DAY = Pattern.compile("(?i)(?<=\\d)\\h?([ap])\\.?(m\\.?)?$");
+  private static final Pattern WEEKDAY = Pattern.compile("^(Mon|Tue|Wed|Thu|Fri|Sat|Sun)[a-z]*,? ");
+  private static final Pattern YEAR_LAST =
+      Pattern.compile("^([A-Za-z]{3}) +(\\d+) ([\\d:.]+) (\\d{4})$");
+  private static final Pattern MILLIS_AFTER_COLON =
+      Pattern.compile("(?<=:\\d\\d:\\d\\d):(\\d{3})\\b");
+  private static final Pattern TO_HOUR_OR_MINUTE = Pattern.compile("\\d{10}|\\d{12}");
 
   private final String pattern;
   private final DateTimeFormatter formatter;
@@ -48,9 +60,15 @@ public enum DateForm {
   private static DateTimeFormatter withTime(DateTimeFormatterBuilder date) {
     return date.optionalStart()
         .appendPattern("[,]['T'][ ]")
-        .appendPattern("[h:mm[:ss][ ]a][H:mm[:ss]][HHmmss]")
+        .appendPattern("[h:mm[:ss][.SSS][ ]a][H:mm[:ss]][HHmmss]")
         .appendPattern("[.SSSSSSSSS][.SSSSSS][.SSS][.SS][.S][,SSS]")
-        .appendPattern("[ ][XXX][XX]['UTC']['GMT']")
+        .appendPattern("[ ][XXX][XX][X]")
+        .optionalStart()
+        .appendOffset("+HH:MM", "UTC")
+        .optionalEnd()
+        .optionalStart()
+        .appendOffset("+HH:MM", "GMT")
+        .optionalEnd()
         .optionalEnd()
         .toFormatter(Locale.ENGLISH)
         .withResolverStyle(ResolverStyle.STRICT);
@@ -63,32 +81,45 @@ public enum DateForm {
 
   /** The time, or null if the text has another form or no such day. */
   public TemporalAccessor parse(String text) {
-    return parse(text.strip(), formatter);
+    String trimmed = text.strip();
+    if (this == DIGITS && TO_HOUR_OR_MINUTE.matcher(trimmed).matches()) {
+      return parse((trimmed + "0000").substring(0, pattern.length()), formatter);
+    }
+    String usual = WEEKDAY.matcher(trimmed).replaceFirst("");
+    usual = YEAR_LAST.matcher(usual).replaceFirst("$1 $2 $4 $3");
+    usual = MILLIS_AFTER_COLON.matcher(usual).replaceFirst(".$1");
+    return parse(HALF_OF_DAY.matcher(usual).replaceFirst(" $1M"), formatter);
   }
 
   /** Reads times of this form. */
   public TimeReading reading(TimeText times) {
-    return reading(formatter, times);
+    return reading(this::parse, times);
   }
 
   /**
-   * Reads times of a pattern as {@link DateTimeFormatter} has them.
+   * Reads times of a pattern as {@link DateTimeFormatter} has them. The pattern of a form also
+   * accepts a time of day.
    *
    * @throws IllegalArgumentException if it is no pattern
    */
   public static TimeReading ofPattern(String pattern, TimeText times) {
+    for (DateForm form : values()) {
+      if (form.pattern.equals(pattern)) {
+        return form.reading(times);
+      }
+    }
     DateTimeFormatter formatter =
         new DateTimeFormatterBuilder()
             .parseCaseInsensitive()
             .appendPattern(pattern.replace("yyyy", "uuuu").replace("yy", "uu"))
             .toFormatter(Locale.ENGLISH)
             .withResolverStyle(ResolverStyle.STRICT);
-    return reading(formatter, times);
+    return reading(text -> parse(text.strip(), formatter), times);
   }
 
-  private static TimeReading reading(DateTimeFormatter formatter, TimeText times) {
+  private static TimeReading reading(Function<String, TemporalAccessor> parser, TimeText times) {
     return text -> {
-      TemporalAccessor parsed = parse(text.strip(), formatter);
+      TemporalAccessor parsed = parser.apply(text);
       if (parsed == null) {
         throw new BadValueException("not a time: " + ValueText.shown(text));
       }

@@ -44,7 +44,12 @@ public enum DecimalMark {
     while (begin < end && isBlank(text.charAt(end - 1))) {
       end--;
     }
-    return text.substring(begin, end);
+    // Loggers that write fixed widths put blanks between the sign and the digits.
+    boolean padded =
+        end - begin > 2 && (text.startsWith("+ ", begin) || text.startsWith("- ", begin));
+    return padded
+        ? text.charAt(begin) + text.substring(begin + 1, end).strip()
+        : text.substring(begin, end);
   }
 
   /** No-break blanks come with text copied from web pages. */

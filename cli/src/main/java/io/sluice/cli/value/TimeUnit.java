@@ -3,6 +3,7 @@ package io.sluice.cli.value;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.util.Locale;
@@ -72,20 +73,18 @@ public enum TimeUnit {
   public TimeReading reading(TimeText times) {
     boolean isServers = this == of(times.precision());
     return text -> {
-      String trimmed = text.strip();
+      String trimmed = text.strip().replace(',', '.');
       boolean isNumber =
           ValueText.isDecimal(trimmed) && !trimmed.endsWith("N") && !trimmed.endsWith("y");
       if (!isNumber || (isServers && TimeText.isWholeNumber(trimmed))) {
         return times.read(text);
       }
       try {
-        BigDecimal allNanos = new BigDecimal(trimmed).multiply(BigDecimal.valueOf(nanos));
         if (this == DAYS) {
-          // A day's fraction has no exact decimals: to the millisecond, as spreadsheets show it.
-          long millis =
-              allNanos.movePointLeft(6).setScale(0, RoundingMode.HALF_UP).longValueExact();
+          long millis = dayMillis(new BigDecimal(trimmed));
           return times.at(SPREADSHEET_ZERO.plusNanos(Math.multiplyExact(millis, 1_000_000L)), text);
         }
+        BigDecimal allNanos = new BigDecimal(trimmed).multiply(BigDecimal.valueOf(nanos));
         BigDecimal[] parts = allNanos.divideAndRemainder(BigDecimal.valueOf(1_000_000_000L));
         return times.at(
             Instant.ofEpochSecond(parts[0].longValueExact(), parts[1].longValueExact()), text);
@@ -93,6 +92,26 @@ public enum TimeUnit {
         throw new BadValueException("time out of range: " + ValueText.shown(text));
       }
     };
+  }
+
+  /**
+   * A day's fraction has no exact decimals. It is rounded to the second if its digits allow that,
+   * as 0.33333 stands for 08:00:00, and otherwise to the millisecond.
+   */
+  private static long dayMillis(BigDecimal days) {
+    BigDecimal secondsPerDay = BigDecimal.valueOf(86_400);
+    BigDecimal seconds = days.multiply(secondsPerDay);
+    BigDecimal whole = seconds.setScale(0, RoundingMode.HALF_UP);
+    BigDecimal error = seconds.subtract(whole).abs();
+    boolean isWhole = error.add(error).compareTo(days.ulp().multiply(secondsPerDay)) <= 0;
+    return (isWhole ? whole : seconds)
+        .movePointRight(3)
+        .setScale(0, RoundingMode.HALF_UP)
+        .longValueExact();
+  }
+
+  public Duration duration() {
+    return Duration.ofNanos(nanos);
   }
 
   /** By the word of an option, in any case. */

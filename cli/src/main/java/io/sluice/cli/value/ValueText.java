@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.utils.Binary;
 
@@ -14,7 +15,22 @@ public final class ValueText {
   private static final int SHOWN_CHARS_MAX = 60;
   private static final String HEX_MARK = "0x";
 
+  private static final Pattern PLACEHOLDER =
+      Pattern.compile(
+          "[+-]?(nan|inf)|n/?a|n\\.a\\.|null|none|no ?data|missing|burn ?out|[+-]?over(flow|range)"
+              + "|#(n/a|nv|div/0!|value!|wert!|num!|zahl!|ref!)|[-\u2013\u2014+*#?]+([.,][-+*]+)?",
+          Pattern.CASE_INSENSITIVE);
+
   private ValueText() {}
+
+  /**
+   * Whether the text is what loggers and spreadsheets write for a missing reading. {@code NaN}, in
+   * this spelling, is not: it is how an export writes a stored value.
+   */
+  public static boolean isPlaceholder(String text) {
+    String trimmed = text.strip();
+    return PLACEHOLDER.matcher(trimmed).matches() && !isDecimal(trimmed);
+  }
 
   /** The words of a type as a person writes them, in any case. */
   public static TSDataType typeOf(String word) throws BadValueException {

@@ -14,22 +14,11 @@ import org.apache.tsfile.enums.TSDataType;
 final class ColumnTypes {
   private static final int LONG_DIGITS_SURE = 18;
 
-  /**
-   * Placeholders of historians, spreadsheets and scripts for missing values; they are not counted.
-   */
+  /** States that stand in place of values. They are not counted, and alone they are texts. */
   private static final Set<String> NO_VALUES =
       Set.of(
-          "n/a",
-          "na",
-          "#n/a",
-          "null",
-          "nan",
-          "-",
-          "--",
-          "---",
-          "?",
-          "no data",
-          "nodata",
+          "none",
+          "missing",
           "bad input",
           "bad",
           "i/o timeout",
@@ -44,6 +33,10 @@ final class ColumnTypes {
   private long wholes;
   private long others;
   private long noValues;
+  private long placeholders;
+
+  /** Only a column of floating-point numbers has NAN. */
+  private boolean hasNan;
 
   /** Numbers with a mark of any kind that are numbers when read with a point, or a comma. */
   private final long[] numbers = new long[2];
@@ -91,6 +84,9 @@ final class ColumnTypes {
     if (point == null && comma == null) {
       if (NO_VALUES.contains(text.toLowerCase(Locale.ROOT))) {
         noValues++;
+      } else if (ValueText.isPlaceholder(text)) {
+        placeholders++;
+        hasNan |= text.equalsIgnoreCase("nan");
       } else {
         others++;
       }
@@ -128,13 +124,14 @@ final class ColumnTypes {
     long marked = Math.max(numbers[0], numbers[1]);
     long all = booleans + wholes + marked + others;
     if (all == 0) {
-      return noValues == 0 ? null : TSDataType.TEXT;
+      // No placeholder is stored in a column of numbers, so such a column creates no series.
+      return noValues > 0 ? TSDataType.TEXT : placeholders > 0 ? TSDataType.DOUBLE : null;
     }
     if (booleans * 2 > all) {
       return TSDataType.BOOLEAN;
     }
     if ((wholes + numbers[index(mark)]) * 2 > all) {
-      return hasFractions(mark) ? TSDataType.DOUBLE : TSDataType.INT64;
+      return hasFractions(mark) || hasNan ? TSDataType.DOUBLE : TSDataType.INT64;
     }
     return TSDataType.TEXT;
   }
@@ -164,7 +161,7 @@ final class ColumnTypes {
 
   /** How many values the column has. */
   long values() {
-    return booleans + wholes + Math.max(numbers[0], numbers[1]) + others + noValues;
+    return booleans + wholes + Math.max(numbers[0], numbers[1]) + others + noValues + placeholders;
   }
 
   private static boolean fitsLong(String digits) {

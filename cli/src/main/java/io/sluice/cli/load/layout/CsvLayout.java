@@ -7,24 +7,26 @@ import org.apache.tsfile.enums.TSDataType;
 /**
  * What the fields of each line mean. A field that is not there is {@link #NONE}.
  *
- * @param time the field with the time, or with the day
- * @param timeOfDay the field with the time of day, where it stands apart from the day
+ * @param timeFields the fields with the time
  * @param device the field that names the device
  * @param nodes fields that name nodes below the device of the options
  * @param series the field that names the series
  * @param columns the values' columns in the order of the fields
- * @param width fields that a line must have; what stands behind them must be blank
+ * @param width fields that the header names; what stands behind them must be blank
+ * @param widthMin fields that a line must have
  * @param hasHeader whether the first record names the columns and holds no data
+ * @param remarks what was assumed or left out, for the user
  */
 public record CsvLayout(
-    int time,
-    int timeOfDay,
+    TimeFields timeFields,
     int device,
     List<Integer> nodes,
     int series,
     List<Column> columns,
     int width,
-    boolean hasHeader) {
+    int widthMin,
+    boolean hasHeader,
+    List<String> remarks) {
   public static final int NONE = -1;
 
   /**
@@ -57,12 +59,26 @@ public record CsvLayout(
         return false;
       }
     }
-    return fields.size() >= width;
+    return fields.size() >= widthMin;
   }
 
   /** The text of a line's time. */
   public String timeText(List<CsvField> fields) {
-    String text = fields.get(time).text();
-    return timeOfDay == NONE ? text : text.strip() + ' ' + fields.get(timeOfDay).text().strip();
+    return timeFields.text(fields);
+  }
+
+  /** The field with the time, or with its first part. */
+  public int time() {
+    return timeFields.fields().get(0);
+  }
+
+  /** A field of a line that {@link #fits}; empty if the line ends before it. */
+  public static CsvField field(List<CsvField> fields, int index) {
+    return index < fields.size() ? fields.get(index) : new CsvField("", false);
+  }
+
+  /** Whether a field holds values. */
+  boolean imports(int field) {
+    return columns.stream().anyMatch(column -> column.field() == field);
   }
 }

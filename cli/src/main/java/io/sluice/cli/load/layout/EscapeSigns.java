@@ -45,7 +45,7 @@ public final class EscapeSigns {
     }
     doubledQuotes |= fields.get(layout.time()).quoted();
     for (CsvLayout.Column column : layout.columns()) {
-      see(record.line(), fields.get(column.field()), column.declared());
+      see(record.line(), CsvLayout.field(fields, column.field()), column.declared());
     }
   }
 

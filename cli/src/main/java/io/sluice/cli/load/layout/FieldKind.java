@@ -16,7 +16,12 @@ enum FieldKind {
   OTHER;
 
   private static final Pattern OF_DAY =
-      Pattern.compile("\\d{1,2}:\\d{2}(:\\d{2}([.,]\\d+)?)?( ?[AaPp][Mm])?");
+      Pattern.compile(
+          "\\d{1,3}:\\d{2}(:\\d{2}([.,]\\d+)?)?(\\h?[AaPp]\\.?([Mm]\\.?)?|Z|[+-]\\d\\d:\\d\\d)?");
+
+  boolean isTimeOrNumber() {
+    return this != BLANK && this != OTHER;
+  }
 
   static FieldKind of(String text) {
     String trimmed = text.strip();
@@ -26,7 +31,10 @@ enum FieldKind {
     if (DecimalMark.POINT.plain(trimmed) != null || DecimalMark.COMMA.plain(trimmed) != null) {
       return NUMBER;
     }
-    if (OF_DAY.matcher(trimmed).matches()) {
+    if (trimmed.chars().noneMatch(Character::isDigit)) {
+      return OTHER;
+    }
+    if (isTimeOfDay(trimmed)) {
       return TIME_OF_DAY;
     }
     if (TimeText.zoneOf(trimmed) != TimeText.Zone.NO_DATE) {
@@ -38,5 +46,9 @@ enum FieldKind {
       }
     }
     return OTHER;
+  }
+
+  static boolean isTimeOfDay(String text) {
+    return OF_DAY.matcher(text).matches();
   }
 }

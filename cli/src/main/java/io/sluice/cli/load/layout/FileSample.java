@@ -1,11 +1,10 @@
 package io.sluice.cli.load.layout;
 
 import io.sluice.cli.csv.CsvField;
+import io.sluice.cli.csv.CsvRecord;
 import io.sluice.cli.csv.CsvWriter;
 import io.sluice.cli.value.BadValueException;
 import io.sluice.cli.value.DecimalMark;
-import io.sluice.cli.value.TimeReading;
-import io.sluice.cli.value.TimeUnit;
 import io.sluice.cli.value.ValueText;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
 
 /**
@@ -36,14 +36,15 @@ public final class FileSample {
 
   private final List<DecimalMark> marks = new ArrayList<>();
   private final List<AssumedMark> assumed = new ArrayList<>();
-  private TimeReading timeReading;
-  private TimeUnit numberUnit;
+  private final SkippedLines skipped;
+  private TimeInterpretation interpretation;
 
   public FileSample(TableStart start, CsvLayout layout, ImportOptions options)
       throws BadLayoutException {
     this.start = start;
     this.layout = layout;
     this.options = options;
+    this.skipped = new SkippedLines(start.head(), layout);
     this.paths = new LinePaths(layout, options.into());
     layout.columns().forEach(column -> columns.add(new ColumnTypes()));
     Set<String> unknown = new HashSet<>(options.types().keySet());
@@ -54,13 +55,19 @@ public final class FileSample {
   }
 
   /** Looks at one line. */
-  public void see(long line, List<CsvField> fields) throws BadLayoutException {
+  public void see(CsvRecord record) throws BadLayoutException {
+    if (skipped.see(record) && record instanceof CsvRecord.Fields line) {
+      see(line.line(), line.fields());
+    }
+  }
+
+  private void see(long line, List<CsvField> fields) throws BadLayoutException {
     if (!layout.fits(fields)) {
       return;
     }
     times.see(line, layout.timeText(fields));
     for (int i = 0; i < columns.size(); i++) {
-      CsvField field = fields.get(layout.columns().get(i).field());
+      CsvField field = CsvLayout.field(fields, layout.columns().get(i).field());
       if (!field.text().isBlank() && !field.text().equals(options.nullText())) {
         if (isQuotedText(field, fields)) {
           columns.get(i).seeText();
@@ -101,11 +108,7 @@ public final class FileSample {
    * @throws BadLayoutException if there are two ways
    */
   public void decide() throws BadLayoutException {
-    timeReading = options.timeReading();
-    if (timeReading == null) {
-      timeReading = times.reading(options.times());
-      numberUnit = times.numberUnit(options.times());
-    }
+    interpretation = new TimeInterpretation(start.head(), layout, times, options);
     decideMarks();
   }
 
@@ -214,17 +217,20 @@ public final class FileSample {
   }
 
   /** How to read the times. */
-  public TimeReading timeReading() {
-    return timeReading;
+  public TimeInterpretation times() {
+    return interpretation;
   }
 
-  /** What the times count where the file decided it, or null. */
-  public TimeUnit numberUnit() {
-    return numberUnit;
+  /** The lines below the header that are no data. */
+  public SkippedLines skipped() {
+    return skipped;
   }
 
-  /** Whether a date names no zone. */
-  public boolean zoneMissing() {
-    return times.zoneMissing();
+  /** What was skipped and assumed, in sentences for the user. */
+  public List<String> remarks() {
+    return Stream.of(
+            start.head().remarks(), layout.remarks(), skipped.remarks(), interpretation.remarks())
+        .flatMap(List::stream)
+        .toList();
   }
 }

@@ -1,7 +1,6 @@
 package io.sluice.cli.load.layout;
 
 import io.sluice.cli.value.DecimalMark;
-import io.sluice.cli.value.TimeReading;
 import io.sluice.cli.value.TimeText;
 import java.nio.charset.Charset;
 import java.util.List;
@@ -13,7 +12,8 @@ import org.apache.tsfile.enums.TSDataType;
  *
  * @param into the device of a file that names none, or null
  * @param times reads dates with the year first and values that are times
- * @param timeReading reads the times of the lines, or null
+ * @param time how to read the times of the lines
+ * @param headerLine the line of the header, 0 if there is none, or null
  * @param aligned whether new devices are aligned
  * @param batchRows rows of one tablet
  * @param separator between fields, or null
@@ -29,7 +29,8 @@ import org.apache.tsfile.enums.TSDataType;
 public record ImportOptions(
     String into,
     TimeText times,
-    TimeReading timeReading,
+    TimeOptions time,
+    Integer headerLine,
     boolean aligned,
     int batchRows,
     Character separator,

@@ -2,21 +2,20 @@ package io.sluice.cli.load.layout;
 
 import static io.sluice.cli.load.layout.CsvLayout.NONE;
 
-import io.sluice.cli.csv.CsvField;
 import io.sluice.cli.value.BadValueException;
 import io.sluice.cli.value.SeriesPath;
 import io.sluice.cli.value.ValueText;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
 
 /** Finds what the fields mean, from titles and the first rows. For one file. */
@@ -38,6 +37,8 @@ public final class LayoutSearch {
   private final ImportOptions options;
   private final boolean hasHeader;
   private final List<String> titles;
+  private final SampleColumns sample;
+  private final List<String> remarks = new ArrayList<>();
 
   /** Fields that hold no values. */
   private final Set<Integer> taken = new TreeSet<>();
@@ -45,8 +46,15 @@ public final class LayoutSearch {
   private LayoutSearch(TableStart start, ImportOptions options) {
     this.start = start;
     this.options = options;
-    this.titles = start.first().stream().map(field -> field.text().strip()).toList();
-    this.hasHeader = TableStart.isNames(start.first()) || namesDays();
+    this.hasHeader = start.head().header() != null;
+    this.titles = hasHeader ? start.head().titles() : Collections.nCopies(unnamedWidth(start), "");
+    this.sample = new SampleColumns(titles, start.rows());
+  }
+
+  /** The fields of the first line, unless it is cut short. */
+  private static int unnamedWidth(TableStart start) {
+    int usual = DataShape.mostFrequent(start.rows().stream().map(List::size).toList());
+    return start.rows().isEmpty() ? 0 : Math.max(usual, start.rows().get(0).size());
   }
 
   /**
@@ -59,11 +67,12 @@ public final class LayoutSearch {
     if (into != null && !SeriesPath.isDevice(into)) {
       throw new BadLayoutException("not a device's path: " + into + " (such as root.db.device)");
     }
-    if (start.first().size() < 2) {
+    LayoutSearch search = new LayoutSearch(start, options);
+    if (search.titles.size() < 2) {
       throw new BadLayoutException(
           "a time and at least one value are needed in each line, with the separator between them");
     }
-    CsvLayout layout = new LayoutSearch(start, options).find();
+    CsvLayout layout = search.find();
     Set<String> seen = new HashSet<>();
     for (CsvLayout.Column column : layout.columns()) {
       if (!seen.add(column.device() + "." + column.measurement())) {
@@ -73,28 +82,21 @@ public final class LayoutSearch {
     return layout;
   }
 
-  /** Whether the first record names a time's column and others by days or hours. */
-  private boolean namesDays() {
-    return Titles.isTime(titles.get(0))
-        && titles.stream().noneMatch(title -> FieldKind.of(title) == FieldKind.NUMBER);
-  }
-
   private CsvLayout find() throws BadLayoutException {
-    int time = time();
-    taken.add(time);
-    int timeOfDay = timeOfDay(time);
-    taken.add(timeOfDay);
+    TimeFields time = new TimeFieldSearch(sample, hasHeader).find(options.time().column());
+    taken.addAll(time.fields());
     for (String skipped : options.skip()) {
-      taken.add(named(skipped));
+      taken.add(sample.named(skipped));
     }
     if (!hasHeader) {
-      return unnamed(time, timeOfDay);
+      return unnamed(time);
     }
+    skipRowNumbers();
     int series = series();
     taken.add(series);
     List<Integer> nodes = nodes();
     taken.addAll(nodes);
-    int device = series == NONE && nodes.isEmpty() ? device(time) : NONE;
+    int device = series == NONE && nodes.isEmpty() ? device() : NONE;
     taken.add(device);
     List<Integer> values = values();
     boolean seriesInHeader =
@@ -104,10 +106,43 @@ public final class LayoutSearch {
     for (int i : values) {
       columns.add(series == NONE ? column(i, seriesInHeader) : seriesColumn(i, columns.isEmpty()));
     }
-    return new CsvLayout(time, timeOfDay, device, nodes, series, columns, width(), true);
+    int needed =
+        Stream.of(time.fields(), nodes, List.of(device, series, values.get(0)))
+            .flatMap(List::stream)
+            .reduce(0, Math::max);
+    int widthMin = widthMin(needed + 1);
+    return new CsvLayout(time, device, nodes, series, columns, width(), widthMin, true, remarks);
   }
 
-  private CsvLayout unnamed(int time, int timeOfDay) throws BadLayoutException {
+  /** A column of row numbers that has a name is a series like any other. */
+  private void skipRowNumbers() {
+    boolean unnamed = titles.get(0).isEmpty() || titles.get(0).equals("#");
+    if (unnamed && sample.countsRows(0) && !options.types().containsKey("#") && taken.add(0)) {
+      remarks.add("Skipped column 1, which numbers the rows.");
+    }
+  }
+
+  /**
+   * Some loggers omit the empty fields at the end of a line. If only a few lines are short, they
+   * are more likely cut off.
+   */
+  private int widthMin(int needed) {
+    int usual = DataShape.mostFrequent(start.rows().stream().map(List::size).toList());
+    // A separator inside a title, as in "Temp, C", also makes the header longer than the lines.
+    boolean splitTitle =
+        !start.blanksBehindSeparators()
+            && start.head().header().fields().stream()
+                .anyMatch(title -> !title.quoted() && title.text().startsWith(" "));
+    if (usual >= width() || usual < needed || splitTitle) {
+      return width();
+    }
+    remarks.add(
+        "Most lines end after column %s; the columns after it count as empty there."
+            .formatted(titles.get(usual - 1)));
+    return usual;
+  }
+
+  private CsvLayout unnamed(TimeFields time) throws BadLayoutException {
     requireDevice(false);
     List<Integer> values = values();
     List<CsvLayout.Column> columns = new ArrayList<>();
@@ -115,79 +150,25 @@ public final class LayoutSearch {
       String name = values.size() == 1 ? "value" : "value" + (columns.size() + 1);
       columns.add(new CsvLayout.Column(i, name, options.into(), name, null, false));
     }
-    return new CsvLayout(
-        time, timeOfDay, NONE, List.of(), NONE, columns, start.first().size(), false);
-  }
-
-  /** The first field, unless it holds no times and another does. */
-  private int time() {
-    if (titles.contains("_time")) {
-      return titles.indexOf("_time");
-    }
-    boolean firstNamed = hasHeader && Titles.isTime(titles.get(0));
-    if (mostAre(0, FieldKind.DATE)
-        || (firstNamed && !mostAre(0, FieldKind.TIME_OF_DAY) && !mostAre(0, FieldKind.OTHER))) {
-      return 0;
-    }
-    return first(i -> Titles.isTime(titles.get(i)) && mostAre(i, FieldKind.DATE))
-        .or(() -> first(i -> mostAre(i, FieldKind.DATE)))
-        .or(() -> first(i -> Titles.isTime(titles.get(i)) && mostAre(i, FieldKind.NUMBER)))
-        .orElse(0);
-  }
-
-  private Optional<Integer> first(Predicate<Integer> fits) {
-    return IntStream.range(0, titles.size()).boxed().filter(fits).findFirst();
-  }
-
-  /** A column of that name; any where days alone would give several lines one time. */
-  private int timeOfDay(int time) {
-    List<String> days =
-        rows().stream().filter(row -> time < row.size()).map(row -> row.get(time).text()).toList();
-    if (days.stream().anyMatch(day -> day.indexOf(':') >= 0)) {
-      return NONE;
-    }
-    Predicate<Integer> fits = i -> i != time && mostAre(i, FieldKind.TIME_OF_DAY);
-    boolean any = !hasHeader || days.stream().distinct().count() < days.size();
-    return first(fits.and(i -> Titles.isTime(titles.get(i))))
-        .or(() -> any ? first(fits) : Optional.empty())
-        .orElse(NONE);
-  }
-
-  private List<List<CsvField>> rows() {
-    if (hasHeader) {
-      return start.rows();
-    }
-    List<List<CsvField>> all = new ArrayList<>(start.rows());
-    all.add(start.first());
-    return all;
-  }
-
-  private boolean mostAre(int field, FieldKind kind) {
-    int all = 0;
-    int such = 0;
-    for (List<CsvField> row : rows()) {
-      FieldKind found = field < row.size() ? FieldKind.of(row.get(field).text()) : FieldKind.BLANK;
-      all += found == FieldKind.BLANK ? 0 : 1;
-      such += found == kind ? 1 : 0;
-    }
-    return such * 2 > all;
+    int width = titles.size();
+    return new CsvLayout(time, NONE, List.of(), NONE, columns, width, width, false, remarks);
   }
 
   private int series() throws BadLayoutException {
     if (options.series() != null) {
-      return named(options.series());
+      return sample.named(options.series());
     }
     if (titles.contains("_field")) {
       return titles.indexOf("_field");
     }
     boolean hasValue = titles.stream().anyMatch(Titles::isValue);
-    return hasValue ? first(this::namesSeries).orElse(NONE) : NONE;
+    return hasValue ? sample.first(this::namesSeries).orElse(NONE) : NONE;
   }
 
   /** Numbers, and what the caller gives a type, are values. */
   private boolean namesSeries(int field) {
     return Titles.isSeries(titles.get(field))
-        && !mostAre(field, FieldKind.NUMBER)
+        && !sample.mostAre(field, FieldKind.NUMBER)
         && !options.types().containsKey(titles.get(field));
   }
 
@@ -206,15 +187,15 @@ public final class LayoutSearch {
       IntStream.range(0, titles.indexOf("time")).forEach(nodes::add);
     }
     for (String node : options.nodes()) {
-      nodes.add(named(node));
+      nodes.add(sample.named(node));
     }
     nodes.removeAll(taken);
     nodes.remove(NONE);
     return List.copyOf(nodes);
   }
 
-  private int device(int time) {
-    int device = first(i -> Titles.plain(titles.get(i)).equals("device")).orElse(NONE);
+  private int device() {
+    int device = sample.first(i -> Titles.plain(titles.get(i)).equals("device")).orElse(NONE);
     boolean usual = device == 1 && titles.size() > 2 && Titles.plain(titles.get(0)).equals("time");
     boolean paths =
         device != NONE
@@ -289,22 +270,10 @@ public final class LayoutSearch {
   private CsvLayout.Column seriesColumn(int field, boolean first) {
     String title = titles.get(field);
     TSDataType declared =
-        field < start.datatypes().size()
-            ? INFLUX_TYPES.get(start.datatypes().get(field).text())
+        field < start.head().datatypes().size()
+            ? INFLUX_TYPES.get(start.head().datatypes().get(field).text())
             : null;
     return new CsvLayout.Column(field, title, null, first ? "" : "." + title, declared, false);
-  }
-
-  /** A column by its title, or by its number from 1. */
-  private int named(String column) throws BadLayoutException {
-    int field = titles.indexOf(column);
-    if (field < 0 && column.matches("\\d{1,6}")) {
-      field = Integer.parseInt(column) - 1;
-    }
-    if (field < 0 || field >= titles.size()) {
-      throw new BadLayoutException("no column " + column + " in the file");
-    }
-    return field;
   }
 
   private void requireDevice(boolean inFile) throws BadLayoutException {

@@ -21,6 +21,8 @@ final class NumberTimes {
 
   private final Map<TimeUnit, First> units = new EnumMap<>(TimeUnit.class);
   private long count;
+  private long fractions;
+  private long inRangeOfDays;
   private double smallMax = Double.NEGATIVE_INFINITY;
   private double sizedMin = Double.POSITIVE_INFINITY;
   private double sizedMax = Double.NEGATIVE_INFINITY;
@@ -36,6 +38,8 @@ final class NumberTimes {
       return;
     }
     count++;
+    fractions += number == Math.rint(number) ? 0 : 1;
+    inRangeOfDays += number > DAYS_MIN && number < DAYS_MAX ? 1 : 0;
     TimeUnit unit = TimeUnit.ofSize(number);
     if (unit == null && text.indexOf('.') > 0 && number > DAYS_MIN && number < DAYS_MAX) {
       unit = TimeUnit.DAYS;
@@ -51,6 +55,25 @@ final class NumberTimes {
 
   long count() {
     return count;
+  }
+
+  /**
+   * Whether all numbers are a spreadsheet's day numbers.
+   *
+   * @param expected whether whole numbers count too
+   */
+  boolean areDays(boolean expected) {
+    return inRangeOfDays == count && (expected || fractions > 0);
+  }
+
+  /**
+   * Whether the numbers are too small for dates and count from an unknown start.
+   *
+   * @param expected whether the header says so; otherwise many fractions do
+   */
+  boolean areDurations(boolean expected) {
+    boolean small = units.keySet().stream().allMatch(unit -> unit == TimeUnit.DAYS);
+    return small && (expected || (fractions * 4 > count && inRangeOfDays * 2 < count));
   }
 
   /**

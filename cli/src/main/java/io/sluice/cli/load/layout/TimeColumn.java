@@ -10,19 +10,26 @@ import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalAccessor;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Finds out how the times of a file are written by looking at all of them. The form of most values
  * decides; where two forms fit equally many, the caller must choose.
  */
 final class TimeColumn {
-  private static final int DAY_DIGITS = 8;
-  private static final int SECOND_DIGITS = 14;
+  private static final Pattern DIGITS_OF_DATE =
+      Pattern.compile("\\d{8}|\\d{14}|(199|20\\d)\\d{7}(\\d\\d)?");
 
   private final Map<DateForm, Integer> forms = new EnumMap<>(DateForm.class);
   private final NumberTimes numbers = new NumberTimes();
   private long usual;
+  private long clockTimes;
   private boolean zoneMissing;
+
+  /** The order of day and month that the header gives, or null. */
+  private DateForm expectedOrder;
+
+  private boolean daysExpected;
 
   /** The first date that could mean two days; null while there is none. */
   private String ambiguous;
@@ -38,16 +45,18 @@ final class TimeColumn {
       return;
     }
     String trimmed = text.strip();
-    if (ValueText.isDecimal(trimmed)) {
-      seeNumber(line, trimmed);
+    String number = trimmed.replace(',', '.');
+    if (ValueText.isDecimal(number)) {
+      seeNumber(line, number);
+    } else if (FieldKind.isTimeOfDay(trimmed)) {
+      clockTimes++;
     } else {
       seeForms(line, trimmed);
     }
   }
 
   private void seeNumber(long line, String text) {
-    int length = text.length();
-    if ((length == DAY_DIGITS || length == SECOND_DIGITS) && DateForm.DIGITS.parse(text) != null) {
+    if (DIGITS_OF_DATE.matcher(text).matches() && DateForm.DIGITS.parse(text) != null) {
       forms.merge(DateForm.DIGITS, 1, Integer::sum);
       return;
     }
@@ -72,6 +81,28 @@ final class TimeColumn {
   }
 
   /**
+   * Takes what the header says about the times.
+   *
+   * @param order of day and month, or null
+   * @param days whether whole numbers can be a spreadsheet's day numbers
+   */
+  void expect(DateForm order, boolean days) {
+    expectedOrder = order;
+    daysExpected = days;
+  }
+
+  /**
+   * Whether most times are times of day or durations.
+   *
+   * @param durationsExpected whether the header says that small numbers are durations
+   */
+  boolean lacksDates(boolean durationsExpected) {
+    long dates = usual + forms.values().stream().mapToLong(Integer::longValue).max().orElse(0);
+    return clockTimes > dates + numbers.count()
+        || (numbers.count() > dates && numbers.areDurations(durationsExpected));
+  }
+
+  /**
    * How to read the column.
    *
    * @param times reads dates with the year first
@@ -88,7 +119,12 @@ final class TimeColumn {
 
   /** The unit of the times; null if most are dates. */
   TimeUnit numberUnit(TimeText times) throws BadLayoutException {
-    return numbers.count() <= usual ? null : numbers.unit(TimeUnit.of(times.precision()));
+    if (numbers.count() <= usual || numbers.count() < forms.getOrDefault(DateForm.DIGITS, 0)) {
+      return null;
+    }
+    return numbers.areDays(daysExpected)
+        ? TimeUnit.DAYS
+        : numbers.unit(TimeUnit.of(times.precision()));
   }
 
   private DateForm mostFrequentForm() throws BadLayoutException {
@@ -100,6 +136,9 @@ final class TimeColumn {
         best == DateForm.DAY_FIRST
             && forms.get(best).equals(forms.get(DateForm.MONTH_FIRST))
             && ambiguous != null;
+    if (both && expectedOrder != null) {
+      return expectedOrder;
+    }
     if (both) {
       throw new BadLayoutException(
           "line "

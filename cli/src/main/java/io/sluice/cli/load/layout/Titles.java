@@ -1,37 +1,26 @@
 package io.sluice.cli.load.layout;
 
+import io.sluice.cli.value.DateForm;
+import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Words that stand above columns whose meaning historians, loggers and spreadsheets share. */
 final class Titles {
-  private static final Set<String> TIMES =
-      Set.of(
-          "time",
-          "timestamp",
-          "datetime",
-          "date/time",
-          "date",
-          "_time",
-          "ts",
-          "zeit",
-          "datum",
-          "zeitstempel",
-          "uhrzeit",
-          "time stamp",
-          "date time",
-          "epoch",
-          "unix",
-          "unixtime",
-          "unix time",
-          "unix_time",
-          "t");
+  private static final Pattern TIME_WORD =
+      Pattern.compile(
+          "t|ts|time|timestamp|date|datetime|epoch|unix|unixtime|elapsed|zeit|uhrzeit|zeitstempel"
+              + "|zeitpunkt|messzeit|datum|heure|horodatage|fecha|hora|ora|tijd|tid|dato|czas"
+              + "|дата|время|日期|时间|日付|日時|時刻");
 
-  /** Behind a time's name: {@code time_ms}, {@code Time (UTC)}, {@code timestamp [s]}. */
-  private static final Pattern UNIT =
-      Pattern.compile(" *[(\\[][^)\\]]*[)\\]]|[ _](s|ms|us|ns|utc|gmt|local)");
+  /** Words that can accompany those: {@code time_ms}, {@code Date Time, GMT+01:00}. */
+  private static final Pattern QUALIFIER =
+      Pattern.compile("|s|sec|seconds|ms|us|ns|utc|gmt|local|stamp|and|in|data|serial|excel");
+
+  private static final Pattern BRACKETS = Pattern.compile("[(\\[][^)\\]]*[)\\]]");
+  private static final Pattern NO_LETTERS = Pattern.compile("\\P{L}+");
 
   private static final Set<String> SERIES =
       Set.of("tag", "tagname", "tag name", "tag_name", "tagid", "point", "pointname", "point name");
@@ -41,8 +30,62 @@ final class Titles {
   private Titles() {}
 
   static boolean isTime(String title) {
-    String plain = plain(title);
-    return TIMES.contains(plain) || TIMES.contains(withoutUnit(plain));
+    List<String> words = words(BRACKETS.matcher(title).replaceAll(" "));
+    return title.equals("X_Value")
+        || (words.stream().anyMatch(TIME_WORD.asMatchPredicate())
+            && words.stream().allMatch(Titles::belongsToTime)
+            // T1 and T2 are temperatures.
+            && !plain(title).matches("ts?[ _]?\\d.*"));
+  }
+
+  /** Whether a title such as {@code sample_time} has a word for time among others. */
+  static boolean mentionsTime(String title) {
+    return words(title).stream()
+        .anyMatch(word -> word.length() > 1 && TIME_WORD.matcher(word).matches());
+  }
+
+  private static boolean belongsToTime(String word) {
+    return TIME_WORD.matcher(word).matches()
+        || QUALIFIER.matcher(word).matches()
+        || HeaderZone.isAbbreviation(word.toUpperCase(Locale.ROOT));
+  }
+
+  /** Whether small numbers below the title of a time column are durations or row numbers. */
+  static boolean isElapsed(String title) {
+    return title.startsWith("X_Value")
+        || plain(title).matches("(#|no|nr|index|row|record|sample|scan)\\.?( \\(.*)?")
+        || hasWord(title, "elapsed|s|secs?|seconds|min|minutes|h|hours");
+  }
+
+  /** The unit of durations below the title of a time column; seconds unless it names another. */
+  static Duration elapsedUnit(String title) {
+    if (hasWord(title, "ms|msec|milliseconds")) {
+      return Duration.ofMillis(1);
+    }
+    if (hasWord(title, "us|µs|microseconds")) {
+      return Duration.ofNanos(1_000);
+    }
+    if (hasWord(title, "min|minutes")) {
+      return Duration.ofMinutes(1);
+    }
+    return hasWord(title, "h|hours") ? Duration.ofHours(1) : Duration.ofSeconds(1);
+  }
+
+  /** Whether whole numbers below the title of a time column can be days. */
+  static boolean namesDate(String title) {
+    return hasWord(title, "date|datetime|datum|fecha|dato|day|days|excel");
+  }
+
+  /** The order of day and month that a title such as {@code Date (dd/mm/yyyy)} gives, or null. */
+  static DateForm dateOrder(String title) {
+    if (plain(title).matches("(?s).*\\bd{1,2}[/-]m{1,2}[/-]y.*")) {
+      return DateForm.DAY_FIRST;
+    }
+    return plain(title).matches("(?s).*\\bm{1,2}[/-]d{1,2}[/-]y.*") ? DateForm.MONTH_FIRST : null;
+  }
+
+  static boolean startsWithDigit(String text) {
+    return !text.isEmpty() && Character.isDigit(text.charAt(0));
   }
 
   /** Whether the fields below name the series that a line belongs to. */
@@ -54,9 +97,12 @@ final class Titles {
     return VALUES.contains(plain(title));
   }
 
-  private static String withoutUnit(String title) {
-    Matcher unit = UNIT.matcher(title);
-    return unit.find() && unit.end() == title.length() ? title.substring(0, unit.start()) : title;
+  private static boolean hasWord(String title, String alternatives) {
+    return words(title).stream().anyMatch(word -> word.matches(alternatives));
+  }
+
+  private static List<String> words(String title) {
+    return NO_LETTERS.splitAsStream(plain(title)).toList();
   }
 
   static String plain(String title) {

@@ -41,7 +41,9 @@ class ColumnTypesTest {
   @Test
   void whatStandsForNoValueDoesNotVote() {
     assertThat(typeOf("101", "Bad Input", "n/a")).isEqualTo(TSDataType.INT64);
-    assertThat(typeOf("n/a")).isEqualTo(TSDataType.TEXT);
+    assertThat(typeOf("Bad")).isEqualTo(TSDataType.TEXT);
+    assertThat(typeOf("n/a")).isEqualTo(TSDataType.DOUBLE);
+    assertThat(typeOf("1", "NAN")).isEqualTo(TSDataType.DOUBLE);
   }
 
   @Test

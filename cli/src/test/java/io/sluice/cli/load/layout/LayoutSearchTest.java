@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.cli.csv.CsvField;
+import io.sluice.cli.csv.CsvRecord;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.apache.tsfile.enums.TSDataType;
@@ -16,14 +18,13 @@ class LayoutSearchTest {
 
   private static CsvLayout of(String line, String into, List<String> rows)
       throws BadLayoutException {
-    TableStart start =
-        new TableStart(
-            ',',
-            false,
-            1,
-            fields(line),
-            rows.stream().map(LayoutSearchTest::fields).toList(),
-            List.of());
+    List<CsvRecord.Fields> records = new ArrayList<>();
+    records.add(new CsvRecord.Fields(1, fields(line)));
+    rows.forEach(row -> records.add(new CsvRecord.Fields(records.size() + 1, fields(row))));
+    TableHead head = HeaderSearch.find(records);
+    List<List<CsvField>> data =
+        records.stream().skip(head.dataLine() - 1).map(CsvRecord.Fields::fields).toList();
+    TableStart start = new TableStart(',', false, head, data, 0);
     return LayoutSearch.of(start, Options.into(into));
   }
 
@@ -93,11 +94,12 @@ class LayoutSearchTest {
   void anotherTimeOfDayIsAValueUnlessLinesWouldShareTheirTimes() throws BadLayoutException {
     String titles = "date,sunrise,low";
     List<String> days = List.of("2026-12-16,08:11,1.5", "2026-12-17,08:12,2.5");
-    assertThat(of(titles, "root.a.b", days).timeOfDay()).isEqualTo(CsvLayout.NONE);
+    assertThat(of(titles, "root.a.b", days).timeFields().fields()).containsExactly(0);
 
     List<String> hours = List.of("2026-12-17,08:00,1.5", "2026-12-17,09:00,2.5");
-    assertThat(of("date,clock,v", "root.a.b", hours).timeOfDay()).isEqualTo(1);
-    assertThat(of("date,Time (UTC),v", "root.a.b", days).timeOfDay()).isEqualTo(1);
+    assertThat(of("date,clock,v", "root.a.b", hours).timeFields().fields()).containsExactly(0, 1);
+    assertThat(of("date,Time (UTC),v", "root.a.b", days).timeFields().fields())
+        .containsExactly(0, 1);
   }
 
   @Test

@@ -12,6 +12,7 @@ final class Options {
     return new ImportOptions(
         device,
         TimeText.utc(),
+        new TimeOptions(false, null, null, null, null),
         null,
         false,
         1_000,

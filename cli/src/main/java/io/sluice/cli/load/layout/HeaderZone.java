@@ -1,0 +1,149 @@
+package io.sluice.cli.load.layout;
+
+import io.sluice.cli.csv.CsvRecord;
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A time zone that a file names in the title of its time column or in a note.
+ *
+ * @param text as the file writes it
+ * @param zone null if the text does not identify one zone
+ */
+record HeaderZone(String text, ZoneId zone) {
+  private static final Pattern NOTE =
+      Pattern.compile(
+          "(?i)(?:time[ _-]?zone|zeitzone|fuseau horaire|zona horaria|(?:utc|gmt)[ _]offset|\\btz\\b"
+              + "|\\btimes?(?:stamps?)? (?:are )?in(?= (?-i:[A-Z])))(?: *\\([a-z]+\\))?[ :=]*(.*)");
+  private static final String OFFSET = "([+\\-\u2212]) ?(\\d{1,2})(?::?(\\d{2}))?(?![\\d.,])";
+  private static final Pattern NAMED_OFFSET = Pattern.compile("(?i)(?:utc|gmt) ?" + OFFSET);
+  private static final Pattern BARE_OFFSET = Pattern.compile("(?:^|[ (\\[])" + OFFSET);
+  private static final Pattern REGION = Pattern.compile("[A-Z][A-Za-z]+(?:/[A-Za-z_-]+)+");
+  private static final Pattern UTC = Pattern.compile("(?i)(?<![a-z])(?:utc|gmt)(?! ?[+-]| \\d+:)");
+  private static final Pattern ABBREVIATION = Pattern.compile("(?<![A-Z])[A-Z]{3,4}(?![A-Z])");
+
+  /** Windows names a zone by its winter offset and its cities, also in summer. */
+  private static final Pattern WINDOWS_NAME =
+      Pattern.compile("\\((?:UTC|GMT)[+-]\\d\\d:\\d\\d\\) \\p{L}.*");
+
+  private static final Map<String, Integer> OFFSET_HOURS =
+      Map.ofEntries(
+          Map.entry("WET", 0),
+          Map.entry("WEST", 1),
+          Map.entry("CET", 1),
+          Map.entry("MEZ", 1),
+          Map.entry("CEST", 2),
+          Map.entry("MESZ", 2),
+          Map.entry("EET", 2),
+          Map.entry("EEST", 3),
+          Map.entry("JST", 9),
+          Map.entry("KST", 9),
+          Map.entry("AEST", 10),
+          Map.entry("AEDT", 11),
+          Map.entry("NZST", 12),
+          Map.entry("NZDT", 13),
+          Map.entry("EDT", -4),
+          Map.entry("EST", -5),
+          Map.entry("CDT", -5),
+          Map.entry("MDT", -6),
+          Map.entry("MST", -7),
+          Map.entry("PDT", -7),
+          Map.entry("PST", -8));
+
+  private static final Set<String> AMBIGUOUS = Set.of("CST", "IST", "BST", "AST");
+
+  /**
+   * Finds the zone of a file.
+   *
+   * @param timeTitle the title and the unit of the time column, which take precedence over notes
+   */
+  static Optional<HeaderZone> find(String timeTitle, TableHead head) {
+    Optional<HeaderZone> found = in(timeTitle);
+    for (CsvRecord.Fields line : head.notes()) {
+      Matcher note = NOTE.matcher(String.join(" ", TableHead.texts(line)).strip());
+      if (found.isEmpty() && note.find()) {
+        String value = note.group(1);
+        boolean unknown = Titles.startsWithDigit(value) || value.matches("[+-]\\d.*");
+        found =
+            in(value).or(() -> Optional.of(new HeaderZone(value, null)).filter(zone -> unknown));
+      }
+    }
+    return found;
+  }
+
+  /** Returns whether a field consists of the name of a zone. */
+  static boolean isZone(String text) {
+    return in(text).filter(zone -> zone.text().equals(text)).isPresent();
+  }
+
+  /** Returns whether a word in upper case abbreviates a zone. */
+  static boolean isAbbreviation(String word) {
+    return OFFSET_HOURS.containsKey(word) || AMBIGUOUS.contains(word);
+  }
+
+  private static Optional<HeaderZone> in(String text) {
+    Matcher region = REGION.matcher(text);
+    while (region.find()) {
+      if (ZoneId.getAvailableZoneIds().contains(region.group())) {
+        return Optional.of(new HeaderZone(region.group(), ZoneId.of(region.group())));
+      }
+    }
+    if (WINDOWS_NAME.matcher(text).matches()) {
+      return Optional.of(new HeaderZone(text, null));
+    }
+    return offset(NAMED_OFFSET.matcher(text))
+        .or(() -> offset(BARE_OFFSET.matcher(text)))
+        .or(() -> abbreviated(text))
+        .or(() -> utc(text));
+  }
+
+  private static Optional<HeaderZone> utc(String text) {
+    Matcher utc = UTC.matcher(text);
+    if (utc.find()) {
+      return Optional.of(new HeaderZone(utc.group(), ZoneOffset.UTC));
+    }
+    // An offset in a form that is not known here, such as UTC+5.5.
+    return Optional.of(new HeaderZone(text, null))
+        .filter(zone -> text.matches("(?i).*(utc|gmt)( ?[+-]| \\d+:).*"));
+  }
+
+  private static Optional<HeaderZone> offset(Matcher offset) {
+    if (!offset.find()) {
+      return Optional.empty();
+    }
+    int sign = offset.group(1).equals("+") ? 1 : -1;
+    int hours = Integer.parseInt(offset.group(2));
+    int minutes = offset.group(3) == null ? 0 : Integer.parseInt(offset.group(3));
+    String text = offset.group().strip();
+    try {
+      return Optional.of(
+          new HeaderZone(text, ZoneOffset.ofHoursMinutes(sign * hours, sign * minutes)));
+    } catch (DateTimeException e) {
+      return Optional.of(new HeaderZone(text, null));
+    }
+  }
+
+  private static Optional<HeaderZone> abbreviated(String text) {
+    var words =
+        ABBREVIATION
+            .matcher(text)
+            .results()
+            .map(word -> word.group())
+            .filter(HeaderZone::isAbbreviation)
+            .distinct()
+            .toList();
+    if (words.isEmpty()) {
+      return Optional.empty();
+    }
+    // Two of them, as in CET/CEST, stand for a zone with daylight saving time.
+    Integer hours = words.size() == 1 ? OFFSET_HOURS.get(words.get(0)) : null;
+    return Optional.of(
+        new HeaderZone(String.join("/", words), hours == null ? null : ZoneOffset.ofHours(hours)));
+  }
+}
