@@ -15,7 +15,7 @@ COPY docker/entrypoint.sh /opt/sluice/
 USER sluice
 WORKDIR /var/lib/sluice
 VOLUME /var/lib/sluice
-EXPOSE 6667 10710 10720 10730 10760 9091 9092
+EXPOSE 6667 18080 1883 10710 10720 10730 10760 9091 9092
 # SIGTERM reaches Java itself: it stops serving, seals what is in memory and ends.
 STOPSIGNAL SIGTERM
 HEALTHCHECK --interval=10s --timeout=10s --start-period=60s --retries=3 CMD ["/opt/sluice/entrypoint.sh", "health"]

@@ -14,9 +14,15 @@
 #   docker compose -f docker/compose-edge-cloud.yml exec edge sluice cli
 #   docker compose -f docker/compose-edge-cloud.yml exec cloud-data-1 sluice cli -h 172.30.0.31
 #
+# The edge serves MQTT on 127.0.0.1:1883 and HTTP with the console on 127.0.0.1:18080; the cloud's console is on
+# 127.0.0.1:28080. `--profile monitoring` adds Prometheus on 127.0.0.1:9090 and Grafana on 127.0.0.1:3000.
+#
 # About 3 GB of memory. Data is in volumes; `down` keeps them, `down -v` does not.
 
+x-logging: &logging
+  driver: local
 x-confignode: &confignode
+  logging: *logging
   image: ${SLUICE_IMAGE:-sluice}
   command: confignode
   restart: unless-stopped
@@ -26,6 +32,7 @@ x-confignode-memory: &confignode-memory
   SLUICE_HEAP: 64m
   SLUICE_DIRECT: 48m
 x-datanode: &datanode
+  logging: *logging
   image: ${SLUICE_IMAGE:-sluice}
   command: datanode
   restart: unless-stopped
@@ -42,9 +49,16 @@ services:
     hostname: edge
     environment:
       <<: *datanode-memory
+      SLUICE_dn_internal_address: 172.30.3.11
+      SLUICE_enable_rest_service: "true"
+      SLUICE_enable_mqtt_service: "true"
     networks:
+      edge: {ipv4_address: 172.30.3.11}
       uplink: {ipv4_address: 172.30.0.11}
-    ports: ["127.0.0.1:${SLUICE_EDGE_PORT:-6667}:6667"]
+    ports:
+      - 127.0.0.1:${SLUICE_EDGE_PORT:-6667}:6667
+      - 127.0.0.1:${SLUICE_EDGE_HTTP_PORT:-18080}:18080
+      - 127.0.0.1:${SLUICE_EDGE_MQTT_PORT:-1883}:1883
     volumes: ["edge:/var/lib/sluice"]
 
   plant-config:
@@ -125,11 +139,14 @@ services:
       <<: *datanode-memory
       SLUICE_dn_internal_address: 172.30.2.31
       SLUICE_dn_rpc_address: 172.30.0.31
+      SLUICE_enable_rest_service: "true"
       SLUICE_dn_target_config_node_list: 172.30.2.11:10710,172.30.2.12:10710,172.30.2.13:10710
     networks:
       cloud: {ipv4_address: 172.30.2.31}
       uplink: {ipv4_address: 172.30.0.31}
-    ports: ["127.0.0.1:${SLUICE_CLOUD_PORT:-8667}:6667"]
+    ports:
+      - 127.0.0.1:${SLUICE_CLOUD_PORT:-8667}:6667
+      - 127.0.0.1:${SLUICE_CLOUD_HTTP_PORT:-28080}:18080
     volumes: ["cloud-data-1:/var/lib/sluice", "./cloud-conf:/conf:ro"]
   cloud-data-2:
     <<: *datanode
@@ -158,7 +175,41 @@ services:
       uplink: {ipv4_address: 172.30.0.33}
     volumes: ["cloud-data-3:/var/lib/sluice", "./cloud-conf:/conf:ro"]
 
+  prometheus:
+    profiles: [monitoring]
+    image: ${PROMETHEUS_IMAGE:-prom/prometheus:v2.53.4}
+    restart: unless-stopped
+    logging: *logging
+    networks: [monitoring, edge, plant, cloud]
+    ports: ["127.0.0.1:${PROMETHEUS_PORT:-9090}:9090"]
+    volumes:
+      - ./monitoring/prometheus.yml:/etc/prometheus/prometheus.yml:ro
+      - ../monitoring:/etc/sluice-monitoring:ro
+      - prometheus:/prometheus
+  grafana:
+    profiles: [monitoring]
+    image: ${GRAFANA_IMAGE:-grafana/grafana:11.6.0}
+    restart: unless-stopped
+    logging: *logging
+    environment:
+      # Viewing needs no login. To edit, log in as admin with the password admin.
+      GF_AUTH_ANONYMOUS_ENABLED: "true"
+      GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/sluice-dashboards/fleet.json
+      GF_ANALYTICS_REPORTING_ENABLED: "false"
+      GF_ANALYTICS_CHECK_FOR_UPDATES: "false"
+      GF_ANALYTICS_CHECK_FOR_PLUGIN_UPDATES: "false"
+    networks: [monitoring]
+    ports: ["127.0.0.1:${GRAFANA_PORT:-3000}:3000"]
+    volumes:
+      - ./monitoring/grafana-datasource.yml:/etc/grafana/provisioning/datasources/sluice.yml:ro
+      - ./monitoring/grafana-dashboards.yml:/etc/grafana/provisioning/dashboards/sluice.yml:ro
+      - ../monitoring/grafana:/etc/sluice-dashboards:ro
+
 networks:
+  monitoring:
+  edge:
+    internal: true
+    ipam: {config: [{subnet: 172.30.3.0/24}]}
   uplink:
     ipam: {config: [{subnet: 172.30.0.0/24}]}
   plant:
@@ -169,6 +220,7 @@ networks:
     ipam: {config: [{subnet: 172.30.2.0/24}]}
 
 volumes:
+  prometheus:
   edge:
   plant-config:
   plant-data-1:

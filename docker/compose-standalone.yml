@@ -10,7 +10,15 @@ services:
     stop_grace_period: 60s
     # The heap is half of it: see docs/operations.md, "Sizing".
     mem_limit: ${SLUICE_MEMORY:-1g}
-    ports: ["127.0.0.1:${SLUICE_PORT:-6667}:6667"]
+    # Unlike the default driver, this one rotates the container's log.
+    logging: {driver: local}
+    environment:
+      SLUICE_enable_rest_service: "true"
+      SLUICE_enable_mqtt_service: "true"
+    ports:
+      - 127.0.0.1:${SLUICE_PORT:-6667}:6667
+      - 127.0.0.1:${SLUICE_HTTP_PORT:-18080}:18080
+      - 127.0.0.1:${SLUICE_MQTT_PORT:-1883}:1883
     volumes: ["data:/var/lib/sluice"]
 volumes:
   data:

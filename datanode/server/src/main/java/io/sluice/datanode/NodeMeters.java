@@ -6,8 +6,10 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.sluice.common.metrics.MetricsEndpoint;
+import io.sluice.common.sync.PipeCondition;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TrustedTime;
+import io.sluice.common.time.WallClock;
 import io.sluice.common.tls.CertificateWatch;
 import io.sluice.datanode.pipe.PipeService;
 import io.sluice.datanode.replication.RegionHost;
@@ -17,8 +19,10 @@ import io.sluice.storage.region.UnsentDrop;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.tsfile.read.ReadCacheStats;
 import io.sluice.storage.tsfile.read.SealedFileReader;
+import io.sluice.sync.sender.core.Health;
 import io.sluice.sync.sender.core.Trouble;
 import io.sluice.sync.sender.report.FeedReport;
+import io.sluice.sync.sender.report.PipeConditions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -55,6 +59,7 @@ final class NodeMeters {
   private final FirstHundred<String> namedPipes = new FirstHundred<>();
   private final MultiGauge failures;
   private final MultiGauge backlogs;
+  private final MultiGauge healths;
   private final MultiGauge droppedUnsent;
 
   /**
@@ -94,6 +99,9 @@ final class NodeMeters {
     feed("sluice.pipe.unsent.bytes", report -> report.backlog().bytes(), Double::sum);
     feed("sluice.pipe.caught.up", report -> report.caughtUp() ? 1 : 0, Math::min);
     feed("sluice.pipe.seconds.since.acknowledgement", this::secondsSinceAcknowledgement, Math::max);
+    feed("sluice.pipe.backlog.seconds", this::backlogSeconds, Math::max);
+    feed("sluice.pipe.bytes.per.second", FeedReport::bytesPerSecond, Double::sum);
+    this.healths = MultiGauge.builder("sluice.pipe.health").register(registry);
     this.failures = MultiGauge.builder("sluice.pipe.failures").register(registry);
     this.droppedUnsent =
         MultiGauge.builder("sluice.region.dropped.unsent.bytes").register(registry);
@@ -236,16 +244,36 @@ final class NodeMeters {
             Double::sum),
         true);
     Map<String, Long> unsent = pipes.backlog().bytes();
-    namedPipes.see(unsent.keySet());
-    backlogs.register(
-        namedPipes.rows(
-            unsent.entrySet(),
-            Map.Entry::getKey,
-            pipe -> Tags.of("pipe", pipe.getKey()),
-            pipe -> OTHER_PIPES,
-            Map.Entry::getValue,
-            Double::sum),
-        true);
+    Map<String, Health.Level> levels = pipes.health();
+    namedPipes.see(Stream.concat(unsent.keySet().stream(), levels.keySet().stream()).toList());
+    backlogs.register(ofPipes(unsent, Long::doubleValue, Double::sum), true);
+    healths.register(ofPipes(levels, NodeMeters::severity, Math::max), true);
+  }
+
+  private <T> List<MultiGauge.Row<?>> ofPipes(
+      Map<String, T> byName, ToDoubleFunction<T> value, DoubleBinaryOperator together) {
+    return namedPipes.rows(
+        byName.entrySet(),
+        Map.Entry::getKey,
+        pipe -> Tags.of("pipe", pipe.getKey()),
+        pipe -> OTHER_PIPES,
+        pipe -> value.applyAsDouble(pipe.getValue()),
+        together);
+  }
+
+  private static double severity(Health.Level level) {
+    return switch (level) {
+      case NORMAL -> 0;
+      case WARN -> 1;
+      case ERROR -> 2;
+    };
+  }
+
+  private double backlogSeconds(FeedReport report) {
+    return new PipeConditions(clock.nowMs(), WallClock.SYSTEM.nowMs())
+        .backlog(List.of(report))
+        .map(PipeCondition.Unsent::seconds)
+        .orElse(0);
   }
 
   private List<MultiGauge.Row<?>> ofRegions(

@@ -83,6 +83,8 @@ final class RegionServices {
         new CorruptFileReplacement(reader, new ChunkCutter(SealOptions.DEFAULT), tools.merger());
     disk = node.options.diskSpace(node.clock);
     disk.keepRoomFor(new UnsealedRows(host));
+    new DiskMeters(disk, node.settings.folder(Parameters.DN_DATA_DIR))
+        .bindTo(node.metrics.registry());
     local =
         new RegionRoutes.Local(
             cluster.nodeId(),

@@ -28,11 +28,13 @@ import io.sluice.sync.receiver.SenderRules;
 import io.sluice.sync.receiver.SyncReceiver;
 import io.sluice.sync.receiver.port.SenderUsers;
 import io.sluice.sync.sender.SyncSender;
+import io.sluice.sync.sender.core.Health;
 import io.sluice.sync.sender.report.FeedReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -205,6 +207,11 @@ public final class PipeService implements AutoCloseable {
   /** Per pipe and region led here, for metrics. */
   public List<FeedReport> reports() {
     return sender.reports();
+  }
+
+  /** The health of each running pipe on this node, by name. */
+  public Map<String, Health.Level> health() {
+    return table.healthByName();
   }
 
   public SyncReceiver receiver() {

@@ -22,7 +22,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -258,6 +260,17 @@ public final class PipeTableHolder implements PipeControl {
       }
     }
     return reports;
+  }
+
+  /** Returns the health of the running pipes by name. */
+  synchronized Map<String, Health.Level> healthByName() {
+    Map<String, Health.Level> levels = new TreeMap<>();
+    for (KnownPipe<PipeInfo> pipe : known.pipes().values()) {
+      if (pipe.state() == KnownPipe.State.RUNNING) {
+        levels.put(pipe.what().getName(), sender.health(pipe.number()).level());
+      }
+    }
+    return levels;
   }
 
   @Override

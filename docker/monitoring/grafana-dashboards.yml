@@ -1,0 +1,5 @@
+apiVersion: 1
+providers:
+  - name: Sluice
+    type: file
+    options: {path: /etc/sluice-dashboards}
