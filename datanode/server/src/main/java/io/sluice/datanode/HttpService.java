@@ -5,6 +5,7 @@ import io.sluice.common.config.RestParameters;
 import io.sluice.common.config.Settings;
 import io.sluice.datanode.http.HttpOptions;
 import io.sluice.datanode.http.HttpServer;
+import io.sluice.datanode.http.OpenApi;
 import io.sluice.datanode.http.PasswordAuthenticator;
 import io.sluice.datanode.http.Route;
 import io.sluice.datanode.http.influx.InfluxApi;
@@ -31,9 +32,6 @@ final class HttpService {
     if (!settings.get(RestParameters.ENABLED)) {
       return;
     }
-    List<Route> routes = new ArrayList<>();
-    routes.addAll(new RestApi(settings.get(RestParameters.ROW_LIMIT)).routes());
-    routes.addAll(new InfluxApi(lines).routes());
     HttpServer server =
         resources.add(
             new HttpServer(
@@ -41,12 +39,20 @@ final class HttpService {
                     settings.get(Parameters.DN_RPC_ADDRESS),
                     settings.get(RestParameters.PORT),
                     settings.get(RestParameters.BODY_BYTES_MAX)),
-                routes,
+                routes(settings.get(RestParameters.ROW_LIMIT), lines),
                 new PasswordAuthenticator(sessions),
                 security(node),
                 node.metrics.registry(),
                 node.clock));
     LOG.info("Serving HTTP on port {}", server.port());
+  }
+
+  static List<Route> routes(int rowLimit, LineWriter lines) {
+    List<Route> routes = new ArrayList<>();
+    routes.addAll(new RestApi(rowLimit).routes());
+    routes.addAll(new InfluxApi(lines).routes());
+    routes.add(OpenApi.route());
+    return routes;
   }
 
   private static Supplier<PortSecurity> security(NodeEnvironment node) throws IOException {

@@ -106,7 +106,8 @@ public final class Users implements Credentials {
               + address
               + ": try again in "
               + TimeUnit.MILLISECONDS.toSeconds(waitMs + 999)
-              + " s");
+              + " s",
+          new LoginDelayedException());
     }
   }
 

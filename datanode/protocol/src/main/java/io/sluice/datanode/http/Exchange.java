@@ -146,7 +146,7 @@ final class Exchange implements AutoCloseable {
       // A challenge for Basic would make browsers prompt for a password and then cache it.
       case 401 -> response.with(HttpHeaderNames.WWW_AUTHENTICATE, "Token realm=\"Sluice\"");
       case 405 -> response.with(HttpHeaderNames.ALLOW, server.router().allowedMethods(head.path()));
-      case 503 -> response.with(HttpHeaderNames.RETRY_AFTER, RETRY_AFTER_SECONDS);
+      case 429, 503 -> response.with(HttpHeaderNames.RETRY_AFTER, RETRY_AFTER_SECONDS);
       default -> response;
     };
   }

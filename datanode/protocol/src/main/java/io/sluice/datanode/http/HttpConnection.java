@@ -77,7 +77,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   @Override
   public void handlerAdded(ChannelHandlerContext ctx) {
     this.ctx = ctx;
-    expireIn(server.options().idleMs());
+    timeout = ctx.executor().newSucceededFuture(null);
+    expireIn(server.options().stallMs());
+    server.idle().add(ctx.channel());
   }
 
   /** Called for all bytes before they are decoded, so that a stalled head is noticed. */
@@ -124,6 +126,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
   private void begin(HttpRequest head) throws HttpException {
     timeout.cancel(false);
+    server.idle().remove(ctx.channel());
     request = head;
     exchange = new Exchange(server, address);
     requestComplete =
@@ -231,6 +234,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
   private void responded(boolean keepAlive) {
     release();
+    server.idle().add(ctx.channel());
     if (keepAlive) {
       state = State.IDLE;
       headStarted = false;
@@ -244,9 +248,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   }
 
   private void expireIn(long delayMs) {
-    if (timeout != null) {
-      timeout.cancel(false);
-    }
+    timeout.cancel(false);
     if (ctx.channel().isOpen()) {
       timeout = ctx.executor().schedule(this::expired, delayMs, TimeUnit.MILLISECONDS);
     }
@@ -287,6 +289,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
   public void channelInactive(ChannelHandlerContext ctx) {
     pending.forEach(ReferenceCountUtil::release);
     pending.clear();
+    server.idle().remove(ctx.channel());
     // In the other states, a login, a handler or a write is under way and ends the exchange.
     if (reading()) {
       release();

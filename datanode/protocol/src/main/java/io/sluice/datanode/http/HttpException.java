@@ -3,6 +3,7 @@ package io.sluice.datanode.http;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.access.LoginDelayedException;
 import io.sluice.datanode.write.WriteOutcome;
 
 /** A failed request, with the HTTP status, the status code and the message for the client. */
@@ -35,7 +36,9 @@ public final class HttpException extends Exception {
 
   /** Converts an error of the session API. */
   public static HttpException of(StatusException cause) {
-    return of(WriteOutcome.refused(cause));
+    return cause.getCause() instanceof LoginDelayedException
+        ? new HttpException(HttpResponseStatus.TOO_MANY_REQUESTS, cause.code(), cause.getMessage())
+        : of(WriteOutcome.refused(cause));
   }
 
   /** Converts a failure to status 503 if a retry can help, and to 401, 403 or 400 otherwise. */

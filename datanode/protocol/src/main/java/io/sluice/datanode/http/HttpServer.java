@@ -56,6 +56,7 @@ public final class HttpServer implements AutoCloseable {
   record Shared(
       HttpOptions options,
       Router router,
+      IdleConnections idle,
       Logins logins,
       Executor workers,
       MemoryBudget requestMemory,
@@ -81,13 +82,13 @@ public final class HttpServer implements AutoCloseable {
     loop =
         new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("http-io", true), NioIoHandler.newFactory());
-    // A connection has at most one task, and it counts as open until that task has ended.
     workers = pool("http-request", WORKERS, options);
     loginThreads = pool("http-login", LOGIN_THREADS, options);
     shared =
         new Shared(
             options,
             new Router(routes),
+            new IdleConnections(),
             new Logins(authenticator, loginThreads),
             workers,
             requestMemory(options.requestMemoryBytes()),
@@ -100,6 +101,7 @@ public final class HttpServer implements AutoCloseable {
   }
 
   private static ThreadPoolExecutor pool(String name, int threads, HttpOptions options) {
+    // A connection has at most one task at a time.
     return ThreadPool.withQueue(
         new DefaultThreadFactory(name, true),
         threads,
@@ -174,11 +176,18 @@ public final class HttpServer implements AutoCloseable {
     String address = channel.remoteAddress().getAddress().getHostAddress();
     channel.closeFuture().addListener(closed -> connections.decrementAndGet());
     if (connections.incrementAndGet() > shared.options().connectionsMax()) {
-      shared
-          .log()
-          .aborted(address, "the limit of " + shared.options().connectionsMax() + " is reached");
-      channel.close();
-      return;
+      Channel idle = shared.idle().takeOldest();
+      if (idle == null) {
+        shared
+            .log()
+            .aborted(
+                address,
+                shared.options().connectionsMax()
+                    + " requests are in progress, which is the limit");
+        channel.close();
+        return;
+      }
+      idle.close();
     }
     HttpConnection connection = new HttpConnection(shared, address);
     TlsIdentity identity = shared.security().get().identity();

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 
 /**
  * Runs the logins of each client address one at a time. Checking a wrong password is slow, and this
@@ -36,15 +37,21 @@ final class Logins {
   }
 
   private void start(RequestHead head, CompletableFuture<Session> login) {
-    threads.execute(
-        () -> {
-          try {
-            login.complete(authenticator.logIn(head));
-          } catch (Throwable e) {
-            login.completeExceptionally(e);
-          } finally {
-            queues.remove(head.address(), login);
-          }
-        });
+    try {
+      threads.execute(() -> run(head, login));
+    } catch (RejectedExecutionException e) {
+      queues.remove(head.address(), login);
+      login.completeExceptionally(HttpException.overloaded("Too many logins wait. Retry later."));
+    }
+  }
+
+  private void run(RequestHead head, CompletableFuture<Session> login) {
+    try {
+      login.complete(authenticator.logIn(head));
+    } catch (Throwable e) {
+      login.completeExceptionally(e);
+    } finally {
+      queues.remove(head.address(), login);
+    }
   }
 }

@@ -117,6 +117,7 @@ public final class InfluxApi {
           case 403 -> "forbidden";
           case 413 -> "request too large";
           case 415 -> "unsupported media type";
+          case 429 -> "too many requests";
           case 500 -> "internal error";
           case 503 -> "unavailable";
           default -> "invalid";

@@ -1,29 +1,29 @@
 package io.sluice.datanode.http.rest;
 
-/** A version of the REST API, with the JSON field names in which the versions differ. */
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/**
+ * A version of the REST API. Version 1 names JSON fields in camel case, version 2 in snake case.
+ */
 enum ApiVersion {
-  V1("v1", "rowLimit", "columnNames", "dataTypes", "deviceId", "isAligned"),
-  V2("v2", "row_limit", "column_names", "data_types", "device", "is_aligned");
+  V1,
+  V2;
 
-  final String segment;
-  final String rowLimit;
-  final String columnNames;
-  final String dataTypes;
-  final String device;
-  final String aligned;
+  private static final Pattern WORD_START = Pattern.compile("_([a-z])");
 
-  ApiVersion(
-      String segment,
-      String rowLimit,
-      String columnNames,
-      String dataTypes,
-      String device,
-      String aligned) {
-    this.segment = segment;
-    this.rowLimit = rowLimit;
-    this.columnNames = columnNames;
-    this.dataTypes = dataTypes;
-    this.device = device;
-    this.aligned = aligned;
+  /** Returns the version as a part of a path. */
+  String segment() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns this version's name of the field that version 2 calls {@code name}. */
+  String field(String name) {
+    if (this == V2) {
+      return name;
+    }
+    return name.equals("device")
+        ? "deviceId"
+        : WORD_START.matcher(name).replaceAll(word -> word.group(1).toUpperCase(Locale.ROOT));
   }
 }

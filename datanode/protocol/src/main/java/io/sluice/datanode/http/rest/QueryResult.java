@@ -90,14 +90,15 @@ final class QueryResult {
   Response toResponse(ApiVersion version, boolean select) {
     List<String> names = cursor.columns().stream().map(ResultColumn::name).toList();
     List<String> types = cursor.columns().stream().map(column -> column.type().name()).toList();
+    boolean described = select && !names.isEmpty();
     List<byte[]> parts = new ArrayList<>();
     parts.add(utf8("{\"expressions\":"));
-    parts.add(Json.bytes(select ? names : null));
-    parts.add(utf8(",\"" + version.columnNames + "\":"));
+    parts.add(Json.bytes(described ? names : null));
+    parts.add(utf8(",\"" + version.field("column_names") + "\":"));
     parts.add(Json.bytes(select ? null : names));
     if (version == ApiVersion.V2) {
-      parts.add(utf8(",\"" + version.dataTypes + "\":"));
-      parts.add(Json.bytes(select ? types : null));
+      parts.add(utf8(",\"data_types\":"));
+      parts.add(Json.bytes(described ? types : null));
     }
     parts.add(utf8(",\"timestamps\":"));
     if (cursor.withTime()) {

@@ -12,6 +12,7 @@ import io.sluice.datanode.http.Response;
 import io.sluice.datanode.http.Route;
 import io.sluice.datanode.session.Cursor;
 import io.sluice.datanode.session.Result;
+import io.sluice.datanode.write.WriteOutcome;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -28,9 +29,19 @@ public final class RestApi {
   public List<Route> routes() {
     List<Route> routes = new ArrayList<>();
     for (ApiVersion version : ApiVersion.values()) {
-      String rest = "/rest/" + version.segment;
+      String rest = "/rest/" + version.segment();
       routes.add(post(rest + "/query", request -> query(request, version)));
       routes.add(post(rest + "/nonQuery", RestApi::nonQuery));
+      routes.add(
+          post(rest + "/insertTablet", request -> written(Inserts.tablet(request, version))));
+      routes.add(
+          post(rest + "/insertRecords", request -> written(Inserts.records(request, version))));
+      String grafana = "/grafana/" + version.segment();
+      routes.add(Route.authenticated(HttpMethod.GET, grafana + "/login", request -> success("")));
+      routes.add(
+          post(grafana + "/query/expression", request -> Grafana.expression(request, version)));
+      routes.add(post(grafana + "/variable", Grafana::variable));
+      routes.add(post(grafana + "/node", Grafana::node));
     }
     return routes;
   }
@@ -56,9 +67,9 @@ public final class RestApi {
       throws HttpException, StatusException {
     JsonNode body = Json.parse(request);
     String sql = JsonFields.text(body.path("sql"), "sql");
-    JsonNode limit = body.path(version.rowLimit);
+    JsonNode limit = body.path(version.field("row_limit"));
     if (!JsonFields.absent(limit) && !(limit.isInt() && limit.intValue() > 0)) {
-      throw JsonFields.invalid(version.rowLimit, "a positive integer");
+      throw JsonFields.invalid(version.field("row_limit"), "a positive integer");
     }
     Result result = Statements.query(request.session(), sql);
     return result instanceof Cursor cursor
@@ -70,6 +81,11 @@ public final class RestApi {
   private static Response nonQuery(Request request) throws HttpException, StatusException {
     String sql = JsonFields.text(Json.parse(request).path("sql"), "sql");
     return success(Statements.nonQuery(request.session(), sql).note());
+  }
+
+  private static Response written(WriteOutcome outcome) throws StatusException {
+    outcome.orThrow();
+    return success("");
   }
 
   private static Response success(String note) {

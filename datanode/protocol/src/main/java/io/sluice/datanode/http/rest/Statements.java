@@ -25,14 +25,17 @@ final class Statements {
 
   /** Executes a statement that can return rows, and rejects any other before it has an effect. */
   static Result query(Session session, String sql) throws StatusException {
-    String word = firstWord(sql);
-    if (TASKS.contains(word)) {
-      return session.execute(sql, Session.NO_TIMEOUT);
-    }
-    if (!QUERIES.contains(word)) {
+    return TASKS.contains(firstWord(sql))
+        ? session.execute(sql, Session.NO_TIMEOUT)
+        : read(session, sql);
+  }
+
+  /** Like {@link #query}, for the statements that always return rows. */
+  static Cursor read(Session session, String sql) throws StatusException {
+    if (!QUERIES.contains(firstWord(sql))) {
       throw misdirected(session, sql, "The statement is not a query. Send it to nonQuery.");
     }
-    return session.execute(sql, QUERY_TIMEOUT_MS);
+    return (Cursor) session.execute(sql, QUERY_TIMEOUT_MS);
   }
 
   /** Executes a statement that is not a query. */

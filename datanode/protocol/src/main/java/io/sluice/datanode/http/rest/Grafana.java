@@ -1,0 +1,96 @@
+package io.sluice.datanode.http.rest;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.sluice.common.path.PathPattern;
+import io.sluice.common.status.StatusException;
+import io.sluice.datanode.http.HttpException;
+import io.sluice.datanode.http.Json;
+import io.sluice.datanode.http.Request;
+import io.sluice.datanode.http.Response;
+import io.sluice.datanode.result.ResultColumn;
+import io.sluice.datanode.session.Cursor;
+import io.sluice.datanode.statement.schema.LegalPath;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.tsfile.block.column.Column;
+
+/** The endpoints of IoTDB's Grafana data source. */
+final class Grafana {
+  private static final String CHILD_PATHS_COLUMN = "ChildPaths";
+
+  private Grafana() {}
+
+  /** Runs a panel's query. The request consists of pieces of SQL, which the user has written. */
+  static Response expression(Request request, ApiVersion version)
+      throws HttpException, StatusException {
+    JsonNode body = Json.parse(request);
+    String pathsField = version.field("prefix_path");
+    String condition = JsonFields.optionalText(body.path("condition"), "condition");
+    String sql =
+        "select %s from %s where time >= %s and time <= %s%s %s"
+            .formatted(
+                String.join(",", JsonFields.texts(body.path("expression"), "expression")),
+                String.join(",", JsonFields.texts(body.path(pathsField), pathsField)),
+                time(body, version.field("start_time")),
+                time(body, version.field("end_time")),
+                condition.isBlank() ? "" : " and " + condition,
+                JsonFields.optionalText(body.path("control"), "control"));
+    Cursor cursor = Statements.read(request.session(), sql);
+    return QueryResult.read(request, cursor, 0).toResponse(version, true);
+  }
+
+  private static String time(JsonNode body, String field) throws StatusException {
+    if (!body.path(field).isNumber()) {
+      throw JsonFields.invalid(field, "a number");
+    }
+    return Long.toString(body.path(field).longValue());
+  }
+
+  /** Returns the first column of a query, as the values of a dashboard variable. */
+  static Response variable(Request request) throws HttpException, StatusException {
+    return firstColumn(request, JsonFields.text(Json.parse(request).path("sql"), "sql"));
+  }
+
+  /** Returns the children of a path, which the request gives as an array of its nodes. */
+  static Response node(Request request) throws HttpException, StatusException {
+    List<String> nodes = JsonFields.texts(Json.parse(request), "that is the whole body");
+    if (nodes.isEmpty()) {
+      return Response.json(HttpResponseStatus.OK, nodes);
+    }
+    List<String> quoted = new ArrayList<>();
+    for (String node : LegalPath.pattern(String.join(".", nodes)).nodes()) {
+      quoted.add(inSql(node));
+    }
+    return firstColumn(request, "show child paths " + String.join(".", quoted));
+  }
+
+  /** The schema stores some names without the backquotes that they need in a statement. */
+  private static String inSql(String node) {
+    boolean needsQuotes = !node.startsWith("`") && node.contains("-");
+    return needsQuotes ? "`" + node + "`" : node;
+  }
+
+  private static Response firstColumn(Request request, String sql) throws StatusException {
+    Cursor cursor = Statements.read(request.session(), sql);
+    JsonColumn values = new JsonColumn(request);
+    QueryResult.readBlocks(
+        cursor,
+        block -> {
+          ResultColumn first = cursor.columns().get(0);
+          Column column = block.getColumn(first.block());
+          List<String> texts = new ArrayList<>();
+          for (int row = 0; row < block.getPositionCount(); row++) {
+            if (!column.isNull(row)) {
+              String text = JsonColumn.text(first.type(), column, row);
+              boolean child = first.name().equals(CHILD_PATHS_COLUMN);
+              texts.add(child ? inSql(PathPattern.parse(text).lastNode()) : text);
+            }
+          }
+          values.append(texts.size(), i -> JsonColumn.quote(texts.get(i)));
+        });
+    List<byte[]> parts = new ArrayList<>();
+    values.addTo(parts);
+    return Response.of(HttpResponseStatus.OK, Response.JSON, parts.toArray(byte[][]::new));
+  }
+}

@@ -1,0 +1,124 @@
+package io.sluice.datanode.http.rest;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.status.StatusException;
+import io.sluice.datanode.session.LogText;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.apache.tsfile.enums.TSDataType;
+import org.apache.tsfile.utils.Binary;
+
+/** Converts JSON values to the types that a request declares. It never truncates a number. */
+final class JsonValues {
+  private static final int SHOWN_CHARS_MAX = 40;
+
+  private JsonValues() {}
+
+  static List<TSDataType> types(JsonNode names, String field, int count) throws StatusException {
+    List<TSDataType> types = new ArrayList<>(count);
+    for (String name : JsonFields.texts(JsonFields.array(names, field, count), field)) {
+      types.add(
+          switch (name.toUpperCase(Locale.ROOT)) {
+            case "BOOLEAN",
+                "INT32",
+                "INT64",
+                "FLOAT",
+                "DOUBLE",
+                "TEXT",
+                "STRING",
+                "BLOB",
+                "DATE",
+                "TIMESTAMP" ->
+                TSDataType.valueOf(name.toUpperCase(Locale.ROOT));
+            default ->
+                throw JsonFields.invalid(
+                    field, "an array of data types, which '" + brief(name) + "' is not");
+          });
+    }
+    return types;
+  }
+
+  static long timestamp(JsonNode value) throws StatusException {
+    if (!isLong(value)) {
+      throw JsonFields.invalid("timestamps", "an array of integers");
+    }
+    return value.longValue();
+  }
+
+  /** Returns the value in the Java class that a row uses for the type; null for a JSON null. */
+  static Object convert(JsonNode value, TSDataType type, String measurement)
+      throws StatusException {
+    if (value.isNull()) {
+      return null;
+    }
+    Object converted;
+    try {
+      converted = value.isValueNode() ? convertOrNull(value, type) : null;
+    } catch (NumberFormatException | DateTimeException e) {
+      converted = null;
+    }
+    if (converted == null) {
+      throw new StatusException(
+          StatusCode.METADATA_ERROR,
+          "The value %s of measurement %s is not of the declared type %s."
+              .formatted(brief(value.toString()), brief(measurement), type));
+    }
+    return converted;
+  }
+
+  private static Object convertOrNull(JsonNode value, TSDataType type) {
+    return switch (type) {
+      case BOOLEAN ->
+          switch (value.asText()) {
+            case "true", "1" -> true;
+            case "false", "0" -> false;
+            default -> null;
+          };
+      case INT32 -> isLong(value) && value.canConvertToInt() ? value.intValue() : null;
+      case INT64, TIMESTAMP -> isLong(value) ? value.longValue() : null;
+      case FLOAT -> {
+        float number = Float.parseFloat(value.asText());
+        yield Float.isInfinite(number) && !namesInfinity(value) ? null : number;
+      }
+      case DOUBLE -> {
+        double number = value.isNumber() ? value.doubleValue() : Double.parseDouble(value.asText());
+        yield Double.isInfinite(number) && !namesInfinity(value) ? null : number;
+      }
+      case DATE -> date(value);
+      default -> new Binary(value.asText(), UTF_8);
+    };
+  }
+
+  private static boolean namesInfinity(JsonNode value) {
+    return value.isTextual() && value.textValue().endsWith("Infinity");
+  }
+
+  /** A number such as 5.0 counts, as long as a double has represented it exactly. */
+  private static boolean isLong(JsonNode value) {
+    return value.isIntegralNumber()
+        ? value.canConvertToLong()
+        : value.canConvertToExactIntegral() && Math.abs(value.doubleValue()) < 0x1p53;
+  }
+
+  /** Accepts 20260301, as IoTDB does, and "2026-03-01", which a query returns. */
+  private static Integer date(JsonNode value) {
+    int digits = value.intValue();
+    LocalDate date =
+        value.isInt()
+            ? LocalDate.of(digits / 10_000, digits / 100 % 100, digits % 100)
+            : LocalDate.parse(value.asText());
+    return date.getYear() < 0 || date.getYear() > 9_999
+        ? null
+        : date.getYear() * 10_000 + date.getMonthValue() * 100 + date.getDayOfMonth();
+  }
+
+  private static String brief(String text) {
+    return LogText.sanitize(text, SHOWN_CHARS_MAX);
+  }
+}

@@ -1,0 +1,124 @@
+package io.sluice.datanode.http.rest;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.common.status.StatusCode;
+import io.sluice.datanode.http.HttpFixture;
+import io.sluice.storage.region.ApplyResult;
+import java.io.InputStream;
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RestApiTest extends HttpFixture {
+  private static final String SUCCESS = "{\"code\":200,\"message\":\"SUCCESS_STATUS\"}";
+
+  private String insert(String type, Object timestamps, Object values) throws Exception {
+    return post(
+            "/rest/v2/insertTablet",
+            """
+            {"device":"root.db.d","measurements":["s"],"data_types":["%s"],"timestamps":%s,"values":[%s]}"""
+                .formatted(type, timestamps, values))
+        .body();
+  }
+
+  @Test
+  void answersAsIotdbDoes() throws Exception {
+    String transcript;
+    try (InputStream in = getClass().getResourceAsStream("/golden/iotdb-rest.txt")) {
+      transcript = new String(in.readAllBytes(), UTF_8);
+    }
+    List<String> exchanges = List.of(transcript.split("\n> ", -1));
+    assertThat(exchanges).hasSizeGreaterThan(60);
+    SoftAssertions softly = new SoftAssertions();
+    for (String exchange : exchanges.subList(1, exchanges.size())) {
+      List<String> lines = exchange.lines().toList();
+      String[] request = (lines.get(0) + " ").split(" ", 3);
+      HttpResponse<String> response =
+          send(request[0], request[1], request[2].getBytes(UTF_8), "Authorization", ROOT);
+      String expected = lines.get(lines.size() - 1).substring(2);
+      String body = response.body().replaceFirst("^(\\{\"code\":(?!200)\\d+),.*", "$1}");
+      softly
+          .assertThat(response.statusCode() + (expected.contains(" ") ? " " + body : ""))
+          .as(lines.get(0))
+          .isEqualTo(expected);
+    }
+    softly.assertAll();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "INT32, 2147483648",
+    "INT32, 1.5",
+    "INT64, 9223372036854775808",
+    "INT64, 1e18",
+    "INT64, true",
+    "FLOAT, 1e39",
+    "DOUBLE, 1e999",
+    "DOUBLE, true",
+    "BOOLEAN, 2",
+    "DATE, 20260231",
+    "TEXT, [1]"
+  })
+  void aValueIsNeverChangedToFitItsType(String type, String value) throws Exception {
+    assertThat(insert(type, "[1]", "[" + value + "]"))
+        .startsWith("{\"code\":507")
+        .contains("measurement s", type);
+    assertThat(cluster.databases).isEmpty();
+  }
+
+  @Test
+  void returnsLargeResultsWithinTheRowLimit() throws Exception {
+    List<Long> numbers = LongStream.range(0, 12_000).boxed().toList();
+    assertThat(insert("INT64", numbers, numbers)).isEqualTo(SUCCESS);
+
+    assertThat(query("select s from root.db.d")).startsWith("{\"code\":708").contains("(1000)");
+    String array = numbers.toString().replace(" ", "");
+    assertThat(
+            post("/rest/v2/query", "{\"sql\":\"select s from root.db.d\",\"row_limit\":12000}")
+                .body())
+        .endsWith("\"timestamps\":" + array + ",\"values\":[" + array + "]}");
+    assertThat(cluster.openScans()).isZero();
+  }
+
+  @Test
+  void aRetryableFailureOfRecordsIsNotHiddenByAnInvalidOne() throws Exception {
+    insert("INT64", "[1]", "[1]");
+    cluster
+        .databases
+        .get("root.db")
+        .forEach(
+            region ->
+                region.answerNext(new ApplyResult.Unavailable(StatusCode.WRITE_REJECTED, "busy")));
+    String records =
+        """
+        {"devices":["bad","root.db.d"],"timestamps":[2,3],"measurementsList":[["s"],["s"]],
+         "dataTypesList":[["INT64"],["INT64"]],"valuesList":[[2],[3]]}""";
+
+    assertThat(post("/rest/v1/insertRecords", records).body()).startsWith("{\"code\":606");
+    assertThat(post("/rest/v1/insertRecords", records).body())
+        .startsWith("{\"code\":509,\"message\":\"1 of 2 records had errors; record 1:");
+  }
+
+  @Test
+  void datesAreReadInTheZoneOfTheHeader() throws Exception {
+    byte[] insert = sql("insert into root.db.d(time, s) values (1970-01-01T02:00:00, 1)");
+    send("POST", "/rest/v2/nonQuery", insert, "Authorization", ROOT, "Time-Zone", "+01:00");
+    assertThat(query("select s from root.db.d")).contains("\"timestamps\":[3600000]");
+  }
+
+  @Test
+  void grafanaCanDescendThroughNodesThatNeedQuotes() throws Exception {
+    post("/write?db=db", "a-b,c.d=1 v=1");
+
+    assertThat(post("/grafana/v1/node", "[\"root\",\"db\"]").body()).isEqualTo("[\"`a-b`\"]");
+    assertThat(post("/grafana/v1/node", "[\"root\",\"db\",\"`a-b`\"]").body())
+        .isEqualTo("[\"`c.d`\"]");
+    assertThat(post("/grafana/v1/node", "[\"root\",\"db limit 1\"]").body()).contains("509");
+  }
+}
