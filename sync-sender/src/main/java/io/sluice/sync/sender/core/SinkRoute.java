@@ -2,15 +2,14 @@ package io.sluice.sync.sender.core;
 
 import io.sluice.common.config.HostPort;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * Recognizes a sink that leads to the receiver through a tunnel, a proxy or a mapped port. Its
  * senders must not go around it, even if the receiver's own addresses happen to answer.
  */
 public final class SinkRoute {
-  private static final Pattern LOOPBACK = Pattern.compile("127\\.[0-9.]+|localhost|[0:]*:0*1");
-  private static final Pattern IP_ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
+  private static final String LOOPBACK = "127\\.[0-9.]+|localhost|[0:]*:0*1";
+  private static final String IP_ADDRESS = "[0-9.]+|.*:.*";
 
   private SinkRoute() {}
 
@@ -29,11 +28,11 @@ public final class SinkRoute {
   /** A node can have several addresses and names, but a loopback address is not on another host. */
   private static boolean mayBeSameNode(HostPort sink, HostPort node) {
     boolean elsewhere =
-        isLoopback(sink) && !isLoopback(node) && IP_ADDRESS.matcher(node.host()).matches();
+        isLoopback(sink) && !isLoopback(node) && node.host().matches(IP_ADDRESS);
     return sink.port() == node.port() && !elsewhere;
   }
 
   private static boolean isLoopback(HostPort address) {
-    return LOOPBACK.matcher(address.host()).matches();
+    return address.host().matches(LOOPBACK);
   }
 }
