@@ -25,7 +25,7 @@ class ProgressTest {
           int turn = Math.min(asked.getAndIncrement(), positions.length - 1);
           return positions[turn] < 0
               ? Optional.empty()
-              : Optional.of(new Progress.Feed(positions[turn], RECEIVER, "slow line"));
+              : Optional.of(new Progress.Feed(positions[turn], RECEIVER, "slow line", 1_000));
         },
         () -> nowMs.getAndAdd(10_000));
   }
@@ -42,6 +42,16 @@ class ProgressTest {
     written(7);
     progress(-1, 3, 6, 7).awaitShipped(region);
     assertThat(asked).hasValue(4);
+  }
+
+  @Test
+  void oneFileThatTakesTenMinutesIsWaitedFor() throws Exception {
+    written(7);
+    AtomicLong nowMs = new AtomicLong();
+    Progress.Feeds feeds =
+        any -> Optional.of(new Progress.Feed(nowMs.get() < 600_000 ? 3 : 7, RECEIVER, "", 1_000));
+    new Progress(feeds, () -> nowMs.addAndGet(Progress.WAIT_MS_MAX - 1)).awaitShipped(region);
+    assertThat(nowMs).hasValueGreaterThan(599_999);
   }
 
   @Test

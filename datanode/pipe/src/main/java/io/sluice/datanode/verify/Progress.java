@@ -15,9 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /** Waits until a pipe has shipped everything written to a region so far. Thread-safe. */
 public final class Progress {
-  /**
-   * Enough for a pipe that is nearly up to date; one that is further behind cannot be compared yet.
-   */
+  /** A pipe that makes no progress for this long cannot be compared. */
   static final long WAIT_MS_MAX = 60_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(Progress.class);
@@ -36,8 +34,14 @@ public final class Progress {
    * @param position the receiver has applied everything up to it
    * @param receiver the address connected to, or last tried
    * @param health the feed's error; empty if there is none
+   * @param bytesPerSecond that have reached the receiver lately
    */
-  public record Feed(long position, HostPort receiver, String health) {}
+  public record Feed(long position, HostPort receiver, String health, long bytesPerSecond) {
+    /** Bytes do not count while the feed fails, because it may send the same ones again. */
+    private boolean progressedSince(Feed before) {
+      return position > before.position || (bytesPerSecond > 0 && health.isEmpty());
+    }
+  }
 
   Progress(Feeds feeds, MonotonicClock clock) {
     this.feeds = feeds;
@@ -61,7 +65,7 @@ public final class Progress {
   /**
    * Returns once the receiver has everything that is in the region now.
    *
-   * @throws StatusException if that takes too long; the message says how far the pipe is
+   * @throws StatusException if the pipe stops making progress; the message says how far the pipe is
    */
   void awaitShipped(RegionAccess region) throws StatusException {
     // Ask the leader, not a feed: the feed may belong to a deposed leader.
@@ -76,14 +80,18 @@ public final class Progress {
         throw refused(tooLong(feed, last.index()));
       }
       pause();
+      Optional<Feed> before = feed;
       feed = feeds.of(region.id());
+      if (before.isPresent() && feed.isPresent() && feed.get().progressedSince(before.get())) {
+        deadlineMs = clock.nowMs() + WAIT_MS_MAX;
+      }
     }
   }
 
   private static String tooLong(Optional<Feed> feed, long wanted) {
     return feed.map(
             now ->
-                "the pipe did not send its backlog within "
+                "the pipe has made no progress for "
                     + WAIT_MS_MAX / 1_000
                     + " s: it is at index "
                     + now.position()

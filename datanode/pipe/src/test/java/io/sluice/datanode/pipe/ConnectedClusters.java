@@ -142,7 +142,8 @@ abstract class ConnectedClusters {
                 new Progress.Feed(
                     feed.getPosition(),
                     new HostPort("127.0.0.1", cloud.clientPort()),
-                    feed.getCause()))
+                    feed.getCause(),
+                    feed.getBytesPerSecond()))
         .findFirst();
   }
 

@@ -18,7 +18,9 @@ class FeedRowsTest {
   private static final long MONOTONIC_MS = 500_000;
   private static final long EPOCH_MS = 1_700_000_000_000L;
 
-  private static FeedDetails row(
+  private long receivedBytes;
+
+  private FeedDetails row(
       long position, long last, Backlog backlog, long rate, long caughtUpAtMs, Trouble trouble) {
     return new FeedRows(MONOTONIC_MS, EPOCH_MS)
         .of(
@@ -37,7 +39,7 @@ class FeedRowsTest {
                 caughtUpAtMs,
                 backlog,
                 rate,
-                0,
+                receivedBytes,
                 false,
                 Map.of(),
                 trouble,
@@ -71,6 +73,13 @@ class FeedRowsTest {
     FeedDetails stuck = row(5, 6, new Backlog(1, 10, EPOCH_MS, 0), 0, 0, null);
     assertThat(stuck.isSetSecondsToGo()).isFalse();
     assertThat(row(5, 6, Backlog.NONE, 0, 0, null).isSetSecondsBehind()).isFalse();
+  }
+
+  @Test
+  void theTimeToGoOmitsWhatHasArrivedOfAFile() {
+    receivedBytes = 900;
+    assertThat(row(5, 6, new Backlog(1, 1_000, EPOCH_MS, 0), 10, 0, null).getSecondsToGo())
+        .isEqualTo(10);
   }
 
   @Test

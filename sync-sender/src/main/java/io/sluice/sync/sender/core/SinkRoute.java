@@ -27,8 +27,7 @@ public final class SinkRoute {
 
   /** A node can have several addresses and names, but a loopback address is not on another host. */
   private static boolean mayBeSameNode(HostPort sink, HostPort node) {
-    boolean elsewhere =
-        isLoopback(sink) && !isLoopback(node) && node.host().matches(IP_ADDRESS);
+    boolean elsewhere = isLoopback(sink) && !isLoopback(node) && node.host().matches(IP_ADDRESS);
     return sink.port() == node.port() && !elsewhere;
   }
 

@@ -176,7 +176,8 @@ public final class PipeVerification {
     return new Progress.Feed(
         feed.getPosition(),
         new HostPort(feed.getReceiver().getHost(), feed.getReceiver().getPort()),
-        feed.getHealth() == PipeHealth.NORMAL ? "" : feed.getCause());
+        feed.getHealth() == PipeHealth.NORMAL ? "" : feed.getCause(),
+        feed.getBytesPerSecond());
   }
 
   private static ResultTable table() {
