@@ -12,13 +12,23 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
+import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.utils.Binary;
+import org.apache.tsfile.utils.DateUtils;
 
-/** Writes typed rows, and repeats those that conflict with their series as rows of constants. */
+/**
+ * Writes the typed rows of one session, and repeats those that conflict with their series as rows
+ * of constants. A client that has had a conflict usually has it in every write, so its later rows
+ * are converted at once, which costs one log entry instead of three.
+ */
 final class ConvertedRows {
-  private ConvertedRows() {}
+  private boolean conflicted;
 
-  static List<WriteOutcome> write(PointWriter writer, List<LogEntry.Row> rows) {
+  List<WriteOutcome> write(PointWriter writer, List<LogEntry.Row> rows) {
+    if (conflicted && writer.allSeriesExist(rows)) {
+      return writer.writeUntyped(rows.stream().map(ConvertedRows::untyped).toList());
+    }
     List<WriteOutcome> outcomes = new ArrayList<>(writer.writeRows(rows));
     Set<String> conflicting = new HashSet<>();
     List<Integer> repeated = new ArrayList<>();
@@ -26,6 +36,7 @@ final class ConvertedRows {
       String device = rows.get(i).device();
       if (outcomes.get(i).code() == StatusCode.METADATA_ERROR) {
         conflicting.add(device);
+        conflicted = true;
       }
       // Later rows of the device are repeated too, so that the last value of a timestamp wins.
       if (conflicting.contains(device) && !outcomes.get(i).worthRetrying()) {
@@ -48,10 +59,15 @@ final class ConvertedRows {
         row.aligned(),
         row.time(),
         row.columns().stream().map(SeriesSpec::measurement).toList(),
-        row.values().stream().map(ConvertedRows::literal).toList());
+        IntStream.range(0, row.values().size())
+            .mapToObj(i -> literal(row.columns().get(i).type(), row.values().get(i)))
+            .toList());
   }
 
-  private static Literal literal(Object value) {
+  private static Literal literal(TSDataType type, Object value) {
+    if (type == TSDataType.DATE) {
+      return new Literal.Text(DateUtils.parseIntToLocalDate((Integer) value).toString());
+    }
     if (value instanceof Boolean bool) {
       return new Literal.Bool(bool);
     }
@@ -59,6 +75,9 @@ final class ConvertedRows {
       return new Literal.Text(text.getStringValue(StandardCharsets.UTF_8));
     }
     Number number = (Number) value;
+    if (Double.compare(number.doubleValue(), -0.0) == 0) {
+      return new Literal.Number("-0", true);
+    }
     boolean whole =
         number instanceof Long
             || (number.doubleValue() == (double) number.longValue()

@@ -28,6 +28,7 @@ public final class SessionWriter {
   private final Session.Authorizer authorizer;
   private final WriteValidator validator;
   private final RejectedWrites.Recorder rejections;
+  private final ConvertedRows converted = new ConvertedRows();
 
   /** Parses the rows of a request one at a time, so that a malformed row rejects only itself. */
   @FunctionalInterface
@@ -100,7 +101,7 @@ public final class SessionWriter {
   public List<WriteOutcome> writeRowsConverting(int count, RowParser<TypedRow> parser)
       throws StatusException {
     return this.<TypedRow, LogEntry.Row>writeEach(
-        count, parser, TypedRow::device, validator::validate, Target::of, ConvertedRows::write);
+        count, parser, TypedRow::device, validator::validate, Target::of, converted::write);
   }
 
   /** Writes {@code count} rows of texts and returns their outcomes in order. */

@@ -5,6 +5,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.datanode.template.TemplateDevices;
+import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.memtable.MalformedTabletException;
@@ -288,6 +289,21 @@ public final class PointWriter {
       if (leftOut[i] != null) {
         outcomes[i] = leftOut[i].outcome(outcomes[i]);
       }
+    }
+  }
+
+  /** Returns whether no row would create a series; false if that cannot be determined now. */
+  public boolean allSeriesExist(List<LogEntry.Row> rows) {
+    try {
+      for (LogEntry.Row row : rows) {
+        List<String> names = row.columns().stream().map(SeriesSpec::measurement).toList();
+        if (!types.of(row.device(), names).specs().keySet().containsAll(names)) {
+          return false;
+        }
+      }
+      return true;
+    } catch (StatusException e) {
+      return false;
     }
   }
 

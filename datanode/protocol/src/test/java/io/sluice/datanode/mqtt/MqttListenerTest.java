@@ -146,6 +146,27 @@ class MqttListenerTest extends MqttFixture {
   }
 
   @Test
+  void aSeriesOfAnotherTypeCostsOneLogEntryPerMessageAfterTheFirst() throws Exception {
+    MqttPeer client = client(MQTT_3_1_1);
+    String declared =
+        "{\"device\":\"root.plant\",\"measurements\":[\"t\",\"day\"],"
+            + "\"values\":[20,\"2024-02-29\"],\"datatypes\":[\"FLOAT\",\"DATE\"]}";
+    client.send(message(1, 1, "plant/t", declared), message(1, 2, "plant/t", "21"));
+    client.expect(PUBACK, 1);
+    client.expect(PUBACK, 2);
+    int entries = region("root.plant").entries.size();
+
+    client.send(message(1, 3, "plant/t", "21.5"));
+    client.expect(PUBACK, 3);
+    client.send(message(1, 4, "plant/t", declared));
+    client.expect(PUBACK, 4);
+
+    assertThat(region("root.plant").entries).hasSize(entries + 2);
+    assertThat(points("root.plant", "t")).containsExactly("0=20.0", "1=21.0", "2=21.5", "3=20.0");
+    assertThat(points("root.plant", "`day`")).containsExactly("0=20240229", "3=20240229");
+  }
+
+  @Test
   void storesWhatAClientSentJustBeforeItLeft() throws Exception {
     MqttPeer client = client(MQTT_3_1_1);
     for (int i = 0; i < 900; i++) {

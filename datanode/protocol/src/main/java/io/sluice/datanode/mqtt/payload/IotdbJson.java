@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.function.LongSupplier;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.utils.Binary;
+import org.apache.tsfile.utils.DateUtils;
 
 /**
  * Reads IoTDB's JSON payload: an object with one row ({@code timestamp}) or several rows ({@code
@@ -122,7 +123,7 @@ final class IotdbJson {
         case INT64, TIMESTAMP -> Long.valueOf(text);
         case FLOAT -> Float.valueOf(text);
         case DOUBLE -> Double.valueOf(text);
-        case DATE -> date(LocalDate.parse(text));
+        case DATE -> DateUtils.parseDateExpressionToInt(LocalDate.parse(text));
         case TEXT, STRING, BLOB -> new Binary(text, StandardCharsets.UTF_8);
         default -> throw new MalformedPayloadException(type, "a supported data type", null);
       };
@@ -137,10 +138,6 @@ final class IotdbJson {
       case "false", "0" -> false;
       default -> throw new MalformedPayloadException(text, "a value of type BOOLEAN", null);
     };
-  }
-
-  private static Integer date(LocalDate date) {
-    return date.getYear() * 10_000 + date.getMonthValue() * 100 + date.getDayOfMonth();
   }
 
   private static long timeMs(JsonNode json) throws MalformedPayloadException {
