@@ -114,6 +114,11 @@ public final class Storm implements Callable<Integer> {
   private boolean moves;
 
   @CommandLine.Option(
+      names = "--protocols",
+      description = "Send some writes through MQTT and line protocol instead of Thrift.")
+  private boolean protocols;
+
+  @CommandLine.Option(
       names = "--folder",
       description = "the nodes' folders are made in it; default: where temporary files go")
   private Path parent;
@@ -180,7 +185,8 @@ public final class Storm implements Callable<Integer> {
         points,
         writers == null ? Mix.randomOf(drawn, "writers").nextInt(DRAWN_WRITERS_MAX + 1) : writers,
         statementClients,
-        moves);
+        moves,
+        protocols);
   }
 
   private Set<Activity> activities(long drawn) {

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
  * @param writers that append rows in the background, one thread each
  * @param statementClients that issue pipe statements in the background, one thread each
  * @param moves whether replicas are moved between DataNodes in the background
+ * @param protocols whether some writes use MQTT and line protocol
  */
 record StormPlan(
     long seed,
@@ -26,7 +27,8 @@ record StormPlan(
     long points,
     int writers,
     int statementClients,
-    boolean moves) {
+    boolean moves,
+    boolean protocols) {
 
   /** Returns the command that runs the same steps again. */
   String replayCommand() {
@@ -52,6 +54,7 @@ record StormPlan(
         + nodes
         + (statementClients > 0 ? " --statement-clients=" + statementClients : "")
         + (moves ? " --moves" : "")
+        + (protocols ? " --protocols" : "")
         + " --mix="
         + activities.stream().sorted().map(Activity::toString).collect(Collectors.joining(","));
   }

@@ -45,7 +45,8 @@ final class StormRun {
     out.println("seed " + plan.seed() + ": " + mix + ", " + StormScript.kills(steps) + " kills");
     out.println(plan.replayCommand());
     boolean partitions = plan.activities().contains(Activity.PARTITION);
-    try (Deployment deployment = new Deployment(plan.topology(), partitions, folder, launcher)) {
+    try (Deployment deployment =
+        new Deployment(plan.topology(), partitions, plan.protocols(), folder, launcher)) {
       deployment.start();
       try {
         perform(steps, deployment);

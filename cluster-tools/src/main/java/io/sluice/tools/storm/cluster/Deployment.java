@@ -1,6 +1,7 @@
 package io.sluice.tools.storm.cluster;
 
 import io.sluice.common.file.ChecksummedText;
+import io.sluice.tools.local.FreePorts;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
 import io.sluice.tools.local.Place;
@@ -22,6 +23,8 @@ import java.util.Optional;
  */
 public final class Deployment implements AutoCloseable {
   private final Topology topology;
+  private final boolean listeners;
+  private final FreePorts ports = new FreePorts();
   private final Optional<ProxyNetwork> network;
   private final Map<Side, LocalCluster> clusters = new EnumMap<>(Side.class);
 
@@ -29,11 +32,17 @@ public final class Deployment implements AutoCloseable {
    * Prepares both clusters without starting them.
    *
    * @param partitionable whether the nodes reach each other through proxies that can be cut
+   * @param listeners whether the DataNodes of the edge also serve MQTT and HTTP
    */
   public Deployment(
-      Topology topology, boolean partitionable, Path folder, LocalNode.Launcher launcher)
+      Topology topology,
+      boolean partitionable,
+      boolean listeners,
+      Path folder,
+      LocalNode.Launcher launcher)
       throws IOException {
     this.topology = topology;
+    this.listeners = listeners;
     this.network = partitionable ? Optional.of(new ProxyNetwork()) : Optional.empty();
     Place.Network places = partitionable ? network() : Place.LOOPBACK;
     Map<String, String> settings =
@@ -66,7 +75,20 @@ public final class Deployment implements AutoCloseable {
     LocalCluster cluster = cluster(side);
     LocalNode node = topology.configNodes() == 0 ? cluster.addStandalone() : cluster.addDataNode();
     trustClock(node);
+    if (listeners && side == Side.EDGE) {
+      List<Integer> free = ports.take(2);
+      node.set("enable_mqtt_service", "true");
+      node.set("mqtt_host", node.place().address());
+      node.set("mqtt_port", free.get(0).toString());
+      node.set("enable_rest_service", "true");
+      node.set("rest_service_port", free.get(1).toString());
+    }
     return node;
+  }
+
+  /** Returns whether the DataNodes of the edge serve MQTT and HTTP. */
+  public boolean hasListeners() {
+    return listeners;
   }
 
   /**
@@ -123,7 +145,7 @@ public final class Deployment implements AutoCloseable {
 
   /** Kills all nodes, which leaves their files as they were when the run ended. */
   @Override
-  public void close() throws InterruptedException {
+  public void close() throws IOException, InterruptedException {
     for (LocalCluster cluster : clusters.values()) {
       for (LocalNode node : cluster.nodes()) {
         node.kill9();
@@ -132,5 +154,6 @@ public final class Deployment implements AutoCloseable {
     if (network.isPresent()) {
       network.get().close();
     }
+    ports.close();
   }
 }

@@ -1,5 +1,6 @@
 package io.sluice.tools.storm.operation;
 
+import io.sluice.tools.local.LocalNode;
 import io.sluice.tools.storm.cluster.NodeName;
 import io.sluice.tools.storm.model.Interval;
 import io.sluice.tools.storm.model.Side;
@@ -65,6 +66,10 @@ record WritePoints(
   public void run(Driver driver) throws ViolationException, InterruptedException {
     WriteBatch batch =
         driver.model().newBatch("step " + driver.step(), device, measurements, times, textLength);
+    if (usesTextProtocol(driver, batch)) {
+      writeAsText(driver, batch);
+      return;
+    }
     if (call == WriteCall.SQL) {
       createSeries(driver, batch);
     }
@@ -78,6 +83,25 @@ record WritePoints(
       request = Statuses.accepting(Statuses.OUT_OF_TTL, request);
     }
     driver.model().write(batch, driver.attempt(via, request));
+  }
+
+  /** Depends on the step and not on the seed's random numbers, so that a seed keeps its steps. */
+  private boolean usesTextProtocol(Driver driver, WriteBatch batch) {
+    return driver.deployment().hasListeners()
+        && driver.step() % 3 != 0
+        && via.side() == Side.EDGE
+        && TextProtocol.fits(batch)
+        // These protocols report expired rows as an error, although they are stored.
+        && !driver.model().hasTtl(device);
+  }
+
+  private void writeAsText(Driver driver, WriteBatch batch)
+      throws ViolationException, InterruptedException {
+    TextProtocol protocol = driver.step() % 3 == 1 ? TextProtocol.MQTT : TextProtocol.LINE_PROTOCOL;
+    driver.note("sent through " + protocol);
+    createSeries(driver, batch);
+    LocalNode node = driver.deployment().node(via);
+    driver.model().write(batch, driver.attempt(via, unused -> protocol.send(node, batch)));
   }
 
   private void writeAtCloud(Driver driver, WriteBatch batch)
