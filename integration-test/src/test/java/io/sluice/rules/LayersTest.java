@@ -155,18 +155,15 @@ class LayersTest {
 
   @Test
   void protocolsReachDataThroughTheSessionApiOnly() {
-    never(
-        "io.sluice.datanode.rpc..",
-        "io.sluice.datanode.rights..",
-        "io.sluice.datanode.routing..",
-        "io.sluice.datanode.statement",
-        "io.sluice.datanode.engine..");
-    never(
-        "io.sluice.datanode.mqtt..",
-        "io.sluice.datanode.rights..",
-        "io.sluice.datanode.routing..",
-        "io.sluice.datanode.statement",
-        "io.sluice.datanode.engine..");
+    for (String protocol : new String[] {"rpc", "mqtt", "http", "lineprotocol"}) {
+      never(
+          "io.sluice.datanode." + protocol + "..",
+          "io.sluice.datanode.rights..",
+          "io.sluice.datanode.routing..",
+          "io.sluice.datanode.statement",
+          "io.sluice.datanode.engine..");
+    }
+    never("io.sluice.datanode.lineprotocol..", "io.sluice.datanode.http..", "io.netty..");
     never(
         "io.sluice.datanode.session..", "org.apache.thrift..", "org.apache.iotdb..", "io.netty..");
   }

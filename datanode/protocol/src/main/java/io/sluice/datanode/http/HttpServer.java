@@ -2,29 +2,24 @@ package io.sluice.datanode.http;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.ssl.OptionalSslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
-import io.sluice.common.net.NetworkBuffers;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.thread.ThreadPool;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.tls.TlsIdentity;
 import io.sluice.datanode.rpc.PortSecurity;
+import io.sluice.datanode.rpc.TcpListener;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -97,7 +92,12 @@ public final class HttpServer implements AutoCloseable {
             new RequestLog(registry, clock),
             clock);
     registerGauges(registry);
-    listener = bind(options);
+    try {
+      listener = TcpListener.bind(loop, options.host(), options.port(), this::admit);
+    } catch (IOException e) {
+      stopThreads();
+      throw e;
+    }
   }
 
   private static ThreadPoolExecutor pool(String name, int threads, HttpOptions options) {
@@ -143,32 +143,6 @@ public final class HttpServer implements AutoCloseable {
     Gauge.builder("sluice.http.response.memory.bytes", shared.responseMemory()::usedBytes)
         .description("Memory that query results occupy until they have been sent over HTTP")
         .register(registry);
-  }
-
-  private Channel bind(HttpOptions options) throws IOException {
-    ChannelFuture bound =
-        new ServerBootstrap()
-            .group(loop)
-            .channel(NioServerSocketChannel.class)
-            .option(ChannelOption.SO_REUSEADDR, true)
-            .childOption(ChannelOption.ALLOCATOR, NetworkBuffers.POOL)
-            .childHandler(
-                new ChannelInitializer<SocketChannel>() {
-                  @Override
-                  protected void initChannel(SocketChannel channel) {
-                    admit(channel);
-                  }
-                })
-            .bind(options.host(), options.port())
-            .awaitUninterruptibly();
-    if (!bound.isSuccess()) {
-      stopThreads();
-      throw new IOException(
-          "Cannot listen for HTTP on %s:%d: %s. Check rest_service_port."
-              .formatted(options.host(), options.port(), bound.cause().getMessage()),
-          bound.cause());
-    }
-    return bound.channel();
   }
 
   @SuppressWarnings("FutureReturnValueIgnored") // Nothing waits for a connection to close.
