@@ -127,7 +127,7 @@ public final class StatementExecutor {
       ServerVersion version) {
     public static Options defaults(Path functionJars) {
       return new Options(
-          DefaultStorage.ofIotdb12(),
+          DefaultStorage.standard(),
           InferredTypes.defaults(),
           true,
           1_000,
@@ -139,7 +139,7 @@ public final class StatementExecutor {
 
     public static Options of(Settings settings) {
       return new Options(
-          DefaultStorage.ofIotdb12(),
+          DefaultStorage.standard(),
           InferredTypes.of(settings),
           settings.get(Parameters.TIMES_CHECKED),
           settings.get(Parameters.CONTINUOUS_QUERY_EVERY_MS_MIN),

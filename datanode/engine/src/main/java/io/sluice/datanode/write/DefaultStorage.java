@@ -10,15 +10,15 @@ import org.apache.tsfile.file.metadata.enums.TSEncoding;
 /** Encodings and compression of series that were created without stating them. */
 public record DefaultStorage(Map<TSDataType, TSEncoding> encodings, CompressionType compression) {
   /**
-   * The defaults of IoTDB 1.2, so that SHOW TIMESERIES answers alike: RLE for BOOLEAN, INT32 and
-   * INT64, GORILLA for FLOAT and DOUBLE, PLAIN for TEXT, SNAPPY. The types of 2.x have 2.x's
-   * encodings: TS_2DIFF for TIMESTAMP and DATE, PLAIN for STRING and BLOB.
+   * The encodings of IoTDB 2, so that SHOW TIMESERIES answers alike: RLE for BOOLEAN, TS_2DIFF for
+   * integers, TIMESTAMP and DATE, GORILLA for FLOAT and DOUBLE, and PLAIN for texts. The compression
+   * is SNAPPY, as in IoTDB 1.2.
    */
-  public static DefaultStorage ofIotdb12() {
+  public static DefaultStorage standard() {
     Map<TSDataType, TSEncoding> encodings = new EnumMap<>(TSDataType.class);
     encodings.put(TSDataType.BOOLEAN, TSEncoding.RLE);
-    encodings.put(TSDataType.INT32, TSEncoding.RLE);
-    encodings.put(TSDataType.INT64, TSEncoding.RLE);
+    encodings.put(TSDataType.INT32, TSEncoding.TS_2DIFF);
+    encodings.put(TSDataType.INT64, TSEncoding.TS_2DIFF);
     encodings.put(TSDataType.FLOAT, TSEncoding.GORILLA);
     encodings.put(TSDataType.DOUBLE, TSEncoding.GORILLA);
     encodings.put(TSDataType.TEXT, TSEncoding.PLAIN);

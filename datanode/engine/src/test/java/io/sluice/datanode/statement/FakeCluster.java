@@ -104,7 +104,7 @@ public final class FakeCluster implements ClusterRegions {
     Templates templates = new Templates(this);
     return new PointWriter(
         this,
-        DefaultStorage.ofIotdb12(),
+        DefaultStorage.standard(),
         InferredTypes.defaults(),
         new SeriesTypes(this, templates),
         new TemplateDevices(this, new Client(), templates),

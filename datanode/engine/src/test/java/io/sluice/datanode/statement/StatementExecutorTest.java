@@ -172,7 +172,7 @@ class StatementExecutorTest extends ExecutedStatements {
                 new io.sluice.storage.point.SeriesInfo(
                     "root.vehicle.d0",
                     false,
-                    DefaultStorage.ofIotdb12()
+                    DefaultStorage.standard()
                         .spec("s0", org.apache.tsfile.enums.TSDataType.INT64))),
             false));
     run("insert into root.vehicle.d0(time,s0) values(8,8)");

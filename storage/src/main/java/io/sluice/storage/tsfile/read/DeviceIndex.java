@@ -1,5 +1,6 @@
 package io.sluice.storage.tsfile.read;
 
+import org.apache.tsfile.file.metadata.enums.TSEncoding;
 import io.sluice.storage.point.SeriesSpec;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -23,8 +24,10 @@ public record DeviceIndex(List<IChunkMetadata> times, List<Series> series) {
     public SeriesSpec spec(OpenTsFile file) throws IOException {
       long offset = chunks.get(0).getOffsetOfChunkHeader();
       ChunkHeader header = ChunkLayout.readHeader(file, offset).header();
-      return new SeriesSpec(
-          measurement, type, header.getEncodingType(), header.getCompressionType());
+      // Decimals of a GORILLA series are stored as TS_2DIFF, which would round them as a default.
+      boolean decimals = TwoDiffPages.holdsDecimals(type, header.getEncodingType());
+      TSEncoding encoding = decimals ? TSEncoding.GORILLA : header.getEncodingType();
+      return new SeriesSpec(measurement, type, encoding, header.getCompressionType());
     }
   }
 

@@ -1,5 +1,7 @@
 package io.sluice.storage.tsfile.read;
 
+import org.apache.tsfile.file.metadata.enums.TSEncoding;
+import org.apache.tsfile.enums.TSDataType;
 import java.nio.ByteBuffer;
 
 /**
@@ -62,6 +64,40 @@ final class TwoDiffPages {
       }
       bytes.position(bytes.position() + packedBytes(differences, width));
     }
+  }
+
+  static boolean holdsDecimals(TSDataType type, TSEncoding encoding) {
+    return encoding == TSEncoding.TS_2DIFF && (type == TSDataType.FLOAT || type == TSDataType.DOUBLE);
+  }
+
+  /**
+   * Fills a {@code float[]} or {@code double[]} from a page that has the number of decimal places
+   * and then the digits as integers.
+   *
+   * @return false, with nothing read, for the library's variant with values that overflowed
+   */
+  static boolean decodeDecimals(ByteBuffer bytes, Object values, int count) {
+    int places = bytes.get(bytes.position());
+    if (places < 0) {
+      return false;
+    }
+    bytes.position(bytes.position() + 1);
+    double factor = Math.pow(10, places);
+    if (values instanceof double[] doubles) {
+      long[] digits = new long[count];
+      decode(bytes, digits);
+      for (int i = 0; i < count; i++) {
+        doubles[i] = digits[i] / factor;
+      }
+    } else {
+      float[] floats = (float[]) values;
+      int[] digits = new int[count];
+      decode(bytes, digits);
+      for (int i = 0; i < count; i++) {
+        floats[i] = (float) (digits[i] / factor);
+      }
+    }
+    return true;
   }
 
   private static void checkBlock(int differences, int width, int bits, int room, int remaining) {

@@ -38,12 +38,13 @@ public final class AlignedChunks {
   public void write(NewTsFile file, List<SealedFileWriter.Column> columns) throws IOException {
     AlignedRows rows = AlignedRows.of(columns);
     int[] sizes = widest(rows, columns);
+    List<MeasurementSchema> schemas = columns.stream().map(column -> SafeEncoding.schema(column.spec(), column.points())).toList();
     int from = 0;
     while (from < rows.count()) {
       List<Integer> pageEnds = pagesOfRound(sizes, from, rows.count(), columns.size());
       writeTimes(file, rows, from, pageEnds);
-      for (SealedFileWriter.Column column : columns) {
-        writeColumn(file, rows, column, from, pageEnds);
+      for (int i = 0; i < columns.size(); i++) {
+        writeColumn(file, rows, columns.get(i), schemas.get(i), from, pageEnds);
       }
       from = pageEnds.get(pageEnds.size() - 1);
     }
@@ -122,20 +123,19 @@ public final class AlignedChunks {
       NewTsFile file,
       AlignedRows rows,
       SealedFileWriter.Column column,
+ MeasurementSchema schema,
       int from,
       List<Integer> pageEnds)
       throws IOException {
     SeriesSpec spec = column.spec();
     PointBatch points = column.points();
-    TSEncoding encoding = SafeEncoding.of(spec, points);
     ValueChunkWriter chunk =
         new ValueChunkWriter(
             spec.measurement(),
             spec.compression(),
             spec.type(),
-            encoding,
-            new MeasurementSchema(spec.measurement(), spec.type(), encoding, spec.compression())
-                .getValueEncoder());
+            schema.getEncodingType(),
+            schema.getValueEncoder());
     boolean same = rows.same(points);
     int at = from;
     int point = same ? from : firstAtOrAfter(points, rows.times()[from]);

@@ -1,5 +1,9 @@
 package io.sluice.storage.tsfile.write;
 
+import java.util.Map;
+import java.util.OptionalInt;
+import org.apache.tsfile.encoding.encoder.Encoder;
+import org.apache.tsfile.write.schema.MeasurementSchema;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesSpec;
 import java.util.EnumSet;
@@ -9,7 +13,8 @@ import org.apache.tsfile.file.metadata.enums.TSEncoding;
 
 /**
  * Chooses the encoding of a column: that of its series, unless the library's encoder would change
- * values. Each chunk names its encoding for readers.
+ * values, or unless they are short decimals, which TS_2DIFF stores in a fraction of the space that
+ * GORILLA needs. Each chunk names its encoding for readers.
  */
 final class SafeEncoding {
   /** SPRINTZ doubles differences of neighbours without looking for overflow. */
@@ -21,12 +26,32 @@ final class SafeEncoding {
   private static final Set<TSEncoding> LOSSLESS_FOR_FRACTIONS =
       EnumSet.of(TSEncoding.PLAIN, TSEncoding.GORILLA, TSEncoding.CHIMP);
 
+  /** With fewer points, the header of a TS_2DIFF block outweighs what it saves. */
+  private static final int DECIMAL_POINTS_MIN = 8;
+
   private SafeEncoding() {}
 
-  static TSEncoding of(SeriesSpec spec, PointBatch points) {
+  /** Returns the schema with which the library writes these points without changing them. */
+  static MeasurementSchema schema(SeriesSpec spec, PointBatch points) {
+    TSEncoding encoding = of(spec, points);
+    Map<String, String> options = null;
+    if (isFraction(spec) && encoding == TSEncoding.GORILLA && points.count() >= DECIMAL_POINTS_MIN) {
+      OptionalInt places = DecimalPlaces.of(points);
+      if (places.isPresent()) {
+        encoding = TSEncoding.TS_2DIFF;
+        options = Map.of(Encoder.MAX_POINT_NUMBER, Integer.toString(places.getAsInt()));
+      }
+    }
+    return new MeasurementSchema(spec.measurement(), spec.type(), encoding, spec.compression(), options);
+  }
+
+  private static boolean isFraction(SeriesSpec spec) {
+    return spec.type() == TSDataType.FLOAT || spec.type() == TSDataType.DOUBLE;
+  }
+
+  private static TSEncoding of(SeriesSpec spec, PointBatch points) {
     TSEncoding wanted = spec.encoding();
-    boolean fractions = spec.type() == TSDataType.FLOAT || spec.type() == TSDataType.DOUBLE;
-    if (fractions && !LOSSLESS_FOR_FRACTIONS.contains(wanted)) {
+    if (isFraction(spec) && !LOSSLESS_FOR_FRACTIONS.contains(wanted)) {
       return TSEncoding.GORILLA;
     }
     return wanted == TSEncoding.SPRINTZ && !sprintzHolds(points) ? TSEncoding.TS_2DIFF : wanted;
