@@ -25,12 +25,20 @@ public final class Bench implements Callable<Integer> {
   /** The other benchmarks, by the option that selects them. */
   private static final Map<String, Supplier<Callable<Integer>>> MODES =
       Map.of(
-          QueryBench.FLAG, QueryBench::new,
-          TlsBench.FLAG, TlsBench::new,
-          SendersBench.FLAG, SendersBench::new,
-          PrefixBench.FLAG, PrefixBench::new,
-          FleetBench.FLAG, FleetBench::new,
-          PlantBench.FLAG, PlantBench::new);
+          QueryBench.FLAG,
+          QueryBench::new,
+          TlsBench.FLAG,
+          TlsBench::new,
+          SendersBench.FLAG,
+          SendersBench::new,
+          PrefixBench.FLAG,
+          PrefixBench::new,
+          FleetBench.FLAG,
+          FleetBench::new,
+          PlantBench.FLAG,
+          PlantBench::new,
+          GrowthBench.FLAG,
+          GrowthBench::new);
 
   @CommandLine.Option(
       names = "--devices",
@@ -114,6 +122,11 @@ public final class Bench implements Callable<Integer> {
       names = PlantBench.FLAG,
       description = "measures a live pipe of 1,000 sensors instead; with --help, its options")
   private boolean plant;
+
+  @CommandLine.Option(
+      names = GrowthBench.FLAG,
+      description = "measures ever more series and files instead; with --help, its options")
+  private boolean growth;
 
   public static void main(String[] arguments) {
     System.exit(new CommandLine(asked(List.of(arguments))).execute(arguments));

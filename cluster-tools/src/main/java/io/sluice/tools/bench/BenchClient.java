@@ -46,9 +46,13 @@ record BenchClient(Session session) implements AutoCloseable {
   }
 
   long count(String database) throws IoTDBConnectionException, StatementExecutionException {
+    return sum("select count(*) from " + database + ".**");
+  }
+
+  /** Returns the sum of the counts in the only row of a query. */
+  long sum(String query) throws IoTDBConnectionException, StatementExecutionException {
     long sum = 0;
-    try (SessionDataSet counts =
-        session.executeQueryStatement("select count(*) from " + database + ".**")) {
+    try (SessionDataSet counts = session.executeQueryStatement(query)) {
       SessionDataSet.DataIterator at = counts.iterator();
       int columns = counts.getColumnNames().size();
       if (at.next()) {

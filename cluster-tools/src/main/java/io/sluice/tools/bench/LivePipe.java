@@ -2,12 +2,12 @@ package io.sluice.tools.bench;
 
 import io.sluice.tools.figures.Figures;
 import io.sluice.tools.local.LocalCluster;
-import io.sluice.tools.local.LocalNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** The measurements of {@link PlantBench} that need a running pipe. */
@@ -57,26 +57,17 @@ final class LivePipe {
   /** Returns totals since the start, under the names of the rates that they lead to. */
   private static Map<String, Double> counters(
       LocalCluster edge, LocalCluster cloud, CountingProxy link) throws IOException {
-    double edgeBytes = writtenBytes(edge);
-    double cloudBytes = writtenBytes(cloud);
     Map<String, Double> counters = new LinkedHashMap<>();
     counters.put("tcp_bytes_per_point", (double) (link.sentBytes() + link.returnedBytes()));
     counters.put("tcp_to_cloud_bytes_per_point", (double) link.sentBytes());
     counters.put("tcp_to_edge_bytes_per_point", (double) link.returnedBytes());
-    counters.put("disk_bytes_per_point", edgeBytes + cloudBytes);
-    counters.put("disk_edge_bytes_per_point", edgeBytes);
-    counters.put("disk_cloud_bytes_per_point", cloudBytes);
+    Optional<BlockDevice> device = BlockDevice.of(edge.dataNodes().get(0).home());
+    if (device.isPresent()) {
+      counters.put("block_device_bytes_per_point", (double) device.get().writtenBytes());
+    }
     counters.put("edge_cores", edge.cpuSeconds());
     counters.put("cloud_cores", cloud.cpuSeconds());
     return counters;
-  }
-
-  private static double writtenBytes(LocalCluster cluster) throws IOException {
-    long bytes = 0;
-    for (LocalNode node : cluster.nodes()) {
-      bytes += node.writtenBytes();
-    }
-    return (double) bytes;
   }
 
   private void runPlant(int durationSeconds) throws Exception {

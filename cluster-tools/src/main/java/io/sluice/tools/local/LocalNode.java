@@ -205,22 +205,13 @@ public final class LocalNode implements AutoCloseable {
 
   /** Resident memory, in bytes; 0 where the system does not tell. */
   public long residentBytes() throws IOException {
-    return processCounter("status", "VmRSS:") * 1024;
-  }
-
-  /** Returns the bytes that the process has written to storage; 0 if the system does not tell. */
-  public long writtenBytes() throws IOException {
-    return processCounter("io", "write_bytes:");
-  }
-
-  private long processCounter(String file, String label) throws IOException {
-    Path counters = Path.of("/proc/" + pid(), file);
-    if (!Files.exists(counters)) {
+    Path status = Path.of("/proc/" + pid() + "/status");
+    if (!Files.exists(status)) {
       return 0;
     }
-    for (String line : Files.readAllLines(counters)) {
-      if (line.startsWith(label)) {
-        return Long.parseLong(line.replaceAll("\\D", ""));
+    for (String line : Files.readAllLines(status)) {
+      if (line.startsWith("VmRSS:")) {
+        return Long.parseLong(line.replaceAll("\\D", "")) * 1024;
       }
     }
     return 0;

@@ -6,6 +6,7 @@ import io.sluice.common.time.MonotonicClock;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Cancels remote calls whose callers have run out of patience, by closing their connections: a
@@ -15,11 +16,15 @@ import java.util.concurrent.TimeUnit;
 final class CallWatch implements AutoCloseable {
   private static final long LOOK_EVERY_MS = 100;
 
+  /** Without calls, the thread wakes only this often, which saves an idle node CPU time. */
+  private static final long REST_MS = 2_000;
+
   private final MonotonicClock clock;
   private final Runnable everyTime;
   private final Set<Watched> calls = ConcurrentHashMap.newKeySet();
   private Thread thread;
   private volatile boolean closed;
+  private volatile boolean resting;
 
   /**
    * @param everyTime run at each check; must return quickly
@@ -79,6 +84,8 @@ final class CallWatch implements AutoCloseable {
       Thread watching = DaemonThreads.named("call-watch").newThread(this::run);
       watching.start();
       thread = watching;
+    } else if (resting) {
+      LockSupport.unpark(thread);
     }
   }
 
@@ -92,6 +99,11 @@ final class CallWatch implements AutoCloseable {
     try {
       while (!closed) {
         look.run();
+        resting = true;
+        if (calls.isEmpty()) {
+          LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(REST_MS));
+        }
+        resting = false;
         TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MS);
       }
     } catch (InterruptedException e) {

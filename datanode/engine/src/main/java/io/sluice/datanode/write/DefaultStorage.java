@@ -11,8 +11,8 @@ import org.apache.tsfile.file.metadata.enums.TSEncoding;
 public record DefaultStorage(Map<TSDataType, TSEncoding> encodings, CompressionType compression) {
   /**
    * The encodings of IoTDB 2, so that SHOW TIMESERIES answers alike: RLE for BOOLEAN, TS_2DIFF for
-   * integers, TIMESTAMP and DATE, GORILLA for FLOAT and DOUBLE, and PLAIN for texts. The compression
-   * is SNAPPY, as in IoTDB 1.2.
+   * integers, TIMESTAMP and DATE, GORILLA for FLOAT and DOUBLE, and PLAIN for texts. The
+   * compression is SNAPPY, as in IoTDB 1.2.
    */
   public static DefaultStorage standard() {
     Map<TSDataType, TSEncoding> encodings = new EnumMap<>(TSDataType.class);

@@ -1,6 +1,5 @@
 package io.sluice.storage.tsfile.read;
 
-import org.apache.tsfile.file.metadata.enums.TSEncoding;
 import io.sluice.storage.point.SeriesSpec;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -10,6 +9,7 @@ import org.apache.tsfile.file.header.ChunkHeader;
 import org.apache.tsfile.file.metadata.IChunkMetadata;
 import org.apache.tsfile.file.metadata.IDeviceID;
 import org.apache.tsfile.file.metadata.TimeseriesMetadata;
+import org.apache.tsfile.file.metadata.enums.TSEncoding;
 
 /**
  * The entries of one device in a file's index.

@@ -182,7 +182,8 @@ public final class PageDecoder {
       TwoDiffPages.decode(bytes, ints);
       return values;
     }
-    if (TwoDiffPages.holdsDecimals(type, encoding) && TwoDiffPages.decodeDecimals(bytes, values, count)) {
+    if (TwoDiffPages.holdsDecimals(type, encoding)
+        && TwoDiffPages.decodeDecimals(bytes, values, count)) {
       return values;
     }
     if (encoding == TSEncoding.PLAIN && values instanceof Binary[] binaries) {

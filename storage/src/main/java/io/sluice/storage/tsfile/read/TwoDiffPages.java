@@ -1,8 +1,8 @@
 package io.sluice.storage.tsfile.read;
 
-import org.apache.tsfile.file.metadata.enums.TSEncoding;
-import org.apache.tsfile.enums.TSDataType;
 import java.nio.ByteBuffer;
+import org.apache.tsfile.enums.TSDataType;
+import org.apache.tsfile.file.metadata.enums.TSEncoding;
 
 /**
  * Decodes TS_2DIFF, the encoding of every page's time stamps, into an array at once: the library
@@ -67,7 +67,8 @@ final class TwoDiffPages {
   }
 
   static boolean holdsDecimals(TSDataType type, TSEncoding encoding) {
-    return encoding == TSEncoding.TS_2DIFF && (type == TSDataType.FLOAT || type == TSDataType.DOUBLE);
+    return encoding == TSEncoding.TS_2DIFF
+        && (type == TSDataType.FLOAT || type == TSDataType.DOUBLE);
   }
 
   /**

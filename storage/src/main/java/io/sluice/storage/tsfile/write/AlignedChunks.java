@@ -38,7 +38,10 @@ public final class AlignedChunks {
   public void write(NewTsFile file, List<SealedFileWriter.Column> columns) throws IOException {
     AlignedRows rows = AlignedRows.of(columns);
     int[] sizes = widest(rows, columns);
-    List<MeasurementSchema> schemas = columns.stream().map(column -> SafeEncoding.schema(column.spec(), column.points())).toList();
+    List<MeasurementSchema> schemas =
+        columns.stream()
+            .map(column -> SafeEncoding.schema(column.spec(), column.points()))
+            .toList();
     int from = 0;
     while (from < rows.count()) {
       List<Integer> pageEnds = pagesOfRound(sizes, from, rows.count(), columns.size());
@@ -123,7 +126,7 @@ public final class AlignedChunks {
       NewTsFile file,
       AlignedRows rows,
       SealedFileWriter.Column column,
- MeasurementSchema schema,
+      MeasurementSchema schema,
       int from,
       List<Integer> pageEnds)
       throws IOException {

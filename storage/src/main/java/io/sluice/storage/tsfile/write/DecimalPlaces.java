@@ -33,7 +33,8 @@ final class DecimalPlaces {
   private static boolean restores(double[] values, int count, double factor) {
     for (int i = 0; i < count; i++) {
       double digits = (double) Math.round(values[i] * factor);
-      if (Math.abs(digits) >= DOUBLE_DIGITS_MAX || Double.compare(digits / factor, values[i]) != 0) {
+      if (Math.abs(digits) >= DOUBLE_DIGITS_MAX
+          || Double.compare(digits / factor, values[i]) != 0) {
         return false;
       }
     }

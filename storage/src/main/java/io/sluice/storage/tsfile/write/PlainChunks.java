@@ -5,7 +5,6 @@ import io.sluice.storage.point.SeriesSpec;
 import java.io.IOException;
 import org.apache.tsfile.utils.Binary;
 import org.apache.tsfile.write.chunk.ChunkWriterImpl;
-import org.apache.tsfile.write.schema.MeasurementSchema;
 
 /** Writes a series of a device that is not aligned, as one or more chunks. */
 public final class PlainChunks {

@@ -1,15 +1,15 @@
 package io.sluice.storage.tsfile.write;
 
-import java.util.Map;
-import java.util.OptionalInt;
-import org.apache.tsfile.encoding.encoder.Encoder;
-import org.apache.tsfile.write.schema.MeasurementSchema;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesSpec;
 import java.util.EnumSet;
+import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
+import org.apache.tsfile.encoding.encoder.Encoder;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.file.metadata.enums.TSEncoding;
+import org.apache.tsfile.write.schema.MeasurementSchema;
 
 /**
  * Chooses the encoding of a column: that of its series, unless the library's encoder would change
@@ -35,21 +35,24 @@ final class SafeEncoding {
   static MeasurementSchema schema(SeriesSpec spec, PointBatch points) {
     TSEncoding encoding = of(spec, points);
     Map<String, String> options = null;
-    if (isFraction(spec) && encoding == TSEncoding.GORILLA && points.count() >= DECIMAL_POINTS_MIN) {
+    if (isFraction(spec)
+        && encoding == TSEncoding.GORILLA
+        && points.count() >= DECIMAL_POINTS_MIN) {
       OptionalInt places = DecimalPlaces.of(points);
       if (places.isPresent()) {
         encoding = TSEncoding.TS_2DIFF;
         options = Map.of(Encoder.MAX_POINT_NUMBER, Integer.toString(places.getAsInt()));
       }
     }
-    return new MeasurementSchema(spec.measurement(), spec.type(), encoding, spec.compression(), options);
+    return new MeasurementSchema(
+        spec.measurement(), spec.type(), encoding, spec.compression(), options);
   }
 
   private static boolean isFraction(SeriesSpec spec) {
     return spec.type() == TSDataType.FLOAT || spec.type() == TSDataType.DOUBLE;
   }
 
-  private static TSEncoding of(SeriesSpec spec, PointBatch points) {
+  static TSEncoding of(SeriesSpec spec, PointBatch points) {
     TSEncoding wanted = spec.encoding();
     if (isFraction(spec) && !LOSSLESS_FOR_FRACTIONS.contains(wanted)) {
       return TSEncoding.GORILLA;

@@ -6,8 +6,6 @@ import io.sluice.storage.point.DeletedRanges;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.tsfile.DeviceIds;
-import io.sluice.storage.tsfile.LibraryReads;
-import io.sluice.storage.tsfile.RandomDevices;
 import io.sluice.storage.tsfile.read.ChunkFacts;
 import io.sluice.storage.tsfile.read.ChunkLayout;
 import io.sluice.storage.tsfile.read.ChunkPoints;
@@ -74,7 +72,8 @@ class DecimalChunksTest {
     var device = new SealedFileWriter.DevicePoints("root.sg.d", aligned, List.of(column));
     new TsFileSealer(SealOptions.DEFAULT).write(file, List.of(device).iterator());
 
-    assertThat(LibraryReads.points(file)).isEqualTo(Map.of(new SeriesKey("root.sg.d", "s"), points));
+    assertThat(LibraryReads.points(file))
+        .isEqualTo(Map.of(new SeriesKey("root.sg.d", "s"), points));
     try (OpenTsFile open = OpenTsFile.open(file)) {
       DeviceIndex index = DeviceIndex.read(open, DeviceIds.of("root.sg.d"));
       DeviceIndex.Series series = index.series().get(0);
