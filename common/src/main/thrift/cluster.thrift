@@ -823,6 +823,8 @@ struct SeriesQuery {
   5: optional bool tagContains   // a part of the value is enough
   /** Asks for the deleted series instead. Version 0.2.0 ignores it. */
   6: optional bool deleted
+  /** Only the series of devices that this cluster's pipes have written. Version 0.2.0 ignores it. */
+  7: optional string broughtBy
 }
 struct SeriesRow {
   1: required string device
@@ -969,6 +971,11 @@ struct RegionMendResp {
   3: optional string text
 }
 
+struct PendingResendResp {
+  1: required Status status
+  2: optional i64 endIndex
+}
+
 struct RegionSyncStateResp {
   1: required Status status
   2: optional binary record      // encoded; absent: none
@@ -1108,6 +1115,8 @@ service DataNodeService {
   Status takeCatalog(1: i64 version)
   Status createRegion(1: CreateRegionReq req)
   Status deleteRegion(1: string regionUuid)
+  /** At the leader of a shared log: records that a region has ended, even if it has never begun. */
+  Status endRegion(1: string regionUuid, 2: string logUuid)
   /**
    * At the region's leader (elsewhere code 1192): its database is dropped, and pipes have still to ship it. Answered
    * once the region's log says so. Repeatable; says which pipes are through.
@@ -1147,6 +1156,8 @@ service DataNodeService {
   RegionSyncStateResp regionSyncState(1: RegionSyncStateReq req)
   /** Answered by the region's leader. */
   RegionQuarantineResp regionQuarantine(1: RegionQuarantineReq req)
+  /** Answered by the region's leader; see PendingResendRequest of the DataNode. */
+  PendingResendResp pendingResend(1: string regionUuid, 2: i64 pipeNumber, 3: i32 revision, 4: bool running)
   /** Answered by the region's leader. */
   RegionDigestResp regionDigest(1: RegionDigestReq req)
   /** Corrupt files that hold nothing but what that cluster's pipes brought. Answered by the region's leader. */

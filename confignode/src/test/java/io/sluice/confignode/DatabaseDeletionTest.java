@@ -7,6 +7,8 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.common.rpc.CreateDatabaseReq;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,6 +116,20 @@ class DatabaseDeletionTest {
     Status answer = delete("root.a", false);
 
     assertThat(answer.getCode()).as(answer.getMessage()).isEqualTo(StatusCode.SUCCESS);
+  }
+
+  @Test
+  void nodeThatAcceptsClientsIsNotTakenForStopped() throws Exception {
+    try (ServerSocket clientPort = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        FakeDataNode firewalled = new FakeDataNode(groups)) {
+      firewalled.clientPort = clientPort.getLocalPort();
+      client.register(firewalled, "edge");
+      ConfigNodeTest.awaitRunning(client, 4);
+      create("root.a", 1);
+      firewalled.kill();
+
+      assertThat(delete("root.a", false).getMessage()).startsWith("Nothing was deleted");
+    }
   }
 
   @Test

@@ -122,10 +122,13 @@ final class FakeDataNode implements AutoCloseable {
     return fresh;
   }
 
+  /** 0 for the same port as all others. */
+  volatile int clientPort;
+
   DataNodeLocation location() {
     return new DataNodeLocation(
         id,
-        new Endpoint("127.0.0.1", port),
+        new Endpoint("127.0.0.1", clientPort == 0 ? port : clientPort),
         new Endpoint("127.0.0.1", port),
         new Endpoint("127.0.0.1", port));
   }
@@ -198,6 +201,7 @@ final class FakeDataNode implements AutoCloseable {
         told.add("run " + run.getName());
         runs.add(run);
       }
+      case "endRegion" -> told.add("end region");
       case "takeCatalog" -> told.add("take catalog");
       case "operatePipe" -> operate((PipeOperationReq) arguments[0]);
       case "replacePipeTable" -> replace((PipeTable) arguments[0]);

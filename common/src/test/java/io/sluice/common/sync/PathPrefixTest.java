@@ -2,6 +2,7 @@ package io.sluice.common.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 
@@ -42,5 +43,14 @@ class PathPrefixTest {
     assertThat(prefix.unmap("root.`a.b`.工厂2.line")).isEqualTo("root.`a.b`.工厂2.line");
     assertThat(PathPrefix.NONE.map("root.line")).isEqualTo("root.line");
     assertThat(PathPrefix.NONE.unmap("root.line")).isEqualTo("root.line");
+  }
+
+  @Test
+  void aStatementMustQuoteANodeWithAHyphen() {
+    assertThatThrownBy(() -> PathPrefix.parseSql("root.site-18"))
+        .hasMessageContaining("back-quotes");
+    PathPrefix quoted = PathPrefix.parseSql("root.`site-18`.a");
+    assertThat(quoted.toSql()).isEqualTo("root.`site-18`.a");
+    assertThat(PathPrefix.parse(quoted.toString())).isEqualTo(quoted);
   }
 }

@@ -4,6 +4,9 @@ import io.sluice.common.rpc.Status;
 import io.sluice.confignode.controller.CatalogDelivery.Outcome;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.DataNodeMember;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -20,6 +23,8 @@ import org.slf4j.LoggerFactory;
  */
 final class CatalogBroadcast {
   private static final Logger LOG = LoggerFactory.getLogger(CatalogBroadcast.class);
+
+  private static final int CONNECT_MS_MAX = 1_000;
 
   private final Supplier<ClusterImage> image;
   private final DataNodeCalls calls;
@@ -73,9 +78,21 @@ final class CatalogBroadcast {
       CallFailure failure = CallFailure.of(node, e);
       late(failure);
       if (CallFailure.isRefused(e)) {
-        return Outcome.REFUSED;
+        return acceptsClients(node) ? Outcome.UNANSWERED : Outcome.REFUSED;
       }
       return e instanceof TApplicationException ? Outcome.FAILED : Outcome.UNANSWERED;
+    }
+  }
+
+  /** Tells a stopped node from one whose internal port is rejected by a firewall. */
+  private static boolean acceptsClients(DataNodeMember node) {
+    try (Socket socket = new Socket()) {
+      // The host of the client address may be a wildcard, or valid only on the node's machine.
+      socket.connect(
+          new InetSocketAddress(node.internal().host(), node.client().port()), CONNECT_MS_MAX);
+      return true;
+    } catch (IOException e) {
+      return false;
     }
   }
 

@@ -33,6 +33,7 @@ final class DatabaseDeletion {
   private final CatalogBroadcast broadcast;
   private final NodeHealth health;
   private final PendingDropRegions pendingDrops;
+  private final RegionEnds ends;
   private final Decisions decisions;
   private final RegionCloser closer;
   private final MonotonicClock clock;
@@ -49,6 +50,7 @@ final class DatabaseDeletion {
       CatalogBroadcast broadcast,
       NodeHealth health,
       PendingDropRegions pendingDrops,
+      RegionEnds ends,
       Decisions decisions,
       RegionCloser closer,
       MonotonicClock clock,
@@ -57,6 +59,7 @@ final class DatabaseDeletion {
     this.broadcast = broadcast;
     this.health = health;
     this.pendingDrops = pendingDrops;
+    this.ends = ends;
     this.decisions = decisions;
     this.closer = closer;
     this.clock = clock;
@@ -119,14 +122,18 @@ final class DatabaseDeletion {
 
   /** Returns the nodes that may have the old catalog, if a region still accepts their writes. */
   private Set<Integer> possibleWriters(List<Integer> regionIds, CatalogDelivery delivery) {
-    return runningRegions(image.get(), regionIds, delivery).stream().allMatch(this::isClosed)
+    ClusterImage now = image.get();
+    Set<Integer> outdated = delivery.nodes(Outcome.UNANSWERED, Outcome.FAILED);
+    return outdated.isEmpty()
+            || runningRegions(now, regionIds, delivery).stream()
+                .allMatch(region -> isClosed(now, region))
         ? Set.of()
-        : delivery.nodes(Outcome.UNANSWERED, Outcome.FAILED);
+        : outdated;
   }
 
-  private boolean isClosed(Region region) {
+  private boolean isClosed(ClusterImage now, Region region) {
     return region.phase() == Region.Phase.DRAINING
-        ? !region.majority(region.unconfirmed())
+        ? !region.majority(region.unconfirmed()) && (!region.sharedLog() || ends.write(now, region))
         : pendingDrops.isClosed(region.id());
   }
 

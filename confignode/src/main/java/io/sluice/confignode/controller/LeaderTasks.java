@@ -172,6 +172,7 @@ public final class LeaderTasks implements AutoCloseable {
             broadcast,
             health,
             pendingDrops,
+            new RegionEnds(calls, health),
             this::decide,
             this::settleRegions,
             clock,

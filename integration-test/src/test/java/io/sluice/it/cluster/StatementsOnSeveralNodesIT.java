@@ -137,7 +137,8 @@ class StatementsOnSeveralNodesIT {
     try (Sql sql = Sql.at(cluster.dataNodes().get(0))) {
       sql.run("CREATE DATABASE root.cq");
       long second = System.currentTimeMillis() / 1_000;
-      for (int s = 0; s < PATIENCE.toSeconds() * 2; s++) {
+      long seconds = PATIENCE.toSeconds() * 2;
+      for (int s = 0; s < seconds; s++) {
         StringBuilder rows = new StringBuilder("INSERT INTO root.cq.source(time,s) VALUES ");
         for (int i = 0; i < ROWS_A_SECOND; i++) {
           long ms = (second + s) * 1_000 + i * 1_000 / ROWS_A_SECOND;
@@ -164,8 +165,10 @@ class StatementsOnSeveralNodesIT {
       List<List<String>> made = groups(sql);
       long first = Long.parseLong(made.get(0).get(0));
       for (int i = 0; i < made.size(); i++) {
-        assertThat(made.get(i))
-            .containsExactly(Long.toString(first + i * 1_000L), Integer.toString(ROWS_A_SECOND));
+        long startMs = first + i * 1_000L;
+        // On a slow machine, the query runs beyond the last source row.
+        int rows = startMs < (second + seconds) * 1_000 ? ROWS_A_SECOND : 0;
+        assertThat(made.get(i)).containsExactly(Long.toString(startMs), Integer.toString(rows));
       }
     }
   }

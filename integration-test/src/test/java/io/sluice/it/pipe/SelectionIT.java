@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.it.Sql;
 import io.sluice.it.TestClusters;
+import io.sluice.tools.local.LocalNode;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -17,12 +18,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class SelectionIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 
+  private static LocalNode edgeNode;
   private static Sql edge;
   private static Sql cloud;
 
   @BeforeAll
   static void start() throws Exception {
     EdgeAndCloud both = EdgeAndCloud.start(CLUSTERS);
+    edgeNode = both.edge().dataNodes().get(0);
     edge = both.atEdge();
     cloud = both.atCloud();
     edge.run("CREATE PIPESINK cloud AS IoTDB (port=" + both.cloud().clientPort(0) + ")");
@@ -101,6 +104,31 @@ class SelectionIT {
                 + " SyncDelOp=true, SyncProperties=false, prefix='root.site17'");
     edge.run("DROP PIPE p", definition);
     assertThat(edge.table("SHOW CREATE PIPE p").only("Statement")).isEqualTo(definition);
+  }
+
+  @Test
+  void noStatementDiscardsUnsentRowsSilently() throws Exception {
+    String select = "FROM (SELECT %s FROM root.mill.d)";
+    cloud.run("CREATE TIMESERIES root.mill.d.c TEXT");
+    edge.run(
+        "CREATE PIPE first TO cloud " + select.formatted("a"),
+        "DROP PIPE first",
+        "INSERT INTO root.mill.d(time, a, b, c) VALUES (1, 1, 1, 1)",
+        "DELETE FROM root.mill.d.b",
+        "INSERT INTO root.mill.d(time, b) VALUES (2, 1)",
+        "CREATE PIPE p TO cloud " + select.formatted("a, b, c") + " WITH SyncDelOp=true");
+    String narrow = "ALTER PIPE p " + select.formatted("a, c");
+    edge.run("FLUSH");
+    assertThat(edge.refusal(narrow)).contains("repeats deletions in root.mill");
+    edge.run("START PIPE p");
+    edge.table("REPAIR PIPE p FORCE");
+    rows(cloud, "SELECT b FROM root.mill.d", "2");
+    edge.run(narrow);
+
+    edge.run("DELETE DATABASE root.mill");
+    assertThat(edgeNode.home().resolve("logs/standalone/node.log"))
+        .content()
+        .contains("1 quarantined series, such as root.mill.d.c");
   }
 
   @Test

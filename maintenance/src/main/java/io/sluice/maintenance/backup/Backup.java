@@ -122,7 +122,7 @@ public final class Backup {
         number,
         index.sizeBytes(),
         index.startTime(),
-        target.chunks().writtenBytes());
+        target.chunks().writtenBytes(node));
     return true;
   }
 
@@ -143,7 +143,7 @@ public final class Backup {
     out.printf(
         Locale.ROOT,
         "Copied %,d bytes of %s. To complete the backup, back up %s.%n",
-        target.chunks().writtenBytes(),
+        target.chunks().writtenBytes(node),
         node.nodeNames(),
         next);
     return false;

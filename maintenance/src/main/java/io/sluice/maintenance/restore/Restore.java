@@ -196,6 +196,10 @@ public final class Restore {
       }
       chunks.extract(file.getValue(), file.getKey(), target);
       changed.add(target.getParent());
+      if (target.endsWith("current/raft-meta")) {
+        // Ratis logs an error if a log has no directory for snapshots.
+        PrivateFiles.createDirectories(target.getParent().resolveSibling("sm"));
+      }
     }
     for (Path directory : changed) {
       DurableFiles.syncFolder(directory);

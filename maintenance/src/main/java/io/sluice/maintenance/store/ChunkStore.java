@@ -27,7 +27,7 @@ public final class ChunkStore {
   private final FileTime trustedUntil;
 
   private final Set<Chunk> verified = new HashSet<>();
-  private long writtenBytes;
+  private final Set<Chunk> written = new HashSet<>();
 
   ChunkStore(Path directory, FileTime trustedUntil) {
     this.directory = directory;
@@ -57,7 +57,7 @@ public final class ChunkStore {
       PrivateFiles.createDirectories(file.getParent());
       PrivateFiles.replace(file, bytes);
       verified.add(chunk);
-      writtenBytes += bytes.length;
+      written.add(chunk);
     }
     return chunk;
   }
@@ -126,9 +126,14 @@ public final class ChunkStore {
     }
   }
 
-  /** Returns the size of the chunks that this instance has written. */
-  public long writtenBytes() {
-    return writtenBytes;
+  /** Returns how much of a node's files this instance has written, without discarded attempts. */
+  public long writtenBytes(NodeBackup node) {
+    return node.files().values().stream()
+        .flatMap(file -> file.chunks().stream())
+        .distinct()
+        .filter(written::contains)
+        .mapToLong(Chunk::lengthBytes)
+        .sum();
   }
 
   /** Makes the names of all chunks durable, including those of an interrupted backup. */

@@ -83,7 +83,8 @@ statement
   | SHOW PIPE identifier QUARANTINE                                                       # showPipeQuarantine
   | RETRY PIPE identifier QUARANTINE                                                      # retryPipeQuarantine
   | VERIFY PIPE identifier DETACHED?                                                      # verifyPipe
-  | REPAIR PIPE identifier DETACHED?                                                      # repairPipe
+  | REPAIR PIPE identifier
+      ({"FORCE".equalsIgnoreCase(getCurrentToken().getText())}? force=ID)? DETACHED?      # repairPipe
   | SHOW SENDERS (WHERE condition)? limits                                                # showSenders
   | DROP SENDER (sender=identifier | STRING) (PIPE pipe=identifier)?                      # dropSender
   | FETCH PIPE identifier WHERE condition DETACHED?                                       # fetchPipe

@@ -297,7 +297,7 @@ public final class StatementBuilder extends ClusterBuilder {
   @Override
   public Statement visitRepairPipe(SqlGrammar.RepairPipeContext context) {
     return new TaskStatement.RepairPipe(
-        Words.name(context.identifier()), context.DETACHED() != null);
+        Words.name(context.identifier()), context.force != null, context.DETACHED() != null);
   }
 
   @Override

@@ -22,11 +22,11 @@ public sealed interface TaskStatement extends Statement {
     }
   }
 
-  /** REPAIR PIPE name [DETACHED]. */
-  record RepairPipe(String name, boolean detached) implements Run {
+  /** REPAIR PIPE name [FORCE] [DETACHED]. */
+  record RepairPipe(String name, boolean force, boolean detached) implements Run {
     @Override
     public String text() {
-      return "REPAIR PIPE " + name;
+      return "REPAIR PIPE " + name + (force ? " FORCE" : "");
     }
   }
 

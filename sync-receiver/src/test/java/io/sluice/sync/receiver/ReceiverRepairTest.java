@@ -76,6 +76,11 @@ class ReceiverRepairTest {
     }
 
     @Override
+    public List<String> possibleSeries(UUID origin, String database, CorruptFile file) {
+      return List.of();
+    }
+
+    @Override
     public Repaired repair(
         String database, CorruptFile file, Source from, Path rows, long sentFromMs, boolean again) {
       try {

@@ -494,6 +494,11 @@ class SenderCredentialsTest {
     }
 
     @Override
+    public List<String> possibleSeries(UUID origin, String database, CorruptFile file) {
+      return List.of();
+    }
+
+    @Override
     public Repaired repair(
         String database, CorruptFile file, Source from, Path rows, long sentFromMs, boolean again) {
       return Repaired.not("the rows were accepted");

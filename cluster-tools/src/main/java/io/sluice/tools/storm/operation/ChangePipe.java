@@ -167,8 +167,23 @@ sealed interface ChangePipe extends Operation {
 
     @Override
     public void run(Driver driver) throws ViolationException, InterruptedException {
-      driver.execute(via, statement());
-      driver.model().alterPipe(selection);
+      if (driver.ask(via, this::tryOn)) {
+        driver.model().alterPipe(selection);
+      }
+    }
+
+    /** Returns false if the pipe must first send rows again, which changes nothing. */
+    private boolean tryOn(StormClient client)
+        throws IoTDBConnectionException, StatementExecutionException {
+      try {
+        client.execute(statement());
+        return true;
+      } catch (StatementExecutionException e) {
+        if (e.getStatusCode() == Statuses.EXECUTE_ERROR) {
+          return false;
+        }
+        throw e;
+      }
     }
   }
 

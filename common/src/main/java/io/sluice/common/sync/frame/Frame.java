@@ -2,9 +2,11 @@ package io.sluice.common.sync.frame;
 
 import io.sluice.common.config.HostPort;
 import io.sluice.common.credential.SecretBytes;
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.HeartbeatInterval;
+import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.PipeCondition;
 import io.sluice.common.sync.PipeId;
 import io.sluice.common.sync.PropertyPosition;
@@ -345,6 +347,22 @@ public sealed interface Frame {
 
   /** Answers {@link PointsWanted}; later points follow unless it is complete. */
   record Points(ByteBuffer points, boolean complete) implements FromReceiver, History {}
+
+  /**
+   * Asks how many series a file may hold that a pipe does not send. Since version 4.
+   *
+   * @param patterns the pipe's selection, without the prefix
+   */
+  record UnselectedWanted(
+      Asker asker, CorruptFile file, PathPrefix prefix, List<PathPattern> patterns)
+      implements FromSender {
+    public UnselectedWanted {
+      patterns = List.copyOf(patterns);
+    }
+  }
+
+  /** Answers {@link UnselectedWanted}. */
+  record Unselected(long series) implements FromReceiver {}
 
   /** Answers each {@link Repair}. A WAIT instead: send that part again. */
   record RepairAnswer(Repaired repaired) implements FromReceiver {}

@@ -1,5 +1,7 @@
 package io.sluice.common.sync.frame;
 
+import io.sluice.common.path.PathPattern;
+import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.SyncBytes;
 import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
@@ -21,6 +23,10 @@ final class RepairBody {
   private static final int REPAIR = 0x22;
   private static final int CORRUPT = 0x1F;
   private static final int REPAIRED = 0x20;
+  private static final int UNSELECTED_WANTED = 0x43;
+  private static final int UNSELECTED = 0x44;
+
+  private static final int PATTERNS_MAX = 1_000;
 
   private RepairBody() {}
 
@@ -34,6 +40,10 @@ final class RepairBody {
       return CORRUPT;
     } else if (frame instanceof Frame.RepairAnswer) {
       return REPAIRED;
+    } else if (frame instanceof Frame.UnselectedWanted) {
+      return UNSELECTED_WANTED;
+    } else if (frame instanceof Frame.Unselected) {
+      return UNSELECTED;
     }
     return 0;
   }
@@ -51,6 +61,16 @@ final class RepairBody {
       for (CorruptFile file : corrupt.files()) {
         write(file, out);
       }
+    } else if (frame instanceof Frame.UnselectedWanted wanted) {
+      DigestBody.write(wanted.asker(), out);
+      write(wanted.file(), out);
+      out.writeUTF(wanted.prefix().isNone() ? "" : wanted.prefix().toString());
+      out.writeInt(wanted.patterns().size());
+      for (PathPattern pattern : wanted.patterns()) {
+        out.writeUTF(pattern.toString());
+      }
+    } else if (frame instanceof Frame.Unselected unselected) {
+      out.writeLong(unselected.series());
     } else if (frame instanceof Frame.RepairAnswer answer) {
       out.writeByte(answer.repaired().state().id());
       out.writeUTF(FrameBody.shortened(answer.repaired().text()));
@@ -77,7 +97,12 @@ final class RepairBody {
   }
 
   static boolean isFor(int type) {
-    return type == CORRUPT_WANTED || type == REPAIR || type == CORRUPT || type == REPAIRED;
+    return type == CORRUPT_WANTED
+        || type == REPAIR
+        || type == CORRUPT
+        || type == REPAIRED
+        || type == UNSELECTED_WANTED
+        || type == UNSELECTED;
   }
 
   /**
@@ -101,6 +126,8 @@ final class RepairBody {
           }
           yield new Frame.CorruptFiles(files);
         }
+        case UNSELECTED_WANTED -> readUnselectedWanted(in);
+        case UNSELECTED -> new Frame.Unselected(in.readLong());
         default -> {
           Repaired.State state = Repaired.State.ofId(in.readUnsignedByte());
           yield new Frame.RepairAnswer(new Repaired(state, in.readUTF()));
@@ -109,6 +136,18 @@ final class RepairBody {
     } catch (IllegalArgumentException e) {
       throw new IOException(e);
     }
+  }
+
+  private static Frame readUnselectedWanted(DataInput in) throws IOException {
+    Frame.Asker asker = DigestBody.readAsker(in);
+    CorruptFile file = readFile(in);
+    String prefix = in.readUTF();
+    List<PathPattern> patterns = new ArrayList<>();
+    for (int left = DigestBody.readCount(in, PATTERNS_MAX); left > 0; left--) {
+      patterns.add(PathPattern.parse(in.readUTF()));
+    }
+    return new Frame.UnselectedWanted(
+        asker, file, prefix.isEmpty() ? PathPrefix.NONE : PathPrefix.parse(prefix), patterns);
   }
 
   private static CorruptFile readFile(DataInput in) throws IOException {

@@ -92,7 +92,7 @@ public record SeriesRequest(List<PathPattern> patterns, TagFilter filter)
         : SeriesProperties.NONE;
   }
 
-  private static SeriesInfo series(SeriesRow row) {
+  static SeriesInfo series(SeriesRow row) {
     return new SeriesInfo(
         row.getDevice(),
         row.isAligned(),

@@ -281,7 +281,7 @@ public class FakeConfigNode implements ConfigNodeService.Iface {
 
   @Override
   public PipesResp getPipes(String name) {
-    throw new UnsupportedOperationException();
+    return new PipesResp(new Status(StatusCode.SUCCESS, "")).setPipes(List.of());
   }
 
   @Override

@@ -219,6 +219,19 @@ class SharedLogTest {
   }
 
   @Test
+  void aRegionThatEndedUnwrittenIsNotBegunByALaterLeaderWithAnOldCatalog() throws Exception {
+    start(RegionNode.small(0), 3);
+    UUID region = UUID.randomUUID();
+    groups.placeInLog(region, log, "root.x");
+    int leader = groups.awaitLogLeader(log);
+    cluster.node(leader).host.end(region, log);
+    cluster.node(leader).stop();
+
+    begin(1);
+    assertThat(cluster.node(groups.awaitLogLeader(log)).host.use(region)).isEmpty();
+  }
+
+  @Test
   void everyReplicaHasWhatWasAnsweredWhoeverLeads() throws Exception {
     start(RegionNode.small(64 << 20), 3);
     List<UUID> regions = begin(10);

@@ -134,4 +134,9 @@ public final class FakeRegions implements LocalRegions {
   public void delete(UUID id) {
     regions.remove(id);
   }
+
+  @Override
+  public void end(UUID id, UUID log) {
+    throw new UnsupportedOperationException();
+  }
 }

@@ -84,7 +84,7 @@ final class TaskStatements {
       return verification.verify(verify.name(), zone, progress);
     }
     if (run instanceof TaskStatement.RepairPipe repair) {
-      return verification.repair(repair.name(), zone, progress);
+      return verification.repair(repair.name(), repair.force(), zone, progress);
     }
     if (run instanceof TaskStatement.FetchPipe history) {
       return fetch.execute(history, progress);

@@ -4,12 +4,14 @@ import io.sluice.common.config.HostPort;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PathPrefix;
+import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.digest.RangeHash;
 import io.sluice.common.sync.digest.RowPage;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.sync.repair.RowsPart;
@@ -24,6 +26,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Supplier;
 
@@ -100,6 +103,20 @@ final class PipeReceivers implements Receiver.Reaching, SinkProbe {
     public List<CorruptFile> corrupt() throws StatusException {
       try {
         return receiver.ask(new Frame.CorruptWanted(asker), Frame.CorruptFiles.class).files();
+      } catch (IOException e) {
+        throw refused(e);
+      }
+    }
+
+    @Override
+    public OptionalLong unselectedSeries(CorruptFile file, PipeScope scope) throws StatusException {
+      try {
+        if (receiver.version() < Opening.VERSION_4) {
+          return OptionalLong.empty();
+        }
+        var question =
+            new Frame.UnselectedWanted(asker, file, scope.prefix(), scope.selection().patterns());
+        return OptionalLong.of(receiver.ask(question, Frame.Unselected.class).series());
       } catch (IOException e) {
         throw refused(e);
       }

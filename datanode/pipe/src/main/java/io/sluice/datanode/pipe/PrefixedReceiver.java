@@ -3,6 +3,7 @@ package io.sluice.datanode.pipe;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PathPrefix;
+import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.digest.DigestLimits;
 import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.DigestSpans;
@@ -18,6 +19,7 @@ import io.sluice.sync.sender.port.ChangesetFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.UUID;
 
 /**
@@ -70,6 +72,11 @@ record PrefixedReceiver(Receiver receiver, PathPrefix prefix) implements Receive
   @Override
   public List<CorruptFile> corrupt() throws StatusException {
     return receiver.corrupt();
+  }
+
+  @Override
+  public OptionalLong unselectedSeries(CorruptFile file, PipeScope scope) throws StatusException {
+    return receiver.unselectedSeries(file, scope);
   }
 
   @Override

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -23,15 +24,19 @@ import java.util.function.Predicate;
  * the rows that the receiver lacks without it. Calls block, perhaps for hours. Thread-safe.
  */
 public final class CorruptFileRepair {
-  private static final String NARROWED =
-      "not restored, because it may contain rows that ALTER PIPE has removed from the selection."
-          + " Select them again, or recreate the pipe to restore only the selected rows";
+  private static final String UNSELECTED =
+      "not restored, because it may contain rows that the pipe no longer sends, from an earlier"
+          + " prefix or selection. Send them again, or run REPAIR PIPE ... FORCE to restore only"
+          + " the rows that the pipe sends now";
 
   private final PipeVerifier verifier;
   private final Receiver.Reaching receivers;
   private final RowsFiles rows;
+  private final boolean force;
 
-  CorruptFileRepair(PipeVerifier verifier, Receiver.Reaching receivers, RowsFiles rows) {
+  CorruptFileRepair(
+      PipeVerifier verifier, Receiver.Reaching receivers, RowsFiles rows, boolean force) {
+    this.force = force;
     this.verifier = verifier;
     this.receivers = receivers;
     this.rows = rows;
@@ -59,8 +64,8 @@ public final class CorruptFileRepair {
         receivers.reach(
             pipe.number(), region.id(), database, () -> progress.receivers(region.id()))) {
       for (CorruptFile file : receiver.corrupt()) {
-        if (mayHoldUnselectedRows(file, pipe.scope(), database)) {
-          outcomes.add(new Outcome(file, receiver.named(), Repaired.not(NARROWED)));
+        if (!force && mayHoldUnselectedRows(receiver, file, pipe, database)) {
+          outcomes.add(new Outcome(file, receiver.named(), Repaired.not(UNSELECTED)));
           continue;
         }
         long firstTimeMs = verifier.firstTimeMs(pipe.scope().startTimeMs(), database);
@@ -77,8 +82,20 @@ public final class CorruptFileRepair {
     return outcomes;
   }
 
-  /** A replacement would lack the rows that only a former selection included. */
-  private static boolean mayHoldUnselectedRows(CorruptFile file, PipeScope scope, String database) {
+  /** A replacement would lack the rows that only an earlier pipe or selection included. */
+  private static boolean mayHoldUnselectedRows(
+      Receiver receiver, CorruptFile file, VerifiedPipe pipe, String database)
+      throws StatusException {
+    if (!pipe.scope().selection().times().contains(file.times())) {
+      return true;
+    }
+    OptionalLong unselected = receiver.unselectedSeries(file, pipe.scope());
+    return unselected.isPresent()
+        ? unselected.getAsLong() > 0
+        : pipe.number() > 1 || wasNarrowed(file, pipe.scope(), database);
+  }
+
+  private static boolean wasNarrowed(CorruptFile file, PipeScope scope, String database) {
     PipeSelection current = scope.selection();
     return scope.formerSelections().stream()
         .filter(

@@ -78,9 +78,13 @@ public final class PipeVerifier {
     return new Progress(feeds, clock);
   }
 
-  /** Repairs corrupt files of receivers. */
-  public CorruptFileRepair corruptFileRepair() {
-    return new CorruptFileRepair(this, receivers, rows);
+  /**
+   * Repairs corrupt files of receivers.
+   *
+   * @param force whether to give up the rows of a file that the pipe no longer sends
+   */
+  public CorruptFileRepair corruptFileRepair(boolean force) {
+    return new CorruptFileRepair(this, receivers, rows, force);
   }
 
   /** The earliest time whose rows are sent and have not expired. */

@@ -2,6 +2,7 @@ package io.sluice.datanode.verify;
 
 import io.sluice.common.config.HostPort;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.digest.RangeHash;
@@ -10,6 +11,7 @@ import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.time.TimeRange;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Supplier;
 
@@ -36,6 +38,13 @@ public interface Receiver extends AutoCloseable {
    * many.
    */
   List<CorruptFile> corrupt() throws StatusException;
+
+  /**
+   * Counts the series that a corrupt file may hold and the scope does not include.
+   *
+   * @return empty if the receiver is older than version 0.3.0
+   */
+  OptionalLong unselectedSeries(CorruptFile file, PipeScope scope) throws StatusException;
 
   /**
    * Sends the region's rows for the time range of a corrupt file.

@@ -9,7 +9,10 @@ import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.request.PendingResendRequest;
+import io.sluice.datanode.verify.CorruptFileRepair;
 import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.region.SelectionStep;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.entry.PropertyChange;
 import io.sluice.sync.sender.port.Wanted;
@@ -73,6 +76,57 @@ class AlteredSelectionTest extends SelectingClusters {
     alter(TimeRange.ALL, TEMP, RPM);
     assertAtCloud("temp 2", "temp 3", "rpm 2", "rpm 3");
     assertThat(cloud.points()).isEqualTo(edge.points());
+  }
+
+  @Test
+  void aSeriesThatOnlyAnEarlierPipeSentGetsItsDeletionsAndTheResendIsReported() throws Exception {
+    run(1);
+    write(edge, "temp rpm", 1L, 1, 2);
+    assertAtCloud("temp 1", "temp 2", "rpm 1", "rpm 2");
+    operate(PipeOperation.DROP, 1);
+    await().atMost(PATIENCE).until(() -> line(cloud).image().checkpoints().isEmpty());
+    select(TimeRange.ALL, TEMP);
+    run(2);
+    delete(edge, "rpm", 1, 1);
+    awaitCaughtUp();
+    assertThat(pendingResend()).isZero();
+
+    long positionBefore = line(edge).image().lastDataIndex();
+    scope = scope.alteredTo(selection(TimeRange.ALL, TEMP, RPM));
+    assertThat(pendingResend()).isGreaterThan(positionBefore);
+    operate(PipeOperation.ALTER, 2);
+    write(edge, "temp", 1L, 3);
+
+    assertAtCloud("temp 1", "temp 2", "temp 3", "rpm 2");
+    List<SelectionStep> steps = line(edge).image().quarantine().selectionSteps(2);
+    assertThat(pendingResend()).isEqualTo(steps.get(steps.size() - 1).index());
+  }
+
+  private long pendingResend() throws Exception {
+    return edge.clusterRegions
+        .regionForWriting(DEVICE)
+        .ask(new PendingResendRequest(2, scope.revision(), true));
+  }
+
+  @Test
+  void aFileWithRowsOfAnEarlierPipeIsRestoredOnlyByForce() throws Exception {
+    run(1);
+    write(edge, "temp rpm", 1L, 1, 2);
+    assertAtCloud("temp 1", "temp 2", "rpm 1", "rpm 2");
+    select(TimeRange.ALL, TEMP);
+    assertNotRestored(corruptAndRestore());
+    select(new TimeRange(2, 9), "root.**");
+    assertNotRestored(restore());
+
+    select(TimeRange.ALL, TEMP);
+    edge.verifier()
+        .corruptFileRepair(true)
+        .repair(verified(), edge.clusterRegions.regionForWriting(DEVICE), "root.line");
+    assertAtCloud("temp 1", "temp 2");
+  }
+
+  private static void assertNotRestored(List<CorruptFileRepair.Outcome> outcomes) {
+    assertThat(outcomes).singleElement().matches(one -> one.repaired().text().contains("FORCE"));
   }
 
   @Test

@@ -56,7 +56,7 @@ class CorruptReceiverTest extends ConnectedClusters {
     onEachRegionOfTheEdge(
             (region, database) ->
                 edge.verifier()
-                    .corruptFileRepair()
+                    .corruptFileRepair(false)
                     .repair(verified(Long.MIN_VALUE), region, database))
         .forEach(all -> all.forEach(outcome -> last.put(outcome.file(), outcome.repaired())));
     return List.copyOf(last.values());

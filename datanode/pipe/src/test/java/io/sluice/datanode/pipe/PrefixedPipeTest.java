@@ -195,7 +195,7 @@ class PrefixedPipeTest extends ConnectedClusters {
     assertThat(verify()).noneMatch(RegionReport::equal);
     onEachRegionOfTheEdge(
         (region, database) ->
-            edge.verifier().corruptFileRepair().repair(verified(), region, database));
+            edge.verifier().corruptFileRepair(false).repair(verified(), region, database));
     awaitArrived();
   }
 

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.digest.RangeHash;
@@ -29,6 +30,7 @@ import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.replica.LocalRegion;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
@@ -315,6 +317,11 @@ class VerifiedPipeTest extends ConnectedClusters {
     @Override
     public List<CorruptFile> corrupt() throws StatusException {
       return real.corrupt();
+    }
+
+    @Override
+    public OptionalLong unselectedSeries(CorruptFile file, PipeScope scope) throws StatusException {
+      return real.unselectedSeries(file, scope);
     }
 
     @Override

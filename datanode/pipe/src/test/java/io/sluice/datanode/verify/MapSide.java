@@ -1,5 +1,6 @@
 package io.sluice.datanode.verify;
 
+import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.digest.DigestLimits;
 import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.DigestSpans;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.UUID;
 
@@ -136,6 +138,11 @@ final class MapSide implements Here, Receiver {
   @Override
   public List<CorruptFile> corrupt() {
     return List.of();
+  }
+
+  @Override
+  public OptionalLong unselectedSeries(CorruptFile file, PipeScope scope) {
+    return OptionalLong.of(0);
   }
 
   @Override

@@ -349,6 +349,11 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
   }
 
   @Override
+  public void end(UUID id, UUID log) throws StatusException {
+    sharedLogs.end(id, log);
+  }
+
+  @Override
   public Optional<LocalRegion> find(UUID id) {
     return replicas.region(id).map(region -> region);
   }

@@ -107,6 +107,13 @@ final class SharedLogs {
     return false;
   }
 
+  /** See {@link LocalRegions#end}. */
+  void end(UUID id, UUID log) throws StatusException {
+    await(
+        log,
+        led(log).flatMap(ReplicatedLog::sharing).orElseThrow(() -> RegionHost.notLed(log)).end(id));
+  }
+
   /**
    * The regions whose entries are in that log; empty when it is not here.
    *

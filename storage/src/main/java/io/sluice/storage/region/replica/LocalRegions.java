@@ -101,6 +101,9 @@ public interface LocalRegions {
    */
   void delete(UUID id) throws StatusException;
 
+  /** At the leader of a shared log: ends a region on all replicas, even if it has never begun. */
+  void end(UUID id, UUID log) throws StatusException;
+
   /** Returns why the region, or the shared log that it belongs to, cannot be opened here. */
   default Optional<String> failure(UUID region) {
     return Optional.ofNullable(failed().get(region));

@@ -1,5 +1,6 @@
 package io.sluice.sync.receiver.net;
 
+import io.sluice.common.path.PatternSet;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
 import io.sluice.common.sync.repair.CorruptFile;
@@ -42,13 +43,18 @@ final class RepairHandler {
   }
 
   static boolean isFor(Frame.FromSender frame) {
-    return frame instanceof Frame.CorruptWanted || frame instanceof Frame.Repair;
+    return frame instanceof Frame.CorruptWanted
+        || frame instanceof Frame.Repair
+        || frame instanceof Frame.UnselectedWanted;
   }
 
   /**
    * @param frame one of those {@link #isFor} is true of
    */
   Frame.FromReceiver answer(Frame.FromSender frame) throws TargetUnavailableException, IOException {
+    if (frame instanceof Frame.UnselectedWanted wanted) {
+      return unselected(wanted);
+    }
     Frame.Asker asker =
         frame instanceof Frame.CorruptWanted wanted
             ? wanted.asker()
@@ -68,6 +74,25 @@ final class RepairHandler {
     }
     List<CorruptFile> corrupt = files.of(asker.source().clusterId(), database.get());
     return new Frame.CorruptFiles(corrupt.stream().limit(CorruptFile.NAMED_MAX).toList());
+  }
+
+  private Frame.FromReceiver unselected(Frame.UnselectedWanted wanted)
+      throws TargetUnavailableException {
+    Optional<String> database = fed.databaseOf(wanted.asker());
+    if (database.isEmpty()) {
+      return FedDatabases.neverFed(wanted.asker());
+    }
+    PatternSet selected = new PatternSet(wanted.patterns());
+    String below = wanted.prefix() + ".";
+    return new Frame.Unselected(
+        host
+            .cluster()
+            .corrupt()
+            .possibleSeries(wanted.asker().source().clusterId(), database.get(), wanted.file())
+            .stream()
+            .filter(
+                path -> !path.startsWith(below) || !selected.matches(wanted.prefix().unmap(path)))
+            .count());
   }
 
   private Frame.FromReceiver repair(CorruptFiles files, String database, Frame.Repair repair)

@@ -18,6 +18,12 @@ public interface CorruptFiles {
    */
   List<CorruptFile> of(UUID origin, String database) throws TargetUnavailableException;
 
+  /**
+   * Returns the paths of the series that a file may hold: all that its sender has written there.
+   */
+  List<String> possibleSeries(UUID origin, String database, CorruptFile file)
+      throws TargetUnavailableException;
+
   /** A path where rows may be put on their way in; it does not exist. */
   Path scratch() throws IOException;
 

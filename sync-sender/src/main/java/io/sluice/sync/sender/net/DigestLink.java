@@ -239,6 +239,10 @@ public final class DigestLink implements AutoCloseable {
     }
   }
 
+  int version() {
+    return connection.version();
+  }
+
   /** The cluster at the other end. */
   public UUID receiver() {
     return receiver;

@@ -139,6 +139,11 @@ public final class ReceiverQuestions implements AutoCloseable {
     }
   }
 
+  /** Returns the protocol version of the node that is asked. */
+  public int version() throws IOException {
+    return link().version();
+  }
+
   /** The cluster at the other end. */
   public UUID receiver() {
     return receiver;

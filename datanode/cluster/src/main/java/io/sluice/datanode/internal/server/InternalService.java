@@ -217,6 +217,13 @@ public final class InternalService extends RegionCalls {
   }
 
   @Override
+  public Status endRegion(String regionUuid, String logUuid) {
+    return done(
+        "End region",
+        () -> ports.local().regions().end(UUID.fromString(regionUuid), UUID.fromString(logUuid)));
+  }
+
+  @Override
   public PartRegionResp partRegion(String regionUuid) {
     return answer(
         "Part region", () -> dropped.part(UUID.fromString(regionUuid)), PartRegionResp::new);

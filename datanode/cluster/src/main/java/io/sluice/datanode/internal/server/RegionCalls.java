@@ -8,6 +8,7 @@ import io.sluice.common.rpc.DataNodeLocation;
 import io.sluice.common.rpc.DataNodeService;
 import io.sluice.common.rpc.FileChunkResp;
 import io.sluice.common.rpc.LoadFileRef;
+import io.sluice.common.rpc.PendingResendResp;
 import io.sluice.common.rpc.ProposeResp;
 import io.sluice.common.rpc.RegionCorruptFilesResp;
 import io.sluice.common.rpc.RegionDigestReq;
@@ -31,10 +32,12 @@ import io.sluice.common.rpc.WriteIdentity;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.datanode.request.BroughtSeriesRequest;
 import io.sluice.datanode.request.CorruptFilesRequest;
 import io.sluice.datanode.request.DeletedSeriesRequest;
 import io.sluice.datanode.request.DigestRequest;
 import io.sluice.datanode.request.OlderCounts;
+import io.sluice.datanode.request.PendingResendRequest;
 import io.sluice.datanode.request.QuarantineRequest;
 import io.sluice.datanode.request.RegionMessages;
 import io.sluice.datanode.request.RegionRequest;
@@ -119,7 +122,12 @@ abstract class RegionCalls implements DataNodeService.Iface, AutoCloseable {
         () ->
             query.isDeleted()
                 ? DeletedSeriesRequest.toWire(ask(query.getRegion(), new DeletedSeriesRequest()))
-                : SeriesRequest.toWire(ask(query.getRegion(), SeriesRequest.of(query))),
+                : SeriesRequest.toWire(
+                    ask(
+                        query.getRegion(),
+                        query.isSetBroughtBy()
+                            ? new BroughtSeriesRequest(UUID.fromString(query.getBroughtBy()))
+                            : SeriesRequest.of(query))),
         SeriesResp::new);
   }
 
@@ -189,6 +197,17 @@ abstract class RegionCalls implements DataNodeService.Iface, AutoCloseable {
             QuarantineRequest.toWire(
                 ask(req.getRegion(), new QuarantineRequest(req.getPipeNumber()))),
         RegionQuarantineResp::new);
+  }
+
+  @Override
+  public PendingResendResp pendingResend(
+      String regionUuid, long pipeNumber, int revision, boolean running) {
+    return answer(
+        "Pending resend",
+        () ->
+            PendingResendRequest.toWire(
+                ask(regionUuid, new PendingResendRequest(pipeNumber, revision, running))),
+        PendingResendResp::new);
   }
 
   @Override

@@ -20,7 +20,7 @@ final class PipeDefinition {
   static String of(PipeInfo pipe) {
     PipeScope scope = PipeScopeConverter.of(pipe);
     String prefix =
-        scope.prefix().isNone() ? "" : ", prefix=" + quoted(scope.prefix().toString(), "'");
+        scope.prefix().isNone() ? "" : ", prefix=" + quoted(scope.prefix().toSql(), "'");
     return "CREATE PIPE "
         + quoted(pipe.getName(), "`")
         + " TO "

@@ -115,7 +115,9 @@ public final class PipeStatements {
       RemoteFailure.check(configNode.call(node -> node.createPipe(request)));
     } else if (statement instanceof PipeStatement.Alter alter) {
       features.get().require(Feature.PIPE_SCOPES);
-      PipeSelectionInfo selection = PipeScopeConverter.toWire(selection(alter.selection()));
+      PipeSelection next = selection(alter.selection());
+      new NarrowingCheck(sent).require(alter.name(), next);
+      PipeSelectionInfo selection = PipeScopeConverter.toWire(next);
       RemoteFailure.check(configNode.call(node -> node.alterPipe(alter.name(), selection)));
     } else if (statement instanceof PipeStatement.Start start) {
       RemoteFailure.check(configNode.call(node -> node.startPipe(start.name())));

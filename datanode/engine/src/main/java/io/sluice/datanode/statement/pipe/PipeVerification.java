@@ -62,13 +62,13 @@ public final class PipeVerification {
    * repaired files keep their place in the order of writing, so that later writes and deletions by
    * the receiver's own clients stay valid.
    */
-  public StatementResult.Rows repair(String name, ZoneId zone, TaskProgress task)
+  public StatementResult.Rows repair(String name, boolean force, ZoneId zone, TaskProgress task)
       throws StatusException {
     PipeDetailsResp pipe = running(name);
     ResultTable corrupt = table();
     for (PipeDetail detail : regions(pipe)) {
       for (CorruptFileRepair.Outcome outcome :
-          on(pipe, detail, task, verifier.corruptFileRepair()::repair)) {
+          on(pipe, detail, task, verifier.corruptFileRepair(force)::repair)) {
         corrupt.row(corruptRow(detail, outcome, zone));
       }
     }

@@ -26,9 +26,13 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.tsfile.enums.TSDataType;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Executes statements about databases, and FLUSH. Thread-safe. */
 public final class DatabaseStatements {
+  private static final Logger LOG = LoggerFactory.getLogger(DatabaseStatements.class);
+
   /** IoTDB's default, shown for compatibility; there are no time partitions here. */
   private static final long TIME_PARTITION_INTERVAL_MS = 604_800_000L;
 
@@ -51,8 +55,8 @@ public final class DatabaseStatements {
       return alter(String.join(".", alter.path()), alter.attributes());
     }
     if (statement instanceof DatabaseStatement.Drop drop) {
-      delete(drop.patterns().stream().map(PathPattern::of).toList(), drop.force());
-      return new StatementResult.Done();
+      return new StatementResult.Done(
+          delete(drop.patterns().stream().map(PathPattern::of).toList(), drop.force()));
     }
     regions.refreshIfReachable();
     if (statement instanceof DatabaseStatement.Show show) {
@@ -183,9 +187,10 @@ public final class DatabaseStatements {
   /**
    * Removes the matching databases with all they hold.
    *
+   * @return a warning or an empty text
    * @throws StatusException 508 when a pattern matches none; nothing is removed then
    */
-  public void delete(List<PathPattern> patterns, boolean force) throws StatusException {
+  public String delete(List<PathPattern> patterns, boolean force) throws StatusException {
     regions.refresh();
     Set<String> names = new LinkedHashSet<>();
     for (PathPattern pattern : patterns) {
@@ -196,8 +201,13 @@ public final class DatabaseStatements {
       }
       matching.forEach(database -> names.add(database.getName()));
     }
+    String warning = new QuarantineLoss(regions, configNode).warning(names);
     try {
       RemoteFailure.check(configNode.call(node -> node.deleteDatabases(List.copyOf(names), force)));
+      if (!warning.isEmpty()) {
+        LOG.warn("DELETE DATABASE {}: {}", names, warning);
+      }
+      return warning;
     } finally {
       types.forgetAll();
       regions.refresh();

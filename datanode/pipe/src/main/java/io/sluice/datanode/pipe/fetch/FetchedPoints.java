@@ -15,6 +15,7 @@ import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.read.RowBlocks;
+import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.tsfile.write.SealedFileWriter;
 import io.sluice.storage.tsfile.write.SealedFileWriter.DevicePoints;
 import io.sluice.sync.receiver.port.LoadOutcome;
@@ -37,6 +38,8 @@ import org.apache.tsfile.read.common.block.TsBlock;
 final class FetchedPoints {
   /** The points in memory are loaded when they take about this much. */
   private static final long BUFFER_BYTES_MAX = 16 << 20;
+
+  private static final int ATTEMPTS_MAX = 5;
 
   private static final int POINT_BYTES = 16;
   private static final int BINARY_BYTES = 32;
@@ -89,31 +92,26 @@ final class FetchedPoints {
   /** Loads the collected points, as one file for each region. */
   void flush() throws StatusException, IOException {
     Map<UUID, RegionFile> files = new HashMap<>();
-    for (Map.Entry<StoredSeries, List<PointBatch>> entry : pages.entrySet()) {
-      StoredSeries series = entry.getKey();
+    for (StoredSeries series : pages.keySet()) {
       RegionAccess region = regions.regionForWriting(series.device());
-      PointBatch points = missingPoints(region, series, entry.getValue());
-      if (points.count() > 0) {
-        files.computeIfAbsent(region.id(), id -> new RegionFile(region)).add(series, points);
-      }
+      files.computeIfAbsent(region.id(), id -> new RegionFile(region)).fetched.add(series);
     }
-    pages.clear();
-    bufferedBytes = 0;
     for (RegionFile file : files.values()) {
       file.load();
     }
+    pages.clear();
+    bufferedBytes = 0;
   }
 
   /** Joins the pages, without the timestamps at which the local series has a value. */
-  private PointBatch missingPoints(RegionAccess region, StoredSeries series, List<PointBatch> from)
-      throws StatusException {
+  private static PointBatch missingPoints(
+      RegionAccess region, StoredSeries series, List<PointBatch> from) throws StatusException {
     int capacity = from.stream().mapToInt(PointBatch::count).sum();
     long[] times = new long[capacity];
     Object values = PointBatch.newValues(series.type(), capacity);
     int count = 0;
     for (PointBatch page : from) {
       BitSet present = presentHere(region, series, page);
-      skipped += present.cardinality();
       for (int start = present.nextClearBit(0); start < page.count(); ) {
         int next = present.nextSetBit(start);
         int length = (next < 0 ? page.count() : next) - start;
@@ -145,6 +143,7 @@ final class FetchedPoints {
   /** The points for one region. */
   private final class RegionFile {
     private final RegionAccess region;
+    private final List<StoredSeries> fetched = new ArrayList<>();
     private final SortedMap<String, DevicePoints> devices = new TreeMap<>();
     private final List<SeriesInfo> schema = new ArrayList<>();
 
@@ -152,7 +151,46 @@ final class FetchedPoints {
       this.region = region;
     }
 
-    void add(StoredSeries series, PointBatch points) {
+    /** Compares again if the leader has found a write or a fetch that may overlap the file. */
+    void load() throws StatusException, IOException {
+      for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {
+        if (tryLoad()) {
+          return;
+        }
+      }
+      throw new StatusException(
+          StatusCode.PIPE_ERROR,
+          "Cannot store the fetched points, because clients keep writing to their time range and"
+              + " must not be overwritten. Pause these clients, or fetch another range.");
+    }
+
+    private boolean tryLoad() throws StatusException, IOException {
+      long comparedIndex = flushedIndex();
+      devices.clear();
+      schema.clear();
+      long present = 0;
+      for (StoredSeries series : fetched) {
+        PointBatch points = missingPoints(region, series, pages.get(series));
+        present += pages.get(series).stream().mapToInt(PointBatch::count).sum() - points.count();
+        if (points.count() > 0) {
+          add(series, points);
+        }
+      }
+      boolean done = schema.isEmpty() || tryLoadFile(comparedIndex);
+      skipped += done ? present : 0;
+      return done;
+    }
+
+    private long flushedIndex() throws StatusException {
+      ApplyResult result = region.flush().join();
+      if (result instanceof ApplyResult.Applied applied) {
+        return applied.index();
+      }
+      throw new StatusException(
+          StatusCode.PIPE_ERROR, "Cannot flush region " + region.id() + ": " + result);
+    }
+
+    private void add(StoredSeries series, PointBatch points) {
       SeriesSpec spec =
           new SeriesSpec(
               series.measurement(), series.type(), series.encoding(), series.compression());
@@ -165,25 +203,23 @@ final class FetchedPoints {
           .add(new SealedFileWriter.Column(spec, points));
     }
 
-    void load() throws StatusException, IOException {
+    /** The epoch is random, because a region takes a known position for a repeated load. */
+    private boolean tryLoadFile(long comparedIndex) throws StatusException, IOException {
       Path path = scratch.resolve("fetch-" + UUID.randomUUID() + ".tsfile");
       SealedFileWriter.Facts facts = writer.write(path, devices.values().iterator());
       try (TsFilePart part = new TsFilePart(region, path, facts, schema, true, Runnable::run)) {
-        LoadOutcome outcome = load(part, region.ask(new SyncStateRequest(source)).applied());
-        while (outcome instanceof LoadOutcome.Mismatch concurrentFetch) {
-          outcome = load(part, concurrentFetch.actual());
+        AppliedPosition current = region.ask(new SyncStateRequest(source)).applied();
+        long epoch = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+        AppliedPosition next =
+            new AppliedPosition(1, epoch, current == null ? 1 : current.index() + 1, comparedIndex);
+        LoadOutcome outcome = part.load(source, Route.HERE, current, next).join();
+        if (outcome instanceof LoadOutcome.Mismatch) {
+          return false;
         }
         requireApplied(outcome);
         stored += facts.points();
+        return true;
       }
-    }
-
-    /** The epoch is random, because a region takes a known position for a repeated load. */
-    private LoadOutcome load(TsFilePart part, AppliedPosition current) {
-      long epoch = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
-      AppliedPosition next =
-          new AppliedPosition(1, epoch, current == null ? 1 : current.index() + 1);
-      return part.load(source, Route.HERE, current, next).join();
     }
   }
 

@@ -1,5 +1,6 @@
 package io.sluice.datanode.pipe.fetch;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PipeScope;
@@ -41,6 +42,8 @@ public final class HistoryFetch implements ReceiverHistory {
   @Override
   public Fetched fetch(long pipeNumber, PipeScope scope, TimeRange times, TaskProgress progress)
       throws StatusException {
+    // An older leader would load the points without looking for concurrent writes.
+    regions.features().require(Feature.FETCH);
     try (ReceiverQuestions receiver = sender.compare(pipeNumber, List::of)) {
       Map<StoredSeries, StoredSeries> remoteByLocal = listSeries(receiver, scope);
       requireCompatible(remoteByLocal);

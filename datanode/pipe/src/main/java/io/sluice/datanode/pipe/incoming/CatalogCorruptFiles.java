@@ -4,6 +4,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
+import io.sluice.datanode.request.BroughtSeriesRequest;
 import io.sluice.datanode.request.CorruptFilesRequest;
 import io.sluice.datanode.request.RepairRequest;
 import io.sluice.datanode.routing.ClusterRegions;
@@ -37,6 +38,23 @@ final class CatalogCorruptFiles implements CorruptFiles {
       throw unavailable(database, e);
     }
     return files;
+  }
+
+  @Override
+  public List<String> possibleSeries(UUID origin, String database, CorruptFile file)
+      throws TargetUnavailableException {
+    try {
+      for (RegionAccess region : regions.regions(database)) {
+        if (region.id().equals(file.region())) {
+          return region.ask(new BroughtSeriesRequest(origin)).stream()
+              .map(series -> series.key().path())
+              .toList();
+        }
+      }
+    } catch (StatusException e) {
+      throw unavailable(database, e);
+    }
+    return List.of();
   }
 
   @Override

@@ -24,19 +24,23 @@ final class BackfillPlan {
   static final long STEP_BYTES = 64L << 20;
 
   private final SelectionHistory history;
+  private final boolean earlierPipes;
   private final List<SealedFile> filesByLastTime;
   private final LongFunction<Optional<DeletionAt>> deletionAfter;
 
   /**
    * Creates the plan for one region.
    *
+   * @param earlierPipes whether another pipe may have sent points of the region
    * @param deletionAfter returns the first deletion after a log index that the pipe can send
    */
   BackfillPlan(
       SelectionHistory history,
+      boolean earlierPipes,
       List<SealedFile> files,
       LongFunction<Optional<DeletionAt>> deletionAfter) {
     this.history = history;
+    this.earlierPipes = earlierPipes;
     this.filesByLastTime =
         files.stream().sorted(Comparator.comparingLong(file -> file.times().last())).toList();
     this.deletionAfter = deletionAfter;
@@ -84,8 +88,9 @@ final class BackfillPlan {
   }
 
   private List<SelectionStep> deletions(int period, List<TimeRange> added, SelectionStep last) {
-    // The receiver can have added points only from a selection before the previous one.
-    if (period < 2 || added.isEmpty()) {
+    // The receiver can have added points only from an earlier pipe, or a selection before the
+    // previous one.
+    if ((period < 2 && !earlierPipes) || added.isEmpty()) {
       return List.of();
     }
     List<SelectionStep> steps = new ArrayList<>();
@@ -107,10 +112,13 @@ final class BackfillPlan {
     return steps;
   }
 
-  /** Tests whether a deletion covers added points that an earlier selection included. */
+  /** Tests whether a deletion covers added points that the receiver may have. */
   private Predicate<Deletion> affectsReceiver(int period, TimeRange times) {
     int revision = history.periods().get(period).revision();
     PointFilter added = history.filterOf(new SelectionStep(0, revision, 0, times));
+    if (earlierPipes) {
+      return deletion -> covers(deletion, added);
+    }
     List<PointFilter> selectedAgain = new ArrayList<>();
     for (int earlier = 0; earlier < period - 1; earlier++) {
       selectedAgain.add(added.and(history.filter(earlier)));

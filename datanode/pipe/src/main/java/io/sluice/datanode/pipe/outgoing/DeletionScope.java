@@ -89,10 +89,12 @@ final class DeletionScope {
    *
    * @param index the log index at which the deletion is repeated
    */
-  Deletion forBackfill(RegionView view, DeletionAt at, PointFilter added, long index)
+  Deletion forBackfill(
+      RegionView view, DeletionAt at, PointFilter added, long index, Baseline baseline)
       throws IOException {
     Deletion points = new Deletion(at.deletion().range(), false, at.deletion().devices());
-    Baseline history = new Baseline(index, EpochHistory.NONE, index, Long.MIN_VALUE, false);
+    Baseline history =
+        new Baseline(index, EpochHistory.NONE, index, baseline.firstUnexpiredMs(), false);
     return of(view, new DeletionAt(at.index(), at.route(), points), history, added, 0);
   }
 

@@ -268,7 +268,8 @@ public final class RegionSource implements SourceRegion {
       if (at.isEmpty()) {
         return new ReadyRange(start, step.index(), cutBy, Route.HERE, Optional.empty());
       }
-      Deletion deletion = deletions.forBackfill(view, at.get(), added, step.index());
+      Baseline baseline = baselines.of(wanted.pipeNumber(), region);
+      Deletion deletion = deletions.forBackfill(view, at.get(), added, step.index(), baseline);
       return deleting(start, step.index(), cutBy, at.get().route(), deletion);
     }
     List<SeriesKey> keys =

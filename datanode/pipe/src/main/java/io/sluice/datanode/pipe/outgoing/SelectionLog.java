@@ -69,7 +69,10 @@ final class SelectionLog {
       return List.of(SelectionStep.switchTo(revision));
     }
     return new BackfillPlan(
-            history, region.image().files(), index -> deletions.firstAfter(index, wanted))
+            history,
+            wanted.pipeNumber() > 1,
+            region.image().files(),
+            index -> deletions.firstAfter(index, wanted))
         .missingSteps();
   }
 

@@ -57,6 +57,7 @@ class BackfillPlanTest {
   private static List<SelectionStep> missing(PipeScope scope, List<SelectionStep> steps) {
     return new BackfillPlan(
             new SelectionHistory(scope, steps, "root.line"),
+            false,
             FILES,
             index -> DELETIONS.stream().filter(one -> one.index() > index).findFirst())
         .missingSteps();

@@ -50,6 +50,7 @@ public final class Proposals {
   private final Supplier<ClusterFeatures> features;
   private final WritesUnderWay writes;
   private final AliasGuard aliases;
+  private final FetchGuard fetches;
 
   /** Of this region's entries alone. */
   private final AtomicLong inFlightBytes = new AtomicLong();
@@ -88,6 +89,7 @@ public final class Proposals {
     this.features = features;
     this.writes = new WritesUnderWay(() -> store.get().image());
     this.aliases = new AliasGuard(() -> store.get().image(), options.writeWaitMs());
+    this.fetches = new FetchGuard(store, () -> submit(new LogEntry.Seal()), options.writeWaitMs());
   }
 
   void close() {
@@ -251,7 +253,8 @@ public final class Proposals {
       return CompletableFuture.completedFuture(rejection.get());
     }
     // Write ids reach the manifest, which a lagging replica of 0.1.0 would copy and fail to read.
-    return submitAll(parts, cluster.supports(Feature.WRITE_DEDUPLICATION) ? write : null);
+    WriteId named = cluster.supports(Feature.WRITE_DEDUPLICATION) ? write : null;
+    return fetches.append(entry, () -> submitAll(parts, named));
   }
 
   private CompletableFuture<ApplyResult> submitAll(

@@ -1,0 +1,63 @@
+package io.sluice.datanode.pipe.fetch;
+
+import static io.sluice.storage.region.Writes.row;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.common.sync.StoredSeries;
+import io.sluice.datanode.loopback.InProcessCluster;
+import io.sluice.datanode.pipe.PipeNode;
+import io.sluice.storage.point.PointBatch;
+import io.sluice.storage.tsfile.write.SealOptions;
+import io.sluice.storage.tsfile.write.SealedFileWriter;
+import io.sluice.storage.tsfile.write.TsFileSealer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.UUID;
+import org.apache.tsfile.enums.TSDataType;
+import org.apache.tsfile.file.metadata.enums.CompressionType;
+import org.apache.tsfile.file.metadata.enums.TSEncoding;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class FetchedPointsTest {
+  private static final String DEVICE = "root.line.d";
+
+  @TempDir Path folder;
+
+  @Test
+  void aWriteBetweenTheComparisonAndTheLoadIsNotOverwritten() throws Exception {
+    try (InProcessCluster<PipeNode> cluster =
+        InProcessCluster.start(folder.resolve("box"), 1, PipeNode.factory(1))) {
+      PipeNode node = cluster.node(1);
+      Queue<Long> concurrentTimes = new ArrayDeque<>(List.of(1L, 2L, 99L));
+      SealedFileWriter writesMeanwhile =
+          (path, devices) -> {
+            try {
+              node.write(row(DEVICE, "s", concurrentTimes.remove(), -1), DEVICE);
+            } catch (Exception e) {
+              throw new IOException(e);
+            }
+            return new TsFileSealer(SealOptions.DEFAULT).write(path, devices);
+          };
+      var points =
+          new FetchedPoints(node.clusterRegions, writesMeanwhile, folder, UUID.randomUUID());
+      points.add(
+          new StoredSeries(
+              DEVICE, "s", false, TSDataType.INT64, TSEncoding.PLAIN, CompressionType.LZ4),
+          new PointBatch(TSDataType.INT64, new long[] {1, 2, 3}, new long[] {7, 7, 7}, 3));
+
+      points.flush();
+
+      String at = DEVICE + ".s ";
+      assertThat(node.points())
+          .isEqualTo(Map.of(at + 1, "-1", at + 2, "-1", at + 3, "7", at + 99, "-1"));
+      assertThat(List.of(points.stored(), points.skipped())).containsExactly(1L, 2L);
+    }
+  }
+}
