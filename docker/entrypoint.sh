@@ -60,7 +60,10 @@ addresses() {
   local own
   case "$1" in
     # Its inner ports concern nobody else; clients come from outside.
-    standalone) prefer iotdb-datanode.properties dn_rpc_address 127.0.0.1 0.0.0.0 ;;
+    standalone)
+      prefer iotdb-datanode.properties dn_rpc_address 127.0.0.1 0.0.0.0
+      prefer iotdb-common.properties mqtt_host 127.0.0.1 0.0.0.0
+      ;;
     confignode)
       own="$(own_address)"
       prefer iotdb-confignode.properties cn_internal_address 127.0.0.1 "$own"
@@ -72,6 +75,7 @@ addresses() {
       own="$(own_address)"
       prefer iotdb-datanode.properties dn_rpc_address 127.0.0.1 "$own"
       prefer iotdb-datanode.properties dn_internal_address 127.0.0.1 "$own"
+      prefer iotdb-common.properties mqtt_host 127.0.0.1 "$(setting iotdb-datanode.properties dn_rpc_address)"
       ;;
   esac
 }

@@ -7,6 +7,10 @@
  * io.sluice.cli.load.layout.FileSample} (how times and numbers are written, over the whole file),
  * {@link io.sluice.cli.load.layout.ImportOptions} (what the caller says instead).
  *
+ * <p>{@link io.sluice.cli.load.layout.DataShape} finds the lines that look like data, and {@link
+ * io.sluice.cli.load.layout.HeaderSearch} works upwards from them. Whatever is skipped or assumed
+ * becomes a remark in the report.
+ *
  * <p>Where two readings fit, a {@link io.sluice.cli.load.layout.BadLayoutException} asks the caller
  * which.
  *
