@@ -39,18 +39,23 @@ final class LineOutcomes {
     return fatal != null;
   }
 
-  LineReport report(int collisions) {
-    return new LineReport(stopped() ? fatal : summary(), written, collisions);
+  LineReport report(int collisions, boolean restUnread) {
+    return new LineReport(stopped() ? fatal : summary(restUnread), written, collisions);
   }
 
   /** Telegraf recognizes the words "partial write" and does not send such a text again. */
-  private WriteOutcome summary() {
+  private WriteOutcome summary(boolean restUnread) {
     if (rejected == 0) {
       return WriteOutcome.DONE;
     }
     StringBuilder text =
         new StringBuilder(
             "partial write: %d of %d lines had errors".formatted(rejected, rejected + written));
+    if (restUnread) {
+      text.append(", and the rest was not read after the limit of ")
+          .append(LineParser.MALFORMED_RUN_MAX)
+          .append(" malformed lines in a row");
+    }
     firstRejected.forEach(
         (number, outcome) ->
             text.append("; line ")

@@ -16,6 +16,9 @@ final class LineParser {
   static final int LINE_BYTES_MAX = 1 << 20;
   static final int SERIES_KEY_BYTES_MAX = 4 << 10;
 
+  /** After this many malformed lines in a row, the text is evidently not line protocol. */
+  static final int MALFORMED_RUN_MAX = 10_000;
+
   /** A parsed line needs many times its bytes, so a batch ends at either of these limits. */
   static final int BATCH_LINES = 5_000;
 
@@ -34,6 +37,7 @@ final class LineParser {
 
   private FieldSet.Layout lastLayout;
   private int lineNumber = 1;
+  private int malformedRun;
 
   /** Receives the lines that cannot be parsed. */
   @FunctionalInterface
@@ -76,12 +80,13 @@ final class LineParser {
     devices.clear();
     List<Line> lines = new ArrayList<>();
     int points = 0;
-    while (in.hasMore() && lines.size() < BATCH_LINES && points < BATCH_POINTS) {
+    while (in.hasMore() && !gaveUp() && lines.size() < BATCH_LINES && points < BATCH_POINTS) {
       in.skipBlanks();
       if (in.peek() == '#' || in.peek() == '\n') {
         in.skipComment();
       } else {
         Line line = parseOrSkip();
+        malformedRun = line == null ? malformedRun + 1 : 0;
         if (line != null) {
           lines.add(line);
           points += line.numbers.length;
@@ -91,6 +96,11 @@ final class LineParser {
       lineNumber++;
     }
     return lines;
+  }
+
+  /** Returns whether the rest of the text is left unread because of {@link #MALFORMED_RUN_MAX}. */
+  boolean gaveUp() {
+    return malformedRun >= MALFORMED_RUN_MAX && in.hasMore();
   }
 
   private Line parseOrSkip() {

@@ -81,7 +81,7 @@ public final class LineWriter {
       }
       collided += outcomes.stopped() ? 0 : countCollisions(devices);
     }
-    LineReport report = outcomes.report(collided);
+    LineReport report = outcomes.report(collided, parser.gaveUp());
     writtenLines.increment(report.written());
     return report;
   }

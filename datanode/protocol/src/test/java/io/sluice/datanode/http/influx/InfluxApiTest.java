@@ -85,6 +85,15 @@ class InfluxApiTest extends HttpFixture {
   }
 
   @Test
+  void aTextThatIsNotLineProtocolIsNotReadToItsEnd() throws Exception {
+    String almostTooMany = "x\n".repeat(9_999) + "m v=1 1\n";
+    String body = post(WRITE, almostTooMany.repeat(2) + "x\n".repeat(100_000)).body();
+
+    assertThat(body).contains("29998 of 30000 lines", "rest was not read", "limit of 10000");
+    assertThat(query("select v from root.db.m")).endsWith("[[1.0]]}");
+  }
+
+  @Test
   void valuesAreConvertedToTheTypesOfExistingSeries() throws Exception {
     nonQuery("create timeseries root.db.m.f with datatype=FLOAT");
     nonQuery("create timeseries root.db.m.i with datatype=INT32");
