@@ -40,6 +40,8 @@
     <iotdb-client.tsfile.version>2.2.0</iotdb-client.tsfile.version>
     <iotdb-client.antlr.version>4.9.3</iotdb-client.antlr.version>
     <netty.version>4.2.18.Final</netty.version>
+    <!-- Also in ConsoleFiles and in .ci/browser-lint/package.json. -->
+    <uplot.version>1.6.30</uplot.version>
     <jackson.version>2.21.9</jackson.version>
     <tsfile.version>2.4.0</tsfile.version>
     <antlr.version>4.13.2</antlr.version>
@@ -53,6 +55,7 @@
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <archunit.version>1.5.0</archunit.version>
+    <selenium.version>4.53.0</selenium.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <google-java-format.version>1.28.0</google-java-format.version>
 
@@ -105,6 +108,7 @@
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson.version}</version></dependency>
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>
+      <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><version>${uplot.version}</version></dependency>
       <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>${caffeine.version}</version></dependency>
       <dependency><groupId>org.antlr</groupId><artifactId>antlr4-runtime</artifactId><version>${antlr.version}</version></dependency>
       <dependency><groupId>org.apache.tsfile</groupId><artifactId>tsfile</artifactId><version>${tsfile.version}</version></dependency>
@@ -137,6 +141,7 @@
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>
+      <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>${selenium.version}</version></dependency>
       <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-junit-jupiter</artifactId><version>${testcontainers.version}</version></dependency>
     </dependencies>
   </dependencyManagement>

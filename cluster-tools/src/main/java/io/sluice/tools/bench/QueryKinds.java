@@ -38,6 +38,12 @@ final class QueryKinds {
     kinds.put(
         "sliding_minutes", "select avg(m0) from " + device + everyMinute.replace("1m", "10m, 1m"));
     kinds.put("first_rows_of_all", "select m0 from " + ALL + " limit 100");
+    // The web console draws a series from the extremes of 1,000 buckets.
+    kinds.put(
+        "chart_of_a_series",
+        "select min_time(m0), count(m0), min_value(m0), max_value(m0) from "
+            + device
+            + everyMinute.replace("1m", Math.max(1, (endMs - firstMs) / 1_000) + "ms"));
     return kinds;
   }
 }

@@ -18,11 +18,11 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** An edge that sends only heartbeats, each over a new connection. */
-record SimulatedSender(int number) {
+public record SimulatedSender(int number) {
   private static final int TIMEOUT_MS = 60_000;
 
   /** Sends one heartbeat to a receiver on this machine, and waits for the answer. */
-  void heartbeat(int port) throws IOException {
+  public void heartbeat(int port) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       socket.setSoTimeout(TIMEOUT_MS);
       // Closing would otherwise block one local port for a minute.

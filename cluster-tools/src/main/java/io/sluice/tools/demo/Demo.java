@@ -54,6 +54,11 @@ public final class Demo implements Callable<Integer> {
   @CommandLine.Option(names = "--keep", description = "Leave the nodes' folders in place.")
   private boolean keep;
 
+  @CommandLine.Option(
+      names = "--live",
+      description = "Keep three edges and a cloud running with moving data, for the web console.")
+  private boolean live;
+
   private final PrintWriter out;
   private final LocalNode.Launcher launcher;
   private final Interference interference;
@@ -81,6 +86,13 @@ public final class Demo implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
+    if (live) {
+      if (csv != null || keep) {
+        out.println("demo: --live cannot be combined with --csv or --keep");
+        return 2;
+      }
+      return new LiveDemo(out, launcher).run();
+    }
     try (ScratchFolder folder = new ScratchFolder("sluice-demo")) {
       folder.keep();
       boolean equal = false;

@@ -8,5 +8,8 @@
  * io.sluice.tools.demo.AllRows} (everything one cluster holds, read through a published client),
  * {@link io.sluice.tools.demo.CsvOracle} (what the CSV says should be there, read apart from the
  * importer).
+ *
+ * <p>With {@code --live}, {@link io.sluice.tools.demo.LiveDemo} instead keeps a {@link
+ * io.sluice.tools.demo.LiveFleet} running for the web console.
  */
 package io.sluice.tools.demo;

@@ -114,7 +114,8 @@ public final class DataNode implements AutoCloseable {
             users, node.options.clients().sessions(), memory, node.metrics.registry(), node.clock);
     ClientServer clients = serveClients(sessions, pipes);
     LineWriter lines = new LineWriter(node.metrics.registry(), WallClock.SYSTEM, node.clock);
-    HttpService.start(node, sessions, lines, resources);
+    HistorySampler sampler = new HistorySampler(cluster.nodeId(), regions.host, pipes, node.clock);
+    HttpService.start(node, sessions, lines, sampler, resources);
     MqttStartup.start(node, cluster, sessions, lines, resources);
     publishMetrics(pipes, clients, unknown);
     LOG.info(

@@ -3,13 +3,17 @@ package io.sluice.datanode;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.RestParameters;
 import io.sluice.common.config.Settings;
+import io.sluice.common.time.WallClock;
 import io.sluice.datanode.http.HttpOptions;
 import io.sluice.datanode.http.HttpServer;
 import io.sluice.datanode.http.OpenApi;
-import io.sluice.datanode.http.PasswordAuthenticator;
 import io.sluice.datanode.http.Route;
+import io.sluice.datanode.http.console.ConsoleFiles;
+import io.sluice.datanode.http.console.CookieLogins;
+import io.sluice.datanode.http.console.MetricHistory;
 import io.sluice.datanode.http.influx.InfluxApi;
 import io.sluice.datanode.http.rest.RestApi;
+import io.sluice.datanode.http.rest.SqlApi;
 import io.sluice.datanode.lineprotocol.LineWriter;
 import io.sluice.datanode.rpc.PortSecurity;
 import io.sluice.datanode.session.Sessions;
@@ -26,12 +30,19 @@ final class HttpService {
 
   private HttpService() {}
 
-  static void start(NodeEnvironment node, Sessions sessions, LineWriter lines, Resources resources)
+  static void start(
+      NodeEnvironment node,
+      Sessions sessions,
+      LineWriter lines,
+      HistorySampler sampler,
+      Resources resources)
       throws IOException {
     Settings settings = node.settings;
     if (!settings.get(RestParameters.ENABLED)) {
       return;
     }
+    CookieLogins logins = new CookieLogins(sessions, node.clock);
+    MetricHistory history = sampler.start(resources);
     HttpServer server =
         resources.add(
             new HttpServer(
@@ -39,18 +50,23 @@ final class HttpService {
                     settings.get(Parameters.DN_RPC_ADDRESS),
                     settings.get(RestParameters.PORT),
                     settings.get(RestParameters.BODY_BYTES_MAX)),
-                routes(settings.get(RestParameters.ROW_LIMIT), lines),
-                new PasswordAuthenticator(sessions),
+                routes(settings.get(RestParameters.ROW_LIMIT), lines, logins, history),
+                logins,
                 security(node),
                 node.metrics.registry(),
                 node.clock));
     LOG.info("Serving HTTP on port {}", server.port());
   }
 
-  static List<Route> routes(int rowLimit, LineWriter lines) {
+  static List<Route> routes(
+      int rowLimit, LineWriter lines, CookieLogins logins, MetricHistory history) {
     List<Route> routes = new ArrayList<>();
     routes.addAll(new RestApi(rowLimit).routes());
     routes.addAll(new InfluxApi(lines).routes());
+    routes.add(SqlApi.route(WallClock.SYSTEM));
+    routes.addAll(logins.routes());
+    routes.add(history.route());
+    routes.addAll(ConsoleFiles.routes());
     routes.add(OpenApi.route());
     return routes;
   }

@@ -9,6 +9,8 @@ import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.http.OpenApi;
 import io.sluice.datanode.http.Route;
+import io.sluice.datanode.http.console.CookieLogins;
+import io.sluice.datanode.http.console.MetricHistory;
 import io.sluice.datanode.lineprotocol.LineWriter;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,11 +36,15 @@ class OpenApiTest {
   private static List<Route> routes() {
     LineWriter lines =
         new LineWriter(new SimpleMeterRegistry(), WallClock.SYSTEM, MonotonicClock.SYSTEM);
-    return HttpService.routes(0, lines);
+    return HttpService.routes(
+        0,
+        lines,
+        new CookieLogins(/* sessions= */ null, MonotonicClock.SYSTEM),
+        new MetricHistory(1, MonotonicClock.SYSTEM, WallClock.SYSTEM));
   }
 
   private static boolean servesPages(Route route) {
-    return route.path().endsWith("/*") || route.path().equals("/");
+    return route.path().startsWith("/console") || route.path().equals("/");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.sluice.datanode.session;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.rights.Privilege;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
@@ -237,6 +238,13 @@ public final class Session implements AutoCloseable {
     Cursor cursor = new Cursor(this, cursors, rows, query, clock);
     cursors.add(cursor);
     return cursor;
+  }
+
+  /**
+   * Checks a global privilege, for information that a protocol has from another source than SQL.
+   */
+  public void require(Privilege privilege) throws StatusException {
+    authorize(Need.of(privilege));
   }
 
   private UserView authorize(Need need) throws StatusException {

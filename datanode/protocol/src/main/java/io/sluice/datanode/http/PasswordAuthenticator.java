@@ -27,10 +27,24 @@ public final class PasswordAuthenticator implements Authenticator {
     this.sessions = sessions;
   }
 
+  /** The user name and password of a request, which have not been checked. */
+  public record Credentials(String user, String password) {
+    @Override
+    public String toString() {
+      return user;
+    }
+  }
+
   @Override
   public Session logIn(RequestHead head) throws HttpException, StatusException {
+    Credentials given = credentials(head);
+    return sessions.logIn(given.user(), given.password(), head.address(), head.zone());
+  }
+
+  /** Returns the credentials of a request, or throws an error with status 401. */
+  public static Credentials credentials(RequestHead head) throws HttpException {
     if (!head.parameter("u").isEmpty()) {
-      return sessions.logIn(head.parameter("u"), head.parameter("p"), head.address(), head.zone());
+      return new Credentials(head.parameter("u"), head.parameter("p"));
     }
     String header = head.headers().get(HttpHeaderNames.AUTHORIZATION);
     if (header == null) {
@@ -44,8 +58,7 @@ public final class PasswordAuthenticator implements Authenticator {
     if (colon < 0) {
       throw malformed();
     }
-    return sessions.logIn(
-        pair.substring(0, colon), pair.substring(colon + 1), head.address(), head.zone());
+    return new Credentials(pair.substring(0, colon), pair.substring(colon + 1));
   }
 
   private static String userAndPassword(String header) throws HttpException {

@@ -53,6 +53,12 @@ final class Statements {
     return (Result.Done) result;
   }
 
+  /** Executes a statement of any kind. */
+  static Result any(Session session, String sql) throws StatusException {
+    return session.execute(
+        sql, QUERIES.contains(firstWord(sql)) ? QUERY_TIMEOUT_MS : Session.NO_TIMEOUT);
+  }
+
   static boolean isSelect(String sql) {
     return firstWord(sql).equals("select");
   }

@@ -1,0 +1,175 @@
+/** @file Calls the node's public HTTP API, and keeps the login. */
+
+/**
+ * @typedef {{name: string, type: string}} Column
+ * @typedef {{user: string, csrfToken: string}} Login
+ * @typedef {Record<string, string | null | undefined>} Row A row whose values are read by column name.
+ */
+
+/**
+ * The result of a statement. Values are text, so that 64-bit integers keep their precision.
+ * @typedef {object} Result
+ * @property {Column[]} columns empty if the statement returns no rows
+ * @property {(string | null)[][]} rows
+ * @property {boolean} truncated whether the result has more rows
+ * @property {string} note
+ * @property {number} serverTime milliseconds since 1970
+ */
+
+const LOGIN_KEY = "sluice.login";
+const NOT_LOGGED_IN = 802;
+
+/** The status code of a missing privilege. */
+export const NO_PERMISSION = 803;
+
+/** A request failed. The message is for the user. */
+export class ApiError extends Error {
+  /**
+   * @param {string} message
+   * @param {number} [code] Sluice's status code, if the node answered
+   */
+  constructor(message, code) {
+    super(message);
+    this.code = code;
+  }
+}
+
+let loginExpired = () => {};
+
+/** @param {() => void} listener called when the node no longer accepts the login */
+export function onLoginExpired(listener) {
+  loginExpired = listener;
+}
+
+/** @returns {Login | null} */
+export function currentLogin() {
+  return JSON.parse(localStorage.getItem(LOGIN_KEY) ?? "null");
+}
+
+/**
+ * @param {string} user
+ * @param {string} password
+ */
+export async function logIn(user, password) {
+  const bytes = new TextEncoder().encode(`${user}:${password}`);
+  const headers = { Authorization: `Basic ${btoa(String.fromCharCode(...bytes))}` };
+  const login = await send("login", { body: {}, headers });
+  localStorage.setItem(LOGIN_KEY, JSON.stringify(login));
+}
+
+/** Ends the login. The browser forgets it even if the node cannot be reached. */
+export async function logOut() {
+  try {
+    await sendLoggedIn("logout", { body: {} });
+  } catch {
+    // Without the token that is removed below, the cookie grants nothing.
+  }
+  localStorage.removeItem(LOGIN_KEY);
+}
+
+/**
+ * @typedef {object} StatementOptions
+ * @property {AbortSignal} [signal]
+ * @property {number} [rowLimit]
+ * @property {string} [timeZone] the browser's by default
+ */
+
+/**
+ * Executes one statement.
+ * @param {string} sql
+ * @param {StatementOptions} [options]
+ * @returns {Promise<Result>}
+ */
+export function execute(sql, { signal, rowLimit = 100_000, timeZone = browserZone() } = {}) {
+  return sendLoggedIn("sql", {
+    body: { sql, rowLimit },
+    headers: { "Time-Zone": timeZone },
+    signal,
+  });
+}
+
+/**
+ * Executes one statement and returns its rows by column name.
+ * @param {string} sql
+ * @param {StatementOptions} [options]
+ */
+export async function selectRows(sql, options) {
+  return namedRows(await execute(sql, options));
+}
+
+/**
+ * @param {Result} result
+ * @returns {Row[]}
+ */
+export function namedRows({ columns, rows }) {
+  return rows.map((row) => Object.fromEntries(columns.map(({ name }, i) => [name, row[i]])));
+}
+
+/**
+ * The recent history of the DataNode that serves the console.
+ * @typedef {{dataNodeId: number, times: number[], metrics: Record<string, (number | null)[]>}} History
+ */
+
+/**
+ * @param {string | null} pipe the name of a pipe, or null for the node itself
+ * @param {AbortSignal} signal
+ * @returns {Promise<History>}
+ */
+export function fetchHistory(pipe, signal) {
+  const query = pipe === null ? "" : `?${new URLSearchParams({ pipe })}`;
+  return sendLoggedIn(`history${query}`, { signal });
+}
+
+function browserZone() {
+  return new Intl.DateTimeFormat().resolvedOptions().timeZone ?? "UTC";
+}
+
+/**
+ * @param {string} route
+ * @param {object} options
+ * @param {object} [options.body] makes the request a POST
+ * @param {Record<string, string>} [options.headers]
+ * @param {AbortSignal} [options.signal]
+ * @returns {Promise<any>}
+ */
+async function send(route, { body, headers, signal }) {
+  let response, answer;
+  try {
+    response = await fetch(`../api/v1/${route}`, {
+      method: body ? "POST" : "GET",
+      headers: { "Content-Type": "application/json", ...headers },
+      body: JSON.stringify(body),
+      signal,
+    });
+    answer = await response.json();
+  } catch {
+    throw new ApiError(
+      response && !response.ok
+        ? `The server answered with HTTP status ${response.status}.`
+        : "The node does not answer. Check that it is running and reachable.",
+    );
+  }
+  if (!response.ok) {
+    throw new ApiError(answer.message, answer.code);
+  }
+  return answer;
+}
+
+/** @type {typeof send} */
+async function sendLoggedIn(route, options) {
+  const token = currentLogin()?.csrfToken ?? "";
+  try {
+    return await send(route, {
+      ...options,
+      headers: { ...options.headers, "X-CSRF-Token": token },
+    });
+  } catch (error) {
+    // A late answer to an earlier login must not end the current one.
+    const isCurrent = token === (currentLogin()?.csrfToken ?? "");
+    if (error instanceof ApiError && error.code === NOT_LOGGED_IN && isCurrent) {
+      localStorage.removeItem(LOGIN_KEY);
+      loginExpired();
+    }
+    throw error;
+  }
+}

@@ -1,0 +1,136 @@
+/** @file The frame around the pages: navigation, the user, and switching between pages. */
+import { explorePage } from "../explore/page.js";
+import { fleetPage } from "../fleet/page.js";
+import { nodesPage } from "../nodes/page.js";
+import { pipesPage } from "../pipes/page.js";
+import { queryPage } from "../query/page.js";
+import { iconButton } from "../ui/controls.js";
+import { h, render } from "../ui/dom.js";
+import { icon } from "../ui/icons.js";
+import { Poller } from "../ui/poller.js";
+import { loadingState } from "../ui/states.js";
+import { currentLogin, logOut, selectRows } from "./api.js";
+import { loadProblems, startPage } from "./health.js";
+import { currentRoute, href } from "./route.js";
+import { toggleTheme } from "./theme.js";
+
+/** @type {{id: import("../ui/icons.js").IconName, title: string, create: import("./route.js").Page}[]} */
+const PAGES = [
+  { id: "fleet", title: "Fleet", create: fleetPage },
+  { id: "pipes", title: "Pipes", create: pipesPage },
+  { id: "nodes", title: "Nodes", create: nodesPage },
+  { id: "explore", title: "Explore", create: explorePage },
+  { id: "query", title: "Query", create: queryPage },
+];
+
+const PROBLEMS_INTERVAL_MS = 10_000;
+
+/**
+ * @param {AbortSignal} signal
+ * @param {() => void} onLogout
+ */
+export function shell(signal, onLogout) {
+  const nav = h("nav", { "aria-label": "Pages" });
+  const main = h("main", { tabindex: -1 });
+  const cluster = h("span", { class: "muted truncate" }, location.host);
+  const problems = new Poller(loadProblems, drawNavigation, PROBLEMS_INTERVAL_MS, signal);
+  let page = new AbortController();
+
+  function drawNavigation() {
+    const current = PAGES.find(({ id }) => id === currentRoute().page);
+    const byPage = problems.value ?? {};
+    const total = Object.values(byPage).reduce((sum, { count }) => sum + count, 0);
+    document.title = `${total > 0 ? `(${total}) ` : ""}${current?.title ?? "Console"} · Sluice`;
+    render(
+      nav,
+      PAGES.map(({ id, title }) =>
+        h(
+          "a",
+          { href: href(id), "aria-current": id === current?.id && "page" },
+          icon(id),
+          h("span", {}, title),
+          problemCount(byPage[id]),
+        ),
+      ),
+    );
+  }
+
+  async function showPage() {
+    page.abort();
+    page = new AbortController();
+    const pageSignal = AbortSignal.any([signal, page.signal]);
+    const route = currentRoute();
+    const wanted = PAGES.find(({ id }) => id === route.page);
+    drawNavigation();
+    if (wanted) {
+      main.replaceChildren(wanted.create(route.parameters, pageSignal));
+      return;
+    }
+    main.replaceChildren(loadingState());
+    const start = await startPage(pageSignal);
+    if (!pageSignal.aborted) {
+      location.replace(href(start));
+    }
+  }
+
+  addEventListener("hashchange", showPage, { signal });
+  addEventListener("keydown", focusSearch, { signal });
+  void showPage();
+  void clusterName(signal).then((name) => name && render(cluster, name));
+
+  return h(
+    "div",
+    { class: "shell" },
+    h("button", { class: "skip", onclick: () => main.focus() }, "Skip to content"),
+    h(
+      "aside",
+      { class: "sidebar" },
+      h(
+        "div",
+        { class: "brand" },
+        h("img", { src: "icon.svg", alt: "", width: 30, height: 30 }),
+        h("div", {}, h("strong", {}, "Sluice"), cluster),
+      ),
+      nav,
+      h(
+        "footer",
+        {},
+        h("span", { class: "truncate", title: "Your user" }, currentLogin()?.user),
+        iconButton("theme", "Switch between light and dark", toggleTheme),
+        iconButton("logout", "Log out", () => void logOut().then(onLogout)),
+      ),
+    ),
+    main,
+  );
+}
+
+/** @param {import("./health.js").Problems | undefined} problems */
+function problemCount(problems) {
+  if (!problems?.count) {
+    return null;
+  }
+  const { count, tone } = problems;
+  return h("span", { class: `count ${tone}`, title: `Problems: ${count}` }, count);
+}
+
+/**
+ * Returns the cluster's name, or null if the user may not see it.
+ * @param {AbortSignal} signal
+ */
+async function clusterName(signal) {
+  const variables = await selectRows("SHOW VARIABLES", { signal }).catch(() => []);
+  return variables.find((row) => row.Variable === "ClusterName")?.Value ?? null;
+}
+
+/**
+ * Moves the focus to the page's search field when the user presses "/".
+ * @param {KeyboardEvent} event
+ */
+function focusSearch(event) {
+  const search = document.querySelector("input[type=search]");
+  const typing = event.target instanceof Element && event.target.matches("input, textarea");
+  if (event.key === "/" && !typing && search instanceof HTMLInputElement) {
+    event.preventDefault();
+    search.select();
+  }
+}

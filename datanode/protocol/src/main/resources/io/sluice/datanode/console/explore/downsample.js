@@ -1,0 +1,70 @@
+/**
+ * @file Reads a series at the resolution of a chart.
+ *
+ * The server divides the interval into buckets and returns the smallest and the largest value of each, so a
+ * spike of a single point remains visible. It takes these from the statistics of files and pages where it can.
+ */
+import { execute } from "../app/api.js";
+import { quoteSuffix } from "../sql/quote.js";
+
+/**
+ * The points of one bucket. The values are text, to keep the precision of 64-bit integers.
+ * @typedef {{time: number, count: number, min: string, max: string}} Bucket
+ */
+
+const BUCKETS = 1000;
+
+/** A line is interrupted where the distance between two buckets is this many times the usual one. */
+const GAP_FACTOR = 10;
+
+/**
+ * Returns the buckets that have points. A bucket's time is that of its first point.
+ * @param {string} path
+ * @param {string} type
+ * @param {import("../ui/chart.js").Interval} interval both ends are included
+ * @param {AbortSignal} signal
+ * @returns {Promise<Bucket[]>}
+ */
+export async function loadBuckets(path, type, { from, to }, signal) {
+  const series = quoteSuffix(path);
+  const value = type === "BOOLEAN" ? `cast(${series} AS INT32)` : series;
+  const step = Math.max(1, Math.ceil((to - from) / BUCKETS));
+  // Buckets keep their boundaries while a live interval moves, so that the line does not flicker.
+  const start = Math.floor(from / step) * step;
+  const { rows } = await execute(
+    `SELECT min_time(${series}), count(${series}), min_value(${value}), max_value(${value}) FROM root` +
+      ` WHERE time >= ${from} GROUP BY ([${start}, ${to + 1}), ${step}ms)`,
+    { signal },
+  );
+  return rows.flatMap(([, time, count, min, max]) =>
+    min && max ? [{ time: Number(time), count: Number(count), min, max }] : [],
+  );
+}
+
+/**
+ * Returns the times of the first and the last point of the given series, or null if they have none.
+ * @param {string[]} paths
+ * @param {AbortSignal} signal
+ */
+export async function loadExtent(paths, signal) {
+  const calls = paths.map(quoteSuffix).map((series) => `min_time(${series}), max_time(${series})`);
+  const { rows } = await execute(`SELECT ${calls.join(", ")} FROM root`, { signal });
+  const times = (rows[0] ?? []).filter((time) => time !== null).map(Number);
+  return times.length === 0 ? null : { from: Math.min(...times), to: Math.max(...times) };
+}
+
+/**
+ * Inserts a bucket without values wherever points are missing, so that an outage is not drawn as a line.
+ * @param {Bucket[]} buckets
+ * @returns {(Bucket | {time: number, min?: undefined, max?: undefined})[]}
+ */
+export function withGaps(buckets) {
+  const distances = buckets.map(({ time }, i) => (buckets[i + 1]?.time ?? time) - time);
+  const usual = distances.toSorted((a, b) => a - b)[Math.floor(distances.length / 2)] ?? 0;
+  return buckets.flatMap((bucket, i) => {
+    const distance = distances[i] ?? 0;
+    return distance > GAP_FACTOR * usual
+      ? [bucket, { time: bucket.time + distance / 2 }]
+      : [bucket];
+  });
+}

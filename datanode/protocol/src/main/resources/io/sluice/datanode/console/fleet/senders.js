@@ -1,0 +1,68 @@
+/** @file Reads the edges of this cluster from SHOW SENDERS. */
+import { execute, namedRows } from "../app/api.js";
+import { toNumber } from "../ui/format.js";
+import { compareNames } from "../ui/table.js";
+
+/**
+ * One pipe of one edge. Ages are measured by the server's clock.
+ * @typedef {object} Sender
+ * @property {string} key
+ * @property {string} name
+ * @property {string} state
+ * @property {import("../ui/controls.js").Tone} tone
+ * @property {number} rank the position of the state in {@link STATES}
+ * @property {number | null} lagSeconds
+ * @property {number | null} backlogBytes
+ * @property {number | null} contactAgeMs
+ * @property {number | null} dataAgeMs
+ * @property {import("../app/api.js").Row} row
+ */
+
+/**
+ * The states, the most urgent first.
+ * @type {{name: string, tone: import("../ui/controls.js").Tone}[]}
+ */
+export const STATES = [
+  { name: "Silent", tone: "error" },
+  { name: "Refused", tone: "error" },
+  { name: "Behind", tone: "warn" },
+  { name: "Online", tone: "ok" },
+];
+
+/**
+ * Returns the senders, problems first.
+ * @param {AbortSignal} signal
+ * @param {string} [where] a WHERE clause
+ */
+export async function loadSenders(signal, where = "") {
+  const result = await execute(`SHOW SENDERS ${where}`, { signal, timeZone: "UTC" });
+  return namedRows(result)
+    .map((row) => toSender(row, result.serverTime))
+    .sort((a, b) => a.rank - b.rank || compareNames(a.name, b.name));
+}
+
+/**
+ * @param {import("../app/api.js").Row} row
+ * @param {number} now
+ * @returns {Sender}
+ */
+function toSender(row, now) {
+  const rank = STATES.findIndex(({ name }) => name.toUpperCase() === row.State);
+  const state = STATES[rank] ?? { name: row.State ?? "Unknown", tone: "warn" };
+  const age = (/** @type {typeof row.State} */ time) =>
+    time ? now - Date.parse(`${time}Z`) : null;
+  // The figures of a silent edge date from its last heartbeat, and would suggest that nothing is waiting.
+  const isCurrent = row.State !== "SILENT";
+  return {
+    key: JSON.stringify([row.ClusterId, row.Pipe, row.Status ? "" : row.Address]),
+    name: row.Name ?? row.Address ?? "unnamed",
+    state: state.name,
+    tone: state.tone,
+    rank,
+    lagSeconds: isCurrent ? toNumber(row.BacklogSeconds) : null,
+    backlogBytes: isCurrent ? toNumber(row.BacklogBytes) : null,
+    contactAgeMs: age(row.LastContact),
+    dataAgeMs: age(row.LastData),
+    row,
+  };
+}

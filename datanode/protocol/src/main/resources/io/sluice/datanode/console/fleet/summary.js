@@ -1,0 +1,78 @@
+/** @file The top of the fleet page: the verdict in one sentence, a count for each state, and a map of all edges. */
+import { h } from "../ui/dom.js";
+import { formatAge, formatCount } from "../ui/format.js";
+import { icon } from "../ui/icons.js";
+import { STATES } from "./senders.js";
+
+/** @typedef {import("./senders.js").Sender} Sender */
+
+/** The map omits further edges. These are the healthy ones, because problems come first. */
+const MAP_CELLS_MAX = 2000;
+
+/**
+ * @param {Sender[]} senders problems first
+ * @param {object} options
+ * @param {string} options.state the state by which the table is filtered, or ""
+ * @param {(state: string) => void} options.onFilter
+ * @param {(sender: Sender) => void} options.onOpen
+ */
+export function fleetSummary(senders, { state, onFilter, onOpen }) {
+  const tiles = STATES.map(({ name, tone }) => {
+    const count = senders.filter((sender) => sender.state === name).length;
+    return h(
+      "button",
+      {
+        class: `tile ${count > 0 ? tone : ""}`,
+        "aria-pressed": String(name === state),
+        onclick: () => onFilter(name === state ? "" : name),
+      },
+      h("strong", {}, formatCount(count)),
+      name,
+    );
+  });
+  // The table offers the same by keyboard and to screen readers.
+  const cells = senders.slice(0, MAP_CELLS_MAX).map((sender) =>
+    h("span", {
+      class: sender.tone,
+      title: `${sender.name}: ${sender.state}`,
+      onclick: () => onOpen(sender),
+    }),
+  );
+  return h(
+    "section",
+    { class: "card fleet-summary" },
+    verdict(senders),
+    h("div", { class: "tiles", role: "group", "aria-label": "Filter by state" }, tiles),
+    senders.length > 12 && h("div", { class: "fleet-map", "aria-hidden": "true" }, cells),
+  );
+}
+
+/** @param {Sender[]} senders problems first */
+function verdict(senders) {
+  const problems = senders.filter(({ tone }) => tone !== "ok");
+  const [worst] = problems;
+  const total = edgeCount(senders);
+  const affected = edgeCount(problems);
+  let title = total === 1 ? "The edge is online" : `All ${formatCount(total)} edges are online`;
+  let detail = "No edge reports a delay.";
+  if (worst) {
+    const verb = affected === 1 ? "needs" : "need";
+    title = `${formatCount(affected)} of ${formatCount(total)} edges ${verb} attention`;
+    detail = `${worst.name} is ${worst.state.toLowerCase()}. Last contact: ${formatAge(worst.contactAgeMs)}.`;
+  }
+  const tone = worst?.tone ?? "ok";
+  return h(
+    "div",
+    { class: `verdict ${tone}` },
+    icon(tone),
+    h("div", {}, h("h2", { "aria-live": "polite" }, title), h("p", {}, detail)),
+  );
+}
+
+/**
+ * Counts an edge with several pipes once.
+ * @param {Sender[]} senders
+ */
+function edgeCount(senders) {
+  return new Set(senders.map(({ row, key }) => row.ClusterId ?? key)).size;
+}

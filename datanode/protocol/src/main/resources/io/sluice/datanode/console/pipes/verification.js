@@ -1,0 +1,56 @@
+/** @file Runs VERIFY PIPE as a background task, and shows its progress and its result. */
+import { execute, namedRows, selectRows } from "../app/api.js";
+import { resultTable } from "../query/result-table.js";
+import { quoteName } from "../sql/quote.js";
+import { snippet } from "../sql/snippet.js";
+import { button, section } from "../ui/controls.js";
+import { h, render } from "../ui/dom.js";
+import { errorNotice, notice } from "../ui/states.js";
+
+const INTERVAL_MS = 1000;
+
+/**
+ * Returns the element that shows the verification. If the user leaves the page, the task continues.
+ * @param {string} pipe
+ * @param {AbortSignal} signal
+ */
+export function verifyPipe(pipe, signal) {
+  const status = h("div", { class: "padded" }, notice("info", "Starting the comparison…"));
+  const card = section("Verification", status);
+
+  async function run() {
+    let [task] = await selectRows(`VERIFY PIPE ${quoteName(pipe)} DETACHED`, { signal });
+    const id = Number(task?.TaskId);
+    const stop = () =>
+      execute(`STOP TASK ${id}`).catch((error) => render(status, errorNotice(error)));
+    while (task?.Status === "RUNNING") {
+      const progress = h("span", { class: "grow" }, `Comparing both ends. ${task.Progress ?? ""}`);
+      render(status, notice("info", h("div", { class: "row" }, progress, button("Cancel", stop))));
+      await new Promise((resolve) => setTimeout(resolve, INTERVAL_MS));
+      task = (await selectRows("SHOW TASKS", { signal })).find((row) => Number(row.TaskId) === id);
+    }
+    const result = await execute(`SHOW TASK ${id}`, { signal });
+    const isEqual = namedRows(result).every((row) => !row.Device && row.Note?.startsWith("equal"));
+    render(status, isEqual ? notice("ok", "Both ends have the same data.") : differences(pipe));
+    if (result.rows.length > 0) {
+      card.append(resultTable(result));
+    }
+  }
+
+  run().catch((error) => render(status, errorNotice(error)));
+  return card;
+}
+
+/** @param {string} pipe */
+function differences(pipe) {
+  return notice(
+    "warn",
+    h("strong", {}, "The two ends differ, or not everything could be compared"),
+    h(
+      "p",
+      {},
+      "This statement sends missing and changed rows again, and overwrites the receiver's:",
+    ),
+    snippet(`REPAIR PIPE ${quoteName(pipe)}`),
+  );
+}

@@ -1,0 +1,48 @@
+/** @file Converts a result to CSV that is safe to open in a spreadsheet. */
+import { isNumeric } from "./values.js";
+
+/** Tells spreadsheets that the file is UTF-8. */
+const BYTE_ORDER_MARK = "\uFEFF";
+
+/**
+ * Quotes text, and puts an apostrophe before text that a spreadsheet would evaluate. Text that already has
+ * apostrophes there gets one more. `./sluice export --spreadsheet` follows the same rule.
+ * @param {string} text
+ */
+function textField(text) {
+  const guarded = /^'*[=+\-@\t\r]/.test(text) ? `'${text}` : text;
+  return `"${guarded.replaceAll('"', '""')}"`;
+}
+
+/**
+ * @param {string | null} value
+ * @param {string} type
+ */
+function valueField(value, type) {
+  if (value === null) {
+    return "";
+  }
+  if (type === "TIMESTAMP") {
+    const date = new Date(Number(value));
+    return Number.isNaN(date.getTime()) ? value : date.toISOString();
+  }
+  return (isNumeric(type) && /^-?\d/.test(value)) || type === "BOOLEAN" ? value : textField(value);
+}
+
+/** @param {import("../app/api.js").Result} result */
+function toCsv({ columns, rows }) {
+  const lines = [
+    columns.map(({ name }) => textField(name)),
+    ...rows.map((row) => columns.map(({ type }, i) => valueField(row[i] ?? null, type))),
+  ];
+  return BYTE_ORDER_MARK + lines.map((fields) => `${fields.join(",")}\r\n`).join("");
+}
+
+/** @param {import("../app/api.js").Result} result */
+export function downloadCsv(result) {
+  const link = document.createElement("a");
+  link.href = URL.createObjectURL(new Blob([toCsv(result)], { type: "text/csv;charset=utf-8" }));
+  link.download = result.truncated ? `result-first-${result.rows.length}-rows.csv` : "result.csv";
+  link.click();
+  URL.revokeObjectURL(link.href);
+}

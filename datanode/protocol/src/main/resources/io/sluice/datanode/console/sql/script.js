@@ -1,0 +1,99 @@
+/** @file Splits SQL text into tokens and statements, and locates errors in it. */
+
+/**
+ * @typedef {{start: number, end: number}} Span Offsets in a text; the end is exclusive.
+ * @typedef {Span & {kind: "string" | "name" | "number" | "keyword" | "other"}} Token
+ */
+
+/** Quoted text, which may be unterminated; a word or path; or one other character. */
+const TOKEN = /'(?:[^']|'')*'?|"(?:[^"]|"")*"?|`(?:[^`]|``)*`?|[\p{L}\p{N}_:@#${}.]+|\S/gu;
+
+/** The keywords that are highlighted. */
+const KEYWORDS = new Set(
+  `ALIGN ALIGNED ALL ALTER AND AS ASC BEGIN BETWEEN BY CASE CLUSTER CONFIGURATION CONTINUOUS CREATE DATABASE
+  DATABASES DATANODES DELETE DESC DETACHED DETAILS DEVICE DEVICES DROP ELSE END EXISTS EXPLAIN FETCH FILL FLUSH FROM
+  GRANT GROUP HAVING IF IN INSERT INTO IS LAST LIKE LIMIT LIST LOAD NOT NULL OFFSET ON OR ORDER PIPE PIPES
+  PIPESINK PIPESINKS PRIVILEGES QUARANTINE QUERY REGION REGIONS REPAIR RETRY REVOKE ROLE SCRUB SELECT SENDER SENDERS
+  SET SHOW SLIMIT START STOP TASK TASKS THEN TIMESERIES TO TTL USER VALUES VERIFY WHEN WHERE WITH`.split(
+    /\s+/,
+  ),
+);
+
+/**
+ * @param {string} text
+ * @returns {Token[]}
+ */
+export function tokenize(text) {
+  return [...text.matchAll(TOKEN)].map(({ 0: word, index }) => ({
+    start: index,
+    end: index + word.length,
+    kind: kindOf(word),
+  }));
+}
+
+/**
+ * @param {string} word
+ * @returns {Token["kind"]}
+ */
+function kindOf(word) {
+  if (/^['"]/.test(word)) {
+    return "string";
+  }
+  if (word.startsWith("`")) {
+    return "name";
+  }
+  if (/^\d/.test(word)) {
+    return "number";
+  }
+  return KEYWORDS.has(word.toUpperCase()) ? "keyword" : "other";
+}
+
+/**
+ * Returns the statements of a script, without the semicolons and blanks between them.
+ * @param {string} text
+ */
+export function splitStatements(text) {
+  /** @type {Span[]} */
+  const statements = [];
+  /** @type {Span | null} */
+  let current = null;
+  for (const { start, end } of tokenize(text)) {
+    if (text[start] === ";") {
+      current = null;
+    } else if (current) {
+      current.end = end;
+    } else {
+      current = { start, end };
+      statements.push(current);
+    }
+  }
+  return statements;
+}
+
+/**
+ * Returns the token that a syntax error names, or the whole statement if the message has no position.
+ * The server counts lines from 1, and columns in code points from 0.
+ * @param {string} statement
+ * @param {string} message
+ * @returns {Span}
+ */
+export function locateError(statement, message) {
+  const position = /^[^:]*: line (\d+):(\d+) /.exec(message);
+  if (!position) {
+    return { start: 0, end: statement.length };
+  }
+  const lines = statement.split("\n");
+  const [line, column] = [Number(position[1]) - 1, Number(position[2])];
+  const before = [...lines.slice(0, line), [...(lines[line] ?? "")].slice(0, column).join("")];
+  const offset = before.join("\n").length;
+  const tokens = tokenize(statement);
+  return tokens.find(({ end }) => end > offset) ?? tokens.at(-1) ?? { start: 0, end: 0 };
+}
+
+/**
+ * Returns whether a statement may contain a password. Such text is never stored in the browser.
+ * @param {string} text
+ */
+export function mayContainPassword(text) {
+  return /passw|\b(?:user|pipesink)\b[^;]*['"]/i.test(text);
+}

@@ -1,0 +1,96 @@
+/** @file Formats numbers, sizes and times for display. An unknown value is shown as a dash. */
+
+/** @typedef {number | null | undefined} Amount */
+
+export const UNKNOWN = "–";
+
+const INTEGER = new Intl.NumberFormat("en", { maximumFractionDigits: 0 });
+const THREE_DIGITS = new Intl.NumberFormat("en", { maximumSignificantDigits: 3 });
+const BYTE_UNITS = ["B", "kB", "MB", "GB", "TB", "PB"];
+
+/**
+ * Converts a value of a result to a number, for display or for sorting.
+ * @param {string | null | undefined} text
+ */
+export function toNumber(text) {
+  return text === null || text === undefined ? null : Number(text);
+}
+
+/** @param {Amount} value */
+export function formatCount(value) {
+  return typeof value === "number" ? INTEGER.format(value) : UNKNOWN;
+}
+
+/**
+ * @param {number} count
+ * @param {string} noun in the singular
+ */
+export function plural(count, noun) {
+  return `${formatCount(count)} ${noun}${count === 1 ? "" : "s"}`;
+}
+
+/** @param {Amount} bytes */
+export function formatBytes(bytes) {
+  if (typeof bytes !== "number") {
+    return UNKNOWN;
+  }
+  let unit = 0;
+  let value = bytes;
+  for (; value >= 999.5 && unit < BYTE_UNITS.length - 1; unit++) {
+    value /= 1000;
+  }
+  return `${THREE_DIGITS.format(value)} ${BYTE_UNITS[unit]}`;
+}
+
+/** @param {Amount} bytesPerSecond */
+export function formatRate(bytesPerSecond) {
+  return typeof bytesPerSecond === "number" ? `${formatBytes(bytesPerSecond)}/s` : UNKNOWN;
+}
+
+/** @param {Amount} seconds */
+export function formatDuration(seconds) {
+  if (typeof seconds !== "number") {
+    return UNKNOWN;
+  }
+  const total = Math.max(0, Math.round(seconds));
+  const days = Math.floor(total / 86_400);
+  const hours = Math.floor(total / 3600) % 24;
+  const minutes = Math.floor(total / 60) % 60;
+  const parts = [`${days} d`, `${hours} h`, `${minutes} min`, `${total % 60} s`];
+  const first = [days, hours, minutes, 1].findIndex((value) => value > 0);
+  return parts
+    .slice(first, first + 2)
+    .filter((part, i) => i === 0 || !part.startsWith("0"))
+    .join(" ");
+}
+
+/** @param {Amount} ms */
+export function formatAge(ms) {
+  return typeof ms === "number" ? `${formatDuration(ms / 1000)} ago` : "never";
+}
+
+/** @param {number} ms */
+export function formatElapsed(ms) {
+  return ms < 1000 ? `${Math.round(ms)} ms` : `${THREE_DIGITS.format(ms / 1000)} s`;
+}
+
+/**
+ * Formats a timestamp in the browser's time zone, as in `2026-03-01 08:00:00.250`. A timestamp that is
+ * outside the calendar remains a number.
+ * @param {number | string} timestamp milliseconds since 1970
+ */
+export function formatTime(timestamp) {
+  const ms = Number(timestamp);
+  const local = new Date(ms - new Date(ms).getTimezoneOffset() * 60_000);
+  return Number.isNaN(local.getTime())
+    ? String(timestamp)
+    : local.toISOString().replace("T", " ").replace("Z", "");
+}
+
+/**
+ * Like {@link formatTime}, without milliseconds.
+ * @param {number} timestamp
+ */
+export function formatSecond(timestamp) {
+  return formatTime(timestamp).replace(/\.\d+$/, "");
+}

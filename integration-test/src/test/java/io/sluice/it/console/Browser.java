@@ -1,0 +1,173 @@
+package io.sluice.it.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.logging.Level;
+import org.awaitility.core.ThrowingRunnable;
+import org.openqa.selenium.By;
+import org.openqa.selenium.OutputType;
+import org.openqa.selenium.WebDriverException;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.chrome.ChromeDriverService;
+import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
+import org.openqa.selenium.logging.LogEntry;
+import org.openqa.selenium.logging.LogType;
+import org.openqa.selenium.remote.RemoteWebDriver;
+
+/** Headless Chromium from the PATH. Every action waits until the page allows it. */
+final class Browser implements AutoCloseable {
+  private static final Duration PATIENCE = Duration.ofSeconds(45);
+
+  private final ChromeDriverService service;
+  private final RemoteWebDriver driver;
+
+  /** Starts a browser that keeps its profile and its downloads in {@code directory}. */
+  Browser(Path directory) throws IOException {
+    Optional<File> chromium = onPath("chromium");
+    Optional<File> chromedriver = onPath("chromedriver");
+    assumeTrue(
+        (chromium.isPresent() && chromedriver.isPresent())
+            || Boolean.parseBoolean(System.getenv("CI")),
+        "Install chromium and chromium-driver to test the web console.");
+    ChromeOptions options =
+        new ChromeOptions()
+            .setBinary(chromium.orElseThrow())
+            .addArguments(
+                "--headless",
+                "--disable-gpu",
+                "--disable-quic",
+                "--disable-dev-shm-usage",
+                "--no-first-run",
+                "--disable-background-networking",
+                "--disable-component-update",
+                "--disable-sync",
+                "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
+                "--window-size=1360,900",
+                "--user-data-dir=" + directory.resolve("profile"))
+            .setExperimentalOption(
+                "prefs", Map.of("download.default_directory", directory.toString()));
+    if (System.getProperty("user.name").equals("root")) {
+      options.addArguments("--no-sandbox");
+    }
+    service =
+        new ChromeDriverService.Builder().usingDriverExecutable(chromedriver.orElseThrow()).build();
+    service.start();
+    try {
+      driver = new RemoteWebDriver(service.getUrl(), options, /* enableTracing= */ false);
+    } catch (WebDriverException e) {
+      service.close();
+      throw e;
+    }
+  }
+
+  private static Optional<File> onPath(String program) {
+    return Arrays.stream(System.getenv("PATH").split(File.pathSeparator, -1))
+        .map(directory -> new File(directory, program))
+        .filter(File::canExecute)
+        .findFirst();
+  }
+
+  /** Repeats an assertion or an action until it succeeds. */
+  static void eventually(ThrowingRunnable attempt) {
+    await()
+        .atMost(PATIENCE)
+        .pollDelay(Duration.ZERO)
+        .pollInSameThread()
+        .ignoreExceptionsInstanceOf(WebDriverException.class)
+        .untilAsserted(attempt);
+  }
+
+  void open(String url) {
+    driver.get(url);
+  }
+
+  String url() {
+    return driver.getCurrentUrl();
+  }
+
+  void click(String selector) {
+    eventually(() -> find(selector).click());
+  }
+
+  /** Clicks the last button that has this text, which is the one in a dialog if there are two. */
+  void press(String text) {
+    By button = By.xpath("(//button[normalize-space()='" + text + "'])[last()]");
+    eventually(() -> driver.findElement(button).click());
+  }
+
+  /** Replaces the text of an input. */
+  void type(String selector, CharSequence... keys) {
+    eventually(() -> find(selector).clear());
+    find(selector).sendKeys(keys);
+  }
+
+  /** Sends keys to the element that has the focus. */
+  void keys(CharSequence... keys) {
+    actions().sendKeys(keys).perform();
+  }
+
+  /** Drags the mouse from the center of an element to the right. */
+  void drag(String selector, int pixels) {
+    actions().dragAndDropBy(find(selector), pixels, 0).perform();
+  }
+
+  /** Waits until the first matching element contains all the texts. */
+  void awaitText(String selector, String... texts) {
+    eventually(() -> assertThat(text(selector)).contains(texts));
+  }
+
+  String text(String selector) {
+    return find(selector).getText();
+  }
+
+  int count(String selector) {
+    return driver.findElements(By.cssSelector(selector)).size();
+  }
+
+  /** Runs the body of an async function in the page, and returns its result. */
+  Object evaluate(String script, Object... arguments) {
+    return driver.executeScript("return (async () => {" + script + "})()", arguments);
+  }
+
+  /** Returns the exceptions and policy violations since the last call. */
+  List<String> scriptErrors() {
+    return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
+        .filter(entry -> entry.getLevel().equals(Level.SEVERE))
+        .map(LogEntry::getMessage)
+        // The browser also logs every API call that returns an error.
+        .filter(message -> !message.matches("\\S+/api/v1/\\S+ - Failed to load resource.*"))
+        .toList();
+  }
+
+  void saveScreenshot(Path file) throws IOException {
+    Files.createDirectories(file.getParent());
+    Files.write(file, driver.getScreenshotAs(OutputType.BYTES));
+  }
+
+  private WebElement find(String selector) {
+    return driver.findElement(By.cssSelector(selector));
+  }
+
+  private Actions actions() {
+    return new Actions(driver);
+  }
+
+  @Override
+  public void close() {
+    try (service) {
+      driver.quit();
+    }
+  }
+}
