@@ -1,15 +1,13 @@
 package io.sluice.storage.region.memtable;
 
-import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.region.entry.LogEntry.InsertTablet;
+import io.sluice.storage.tsfile.read.EncodedValues;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.apache.tsfile.compress.IUnCompressor;
-import org.apache.tsfile.encoding.decoder.Decoder;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.file.metadata.enums.CompressionType;
 import org.apache.tsfile.file.metadata.enums.TSEncoding;
-import org.apache.tsfile.utils.Binary;
 
 /**
  * The encoded layout of a tablet: each column by its own TsFile encoder, one after another, the
@@ -74,46 +72,6 @@ final class EncodedColumns {
     if (encoding == TSEncoding.PLAIN && fixedLayout) {
       return TabletDecoder.readPlain(in, type, rows);
     }
-    Decoder decoder = Decoder.getDecoderByType(encoding, type);
-    Object column = PointBatch.newValues(type, rows);
-    switch (type) {
-      case BOOLEAN -> {
-        boolean[] into = (boolean[]) column;
-        for (int i = 0; i < rows; i++) {
-          into[i] = decoder.readBoolean(in);
-        }
-      }
-      case INT32, DATE -> {
-        int[] into = (int[]) column;
-        for (int i = 0; i < rows; i++) {
-          into[i] = decoder.readInt(in);
-        }
-      }
-      case INT64, TIMESTAMP -> {
-        long[] into = (long[]) column;
-        for (int i = 0; i < rows; i++) {
-          into[i] = decoder.readLong(in);
-        }
-      }
-      case FLOAT -> {
-        float[] into = (float[]) column;
-        for (int i = 0; i < rows; i++) {
-          into[i] = decoder.readFloat(in);
-        }
-      }
-      case DOUBLE -> {
-        double[] into = (double[]) column;
-        for (int i = 0; i < rows; i++) {
-          into[i] = decoder.readDouble(in);
-        }
-      }
-      default -> {
-        Binary[] into = (Binary[]) column;
-        for (int i = 0; i < rows; i++) {
-          into[i] = decoder.readBinary(in);
-        }
-      }
-    }
-    return column;
+    return EncodedValues.decode(in, type, encoding, rows);
   }
 }

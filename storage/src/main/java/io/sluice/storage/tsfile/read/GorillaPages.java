@@ -22,16 +22,19 @@ final class GorillaPages {
   /** Bytes that may be read behind the last bit. */
   private static final int SPARE_BYTES = 3 * Long.BYTES;
 
+  private static final int VALUE_BYTES_MAX = 10;
+
   private GorillaPages() {}
 
   /**
-   * The bits of {@code count} values, at least one.
+   * The bits of {@code count} values, at least one. Other columns may follow in the buffer.
    *
    * @param size bits of a value, 64 or 32
    * @throws RuntimeException when the bytes are not as many values
    */
   static long[] decode(ByteBuffer bytes, int count, int size) {
-    int length = bytes.remaining();
+    int start = bytes.position();
+    int length = (int) Math.min(bytes.remaining(), (long) count * VALUE_BYTES_MAX + 1);
     byte[] packed = new byte[length + SPARE_BYTES];
     bytes.get(packed, 0, length);
     int numberBits = size == Long.SIZE ? 6 : 5;
@@ -64,6 +67,8 @@ final class GorillaPages {
     if (at > length * Byte.SIZE) {
       throw new IllegalStateException(length + " bytes are not " + count + " values");
     }
+    // The encoder always writes the byte that the next bit would go into.
+    bytes.position(start + Math.min(length, at / Byte.SIZE + 1));
     return values;
   }
 

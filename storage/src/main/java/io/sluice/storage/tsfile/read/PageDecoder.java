@@ -4,12 +4,10 @@ import io.sluice.storage.point.PointBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.apache.tsfile.compress.IUnCompressor;
-import org.apache.tsfile.encoding.decoder.Decoder;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.file.header.ChunkHeader;
 import org.apache.tsfile.file.metadata.enums.CompressionType;
 import org.apache.tsfile.file.metadata.enums.TSEncoding;
-import org.apache.tsfile.utils.Binary;
 import org.apache.tsfile.utils.ReadWriteForEncodingUtils;
 
 /**
@@ -158,103 +156,11 @@ public final class PageDecoder {
   }
 
   private static long[] times(ByteBuffer bytes, TSEncoding encoding, int count) {
-    long[] times = new long[count];
-    if (encoding == TSEncoding.TS_2DIFF) {
-      TwoDiffPages.decode(bytes, times);
-      return times;
-    }
-    Decoder decoder = Decoder.getDecoderByType(encoding, TSDataType.INT64);
-    for (int i = 0; i < count; i++) {
-      times[i] = decoder.readLong(bytes);
-    }
-    return times;
+    return (long[]) EncodedValues.decode(bytes, TSDataType.INT64, encoding, count);
   }
 
   private static Object values(ByteBuffer bytes, ChunkHeader header, int count) {
-    TSDataType type = header.getDataType();
-    TSEncoding encoding = header.getEncodingType();
-    Object values = PointBatch.newValues(type, count);
-    if (encoding == TSEncoding.TS_2DIFF && values instanceof long[] longs) {
-      TwoDiffPages.decode(bytes, longs);
-      return values;
-    }
-    if (encoding == TSEncoding.TS_2DIFF && values instanceof int[] ints) {
-      TwoDiffPages.decode(bytes, ints);
-      return values;
-    }
-    if (TwoDiffPages.holdsDecimals(type, encoding)
-        && TwoDiffPages.decodeDecimals(bytes, values, count)) {
-      return values;
-    }
-    if (encoding == TSEncoding.PLAIN && values instanceof Binary[] binaries) {
-      readPlain(bytes, binaries);
-      return values;
-    }
-    if (encoding == TSEncoding.GORILLA) {
-      readGorilla(bytes, values, count);
-      return values;
-    }
-    Decoder decoder = Decoder.getDecoderByType(encoding, type);
-    if (values instanceof double[] doubles) {
-      for (int i = 0; i < count; i++) {
-        doubles[i] = decoder.readDouble(bytes);
-      }
-    } else if (values instanceof float[] floats) {
-      for (int i = 0; i < count; i++) {
-        floats[i] = decoder.readFloat(bytes);
-      }
-    } else if (values instanceof int[] ints) {
-      for (int i = 0; i < count; i++) {
-        ints[i] = decoder.readInt(bytes);
-      }
-    } else if (values instanceof long[] longs) {
-      for (int i = 0; i < count; i++) {
-        longs[i] = decoder.readLong(bytes);
-      }
-    } else if (values instanceof boolean[] booleans) {
-      for (int i = 0; i < count; i++) {
-        booleans[i] = decoder.readBoolean(bytes);
-      }
-    } else {
-      Binary[] binaries = (Binary[]) values;
-      for (int i = 0; i < count; i++) {
-        binaries[i] = decoder.readBinary(bytes);
-      }
-    }
-    return values;
-  }
-
-  private static void readGorilla(ByteBuffer bytes, Object values, int count) {
-    boolean isShort = values instanceof float[] || values instanceof int[];
-    long[] bits = GorillaPages.decode(bytes, count, isShort ? Integer.SIZE : Long.SIZE);
-    if (values instanceof double[] doubles) {
-      for (int i = 0; i < count; i++) {
-        doubles[i] = Double.longBitsToDouble(bits[i]);
-      }
-    } else if (values instanceof float[] floats) {
-      for (int i = 0; i < count; i++) {
-        floats[i] = Float.intBitsToFloat((int) bits[i]);
-      }
-    } else if (values instanceof int[] ints) {
-      for (int i = 0; i < count; i++) {
-        ints[i] = (int) bits[i];
-      }
-    } else {
-      System.arraycopy(bits, 0, (long[]) values, 0, count);
-    }
-  }
-
-  /** Like the library, but checks each length against the remaining bytes before it allocates. */
-  private static void readPlain(ByteBuffer bytes, Binary[] binaries) {
-    for (int i = 0; i < binaries.length; i++) {
-      int length = ReadWriteForEncodingUtils.readVarInt(bytes);
-      if (length < 0 || length > bytes.remaining()) {
-        throw new IllegalStateException("a value of " + length + " bytes");
-      }
-      byte[] value = new byte[length];
-      bytes.get(value);
-      binaries[i] = new Binary(value);
-    }
+    return EncodedValues.decode(bytes, header.getDataType(), header.getEncodingType(), count);
   }
 
   private static void checkTimes(OpenTsFile file, ChunkLayout.Page page, PointBatch points)

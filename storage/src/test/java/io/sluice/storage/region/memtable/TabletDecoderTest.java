@@ -136,6 +136,18 @@ class TabletDecoderTest {
     }
   }
 
+  /** A column may end at any bit of a byte, and with a full or a partial block. */
+  @Test
+  void everyEncodedColumnEndsWhereTheNextBegins() throws Exception {
+    for (int rows = 1; rows <= 131; rows++) {
+      InsertTablet plain = tablet(rows, true);
+      Object[] columns = TabletDecoder.raw(encoded(plain, CompressionType.UNCOMPRESSED)).columns();
+      assertThat(Arrays.deepEquals(columns, TabletDecoder.raw(plain).columns()))
+          .as("%d rows", rows)
+          .isTrue();
+    }
+  }
+
   private static InsertTablet encoded(InsertTablet plain, CompressionType compression)
       throws Exception {
     TabletDecoder.Raw raw = TabletDecoder.raw(plain);
