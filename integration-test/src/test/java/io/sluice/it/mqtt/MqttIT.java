@@ -205,9 +205,12 @@ class MqttIT {
     broker.close();
     awaitSubscribed(0);
     broker.start();
-    publish(brokerPort, "-q 1 -t other/t -s", "1");
+    publish(brokerPort, "-q 1 -t broker/queued -s", "1");
 
     awaitSubscribed(1);
+    // Only now, because Mosquitto does not save shared subscriptions.
+    publish(brokerPort, "-q 1 -t other/t -s", "1");
+    patiently().until(() -> values("queued", "root.broker").equals(List.of("1.0")));
     patiently().until(() -> values("t", "root.other").equals(List.of("1.0")));
   }
 
