@@ -1,5 +1,6 @@
 package io.sluice.sync.sender.core;
 
+import io.sluice.common.sync.frame.PingToken;
 import java.util.ArrayDeque;
 import java.util.Optional;
 
@@ -12,13 +13,13 @@ import java.util.Optional;
  * owned by one connection.
  */
 public final class SendWindow {
-  /** The headers of a chunk and its PING add less than 3 percent to this. */
-  static final int CHUNK_BYTES_MIN = 2 << 10;
+  /** With its headers and its PING, such a chunk fills two TCP segments, also in a tunnel. */
+  static final int CHUNK_BYTES_MIN = 2_600;
 
   private static final int CHUNKS_PER_WINDOW = 8;
   private static final long LIMIT_BYTES_MAX = 64 << 20;
 
-  /** Before the first acknowledgement: the limit for each second of the round trip. */
+  /** Before the first acknowledgement, the limit is one chunk plus a round trip at this rate. */
   private static final long FIRST_BYTES_PER_SECOND = 8 << 10;
 
   private static final long FIRST_LIMIT_BYTES_MAX = 48 << 10;
@@ -31,6 +32,7 @@ public final class SendWindow {
   /** The window holds two round trips and this much, which covers the recovery from a loss. */
   private static final long QUEUE_MS = 3_000;
 
+  private static final double HALF_LIFE_MS = 10_000;
   private static final long BASE_MS_MAX = 10_000;
 
   /** Below this round trip, a few announced files keep the link busy. */
@@ -45,7 +47,9 @@ public final class SendWindow {
   private final ArrayDeque<Mark> marks = new ArrayDeque<>();
   private long tokens;
   private long inFlightBytes;
-  private long limitBytes = FIRST_BYTES_PER_SECOND;
+  private long limitBytes = CHUNK_BYTES_MIN;
+  private long lastRoundTripMs;
+  private long adaptedAtMs;
 
   /** The round trip without the queue of this connection. */
   private long baseMs;
@@ -66,14 +70,16 @@ public final class SendWindow {
   /** Sets the first limit from the round trip of the connection's first exchange. */
   public void opened(long roundTripMs) {
     baseMs = Math.min(roundTripMs, BASE_MS_MAX);
-    limitBytes = Math.min(FIRST_LIMIT_BYTES_MAX, FIRST_BYTES_PER_SECOND * (1_000 + baseMs) / 1_000);
+    limitBytes =
+        Math.min(FIRST_LIMIT_BYTES_MAX, CHUNK_BYTES_MIN + FIRST_BYTES_PER_SECOND * baseMs / 1_000);
   }
 
   /** Records that bytes were sent, and returns the token of the PING that must follow them. */
   public long sent(Optional<FeedEvent.Delivered> delivery, long wireBytes, long nowMs) {
     inFlightBytes += wireBytes;
-    marks.add(new Mark(++tokens, delivery, wireBytes, inFlightBytes, nowMs));
-    return tokens;
+    long token = PingToken.of(++tokens, lastRoundTripMs);
+    marks.add(new Mark(token, delivery, wireBytes, inFlightBytes, nowMs));
+    return token;
   }
 
   /** Handles a PONG, and returns the mark that it acknowledges. A PONG of 0 acknowledges none. */
@@ -83,23 +89,29 @@ public final class SendWindow {
     }
     Mark mark = marks.remove();
     inFlightBytes -= mark.wireBytes();
+    lastRoundTripMs = nowMs - mark.sentAtMs();
     if (mark.wireBytes() > 0) {
-      adapt(mark, nowMs - mark.sentAtMs());
+      adapt(mark, nowMs);
     }
     return Optional.of(mark);
   }
 
-  private void adapt(Mark mark, long roundTripMs) {
+  private void adapt(Mark mark, long nowMs) {
+    long roundTripMs = nowMs - mark.sentAtMs();
+    boolean shortQueue = roundTripMs - baseMs < SHORT_QUEUE_MS;
     // A chunk that travelled alone also reveals a route that has become longer.
     boolean alone = mark.inFlightBytes() == mark.wireBytes();
     baseMs = Math.min(roundTripMs, alone ? BASE_MS_MAX : baseMs);
-    if (roundTripMs - baseMs < SHORT_QUEUE_MS) {
+    if (shortQueue) {
       limitBytes = Math.max(limitBytes, GROWTH * mark.inFlightBytes());
     } else {
       long wantedBytes = mark.inFlightBytes() * (2 * baseMs + QUEUE_MS) / roundTripMs;
-      // An outage says nothing about the link's rate, so one round trip halves the limit at most.
-      limitBytes = Math.max(wantedBytes, mark.inFlightBytes() / 2);
+      // Losses and outages say nothing about the link's rate, so the limit shrinks slowly.
+      double halvings = Math.min(1, (nowMs - adaptedAtMs) / HALF_LIFE_MS);
+      long usedBytes = Math.min(limitBytes, GROWTH * mark.inFlightBytes());
+      limitBytes = Math.max(wantedBytes, (long) (usedBytes / Math.pow(2, halvings)));
     }
+    adaptedAtMs = nowMs;
     limitBytes = Math.min(LIMIT_BYTES_MAX, Math.max(CHUNK_BYTES_MIN, limitBytes));
   }
 

@@ -37,6 +37,11 @@ final class ChunkSource {
 
   private static final long QUICK_MS = 20;
 
+  /**
+   * A chunk up to this size is read into memory, to share TCP segments with the frames around it.
+   */
+  private static final int COPIED_BYTES_MAX = 16 << 10;
+
   /** Where content begins in memory: the frame stands before it, and the kernel copies fast. */
   private static final int READ_OFFSET = 64;
 
@@ -124,7 +129,9 @@ final class ChunkSource {
         return new Next(
             new Frame.Packed(chunk, terms.compression(), packed.readableBytes()), chunk, packed);
       }
-      return inMemory ? new Next(null, chunk, framed(chunk, memory)) : new Next(chunk, chunk, null);
+      return inMemory || length <= COPIED_BYTES_MAX
+          ? new Next(null, chunk, framed(chunk, memory))
+          : new Next(chunk, chunk, null);
     } finally {
       memory.release();
     }

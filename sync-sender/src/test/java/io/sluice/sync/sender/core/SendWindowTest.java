@@ -2,6 +2,7 @@ package io.sluice.sync.sender.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.sync.frame.PingToken;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -63,6 +64,17 @@ class SendWindowTest {
     send(256_000, 6_000, 120_000);
 
     assertThat(send(256_000, 6_000, 60_000)).isGreaterThan(0.9);
+  }
+
+  @Test
+  void aSlowLinkStartsWithOneChunkAndLetsTheReceiverSpeakLessOften() {
+    window.opened(100);
+    long first = window.sent(Optional.empty(), window.chunkBytes(), 0);
+    assertThat(window.hasRoom()).isFalse();
+    assertThat(window.acknowledged(first, 7_000)).isPresent();
+
+    assertThat(PingToken.silenceMs(first)).isEqualTo(1_000);
+    assertThat(PingToken.silenceMs(window.sent(Optional.empty(), 0, 7_000))).isEqualTo(7_000);
   }
 
   @Test
