@@ -109,7 +109,9 @@ public sealed interface NodeCommand extends Command {
     }
 
     private boolean clashes(DataNodeMember known) {
-      return known.client().equals(node.client())
+      // Nodes on different hosts may all listen on, or advertise, the wildcard address.
+      boolean wildcard = List.of("0.0.0.0", "::").contains(node.client().host());
+      return (known.client().equals(node.client()) && !wildcard)
           || known.internal().equals(node.internal())
           || known.regionRaft().equals(node.regionRaft());
     }

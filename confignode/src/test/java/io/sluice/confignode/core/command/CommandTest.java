@@ -24,6 +24,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.Compression;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
+import io.sluice.confignode.core.metadata.DataNodeMember;
 import io.sluice.confignode.core.metadata.Database;
 import io.sluice.confignode.core.metadata.Pipe;
 import io.sluice.confignode.core.metadata.PipeProcedure;
@@ -50,6 +51,21 @@ class CommandTest {
                 new ConfigNodeMember(-1, new HostPort("h", 1), new HostPort("h", 2)),
                 List.of(0)));
     assertThat(image.nodes().configNodes()).containsOnlyKeys(0, 3);
+  }
+
+  @Test
+  void severalDataNodesMayHaveTheWildcardAsTheirClientAddress() {
+    ClusterImage image = CLUSTER;
+    for (String host : List.of("a", "b")) {
+      var node =
+          new DataNodeMember(
+              NodeCommand.NO_ID,
+              new HostPort("0.0.0.0", 6667),
+              new HostPort(host, 1),
+              new HostPort(host, 2));
+      image = after(image, new NodeCommand.RegisterDataNode("edge", Optional.empty(), node));
+    }
+    assertThat(image.nodes().dataNodes()).containsOnlyKeys(1, 2, 3, 4);
   }
 
   @Test
