@@ -4,6 +4,7 @@ import static io.sluice.common.Patience.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.rpc.CreateDatabaseReq;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
@@ -43,6 +44,7 @@ class DatabaseDeletionTest {
     client = new TestClient(node.internal());
     for (int i = 0; i < 3; i++) {
       dataNodes.add(new FakeDataNode(groups));
+      dataNodes.get(i).featureLevel = FeatureLevels.SUPPORTED;
       client.register(dataNodes.get(i), "edge");
     }
     ConfigNodeTest.awaitRunning(client, 3);
@@ -86,12 +88,14 @@ class DatabaseDeletionTest {
   @Test
   void silentFollowerDoesNotPreventTheDeletion() throws Exception {
     create("root.a", 3);
+    assertThat(node.image().databases().logs()).as("shared logs").isNotEmpty();
     dataNodes.get(2).hang = new CountDownLatch(1);
     groups.died(3);
 
     Status answer = delete("root.a", false);
 
     assertThat(answer.getCode()).as(answer.getMessage()).isEqualTo(StatusCode.SUCCESS);
+    assertThat(dataNodes).anyMatch(dataNode -> dataNode.told.contains("end region"));
   }
 
   /** A node that is Unknown may still reach the ConfigNode, and so hold a lease. */
@@ -122,6 +126,7 @@ class DatabaseDeletionTest {
   void nodeThatAcceptsClientsIsNotTakenForStopped() throws Exception {
     try (ServerSocket clientPort = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         FakeDataNode firewalled = new FakeDataNode(groups)) {
+      firewalled.featureLevel = FeatureLevels.SUPPORTED;
       firewalled.clientPort = clientPort.getLocalPort();
       client.register(firewalled, "edge");
       ConfigNodeTest.awaitRunning(client, 4);

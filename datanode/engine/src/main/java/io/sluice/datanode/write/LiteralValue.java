@@ -8,13 +8,17 @@ import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.util.HexFormat;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.utils.Binary;
 
 /** Converts constants to values of a series' type. */
 final class LiteralValue {
   private static final int ISO_DATE_CHARS = 10;
+  private static final Pattern BLOB = Pattern.compile("[xX]'(\\p{XDigit}*)'");
 
   private LiteralValue() {}
 
@@ -65,13 +69,14 @@ final class LiteralValue {
             case FLOAT -> finite(Float.parseFloat(numeric(literal)), literal);
             case DOUBLE -> finite(Double.parseDouble(numeric(literal)), literal);
             case DATE -> date(literal);
-            case TEXT, STRING, BLOB -> binary(literal);
+            case TEXT, STRING -> binary(literal);
+            case BLOB -> blob(literal);
             default -> null;
           };
       if (value != null) {
         return value;
       }
-    } catch (ArithmeticException | NumberFormatException | DateTimeException e) {
+    } catch (ArithmeticException | IllegalArgumentException | DateTimeException e) {
       throw notOne(type, literal, path, e);
     }
     throw notOne(type, literal, path, null);
@@ -124,6 +129,12 @@ final class LiteralValue {
     String day = text.substring(0, ISO_DATE_CHARS).replace('/', '-').replace('.', '-');
     LocalDate date = LocalDate.parse(day);
     return date.getYear() * 10_000 + date.getMonthValue() * 100 + date.getDayOfMonth();
+  }
+
+  /** Clients that send values as strings write a BLOB as SQL does. */
+  private static Binary blob(Literal literal) {
+    Matcher hex = BLOB.matcher(text(literal));
+    return hex.matches() ? new Binary(HexFormat.of().parseHex(hex.group(1))) : binary(literal);
   }
 
   private static Binary binary(Literal literal) {

@@ -24,6 +24,7 @@ import io.sluice.storage.read.series.Statistic;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.tsfile.block.column.Column;
@@ -197,6 +198,7 @@ final class LastPoints implements RowBlocks {
       case INT64, TIMESTAMP -> Long.toString(column.getLong(0));
       case FLOAT -> Float.toString(column.getFloat(0));
       case DOUBLE -> Double.toString(column.getDouble(0));
+      case BLOB -> "0x" + HexFormat.of().formatHex(column.getBinary(0).getValues());
       default -> column.getBinary(0).getStringValue(StandardCharsets.UTF_8);
     };
   }

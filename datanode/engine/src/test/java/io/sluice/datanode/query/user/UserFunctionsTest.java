@@ -86,6 +86,14 @@ class UserFunctionsTest {
     assertThat(ask("select adder(n, nosuch) from root.p.a")).isEqualTo("|Time|");
   }
 
+  @Test
+  void aDeviceWithoutTheSeriesGetsNoValue() throws StatusException {
+    execute("create timeseries root.p.b.m INT32");
+    execute("insert into root.p.b(time, m) values (4, 40)");
+    assertThat(ask("select m, doubled(n) from root.p.* where time > 2 align by device"))
+        .isEqualTo("|Time|Device|m|doubled(n)|;|3|root.p.a|30|x6|;|4|root.p.b|40|null|");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '>',

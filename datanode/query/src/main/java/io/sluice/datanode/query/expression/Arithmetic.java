@@ -17,6 +17,11 @@ public record Arithmetic(ColumnExpression left, ArithmeticOperator operator, Col
 
   @Override
   public Column evaluate(TsBlock rows) throws StatusException {
+    if (Integers.canHold(this)) {
+      Integers result = Integers.of(this, rows);
+      return new DoubleColumn(
+          rows.getPositionCount(), Nulls.orNone(result.missing()), result.doubles());
+    }
     Column a = left.evaluate(rows);
     Column b = right.evaluate(rows);
     double[] values = new double[rows.getPositionCount()];
@@ -29,7 +34,7 @@ public record Arithmetic(ColumnExpression left, ArithmeticOperator operator, Col
     return new DoubleColumn(values.length, Nulls.orNone(missing), values);
   }
 
-  private double of(double a, double b) {
+  double of(double a, double b) {
     return switch (operator) {
       case ADD -> a + b;
       case SUBTRACT -> a - b;

@@ -22,6 +22,9 @@ public record Compared(
 
   @Override
   public Column evaluate(TsBlock rows) throws StatusException {
+    if (order == Order.FRACTION && Integers.canHold(left) && Integers.canHold(right)) {
+      return compareIntegers(rows);
+    }
     Column a = left.evaluate(rows);
     Column b = right.evaluate(rows);
     boolean[] values = new boolean[rows.getPositionCount()];
@@ -30,5 +33,17 @@ public record Compared(
       values[row] = !missing[row] && order.holds(comparison, a, b, row);
     }
     return new BooleanColumn(values.length, Nulls.orNone(missing), values);
+  }
+
+  private Column compareIntegers(TsBlock rows) throws StatusException {
+    Integers a = Integers.of(left, rows);
+    Integers b = Integers.of(right, rows);
+    boolean[] holds = new boolean[rows.getPositionCount()];
+    boolean[] missing = new boolean[holds.length];
+    for (int row = 0; row < holds.length; row++) {
+      missing[row] = a.missing()[row] || b.missing()[row];
+      holds[row] = !missing[row] && a.holds(comparison, b, row);
+    }
+    return new BooleanColumn(holds.length, Nulls.orNone(missing), holds);
   }
 }

@@ -21,13 +21,9 @@ public enum Order {
       return one == other ? 0 : Double.compare(one, other);
     }
 
-    /** Whether a comparison holds. With NaN only {@code !=} does. */
     @Override
     boolean holds(Comparison comparison, Column a, Column b, int row) {
-      if (Double.isNaN(a.getDouble(row)) || Double.isNaN(b.getDouble(row))) {
-        return comparison == Comparison.NOT_EQUAL;
-      }
-      return super.holds(comparison, a, b, row);
+      return holds(comparison, a.getDouble(row), b.getDouble(row));
     }
   },
   TRUTH {
@@ -48,6 +44,14 @@ public enum Order {
 
   boolean holds(Comparison comparison, Column a, Column b, int row) {
     return comparison.holds(of(a, row, b, row));
+  }
+
+  /** Whether a comparison holds. With NaN only {@code !=} does. */
+  static boolean holds(Comparison comparison, double a, double b) {
+    if (Double.isNaN(a) || Double.isNaN(b)) {
+      return comparison == Comparison.NOT_EQUAL;
+    }
+    return comparison.holds(a == b ? 0 : Double.compare(a, b));
   }
 
   /** Whether values of the type can be calculated with. */

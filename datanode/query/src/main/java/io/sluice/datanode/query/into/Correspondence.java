@@ -121,7 +121,8 @@ final class Correspondence {
     // With ALIGN BY DEVICE, the columns of a device must have the same target device.
     List<String> nodes =
         Placeholders.device(target.device(), source, device == null ? path : source);
-    String name = Placeholders.measurement(measurement, path);
+    String alias = column.name().equals(column.unnamed()) ? null : column.name();
+    String name = Placeholders.measurement(measurement, path, alias);
     require(
         nodes.size() > 1 && nodes.get(0).equals("root"),
         String.join(".", nodes) + " cannot be a device");

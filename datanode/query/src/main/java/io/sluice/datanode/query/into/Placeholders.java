@@ -75,9 +75,14 @@ final class Placeholders {
 
   /**
    * @param path of the source
+   * @param alias the column's name after AS; null for none
    */
-  static String measurement(String template, List<String> path) throws StatusException {
-    return template.equals(SAME) ? path.get(path.size() - 1) : node(template, path);
+  static String measurement(String template, List<String> path, String alias)
+      throws StatusException {
+    if (!template.equals(SAME)) {
+      return node(template, path);
+    }
+    return alias == null ? path.get(path.size() - 1) : quoted(alias);
   }
 
   private static String node(String template, List<String> path) throws StatusException {
@@ -91,7 +96,10 @@ final class Placeholders {
       levels.appendReplacement(node, Matcher.quoteReplacement(source));
     }
     levels.appendTail(node);
-    String name = node.toString();
+    return quoted(node.toString());
+  }
+
+  private static String quoted(String name) {
     return PathPattern.plain(name) ? name : "`" + name.replace("`", "``") + "`";
   }
 

@@ -68,12 +68,16 @@ public final class LinearFilled extends RowsOver {
     TsBlock first = waiting.peek();
     for (int i = 0; i < types.size(); i++) {
       boolean open =
-          Order.numeric(types.get(i)) && first.getColumn(i).isNull(first.getPositionCount() - 1);
+          interpolates(types.get(i)) && first.getColumn(i).isNull(first.getPositionCount() - 1);
       if (open && after(i) == null) {
         return false;
       }
     }
     return true;
+  }
+
+  private static boolean interpolates(TSDataType type) {
+    return Order.numeric(type) || type == TSDataType.TIMESTAMP;
   }
 
   /** The first value of a column behind the first waiting block; null when none is read yet. */
@@ -102,7 +106,7 @@ public final class LinearFilled extends RowsOver {
   private TsBlock fill(TsBlock block) {
     Column[] columns = block.getValueColumns().clone();
     for (int i = 0; i < columns.length; i++) {
-      if (Order.numeric(types.get(i))) {
+      if (interpolates(types.get(i))) {
         columns[i] = fill(block, i);
       }
     }
@@ -145,7 +149,7 @@ public final class LinearFilled extends RowsOver {
   private static void write(double value, TSDataType type, ColumnBuilder column) {
     switch (type) {
       case INT32 -> column.writeInt((int) value);
-      case INT64 -> column.writeLong((long) value);
+      case INT64, TIMESTAMP -> column.writeLong((long) value);
       case FLOAT -> column.writeFloat((float) value);
       default -> column.writeDouble(value);
     }

@@ -29,6 +29,7 @@ import org.apache.tsfile.utils.Binary;
 /** Converts constants to the types that their context requires. */
 public final class Constants {
   private static final int ISO_DATE_CHARS = 10;
+  private static final Pattern DATE = Pattern.compile("\\d{4}[-/.]\\d{2}[-/.]\\d{2}");
   private static final Pattern NUMBER =
       Pattern.compile("[+-]?\\d+(?<fraction>(\\.\\d*)?([eE][+-]?\\d+)?)");
 
@@ -137,7 +138,11 @@ public final class Constants {
       filling.writeDouble(value.getDouble(0));
     } else if (type == TSDataType.FLOAT && number) {
       filling.writeFloat((float) value.getDouble(0));
-    } else if (type == TSDataType.INT64 && whole) {
+    } else if (type == TSDataType.DATE && literal instanceof Literal.Time time) {
+      filling.writeInt(day(time.text()));
+    } else if (type == TSDataType.DATE && DATE.matcher(text(literal)).matches()) {
+      filling.writeInt(day(text(literal)));
+    } else if ((type == TSDataType.INT64 || type == TSDataType.TIMESTAMP) && whole) {
       filling.writeLong(value.getLong(0));
     } else if (type == TSDataType.INT32 && whole && (int) value.getLong(0) == value.getLong(0)) {
       filling.writeInt((int) value.getLong(0));

@@ -100,14 +100,14 @@ final class TransformedSeries implements RowSource {
       series.add(source.compiler().compile(one));
     }
     boolean missing = series.stream().anyMatch(one -> one.type() == TSDataType.UNKNOWN);
-    if (missing && SeriesFunctions.named(call.name()) != null) {
+    if (missing) {
+      if (SeriesFunctions.named(call.name()) == null
+          && scans.functions().named(call.name()).isEmpty()) {
+        throw ScalarFunctions.unknown(call.name());
+      }
       return Constant.missing();
     }
     RowTransform transform = transform(call, given, series);
-    if (missing) {
-      transform.close();
-      return Constant.missing();
-    }
     readBeside(call);
     made.add(new Made(types.size(), source, series, transform));
     return next(transform.type());

@@ -7,6 +7,7 @@ import io.sluice.datanode.query.aggregate.Attributes;
 import io.sluice.datanode.query.expression.Builders;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import org.apache.tsfile.block.column.Column;
@@ -72,6 +73,7 @@ record Cast(ColumnExpression value, TSDataType type) implements ColumnExpression
       case DOUBLE -> Double.toString(column.getDouble(row));
       case BOOLEAN -> Boolean.toString(column.getBoolean(row));
       case DATE -> TSDataType.getDateStringValue(column.getInt(row));
+      case BLOB -> "0x" + HexFormat.of().formatHex(column.getBinary(row).getValues());
       default -> column.getBinary(row).getStringValue(StandardCharsets.UTF_8);
     };
   }
