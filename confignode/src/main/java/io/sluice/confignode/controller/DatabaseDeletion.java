@@ -133,7 +133,8 @@ final class DatabaseDeletion {
 
   private boolean isClosed(ClusterImage now, Region region) {
     return region.phase() == Region.Phase.DRAINING
-        ? !region.majority(region.unconfirmed()) && (!region.sharedLog() || ends.write(now, region))
+        ? !region.majority(region.unconfirmed())
+            && (region.log() == Region.OWN_LOG || ends.write(now, region))
         : pendingDrops.isClosed(region.id());
   }
 
