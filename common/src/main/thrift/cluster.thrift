@@ -210,6 +210,8 @@ struct PipeSinkInfo {
   11: optional i32 heartbeatIntervalSeconds
   /** The UUID of the only cluster that may receive; absent until the sink is moved. */
   12: optional string receiverCluster
+  /** Absent: 0. */
+  13: optional i32 lingerMs
 }
 
 struct PipeSelectionInfo {
@@ -306,6 +308,8 @@ struct FeedDetails {
   17: optional i64 unsealedRows
   /** The receiver cannot make the database: nothing of the region is sent. */
   18: optional bool databaseRefused
+  /** Written to the feed's connections since the feed began. */
+  19: optional i64 bytesSent
 }
 
 /** One row of SHOW PIPE ... DETAILS: a region, and the DataNode that ships it or should. */
@@ -530,6 +534,8 @@ struct PipeSinkChange {
   11: optional Endpoint address
   /** Goes with address, see PipeSinkInfo. */
   12: optional string receiverCluster
+  /** Requires feature level 3. */
+  13: optional i32 lingerMs
 }
 struct CreatePipeSinkReq {
   1: required string name

@@ -70,6 +70,8 @@ final class EmbeddedNode implements AutoCloseable {
     values.put("SLUICE_cn_metric_prometheus_reporter_port", "0");
     values.put("SLUICE_dn_metric_prometheus_reporter_port", "0");
     values.put("SLUICE_pipe_seal_delay_in_ms", "20");
+    // The load needs a file for each row, so that both ends compact.
+    values.put("SLUICE_pipe_streaming_enabled", "false");
     return Settings.read(home.resolve("conf"), home, values);
   }
 

@@ -2,6 +2,7 @@ package io.sluice.tools.bench;
 
 import io.sluice.tools.figures.Figures;
 import io.sluice.tools.fleet.FleetBench;
+import io.sluice.tools.fleet.LiveFleetBench;
 import io.sluice.tools.local.LocalNode;
 import io.sluice.tools.local.ScratchFolder;
 import java.util.ArrayList;
@@ -24,21 +25,16 @@ import picocli.CommandLine;
 public final class Bench implements Callable<Integer> {
   /** The other benchmarks, by the option that selects them. */
   private static final Map<String, Supplier<Callable<Integer>>> MODES =
-      Map.of(
-          QueryBench.FLAG,
-          QueryBench::new,
-          TlsBench.FLAG,
-          TlsBench::new,
-          SendersBench.FLAG,
-          SendersBench::new,
-          PrefixBench.FLAG,
-          PrefixBench::new,
-          FleetBench.FLAG,
-          FleetBench::new,
-          PlantBench.FLAG,
-          PlantBench::new,
-          GrowthBench.FLAG,
-          GrowthBench::new);
+      Map.ofEntries(
+          Map.entry(QueryBench.FLAG, QueryBench::new),
+          Map.entry(TlsBench.FLAG, TlsBench::new),
+          Map.entry(SendersBench.FLAG, SendersBench::new),
+          Map.entry(PrefixBench.FLAG, PrefixBench::new),
+          Map.entry(FleetBench.FLAG, FleetBench::new),
+          Map.entry(LiveFleetBench.FLAG, LiveFleetBench::new),
+          Map.entry(BusyPipeBench.FLAG, BusyPipeBench::new),
+          Map.entry(PlantBench.FLAG, PlantBench::new),
+          Map.entry(GrowthBench.FLAG, GrowthBench::new));
 
   @CommandLine.Option(
       names = "--devices",
@@ -127,6 +123,16 @@ public final class Bench implements Callable<Integer> {
       names = GrowthBench.FLAG,
       description = "measures ever more series and files instead; with --help, its options")
   private boolean growth;
+
+  @CommandLine.Option(
+      names = LiveFleetBench.FLAG,
+      description = "measures the lag of so many streaming edges instead; with --help, its options")
+  private int liveEdges;
+
+  @CommandLine.Option(
+      names = BusyPipeBench.FLAG,
+      description = "measures the lag under full-speed ingest instead; with --help, its options")
+  private boolean busyPipe;
 
   public static void main(String[] arguments) {
     System.exit(new CommandLine(asked(List.of(arguments))).execute(arguments));

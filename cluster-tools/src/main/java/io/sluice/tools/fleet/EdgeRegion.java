@@ -19,7 +19,7 @@ import java.util.UUID;
 import java.util.zip.CRC32C;
 
 /** A region that consists of sealed files alone. Thread-safe. */
-final class EdgeRegion implements SourceRegion {
+class EdgeRegion implements SourceRegion {
   private final UUID id;
   private final String database;
   private final EpochHistory epochs;

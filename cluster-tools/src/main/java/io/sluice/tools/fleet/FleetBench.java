@@ -118,7 +118,7 @@ public final class FleetBench implements Callable<Integer> {
     figures.put(when + "resident_mb", receiver.residentBytes() / 1e6);
   }
 
-  private static void requireCount(int port, long expected) throws Exception {
+  static void requireCount(int port, long expected) throws Exception {
     Session session =
         new Session.Builder()
             .host("127.0.0.1")

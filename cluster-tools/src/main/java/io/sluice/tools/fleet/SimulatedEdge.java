@@ -47,23 +47,27 @@ final class SimulatedEdge implements AutoCloseable {
     this.folder = folder;
     this.rows = rows;
     this.region = new EdgeRegion(UUID.randomUUID(), database);
+    this.feed = feedOf(region, port, loop, openers);
+  }
+
+  /** Returns the idle feed of a new cluster that has this one region. */
+  static RegionFeed feedOf(EdgeRegion region, int port, EventLoop loop, Executor openers) {
     PipeSpec pipe =
         new PipeSpec("fleet", PIPE_NUMBER, "127.0.0.1", port, System.currentTimeMillis(), 0, false);
     FeedClaims claims = new FeedClaims();
     claims.runs(pipe, MonotonicClock.SYSTEM.nowMs());
-    this.feed =
-        new RegionFeed(
-            SyncSenderOptions.DEFAULT,
-            pipe,
-            new CurrentTerms(SinkTerms.NONE, TlsContexts.NONE, openers),
-            UUID.randomUUID(),
-            region,
-            claims,
-            new KnownReceivers(openers),
-            loop,
-            openers,
-            MonotonicClock.SYSTEM,
-            () -> {});
+    return new RegionFeed(
+        SyncSenderOptions.DEFAULT,
+        pipe,
+        new CurrentTerms(SinkTerms.NONE, TlsContexts.NONE, openers),
+        UUID.randomUUID(),
+        region,
+        claims,
+        new KnownReceivers(openers),
+        loop,
+        openers,
+        MonotonicClock.SYSTEM,
+        () -> {});
   }
 
   /** Writes one more file, which a running feed ships at once. */

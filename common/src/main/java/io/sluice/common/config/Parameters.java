@@ -124,6 +124,15 @@ public final class Parameters {
           AT_RESTART,
           "A region writes its rows from memory to a TsFile after at most this many"
               + " milliseconds.");
+  public static final Parameter<Boolean> PIPE_STREAMING =
+      listed(
+          "pipe_streaming_enabled",
+          COMMON,
+          Parameter.flag(),
+          "true",
+          AT_RESTART,
+          "Whether a pipe that has caught up sends rows from memory. If false, this"
+              + " DataNode sends only files.");
   public static final Parameter<Integer> PIPE_SEAL_DELAY_MS =
       listed(
           "pipe_seal_delay_in_ms",
@@ -131,9 +140,9 @@ public final class Parameters {
           Parameter.integer(10, 60_000),
           "500",
           AT_RESTART,
-          "While a pipe is running, new rows are written to a TsFile and sent after"
-              + " this many milliseconds. A longer delay increases the lag and reduces the"
-              + " traffic.");
+          "When a running pipe cannot stream, new rows are written to a TsFile and sent"
+              + " after this many milliseconds. A longer delay increases the lag and"
+              + " reduces the traffic.");
   public static final Parameter<Double> DISK_FREE_MIN =
       listed(
           "disk_space_warning_threshold",

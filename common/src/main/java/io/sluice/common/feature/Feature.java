@@ -20,7 +20,7 @@ public enum Feature {
   HEARTBEAT_INTERVALS(3, "the sink attribute heartbeat_interval_seconds"),
   FETCH(3, "FETCH PIPE"),
   SINK_MOVES(3, "changes of a pipe sink's host or port"),
-  STREAMED_ROWS(3, "pipes that stream rows"),
+  STREAMED_ROWS(3, "streamed rows and the sink attribute linger_ms"),
   REPLICATED_PROPERTIES(3, "tags, attributes and aliases in pipes"),
   SOURCE_HISTORIES(3, "the users and the former senders of pipe sources"),
   PIPE_SCOPES(3, "pipes with a selection, a prefix or SyncProperties");

@@ -4,6 +4,7 @@ import io.sluice.common.credential.PasswordKey;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.HeartbeatInterval;
+import io.sluice.common.sync.Linger;
 import io.sluice.confignode.core.metadata.PipeSink;
 import io.sluice.confignode.core.metadata.SinkOptions;
 import java.io.DataInput;
@@ -16,11 +17,15 @@ final class SinkPayload {
   static final int PIPE_SINK_WITH_OPTIONS_SET = 32;
   static final int PIPE_SINK_WITH_TLS_SET = 36;
   static final int PIPE_SINK_WITH_HEARTBEAT_SET = 50;
+  static final int PIPE_SINK_WITH_LINGER_SET = 62;
 
   private SinkPayload() {}
 
   /** Of the options only what is used is written: version 0.1.0 reads that. */
   static int type(PipeSink sink) {
+    if (!sink.options().linger().equals(Linger.NONE)) {
+      return PIPE_SINK_WITH_LINGER_SET;
+    }
     if (!sink.options().heartbeatInterval().equals(HeartbeatInterval.DEFAULT)) {
       return PIPE_SINK_WITH_HEARTBEAT_SET;
     }
@@ -49,7 +54,10 @@ final class SinkPayload {
     }
     out.writeLong(options.bytesPerSecondMax());
     out.writeByte(options.compression().id());
-    if (type(sink) == PIPE_SINK_WITH_HEARTBEAT_SET) {
+    if (type(sink) == PIPE_SINK_WITH_LINGER_SET) {
+      out.writeInt(options.linger().ms());
+    }
+    if (hasInterval(type(sink))) {
       out.writeInt(options.heartbeatInterval().seconds());
       out.writeBoolean(options.trustStore().isPresent());
     }
@@ -82,7 +90,8 @@ final class SinkPayload {
     int compression = in.readUnsignedByte();
     HeartbeatInterval interval = HeartbeatInterval.DEFAULT;
     boolean tls = type == PIPE_SINK_WITH_TLS_SET;
-    if (type == PIPE_SINK_WITH_HEARTBEAT_SET) {
+    Linger linger = type == PIPE_SINK_WITH_LINGER_SET ? new Linger(in.readInt()) : Linger.NONE;
+    if (hasInterval(type)) {
       interval = new HeartbeatInterval(in.readInt());
       tls = in.readBoolean();
     }
@@ -95,6 +104,11 @@ final class SinkPayload {
                     new NewerFormatException(
                         "compression " + compression + " is of a newer release")),
         tls ? Optional.of(FieldBytes.readText(in)) : Optional.empty(),
-        interval);
+        interval,
+        linger);
+  }
+
+  private static boolean hasInterval(int type) {
+    return type == PIPE_SINK_WITH_HEARTBEAT_SET || type == PIPE_SINK_WITH_LINGER_SET;
   }
 }

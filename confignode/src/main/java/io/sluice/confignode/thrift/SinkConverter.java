@@ -6,6 +6,7 @@ import io.sluice.common.rpc.PipeSinkChange;
 import io.sluice.common.rpc.PipeSinkInfo;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.HeartbeatInterval;
+import io.sluice.common.sync.Linger;
 import io.sluice.confignode.core.metadata.PipeSink;
 import io.sluice.confignode.core.metadata.SinkOptions;
 import java.util.Optional;
@@ -30,6 +31,9 @@ public final class SinkConverter {
     options.trustStore().ifPresent(info::setTrustStore);
     if (!options.heartbeatInterval().equals(HeartbeatInterval.DEFAULT)) {
       info.setHeartbeatIntervalSeconds(options.heartbeatInterval().seconds());
+    }
+    if (!options.linger().equals(Linger.NONE)) {
+      info.setLingerMs(options.linger().ms());
     }
     sink.receiverCluster().map(UUID::toString).ifPresent(info::setReceiverCluster);
     return info;
@@ -61,7 +65,8 @@ public final class SinkConverter {
         change.isSetTls() ? Optional.of(trustStore(change)) : Optional.empty(),
         change.isSetHeartbeatIntervalSeconds()
             ? Optional.of(new HeartbeatInterval(change.getHeartbeatIntervalSeconds()))
-            : Optional.empty());
+            : Optional.empty(),
+        change.isSetLingerMs() ? Optional.of(new Linger(change.getLingerMs())) : Optional.empty());
   }
 
   /** Returns the new address in a change, if it has one. */

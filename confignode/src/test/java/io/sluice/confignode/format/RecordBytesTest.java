@@ -12,6 +12,7 @@ import io.sluice.common.rights.Grants;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.HeartbeatInterval;
+import io.sluice.common.sync.Linger;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
@@ -299,7 +300,8 @@ class RecordBytesTest {
                       0,
                       Compression.NONE,
                       Optional.of("ca.pem"),
-                      new HeartbeatInterval(600)))),
+                      new HeartbeatInterval(600),
+                      Linger.NONE))),
           new MetadataRecord.SenderSet(
               new Sender(
                   new Sender.Profile(new UUID(1, 2), "site17", "p", 3, 4, "root.s", 30),
@@ -476,6 +478,22 @@ class RecordBytesTest {
     ClusterImage image = ClusterImage.EMPTY.replay(RECORDS).replay(SENDERS);
     assertThat(image.senders()).hasSize(1);
     assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
+  }
+
+  @Test
+  void sinkKeepsItsLingerAndItsOtherOptions() throws IOException {
+    var options =
+        new SinkOptions(
+            Optional.empty(),
+            0,
+            Compression.NONE,
+            Optional.of("ca.pem"),
+            HeartbeatInterval.DEFAULT,
+            new Linger(10_000));
+    var sink = new PipeSink("s", "IoTDB", "::1", 6667, 1, options);
+    Proposal proposal = new Proposal(ID, 5, 39, List.of(new MetadataRecord.PipeSinkSet(sink)));
+    assertThat(Proposal.fromBytes(ByteBuffer.wrap(proposal.toBytes()), "entry"))
+        .isEqualTo(proposal);
   }
 
   @Test

@@ -97,6 +97,7 @@ final class NodeMeters {
     region("sluice.region.ingested.points", RegionFigures::ingestedPoints, Double::sum);
     feed("sluice.pipe.position", FeedReport::position, null);
     feed("sluice.pipe.unsent.bytes", report -> report.backlog().bytes(), Double::sum);
+    feed("sluice.pipe.sent.bytes", FeedReport::sentBytes, Double::sum);
     feed("sluice.pipe.caught.up", report -> report.caughtUp() ? 1 : 0, Math::min);
     feed("sluice.pipe.seconds.since.acknowledgement", this::secondsSinceAcknowledgement, Math::max);
     feed("sluice.pipe.backlog.seconds", this::backlogSeconds, Math::max);

@@ -192,7 +192,8 @@ record NodeOptions(Settings settings) {
         sender(),
         receiver(),
         senderRules(settings, certificates.identity()),
-        certificates);
+        certificates,
+        settings.get(Parameters.PIPE_STREAMING));
   }
 
   /**

@@ -33,9 +33,12 @@ class SealAtStopTest {
     FakeRegion led = regions.add(UUID.randomUUID(), "root.a");
     FakeRegion followed = regions.add(UUID.randomUUID(), "root.a");
     followed.leads = false;
+    FakeRegion streamed = regions.add(UUID.randomUUID(), "root.a");
+    streamed.held = true;
     new SealAtStop(regions, LONG).close();
     assertThat(led.entries).containsExactly(new LogEntry.Seal());
     assertThat(followed.entries).isEmpty();
+    assertThat(streamed.entries).isEmpty();
   }
 
   @Test

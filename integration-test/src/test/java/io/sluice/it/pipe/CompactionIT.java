@@ -62,7 +62,9 @@ class CompactionIT {
 
   @BeforeAll
   static void start() throws Exception {
-    edge = CLUSTERS.named("edge", Map.of("pipe_seal_delay_in_ms", "20"));
+    edge =
+        CLUSTERS.named(
+            "edge", Map.of("pipe_seal_delay_in_ms", "20", "pipe_streaming_enabled", "false"));
     edge.addStandalone().start();
     cloud = CLUSTERS.named("cloud");
     cloud.addStandalone().start();

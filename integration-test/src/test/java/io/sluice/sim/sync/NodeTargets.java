@@ -2,9 +2,11 @@ package io.sluice.sim.sync;
 
 import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.Source;
+import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.pipe.incoming.DeletionPart;
 import io.sluice.datanode.pipe.incoming.RoutedTarget;
+import io.sluice.datanode.pipe.incoming.StreamedPart;
 import io.sluice.datanode.pipe.incoming.TargetCalls;
 import io.sluice.datanode.pipe.incoming.TsFilePart;
 import io.sluice.datanode.pipe.outgoing.DeletionChangeset;
@@ -151,6 +153,27 @@ final class NodeTargets implements TargetCluster, ChangesetSplitter {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  @Override
+  public boolean acceptsRows() {
+    return true;
+  }
+
+  @Override
+  public List<ChangesetPart> splitRows(
+      List<SeriesPoints> columns, String database, Predicate<UUID> wanted) {
+    Map<UUID, List<SeriesPoints>> byTarget = new LinkedHashMap<>();
+    for (SeriesPoints column : columns) {
+      byTarget
+          .computeIfAbsent(
+              cluster.targetOf(Point.of(column).place().series()), id -> new ArrayList<>())
+          .add(column);
+    }
+    return byTarget.keySet().stream()
+        .filter(wanted)
+        .<ChangesetPart>map(id -> new StreamedPart(access(id), byTarget.get(id), inBackground))
+        .toList();
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.sluice.sim.sync;
 
+import io.sluice.common.sync.StoredSeries;
+import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
@@ -56,6 +58,26 @@ record Point(Place place, long value) {
 
   static SeriesInfo info(int series) {
     return new SeriesInfo(device(series), false, SPEC);
+  }
+
+  /** Returns this point as a column of streamed rows. */
+  SeriesPoints column() {
+    var series =
+        new StoredSeries(
+            device(place.series),
+            SPEC.measurement(),
+            false,
+            SPEC.type(),
+            SPEC.encoding(),
+            SPEC.compression());
+    return new SeriesPoints(series, new long[] {place.time}, new long[] {value}, 1);
+  }
+
+  /** Reverses {@link #column}. */
+  static Point of(SeriesPoints column) {
+    String device = column.series().device();
+    int series = Integer.parseInt(device.substring(device.lastIndexOf('d') + 1));
+    return new Point(new Place(series, column.times()[0]), ((long[]) column.values())[0]);
   }
 
   static byte[] bytes(List<Point> points) {

@@ -16,9 +16,12 @@ import io.sluice.storage.region.image.EntryRules.Decision;
 import io.sluice.storage.region.image.RegionImage;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 
 /**
@@ -37,12 +40,24 @@ final class ReceivingRegion {
     WATERMARK
   }
 
-  private record Loaded(long index, Route route, SimFile file, byte[] as) {}
+  /** A loaded file, or streamed rows, which are in the log and have no {@code file}. */
+  private record Loaded(long index, Route route, SimFile file, byte[] as) {
+    byte[] content() {
+      return file == null ? as : file.bytes();
+    }
+  }
 
   final UUID id;
   private final Scheme scheme;
   private final List<Loaded> files = new ArrayList<>();
   private RegionImage image = RegionImage.EMPTY;
+
+  /** A client corrects every point as soon as it arrives: these are the values that it replaced. */
+  private final Set<Long> corrected = new HashSet<>();
+
+  /** The values that arrived again, and so undid a correction. */
+  final Set<Long> undone = new TreeSet<>();
+
   private long index;
 
   /** The age in {@link SyncTruth} when the checkpoint was last written. */
@@ -102,9 +117,25 @@ final class ReceivingRegion {
     Decision decision = decide(entry);
     image = image.replay(decision.changes());
     if (entry instanceof LogEntry.LoadFile load && !decision.changes().isEmpty()) {
-      files.add(new Loaded(index, load.route(), file, file.bytes()));
+      add(new Loaded(index, load.route(), file, file.bytes()));
+    } else if (entry instanceof LogEntry.LoadRows load && !decision.changes().isEmpty()) {
+      add(
+          new Loaded(
+              index,
+              load.route(),
+              null,
+              Point.bytes(load.columns().stream().map(Point::of).toList())));
     }
     return decision.result();
+  }
+
+  private void add(Loaded loaded) {
+    files.add(loaded);
+    for (Point point : Point.read(loaded.as())) {
+      if (!corrected.add(point.value())) {
+        undone.add(point.value());
+      }
+    }
   }
 
   private Decision decide(LogEntry entry) {
@@ -146,7 +177,7 @@ final class ReceivingRegion {
   Map<Place, Long> visible() {
     Map<Place, Long> visible = new TreeMap<>();
     for (Loaded loaded : files) {
-      for (Point point : Point.read(loaded.file().bytes())) {
+      for (Point point : Point.read(loaded.content())) {
         if (!hidden(point.place(), loaded)) {
           visible.put(point.place(), point.value());
         }
@@ -165,11 +196,11 @@ final class ReceivingRegion {
 
   /** Whether all loaded files would survive a crash. */
   boolean durable() {
-    return files.stream().allMatch(loaded -> loaded.file().durable());
+    return files.stream().allMatch(loaded -> loaded.file() == null || loaded.file().durable());
   }
 
   /** Whether all loaded files are unchanged. */
   boolean intact() {
-    return files.stream().allMatch(one -> Arrays.equals(one.file().bytes(), one.as()));
+    return files.stream().allMatch(one -> Arrays.equals(one.content(), one.as()));
   }
 }

@@ -32,6 +32,9 @@ final class SendingCluster {
   /** Whether the pipe has SyncDelOp. */
   final boolean deletions;
 
+  /** Whether the pipe offers rows; set before the history begins. */
+  boolean streams;
+
   private final List<SimFeed> feeds = new ArrayList<>();
   private SendingRegion region;
   private SendingRegion copy;

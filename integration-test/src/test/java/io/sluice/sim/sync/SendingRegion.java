@@ -5,6 +5,8 @@ import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.sync.rows.RowBatch;
+import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.common.time.TimeRange;
 import io.sluice.sim.sync.Point.Place;
 import io.sluice.storage.point.SeriesKey;
@@ -15,16 +17,22 @@ import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.ClientDeletions;
 import io.sluice.storage.region.image.EntryRules;
 import io.sluice.storage.region.image.RegionImage;
+import io.sluice.sync.sender.port.ReadyRange;
+import io.sluice.sync.sender.port.ReadyRows;
+import io.sluice.sync.sender.port.RowBounds;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -87,6 +95,15 @@ final class SendingRegion {
   /** The log index up to which everything is sealed. */
   private long sealedTo;
 
+  /** The ends of the sealed ranges, as they were before any merge. */
+  private final NavigableSet<Long> rangeEnds = new TreeSet<>(Set.of(0L));
+
+  /** The starts of the ranges that a pipe holds in memory. */
+  private final Set<Long> heldRanges = new HashSet<>();
+
+  /** The values of the held ranges that a restart or a new leader has taken out of memory. */
+  final Set<Long> forgotten = new HashSet<>();
+
   SendingRegion(long leader) {
     newLeader(leader);
     apply(
@@ -104,6 +121,8 @@ final class SendingRegion {
     copy.image = image;
     copy.lastDataIndex = lastDataIndex;
     copy.sealedTo = sealedTo;
+    copy.rangeEnds.addAll(rangeEnds);
+    copy.heldRanges.addAll(heldRanges);
     return copy;
   }
 
@@ -113,6 +132,16 @@ final class SendingRegion {
   }
 
   void newLeader(long number) {
+    for (long start : heldRanges) {
+      if (start < sealedTo) {
+        pointsIn(start, rangeEnds.higher(start)).forEach(point -> forgotten.add(point.value()));
+      }
+    }
+    boolean openHeld = heldRanges.contains(sealedTo);
+    heldRanges.clear();
+    if (openHeld) {
+      heldRanges.add(sealedTo);
+    }
     apply(new LogEntry.NewLeader(number), Entry.OTHER);
   }
 
@@ -176,6 +205,7 @@ final class SendingRegion {
       sealed.put((long) end, new Sealed(sealedTo, end, points));
     }
     sealedTo = log.size();
+    rangeEnds.add(sealedTo);
   }
 
   /**
@@ -215,12 +245,73 @@ final class SendingRegion {
             .anyMatch(one -> one.hides(end, Route.HERE) && one.range().contains(place.time()));
   }
 
+  private List<Point> pointsIn(long after, long upTo) {
+    return log.subList((int) after, (int) upTo).stream()
+        .flatMap(entry -> entry.points().stream())
+        .toList();
+  }
+
+  /**
+   * Returns rows from memory under the rules of a region's store.
+   *
+   * @param entries the most log entries to send
+   */
+  Optional<ReadyRange> rowsAfter(
+      long index, long pipe, boolean deletions, RowBounds bounds, int entries) {
+    long start = rangeEnds.floor(index);
+    boolean closed = start < sealedTo;
+    long available = closed ? rangeEnds.higher(index) : lastDataIndex;
+    if (available <= index
+        || log.subList((int) index, (int) available).stream().anyMatch(Entry::mark)) {
+      return Optional.empty();
+    }
+    boolean begun = !pointsIn(start, Math.min(available, Math.max(index, bounds.last()))).isEmpty();
+    if (closed && !(begun && heldRanges.contains(start))) {
+      return Optional.empty();
+    }
+    heldRanges.add(start);
+    long end = Math.min(Math.min(available, index + entries), bounds.endAfter(index));
+    Collection<QuarantinedSeries> held = held(pipe);
+    List<SeriesPoints> columns =
+        pointsIn(index, end).stream()
+            .filter(
+                point -> !leftOut(held, point, end) && !(deletions && hidden(point.place(), end)))
+            .map(Point::column)
+            .toList();
+    long deleted = deletions && closed ? image.lastDeletion() : 0;
+    var rows =
+        new ReadyRows(
+            columns.isEmpty() ? List.of() : List.of(new RowBatch(columns)),
+            closed || end < available);
+    return Optional.of(
+        new ReadyRange(
+            index,
+            end,
+            held.isEmpty() ? deleted : logEnd(),
+            Route.HERE,
+            Optional.empty(),
+            Optional.of(rows)));
+  }
+
+  /** Ends the holds on the ranges that end at or before the index. */
+  void release(long index) {
+    heldRanges.removeIf(start -> start < sealedTo && rangeEnds.higher(start) <= index);
+  }
+
   Optional<Ready> openNextAfter(long index, long pipe, boolean deletions) {
     if (index >= sealedTo) {
       return Optional.empty();
     }
     Map.Entry<Long, Sealed> next = sealed.higherEntry(index);
     Sealed range = next == null ? new Sealed(index, sealedTo, List.of()) : next.getValue();
+    long heldStart =
+        heldRanges.stream()
+            .filter(start -> start > index && start < sealedTo)
+            .min(Long::compare)
+            .orElse(Long.MAX_VALUE);
+    if (heldStart <= range.start()) {
+      range = new Sealed(index, heldStart, List.of());
+    }
     Collection<QuarantinedSeries> held = held(pipe);
     long deleted = deletions ? image.lastDeletion() : 0;
     long cutBy = held.isEmpty() ? deleted : logEnd();
@@ -243,9 +334,10 @@ final class SendingRegion {
       return Optional.of(
           new Ready(index, deletion.get().index(), cutBy, bytes, Frame.Content.DELETION));
     }
+    long end = range.end();
     List<Point> points =
         (deletions ? visible(range) : range.points())
-            .stream().filter(point -> !leftOut(held, point, range.end())).toList();
+            .stream().filter(point -> !leftOut(held, point, end)).toList();
     return Optional.of(
         new Ready(
             Math.min(index, range.start()),

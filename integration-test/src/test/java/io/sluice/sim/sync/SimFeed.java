@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.sluice.common.config.HostPort;
+import io.sluice.common.sync.Linger;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.FrameDecoder;
@@ -16,6 +17,8 @@ import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.core.FeedCore;
 import io.sluice.sync.sender.core.FeedEffect;
 import io.sluice.sync.sender.core.FeedEvent;
+import io.sluice.sync.sender.core.RowStream;
+import io.sluice.sync.sender.port.ReadyRange;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
@@ -40,6 +43,10 @@ final class SimFeed {
 
   private Cable cable;
   private EmbeddedChannel decoder;
+
+  /** Null until the receiver has accepted rows on this connection. */
+  private RowStream rows;
+
   private boolean closed;
 
   SimFeed(SendingCluster edge, SendingRegion region, long pipeNumber) {
@@ -108,13 +115,25 @@ final class SimFeed {
     } else if (effect instanceof FeedEffect.Send send) {
       send(send.frame());
     } else if (effect instanceof FeedEffect.SendHello) {
+      if (edge.streams) {
+        send(new Frame.RowsOffered());
+      }
       send(edge.hello(this));
+    } else if (effect instanceof FeedEffect.Linger linger) {
+      world.after(linger.delayMs(), () -> step(new FeedEvent.Lingered(linger.token())));
     } else if (effect instanceof FeedEffect.SendNotice notice) {
       send(new Frame.Notice(edge.source, pipeNumber, SendingCluster.DATABASE, notice.what()));
     } else if (effect instanceof FeedEffect.Claim claim) {
       post(new FeedEvent.Claimed(claim.clusterId(), null));
     } else if (effect instanceof FeedEffect.OpenNext open) {
-      world.after(world.between(0, 10), () -> open(open));
+      RowStream stream = rows;
+      world.after(
+          world.between(0, 10),
+          () -> {
+            if (stream == null || !openRows(open, stream)) {
+              open(open);
+            }
+          });
     } else if (effect instanceof FeedEffect.Stream stream) {
       stream(cable, stream.token(), (int) stream.offset());
     } else if (effect instanceof FeedEffect.Release released) {
@@ -166,6 +185,11 @@ final class SimFeed {
     }
     decoder.writeInbound(Unpooled.wrappedBuffer(bytes));
     for (Object frame = decoder.readInbound(); frame != null; frame = decoder.readInbound()) {
+      if (frame instanceof Frame.RowsAccepted accepted) {
+        rows = new RowStream(accepted);
+      } else if (frame instanceof Frame.Checkpointed checkpointed && edge.current() == this) {
+        region.release(checkpointed.position());
+      }
       if (!(frame instanceof Frame.LostAfter)) {
         step(new FeedEvent.Received((Frame.FromReceiver) frame));
       }
@@ -187,9 +211,32 @@ final class SimFeed {
       cable = null;
     }
     files.clear();
+    rows = null;
   }
 
   // ---------------------------------------------------------------- ranges
+
+  /** Returns whether rows come next. */
+  private boolean openRows(FeedEffect.OpenNext wanted, RowStream stream) {
+    Optional<ReadyRange> next =
+        region.rowsAfter(
+            wanted.index(),
+            pipeNumber,
+            edge.deletions,
+            stream.bounds(),
+            1 + world.random.nextInt(6));
+    if (next.isEmpty()) {
+      return false;
+    }
+    long epoch = region.epochs().numberAt(next.get().end());
+    Linger linger = new Linger(world.random.nextInt(4) == 0 ? world.random.nextInt(3_000) : 0);
+    try {
+      step(stream.encode(wanted.token(), next.get(), epoch, linger));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return true;
+  }
 
   private void open(FeedEffect.OpenNext wanted) {
     long token = wanted.token();

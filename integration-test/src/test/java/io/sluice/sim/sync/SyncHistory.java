@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.sim.SimWorld;
 import io.sluice.sim.sync.ReceivingRegion.Scheme;
+import java.util.Set;
 
 /** One history of sending a region to another cluster, determined by a seed. */
 final class SyncHistory {
@@ -14,6 +15,9 @@ final class SyncHistory {
 
   private static final long QUIET_MS_MAX = 200_000;
 
+  /** The cases of {@link #trouble} that drop or restore something. */
+  private static final Set<Integer> RESENDING = Set.of(7, 12, 14, 15);
+
   final SimWorld<SyncFault> world;
   final SimCloud cloud;
   final SendingCluster edge;
@@ -21,6 +25,9 @@ final class SyncHistory {
 
   /** Whether clients of the receiver have series that conflict with the sender's. */
   private final boolean contrary;
+
+  /** Whether to leave out the operations after which points are sent again on purpose. */
+  private boolean exact;
 
   SyncHistory(long seed, Scheme scheme, boolean traced) {
     this(seed, scheme, false, traced);
@@ -58,6 +65,24 @@ final class SyncHistory {
     truth.checkAtRest();
   }
 
+  /**
+   * Runs the history with a pipe that streams.
+   *
+   * @param exactly whether to check that no correction at the receiver is undone
+   */
+  void runStreaming(boolean exactly) {
+    edge.streams = true;
+    exact = exactly;
+    run();
+    if (exact) {
+      for (ReceivingRegion region : cloud.regions()) {
+        assertThat(region.undone)
+            .as("values that were applied twice")
+            .isSubsetOf(edge.region().forgotten);
+      }
+    }
+  }
+
   /** Runs until everything is sent. */
   static void settle(SimWorld<SyncFault> world, SendingCluster edge) {
     long endMs = world.nowMs() + QUIET_MS_MAX;
@@ -76,7 +101,7 @@ final class SyncHistory {
       edge.write();
     } else if (what < 16) {
       edge.seal();
-    } else if (what < 18) {
+    } else if (what < 18 && !exact) {
       edge.compact();
     } else if (what == 18) {
       edge.delete();
@@ -110,7 +135,8 @@ final class SyncHistory {
     if (world.calm) {
       return;
     }
-    switch (world.random.nextInt(40)) {
+    int what = world.random.nextInt(40);
+    switch (exact && RESENDING.contains(what) ? -1 : what) {
       case 0, 1 -> edge.stop();
       case 2, 3, 4, 5, 6 -> edge.start();
       case 7 -> edge.drop();

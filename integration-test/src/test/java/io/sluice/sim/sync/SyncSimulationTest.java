@@ -11,6 +11,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -57,7 +58,7 @@ class SyncSimulationTest {
       new SyncHistory(ONE, Scheme.RECORD, true).run();
       return;
     }
-    assertThat(histories(SEEDS, false).keySet())
+    assertThat(histories(SEEDS, seed -> run(seed, false)).keySet())
         .containsExactlyInAnyOrderElementsOf(EnumSet.complementOf(REFUSALS));
   }
 
@@ -71,11 +72,30 @@ class SyncSimulationTest {
       new SyncHistory(ONE, Scheme.RECORD, true, true).run();
       return;
     }
-    assertThat(histories(Math.max(400, SEEDS / 4), true)).containsOnlyKeys(SyncFault.values());
+    assertThat(histories(Math.max(400, SEEDS / 4), seed -> run(seed, true)))
+        .containsOnlyKeys(SyncFault.values());
+  }
+
+  /** Histories of a pipe that streams: with all faults, with conflicts, or with corrections. */
+  @Test
+  void streamedRowsArriveOnce() {
+    if (ONE != null) {
+      stream(ONE, true);
+      return;
+    }
+    assertThat(histories(SEEDS / 6, seed -> stream(seed, false)))
+        .containsOnlyKeys(SyncFault.values());
+  }
+
+  private static Map<SyncFault, Long> stream(long seed, boolean traced) {
+    SyncHistory history = new SyncHistory(seed, Scheme.RECORD, seed % 3 == 1, traced);
+    history.runStreaming(seed % 3 == 2);
+    return history.world.faults;
   }
 
   /** Runs histories and returns their faults; fails with the list of failed seeds. */
-  private static Map<SyncFault, Long> histories(long seeds, boolean contrary) {
+  private static Map<SyncFault, Long> histories(
+      long seeds, LongFunction<Map<SyncFault, Long>> history) {
     Map<SyncFault, Long> faults = Collections.synchronizedMap(new EnumMap<>(SyncFault.class));
     Map<Long, Throwable> failures = new ConcurrentSkipListMap<>();
     LongStream.rangeClosed(FIRST, FIRST + seeds - 1)
@@ -83,7 +103,8 @@ class SyncSimulationTest {
         .forEach(
             seed -> {
               try {
-                run(seed, contrary)
+                history
+                    .apply(seed)
                     .forEach((fault, count) -> faults.merge(fault, count, Long::sum));
               } catch (AssertionError | RuntimeException e) {
                 failures.put(seed, e);

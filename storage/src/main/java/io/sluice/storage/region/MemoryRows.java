@@ -4,6 +4,7 @@ import io.sluice.common.sync.Route;
 import io.sluice.common.sync.rows.SeriesPoints;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
@@ -53,6 +54,9 @@ public interface MemoryRows {
 
   /** Returns the next slice and holds its range, or nothing if no rows come next. */
   Optional<Slice> next(Holder holder, Request request);
+
+  /** Returns the start of the first closed range above the index that the pipe holds, if any. */
+  OptionalLong nextHeldStart(long pipeNumber, long index);
 
   /** Holds the open range, which an earlier leader or process may have begun to stream. */
   void hold(Holder holder);

@@ -1,5 +1,5 @@
 /**
- * The receiving end of a pipe: takes sealed files from other clusters' senders and brings each
+ * The receiving end of a pipe: takes files and rows from other clusters' senders and brings each
  * changeset into the regions its devices belong to, once.
  *
  * <p>Nouns: {@link io.sluice.sync.receiver.SyncReceiver} (the composition root), a session (one

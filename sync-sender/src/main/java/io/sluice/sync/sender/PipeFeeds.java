@@ -109,6 +109,7 @@ final class PipeFeeds {
               }
               return gone;
             });
+    led.values().stream().filter(this::ships).forEach(region -> region.holdRows(spec.number()));
     if (running) {
       for (SourceRegion region : led.values()) {
         RegionFeed added = ships(region) ? add(region) : null;

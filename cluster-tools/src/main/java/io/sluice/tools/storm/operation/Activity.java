@@ -28,7 +28,8 @@ public enum Activity {
   ALTER_PIPE(Scope.NO_FAULT, 2),
   MOVE_SINK(Scope.NO_FAULT, 1),
   /** Sets a tag. In a seed with this activity, most new pipes have SyncProperties. */
-  TAGS(Scope.ANY_FAULT, 2);
+  TAGS(Scope.ANY_FAULT, 2),
+  LINGER(Scope.NO_FAULT, 1);
 
   /** The worst conditions under which the model can predict an activity, from best to worst. */
   enum Scope {
@@ -76,6 +77,10 @@ public enum Activity {
       case ALTER_PIPE -> ChangePipe.drawAlteration(mix);
       case MOVE_SINK -> List.of(new ChangePipe.MoveSink(mix.edgeNode(), mix.cloudNode()));
       case TAGS -> SetTag.draw(mix);
+      case LINGER ->
+          List.of(
+              new ChangePipe.SetLinger(
+                  mix.edgeNode(), mix.percent(30) ? 0 : mix.between(50, 3_000)));
     };
   }
 

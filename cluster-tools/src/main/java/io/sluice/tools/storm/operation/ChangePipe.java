@@ -200,6 +200,19 @@ sealed interface ChangePipe extends Operation {
     }
   }
 
+  /** ALTER PIPESINK of the linger, which only delays what the cloud receives. */
+  record SetLinger(NodeName via, int ms) implements ChangePipe, StatementOperation {
+    @Override
+    public String statement() {
+      return "ALTER PIPESINK " + SINK + " (linger_ms=" + ms + ")";
+    }
+
+    @Override
+    public void run(Driver driver) throws ViolationException, InterruptedException {
+      driver.execute(via, statement());
+    }
+  }
+
   /** DROP PIPE. */
   record Drop(NodeName via) implements ChangePipe, StatementOperation {
     @Override

@@ -84,6 +84,40 @@ public sealed interface Frame {
   /** Why properties are skipped or cannot be stored. An empty text ends the warning. */
   record PropertyWarning(String text) implements FromReceiver, OfProperties {}
 
+  /** A frame that streams rows (ADR 58). Since version 4. */
+  sealed interface OfRows extends Frame {}
+
+  /** Precedes the HELLO of a sender that can stream rows. */
+  record RowsOffered() implements FromSender, OfRows {}
+
+  /**
+   * Allows rows for the rest of the session. It precedes the WELCOME, or follows it when the
+   * receiving cluster has been upgraded.
+   *
+   * @param positions the positions of the receiving regions above the session's start, at which
+   *     changesets of rows must end
+   */
+  record RowsAccepted(List<Long> positions) implements FromReceiver, OfRows {
+    public RowsAccepted {
+      positions = List.copyOf(positions);
+    }
+  }
+
+  /** A leading part of the content of the next {@link RowRange}. */
+  record RowPart(ByteBuffer content) implements FromSender, OfRows {}
+
+  /**
+   * Announces the rows of the range (start, end], and ends their content.
+   *
+   * @param epoch number of the epoch that {@code end} belongs to
+   * @param weight of the decoded rows, an upper bound of their memory
+   */
+  record RowRange(long start, long end, long epoch, int weight, ByteBuffer content)
+      implements FromSender, OfRows {}
+
+  /** The receiver's checkpoint is at this position, so no handshake will start before it. */
+  record Checkpointed(long position) implements FromReceiver, OfRows {}
+
   /** What a changeset is. */
   enum Content {
     /** A TsFile. */

@@ -106,6 +106,8 @@ final class FrameBody {
       return CONFLICT;
     } else if (frame instanceof Frame.History history) {
       return HistoryBody.type(history);
+    } else if (frame instanceof Frame.OfRows rows) {
+      return RowsBody.type(rows);
     } else if (frame instanceof Frame.OfProperties properties) {
       return PropertyBody.type(properties);
     }
@@ -167,6 +169,8 @@ final class FrameBody {
       out.write(proof.proof().toArray());
     } else if (frame instanceof Frame.OfProperties properties) {
       PropertyBody.write(properties, out);
+    } else if (frame instanceof Frame.OfRows rows) {
+      RowsBody.write(rows, out);
     } else if (frame instanceof Frame.History history) {
       HistoryBody.write(history, out);
     } else if (frame instanceof Frame.FromReceiver answer) {
@@ -251,6 +255,9 @@ final class FrameBody {
    * @throws IOException when the body is too short or holds an impossible value
    */
   static Frame read(int type, DataInput in) throws IOException {
+    if (RowsBody.isFor(type)) {
+      return RowsBody.read(type, in);
+    }
     if (HistoryBody.isFor(type)) {
       return HistoryBody.read(type, in);
     }

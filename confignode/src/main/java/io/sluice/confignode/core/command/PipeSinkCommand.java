@@ -100,6 +100,9 @@ public sealed interface PipeSinkCommand extends Command {
   }
 
   private static Optional<Feature> featureOf(SinkOptions.Change change) {
+    if (change.linger().isPresent()) {
+      return Optional.of(Feature.STREAMED_ROWS);
+    }
     if (change.heartbeatInterval().isPresent()) {
       return Optional.of(Feature.HEARTBEAT_INTERVALS);
     }

@@ -3,6 +3,7 @@ package io.sluice.confignode.core.metadata;
 import io.sluice.common.credential.PasswordKey;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.HeartbeatInterval;
+import io.sluice.common.sync.Linger;
 import java.util.Optional;
 
 /**
@@ -18,16 +19,17 @@ public record SinkOptions(
     long bytesPerSecondMax,
     Compression compression,
     Optional<String> trustStore,
-    HeartbeatInterval heartbeatInterval) {
+    HeartbeatInterval heartbeatInterval,
+    Linger linger) {
   public static final SinkOptions NONE = new SinkOptions(Optional.empty(), 0, Compression.NONE);
 
-  /** With the default heartbeat interval. */
+  /** With the default heartbeat interval and without linger. */
   public SinkOptions(
       Optional<Login> login,
       long bytesPerSecondMax,
       Compression compression,
       Optional<String> trustStore) {
-    this(login, bytesPerSecondMax, compression, trustStore, HeartbeatInterval.DEFAULT);
+    this(login, bytesPerSecondMax, compression, trustStore, HeartbeatInterval.DEFAULT, Linger.NONE);
   }
 
   /** Without TLS. */
@@ -49,9 +51,11 @@ public record SinkOptions(
       Optional<Long> bytesPerSecondMax,
       Optional<Compression> compression,
       Optional<Optional<String>> trustStore,
-      Optional<HeartbeatInterval> heartbeatInterval) {
+      Optional<HeartbeatInterval> heartbeatInterval,
+      Optional<Linger> linger) {
     public static final Change NONE =
         new Change(
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
@@ -65,6 +69,7 @@ public record SinkOptions(
         change.bytesPerSecondMax().orElse(bytesPerSecondMax),
         change.compression().orElse(compression),
         change.trustStore().orElse(trustStore),
-        change.heartbeatInterval().orElse(heartbeatInterval));
+        change.heartbeatInterval().orElse(heartbeatInterval),
+        change.linger().orElse(linger));
   }
 }

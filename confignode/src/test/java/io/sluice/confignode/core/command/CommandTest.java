@@ -213,12 +213,14 @@ class CommandTest {
             Optional.of(5_000L),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty());
     var packed =
         new SinkOptions.Change(
             Optional.empty(),
             Optional.empty(),
             Optional.of(Compression.LZ4),
+            Optional.empty(),
             Optional.empty(),
             Optional.empty());
     ClusterImage altered =

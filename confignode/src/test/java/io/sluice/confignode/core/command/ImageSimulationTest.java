@@ -227,6 +227,7 @@ class ImageSimulationTest {
                       Optional.of(random.nextLong(9)),
                       Optional.empty(),
                       Optional.empty(),
+                      Optional.empty(),
                       Optional.empty()));
       case 7 ->
           new PipeCommand.Begin(

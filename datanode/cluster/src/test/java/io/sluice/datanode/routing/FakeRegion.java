@@ -21,6 +21,7 @@ import io.sluice.storage.region.image.Change;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.replica.LocalRegion;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,6 +45,7 @@ public final class FakeRegion implements LocalRegion {
   public final List<DurableImage.Entry> durable = new CopyOnWriteArrayList<>();
   public final AtomicInteger openImages = new AtomicInteger();
   public volatile boolean leads = true;
+  public volatile boolean held;
   public volatile OptionalInt leader = OptionalInt.empty();
   public volatile CompletableFuture<ApplyResult> barrier;
   public volatile ApplyResult answer;
@@ -187,9 +189,14 @@ public final class FakeRegion implements LocalRegion {
   @Override
   public void sealSoon() {}
 
+  /** Returns rows that can only tell whether they are {@link #held}. */
   @Override
   public MemoryRows memoryRows() {
-    throw new UnsupportedOperationException();
+    return (MemoryRows)
+        Proxy.newProxyInstance(
+            getClass().getClassLoader(),
+            new Class<?>[] {MemoryRows.class},
+            (proxy, method, arguments) -> held);
   }
 
   @Override

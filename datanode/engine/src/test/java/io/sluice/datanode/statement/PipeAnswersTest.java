@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PipeAnswersTest extends ExecutedStatements {
   private static final String SINK =
       " Valid attributes: host, ip, port, user, password, ssl, trust_store_path,"
-          + " compression, rate_limit_bytes_per_second, heartbeat_interval_seconds.";
+          + " compression, rate_limit_bytes_per_second, heartbeat_interval_seconds, linger_ms.";
 
   @Test
   void tlsIsRejectedBeforeAConfigNodeOf010CanDropIt() throws StatusException {
@@ -71,6 +71,7 @@ class PipeAnswersTest extends ExecutedStatements {
             + " at least 1024.",
         "ALTER PIPESINK a (heartbeat_interval_seconds=0)|1106: heartbeat_interval_seconds=0 is"
             + " invalid. Use a whole number from 1 to 3600.",
+        "ALTER PIPESINK a (linger_ms=60001)|1106: linger_ms=60001 is invalid. Use a whole number from 0 to 60000.",
         "CREATE PIPESINK b AS IoTDB (heartbeat_interval_seconds=30s)|1106:"
             + " heartbeat_interval_seconds=30s is invalid. Use a whole number from 1 to 3600.",
         "CREATE PIPESINK b AS IoTDB (ssl='yes')"
@@ -216,7 +217,11 @@ class PipeAnswersTest extends ExecutedStatements {
     FeedDetails feed =
         new FeedDetails(
             "u", "root.a", PipeHealth.NORMAL, "", new Endpoint("h", 6667), true, 7, 9, 1, 500, 100);
-    feed.setUnsealedRows(4).setSecondsBehind(3).setSecondsToGo(5).setAcknowledgedAtMs(1_000);
+    feed.setBytesSent(6)
+        .setUnsealedRows(4)
+        .setSecondsBehind(3)
+        .setSecondsToGo(5)
+        .setAcknowledgedAtMs(1_000);
     cluster.configNode.details =
         List.of(
             new PipeDetail(0, "root.a", node, PipeHealth.NORMAL, "").setFeed(feed),
@@ -224,9 +229,9 @@ class PipeAnswersTest extends ExecutedStatements {
     assertThat(ask("SHOW PIPE p DETAILS"))
         .isEqualTo(
             """
-            |Region|Database|           DataNode| Status|Message|    Cause|Receiver|Position|LastDataIndex|FilesLeft|BytesLeft|UnsealedRows|BytesPerSecond|SecondsBehind|EstimatedSecondsToGo|    LastAcknowledgement|LastError|
-            |     0|  root.a|2 (127.0.0.1:10731)|RUNNING| NORMAL|         |  h:6667|       7|            9|        1|      500|           4|           100|            3|                   5|1970-01-01T00:00:01.000|     null|
-            |     1|  root.a|2 (127.0.0.1:10731)|RUNNING|   WARN|no leader|    null|    null|         null|     null|     null|        null|          null|         null|                null|                   null|     null|
+            |Region|Database|           DataNode| Status|Message|    Cause|Receiver|Position|LastDataIndex|FilesLeft|BytesLeft|UnsealedRows|BytesPerSecond|SecondsBehind|EstimatedSecondsToGo|    LastAcknowledgement|LastError|BytesSent|
+            |     0|  root.a|2 (127.0.0.1:10731)|RUNNING| NORMAL|         |  h:6667|       7|            9|        1|      500|           4|           100|            3|                   5|1970-01-01T00:00:01.000|     null|        6|
+            |     1|  root.a|2 (127.0.0.1:10731)|RUNNING|   WARN|no leader|    null|    null|         null|     null|     null|        null|          null|         null|                null|                   null|     null|     null|
             """);
     refused("SHOW PIPE nosuch DETAILS", "1107: PIPE [nosuch] does not exist");
     assertThat(ask("SHOW PIPE p DETAILS LIMIT 1")).hasLineCount(2).contains("|     0|");

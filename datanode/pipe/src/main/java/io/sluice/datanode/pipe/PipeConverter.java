@@ -10,6 +10,7 @@ import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.rpc.PipeTable;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.HeartbeatInterval;
+import io.sluice.common.sync.Linger;
 import io.sluice.datanode.pipe.core.KnownPipe;
 import io.sluice.datanode.pipe.core.KnownPipes;
 import io.sluice.sync.sender.config.PipeSpec;
@@ -81,7 +82,8 @@ public final class PipeConverter {
         Optional.ofNullable(sink.getTrustStore()),
         sink.isSetHeartbeatIntervalSeconds()
             ? new HeartbeatInterval(sink.getHeartbeatIntervalSeconds())
-            : HeartbeatInterval.DEFAULT);
+            : HeartbeatInterval.DEFAULT,
+        new Linger(sink.getLingerMs()));
   }
 
   private static KnownPipe.State state(PipeStatus status) {

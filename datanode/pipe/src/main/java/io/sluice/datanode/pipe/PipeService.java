@@ -113,7 +113,8 @@ public final class PipeService implements AutoCloseable {
             baselines,
             new ShippingOrder(clusterRegions::catalog),
             new ConfigNodePipes(configNode),
-            outgoing);
+            outgoing,
+            () -> options.streaming() && clusterRegions.features().supports(Feature.STREAMED_ROWS));
     sources.poll();
     sender = new SyncSender(options.sender(), sources, options.contexts(), clock);
     history = new HistoryFetch(sender, clusterRegions, files.writer(), parts);

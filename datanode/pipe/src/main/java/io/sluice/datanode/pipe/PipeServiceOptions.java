@@ -15,6 +15,7 @@ import java.util.UUID;
  *     staging/}, {@code parts/}, {@code pipes}
  * @param rules for senders of other clusters
  * @param contexts TLS settings for sinks
+ * @param streaming whether pipes that have caught up send rows instead of files
  */
 public record PipeServiceOptions(
     UUID clusterId,
@@ -22,4 +23,5 @@ public record PipeServiceOptions(
     SyncSenderOptions sender,
     SyncReceiverOptions receiver,
     SenderRules rules,
-    TlsContexts contexts) {}
+    TlsContexts contexts,
+    boolean streaming) {}

@@ -64,15 +64,27 @@ final class SwapCheck {
 
   /** Checks the files that the pipe has passed since the last call, and earlier findings. */
   void run(Shipped pipe, long nowMs) {
-    checkedTo = Math.min(checkedTo, pipe.position());
-    if (checkedTo == pipe.position() && findings.isEmpty()) {
+    boolean unsealedFile = region.image().firstFileAfter(region.durableIndex()).isPresent();
+    if (unsealedFile || region.memoryRows().overwrites()) {
+      region.sealSoon();
+    }
+    // Only durable ranges are checked, because their streamed rows are in files.
+    long durablyPassed = Math.min(pipe.position(), region.durableIndex());
+    checkedTo = Math.min(checkedTo, durablyPassed);
+    if (checkedTo == durablyPassed && findings.isEmpty()) {
       return;
     }
     try (RegionView view = region.view();
         LazyReceiver receiver = new LazyReceiver(receivers, pipe.pipeNumber(), region)) {
       Round round =
           new Round(pipe, view, new SwapSearch(view, files.reader(), pipe.receiver()), receiver);
-      List<SealedFile> received = receivedFiles(view.files(), pipe);
+      long passed =
+          view.memory().stream()
+              .filter(memory -> memory.rows() > 0)
+              .mapToLong(memory -> memory.end() - 1)
+              .reduce(durablyPassed, Math::min);
+      List<SealedFile> received =
+          receivedFiles(view.files(), pipe).stream().filter(file -> file.end() <= passed).toList();
       findings.keySet().retainAll(ends(received.stream()));
       boolean recheck = isRecheckDue(pipe, nowMs);
       for (SealedFile file : received) {
@@ -88,7 +100,7 @@ final class SwapCheck {
         checkedTo = Math.max(checkedTo, file.end());
       }
       if (findings.size() < FINDINGS_MAX) {
-        checkedTo = pipe.position();
+        checkedTo = Math.max(checkedTo, passed);
       }
     }
   }

@@ -45,6 +45,9 @@ abstract class ConnectedClusters {
   /** What pipes send; set before they are created. */
   PipeScope scope = PipeScope.from(Long.MIN_VALUE);
 
+  /** The sink's linger_ms; set before pipes are created. */
+  int lingerMs;
+
   /** Version of the pipe table after the last change. */
   long tableVersion;
 
@@ -108,7 +111,8 @@ abstract class ConnectedClusters {
           case ALTER -> lastStatus;
         };
     lastStatus = status;
-    PipeSinkInfo sink = new PipeSinkInfo("s", "IoTDB", "127.0.0.1", cloud.clientPort(), 0);
+    PipeSinkInfo sink =
+        new PipeSinkInfo("s", "IoTDB", "127.0.0.1", cloud.clientPort(), 0).setLingerMs(lingerMs);
     PipeInfo pipe =
         new PipeInfo("p" + number, number, sink, 5_000, sent.startTimeMs(), syncDeletions, status)
             .setScope(PipeScopeConverter.toWire(sent))

@@ -65,6 +65,7 @@ class CorruptReceiverTest extends ConnectedClusters {
   private void shipped() throws Exception {
     edge.flush();
     assertThat(verify()).allMatch(report -> report.differences().isEmpty());
+    cloud.flush();
   }
 
   private LocalRegion target() {
@@ -205,6 +206,7 @@ class CorruptReceiverTest extends ConnectedClusters {
     Map<String, String> before = cloud.points();
     assertThat(before).containsEntry("root.v.d0.s0 10", "-1.0").hasSize(51);
 
+    cloud.flush();
     rot(files().stream().filter(file -> file.times().last() == 99).findFirst().orElseThrow());
     assertThat(bringBack())
         .allMatch(repaired -> repaired.state() == Repaired.State.DONE)

@@ -40,6 +40,7 @@ class FeedRowsTest {
                 backlog,
                 rate,
                 receivedBytes,
+                0,
                 false,
                 Map.of(),
                 trouble,

@@ -145,7 +145,8 @@ class PassedOnDeletionTest {
         .untilAsserted(
             () -> {
               for (PipeNode one : List.of(a, b, c)) {
-                assertThat(loaded(one)).as("files that came, each once").isEqualTo(came(one));
+                one.flush();
+                assertThat(loaded(one)).as("a file for each route and range").isEqualTo(came(one));
               }
             });
   }

@@ -9,6 +9,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.DatabaseInfo;
@@ -144,7 +145,8 @@ public final class PipeNode extends LoopbackNode {
                     FAST,
                     SyncReceiverOptions.DEFAULT,
                     SenderRules.of(WhiteList.parse("127.0.0.1/32")),
-                    TlsContexts.NONE),
+                    TlsContexts.NONE,
+                    true),
                 host,
                 clusterRegions,
                 client,
@@ -257,7 +259,8 @@ public final class PipeNode extends LoopbackNode {
             folder.resolve("sync/baselines"), List::of, any -> Long.MIN_VALUE, () -> true),
         new ShippingOrder(clusterRegions::catalog),
         null,
-        folder);
+        folder,
+        () -> true);
   }
 
   /** Confirms the pipe table as a heartbeat would, so that files may be merged and removed. */
@@ -323,6 +326,13 @@ public final class PipeNode extends LoopbackNode {
   void decide(Consumer<Catalog> change) throws Exception {
     cluster.configNode.change(change);
     clusterRegions.refresh();
+  }
+
+  /** Restarts the node in a cluster that has this feature level. */
+  void restartAtLevel(int level) throws Exception {
+    cluster.configNode.features = new ClusterFeatures(level, List.of());
+    stop();
+    start();
   }
 
   /** Points older than {@code ttlMs} are not to be seen; 0: all are. */

@@ -374,6 +374,7 @@ class PipeServiceTest extends ConnectedClusters {
     cloud.write(row("root.vehicle.d0", "new", 9, 9), "root.vehicle.d0");
     awaitEqual();
     assertThat(edge.points()).containsKey("root.vehicle.d0.new 9");
+    edge.flush();
     long loaded = 0;
     for (LocalRegion region : edge.regions()) {
       loaded += region.view().files().stream().filter(file -> file.loaded()).count();

@@ -25,6 +25,7 @@ class SelectionTest extends SelectingClusters {
   }
 
   private void assertNoFileAtCloudNames(String text) throws Exception {
+    cloud.flush();
     assertThat(line(cloud).image().files()).isNotEmpty();
     for (SealedFile file : line(cloud).image().files()) {
       assertThat(Files.readString(file.path(), StandardCharsets.ISO_8859_1)).doesNotContain(text);
@@ -37,6 +38,7 @@ class SelectionTest extends SelectingClusters {
     write(edge, "secret", 1L, 15);
     edge.write(Writes.row("root.line.plain", "secret", 12, 1L), DEVICE);
     selectTemp(10, 19);
+    edge.flush();
     run(1);
     assertAtCloud("temp 10", "temp 19");
     assertNoFileAtCloudNames("secret");

@@ -447,6 +447,7 @@ final class RegionMemory {
       return new RegionStore.Unsealed(
           open.bytes(),
           open.largestBytes(),
+          streamed.held(),
           data,
           data || openFirst != NONE,
           stagedNames.size(),

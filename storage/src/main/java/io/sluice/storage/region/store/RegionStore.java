@@ -349,6 +349,7 @@ public final class RegionStore implements AutoCloseable {
   /**
    * @param memtableBytes of the open memtables
    * @param largestBytes of the largest of them; each route has one
+   * @param streamed whether a pipe holds the range
    * @param data whether points or schema changed
    * @param anything whether anything changed that the manifest does not have yet
    * @param loadedFiles number of loaded files that the manifest does not list yet, so that they
@@ -358,14 +359,15 @@ public final class RegionStore implements AutoCloseable {
   public record Unsealed(
       long memtableBytes,
       long largestBytes,
+      boolean streamed,
       boolean data,
       boolean anything,
       int loadedFiles,
       long after) {
-    /** Describes a range with one memtable. */
+    /** Describes a range with one memtable that no pipe holds. */
     public Unsealed(
         long memtableBytes, boolean data, boolean anything, int loadedFiles, long after) {
-      this(memtableBytes, memtableBytes, data, anything, loadedFiles, after);
+      this(memtableBytes, memtableBytes, false, data, anything, loadedFiles, after);
     }
   }
 

@@ -1,7 +1,6 @@
 package io.sluice.storage.region.store;
 
 import io.sluice.common.sync.Route;
-import io.sluice.sql.statement.Slice;
 import io.sluice.storage.region.MemoryRows;
 import io.sluice.storage.region.image.Change;
 import io.sluice.storage.region.image.RegionImage;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -191,6 +191,14 @@ final class StreamedRanges implements MemoryRows {
         .mapToLong(Map.Entry::getKey)
         .findFirst()
         .orElse(Long.MAX_VALUE);
+  }
+
+  @Override
+  public synchronized OptionalLong nextHeldStart(long pipeNumber, long index) {
+    return closed.stream()
+        .filter(range -> range.start > index && range.holds.containsKey(pipeNumber))
+        .mapToLong(range -> range.start)
+        .findFirst();
   }
 
   @Override

@@ -59,6 +59,9 @@ public final class ContactRecorder extends ChannelDuplexHandler {
 
   private long recordedAtMs;
 
+  /** When rows were last treated like an announced file. */
+  private long rowsAtMs = Long.MIN_VALUE / 2;
+
   /** The ends of the first and the last announced file that are not known to be applied. */
   private long firstFileEnd = NO_FILE;
 
@@ -127,6 +130,11 @@ public final class ContactRecorder extends ChannelDuplexHandler {
     } else if (message instanceof Frame.FileBegin file) {
       firstFileEnd = Math.min(firstFileEnd, file.end());
       lastFileEnd = file.end();
+    } else if (message instanceof Frame.RowRange rows
+        && contacts.nowMs() - rowsAtMs >= RECORD_INTERVAL_MS) {
+      rowsAtMs = contacts.nowMs();
+      firstFileEnd = Math.min(firstFileEnd, rows.end());
+      lastFileEnd = rows.end();
     } else if (accepted
         && condition == null
         && contacts.nowMs() - recordedAtMs >= RECORD_INTERVAL_MS) {

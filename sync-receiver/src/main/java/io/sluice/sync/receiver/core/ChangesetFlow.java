@@ -20,6 +20,9 @@ final class ChangesetFlow {
   /** Of them, files that are open in staging; the rest waits. */
   static final int ADMITTED_MAX = 128;
 
+  /** Waiting changesets of rows are applied together up to this weight. */
+  private static final int JOINED_WEIGHT_MAX = 2 << 20;
+
   /** 1 MB/s, however slow the targets' disks and network. */
   private static final long BYTES_PER_PATIENT_MS = 1_000;
 
@@ -70,8 +73,11 @@ final class ChangesetFlow {
   private static final class Changeset {
     final long end;
 
-    /** Null: the range holds nothing. */
+    /** Null: the range holds rows or nothing. */
     final Frame.FileBegin begin;
+
+    /** The weight of its rows. */
+    int weight;
 
     final Route via;
     final long announcedAtMs;
@@ -88,13 +94,30 @@ final class ChangesetFlow {
       this.announcedAtMs = announcedAtMs;
     }
 
+    /** Returns a changeset of rows, which is whole when it is announced. */
+    static Changeset ofRows(Frame.RowRange range, Route via, long nowMs) {
+      Changeset changeset = new Changeset(range.end(), via, null, nowMs);
+      changeset.state = State.WHOLE;
+      changeset.weight = range.weight();
+      return changeset;
+    }
+
+    boolean hasRows() {
+      return begin == null && state != State.WAITING;
+    }
+
+    boolean holdsNothing() {
+      return begin == null && !hasRows();
+    }
+
     boolean waitsForRoom() {
       return begin != null && state == State.WAITING;
     }
 
     /** It is open in staging, and nobody else needs it. */
     boolean canBeLetGo() {
-      return state == State.ARRIVING || state == State.FINISHING || state == State.WHOLE;
+      return begin != null
+          && (state == State.ARRIVING || state == State.FINISHING || state == State.WHOLE);
     }
   }
 
@@ -118,6 +141,8 @@ final class ChangesetFlow {
     } else if (frame instanceof Frame.Passed passed) {
       announce(
           passed.start(), passed.epoch(), new Changeset(passed.end(), via, null, nowMs), nowMs);
+    } else if (frame instanceof Frame.RowRange rows) {
+      announce(rows.start(), rows.epoch(), Changeset.ofRows(rows, via, nowMs), nowMs);
     } else if (frame instanceof Frame.CutBy cut) {
       positions.cutBy(cut.index());
     } else if (frame instanceof Frame.Via told) {
@@ -254,19 +279,48 @@ final class ChangesetFlow {
   // ---------------------------------------------------------------- into the targets
 
   private void applyNext(long nowMs) {
-    while (!ended && !changesets.isEmpty() && changesets.peek().begin == null) {
+    while (!ended && !changesets.isEmpty() && changesets.peek().holdsNothing()) {
       positions.plan(removeFirst(nowMs).end, Set.of());
       out.say(new Frame.Applied(positions.position()));
     }
     Changeset first = changesets.peek();
     if (!ended && first != null && first.state == State.WHOLE) {
+      first = first.hasRows() ? joinRows() : first;
       first.state = State.APPLYING;
       first.workedOnSinceMs = nowMs;
       load =
           new ChangesetLoad(
-              first.begin, first.via, checkpoint.targets(), positions, out, this::sayLast);
-      load.begin();
+              first.end, first.via, checkpoint.targets(), positions, out, this::sayLast);
+      if (first.hasRows()) {
+        load.beginRows(first.weight);
+      } else {
+        load.beginFile(first.begin);
+      }
     }
+  }
+
+  /**
+   * Joins the first changeset with the rows that wait behind it, so that a busy receiver needs
+   * fewer log entries. Changesets that a target may have already stay apart.
+   */
+  private Changeset joinRows() {
+    Changeset joined = changesets.remove();
+    boolean fresh = positions.ahead().isEmpty();
+    for (Changeset next = changesets.peek();
+        fresh && continues(joined, next);
+        next = changesets.peek()) {
+      next.weight += joined.weight;
+      joined = changesets.remove();
+    }
+    changesets.addFirst(joined);
+    return joined;
+  }
+
+  private static boolean continues(Changeset rows, Changeset next) {
+    return next != null
+        && next.hasRows()
+        && next.via.equals(rows.via)
+        && rows.weight + next.weight <= JOINED_WEIGHT_MAX;
   }
 
   private Changeset removeFirst(long nowMs) {
@@ -300,7 +354,18 @@ final class ChangesetFlow {
     }
     load = null;
     Changeset changeset = removeFirst(nowMs);
-    if (state == ChangesetLoad.State.FAILED) {
+    boolean applied = state == ChangesetLoad.State.EVERYWHERE;
+    if (changeset.begin != null) {
+      endFile(changeset, applied, nowMs);
+    }
+    if (applied && !ended) {
+      out.say(new Frame.Applied(positions.position()));
+      applyNext(nowMs);
+    }
+  }
+
+  private void endFile(Changeset changeset, boolean applied, long nowMs) {
+    if (!applied) {
       out.want(new SessionEffect.Release(changeset.end));
       return;
     }
@@ -316,10 +381,6 @@ final class ChangesetFlow {
                 + (nowMs - changeset.announcedAtMs)
                 + " ms"));
     out.want(new SessionEffect.Discard(changeset.end));
-    if (!ended) {
-      out.say(new Frame.Applied(positions.position()));
-      applyNext(nowMs);
-    }
   }
 
   /** Ends the session when the disk or the targets take too long over a changeset. */
@@ -329,7 +390,8 @@ final class ChangesetFlow {
       return;
     }
     long tookMs = nowMs - first.workedOnSinceMs;
-    if (tookMs >= loadMsMax + first.begin.lengthBytes() / BYTES_PER_PATIENT_MS) {
+    long bytes = first.begin == null ? first.weight : first.begin.lengthBytes();
+    if (tookMs >= loadMsMax + bytes / BYTES_PER_PATIENT_MS) {
       refuse(
           Refusal.UNAVAILABLE,
           "changeset "

@@ -19,7 +19,11 @@ import java.util.function.Consumer;
  * compare-and-set. Writes what it wants done to the session's outbox. Pure; owned by one session.
  */
 final class ChangesetLoad {
-  private final Frame.FileBegin begin;
+  private final long end;
+
+  /** The index from which the sender must omit series that conflict. */
+  private long conflictIndex;
+
   private final Route via;
   private final List<UUID> targets;
   private final SessionPositions positions;
@@ -48,13 +52,13 @@ final class ChangesetLoad {
    * @param lastWord ends the session
    */
   ChangesetLoad(
-      Frame.FileBegin begin,
+      long end,
       Route via,
       List<UUID> targets,
       SessionPositions positions,
       Outbox out,
       Consumer<Frame.FromReceiver> lastWord) {
-    this.begin = begin;
+    this.end = end;
     this.via = via;
     this.targets = targets;
     this.positions = positions;
@@ -62,20 +66,31 @@ final class ChangesetLoad {
     this.lastWord = lastWord;
   }
 
+  void beginFile(Frame.FileBegin begin) {
+    conflictIndex = end;
+    out.want(new SessionEffect.Split(begin, covered()));
+  }
+
+  /** After a conflict, the sender may cut the same rows into changesets that end earlier. */
+  void beginRows(int weight) {
+    conflictIndex = positions.position() + 1;
+    out.want(new SessionEffect.SplitRows(end, weight, covered()));
+  }
+
   /** A region that came since the handshake is not left out: its part must be seen. */
-  void begin() {
+  private Set<UUID> covered() {
     Set<UUID> without = new HashSet<>(targets);
-    without.removeIf(target -> !positions.covered(target, begin.end()));
-    out.want(new SessionEffect.Split(begin, without));
+    without.removeIf(target -> !positions.covered(target, end));
+    return without;
   }
 
   State split(List<UUID> found) {
     if (!targets.containsAll(found)) {
-      out.want(new SessionEffect.Load(begin.end(), via, List.of()));
+      out.want(new SessionEffect.Load(end, via, List.of()));
       return giveUp(Refusal.SHAKE_AGAIN, "the regions of the database have changed");
     }
-    List<Step> steps = positions.plan(begin.end(), new LinkedHashSet<>(found));
-    out.want(new SessionEffect.Load(begin.end(), via, steps));
+    List<Step> steps = positions.plan(end, new LinkedHashSet<>(found));
+    out.want(new SessionEffect.Load(end, via, steps));
     pendingParts = steps.size();
     return steps.isEmpty() ? State.EVERYWHERE : State.PENDING;
   }
@@ -102,7 +117,7 @@ final class ChangesetLoad {
       return State.PENDING;
     }
     if (!conflicts.isEmpty()) {
-      lastWord.accept(new Frame.Conflict(begin.end(), List.copyOf(conflicts)));
+      lastWord.accept(new Frame.Conflict(conflictIndex, List.copyOf(conflicts)));
     }
     return failed ? State.FAILED : State.EVERYWHERE;
   }

@@ -54,6 +54,14 @@ public sealed interface SessionEffect {
   record Split(Frame.FileBegin begin, Set<UUID> without) implements SessionEffect {}
 
   /**
+   * Decode the waiting changesets of rows up to {@code end} and part them by target region, as one.
+   * Answered like Split.
+   *
+   * @param weight of all of them
+   */
+  record SplitRows(long end, int weight, Set<UUID> without) implements SessionEffect {}
+
+  /**
    * Hand each part to its target; parts without a step are thrown away. Answered by PartLoaded,
    * once for each step and in any order.
    *

@@ -80,6 +80,17 @@ public final class SessionPositions {
     return timeline.covers(expected.get(target), end);
   }
 
+  /** Returns the positions of the targets that have applied more than the session's position. */
+  public List<Long> ahead() {
+    return expected.values().stream()
+        .filter(timeline::holdsOwn)
+        .map(AppliedPosition::index)
+        .filter(index -> index > position)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
   /**
    * Takes up the next changeset, whose range ends at {@code end}, and answers what to apply where.
    * Changesets are planned in ascending order; targets that have it already are left out.

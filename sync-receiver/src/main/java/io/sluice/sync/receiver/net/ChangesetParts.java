@@ -5,6 +5,8 @@ import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
+import io.sluice.common.sync.rows.SeriesPoints;
+import io.sluice.sync.receiver.core.SessionEffect;
 import io.sluice.sync.receiver.core.SessionEvent;
 import io.sluice.sync.receiver.core.SessionPositions.Step;
 import io.sluice.sync.receiver.port.ChangesetPart;
@@ -17,6 +19,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
@@ -27,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Parts one finished file after the other by target, and hands the parts over. Splitting runs
- * beside the session's lane, everything else on it.
+ * Parts one finished changeset after the other by target, and hands the parts over. Splitting a
+ * file runs beside the session's lane, everything else on it.
  */
 final class ChangesetParts {
   private static final Logger LOG = LoggerFactory.getLogger("sync.receiver");
@@ -42,6 +45,9 @@ final class ChangesetParts {
 
   /** Of the file that was split last, until they are handed over. */
   private final Map<UUID, ChangesetPart> parts = new HashMap<>();
+
+  private int loadingParts;
+  private Runnable whenUnloaded = () -> {};
 
   /**
    * @param session told on the lane what becomes of it
@@ -73,10 +79,42 @@ final class ChangesetParts {
   }
 
   private void splitNow(Frame.FileBegin begin, Path file, Predicate<UUID> wanted) {
-    long end = begin.end();
+    Act act = begin.content() == Frame.Content.DELETION ? Act.DELETE : Act.WRITE;
+    attempt(begin.end(), () -> partsOf(begin, file, wanted))
+        .ifPresent(found -> lane.execute(() -> found(begin.end(), act, found)));
+  }
+
+  /** A step of splitting a changeset. */
+  interface Splitting<T> {
+    T run() throws CorruptChangesetException, TargetUnavailableException, IOException;
+  }
+
+  /**
+   * Splits rows on the lane, because that takes less time than a change of threads.
+   *
+   * @param unloaded runs once, when the rows are not needed any more
+   */
+  void splitRows(
+      SessionEffect.SplitRows split, Splitting<List<SeriesPoints>> rows, Runnable unloaded) {
+    whenUnloaded = unloaded;
+    attempt(
+            split.end(),
+            () ->
+                host.splitter()
+                    .splitRows(rows.run(), database, target -> !split.without().contains(target)))
+        .ifPresentOrElse(found -> found(split.end(), Act.WRITE, found), this::unloaded);
+  }
+
+  private void unloaded() {
+    whenUnloaded.run();
+    whenUnloaded = () -> {};
+  }
+
+  /** Returns the parts, or tells the session why there are none. */
+  private Optional<List<ChangesetPart>> attempt(
+      long end, Splitting<List<ChangesetPart>> splitting) {
     try {
-      List<ChangesetPart> found = partsOf(begin, file, wanted);
-      lane.execute(() -> found(begin, found));
+      return Optional.of(splitting.run());
     } catch (CorruptChangesetException e) {
       LOG.error("changeset {} of {} is corrupt", end, source, e);
       failed(end, Refusal.DAMAGED, e.getMessage());
@@ -86,6 +124,7 @@ final class ChangesetParts {
       LOG.error("splitting changeset {} of {} failed", end, source, e);
       failed(end, Refusal.UNAVAILABLE, "splitting: " + e.getMessage());
     }
+    return Optional.empty();
   }
 
   private List<ChangesetPart> partsOf(Frame.FileBegin begin, Path file, Predicate<UUID> wanted)
@@ -101,14 +140,12 @@ final class ChangesetParts {
   }
 
   /** Checks the privileges for all parts before any is loaded. */
-  private void found(Frame.FileBegin begin, List<ChangesetPart> found) {
-    long end = begin.end();
+  private void found(long end, Act act, List<ChangesetPart> found) {
     Frame.Refused refused =
-        identity.lacking(
-            found.stream().flatMap(part -> part.changedSeries().stream()),
-            begin.content() == Frame.Content.DELETION ? Act.DELETE : Act.WRITE);
+        identity.lacking(found.stream().flatMap(part -> part.changedSeries().stream()), act);
     if (refused != null) {
       found.forEach(ChangesetParts::close);
+      unloaded();
       session.accept(new SessionEvent.SplitFailed(end, refused.code(), refused.text()));
       return;
     }
@@ -118,6 +155,10 @@ final class ChangesetParts {
 
   /** Hands each part over that a step speaks of; the others go. */
   void load(long end, Route via, List<Step> steps) {
+    loadingParts = steps.size();
+    if (steps.isEmpty()) {
+      unloaded();
+    }
     for (Step step : steps) {
       ChangesetPart part = parts.remove(step.target());
       part.load(source, via, step.expect(), step.set())
@@ -130,6 +171,9 @@ final class ChangesetParts {
 
   private void loaded(long end, ChangesetPart part, Step step, LoadOutcome outcome, Throwable bug) {
     close(part);
+    if (--loadingParts == 0) {
+      unloaded();
+    }
     if (outcome instanceof LoadOutcome.Applied applied && applied.shared() != null) {
       session.accept(new SessionEvent.DeviceShared(applied.shared()));
     }

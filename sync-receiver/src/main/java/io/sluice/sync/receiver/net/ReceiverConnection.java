@@ -164,6 +164,10 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
         bytes = DigestHandler.QUESTION_BYTES;
       } else if (frame instanceof Frame.Properties properties) {
         bytes += properties.content().remaining();
+      } else if (frame instanceof Frame.RowPart part) {
+        bytes += part.content().remaining();
+      } else if (frame instanceof Frame.RowRange range) {
+        bytes += range.content().remaining();
       }
       feeds |= frame instanceof Frame.Hello || frame instanceof Frame.Notice;
       shaken |= feeds || asks(frame);

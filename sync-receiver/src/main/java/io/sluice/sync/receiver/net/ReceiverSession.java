@@ -62,6 +62,14 @@ public final class ReceiverSession {
   /** Null until the sender has offered properties. */
   private PropertyHandler properties;
 
+  private boolean rowsOffered;
+
+  /** Null until rows have been accepted. */
+  private IncomingRows rows;
+
+  /** The position of the checkpoint that the sender knows. */
+  private long toldCheckpoint;
+
   /** What a session has that feeds from a source. */
   private record Feeding(
       Source source,
@@ -125,6 +133,12 @@ public final class ReceiverSession {
       say(repairs.answer(frame));
     } else if (frame instanceof Frame.OfProperties ofProperties && core.open()) {
       properties().receive(ofProperties);
+    } else if (frame instanceof Frame.RowsOffered) {
+      rowsOffered = true;
+    } else if (rows != null) {
+      rows.receive(frame);
+    } else if (frame instanceof Frame.OfRows) {
+      say(new Frame.Refused(Refusal.PROTOCOL, "rows were sent, but not accepted"));
     } else {
       happened(new SessionEvent.Received(frame));
     }
@@ -187,11 +201,37 @@ public final class ReceiverSession {
   }
 
   private void lookAround() {
-    feeding.checkpoint().tick().ifPresent(why -> happened(new SessionEvent.CheckpointLost(why)));
+    SessionCheckpoint checkpoint = feeding.checkpoint();
+    checkpoint
+        .tick(rows != null && rows.onlyRowsAfter(checkpoint.position()))
+        .ifPresent(why -> happened(new SessionEvent.CheckpointLost(why)));
+    if (core.open()) {
+      attendToRows();
+    }
     happened(new SessionEvent.RoomAgain());
     happened(new SessionEvent.Tick());
     if (properties != null && core.open()) {
       properties.tick();
+    }
+  }
+
+  private void attendToRows() {
+    if (rows == null) {
+      acceptRows();
+      return;
+    }
+    rows.resume();
+    if (feeding.checkpoint().position() > toldCheckpoint) {
+      toldCheckpoint = feeding.checkpoint().position();
+      replies.send(new Frame.Checkpointed(toldCheckpoint));
+    }
+  }
+
+  /** Accepts rows if both ends support them. */
+  private void acceptRows() {
+    if (rowsOffered && host.cluster().acceptsRows()) {
+      rows = new IncomingRows(host.rowMemory(), feeding.parts(), this::happened);
+      replies.send(new Frame.RowsAccepted(feeding.positions().ahead()));
     }
   }
 
@@ -271,6 +311,8 @@ public final class ReceiverSession {
       staged.finish(finish.end());
     } else if (effect instanceof SessionEffect.Split split) {
       feeding.parts().split(split.begin(), staged.path(split.begin().end()), split.without());
+    } else if (effect instanceof SessionEffect.SplitRows split) {
+      rows.split(split);
     } else if (effect instanceof SessionEffect.Load load) {
       feeding.parts().load(load.end(), load.via(), load.steps());
     } else if (effect instanceof SessionEffect.Release release) {
@@ -338,12 +380,18 @@ public final class ReceiverSession {
     if (opened.lostAfter() > 0 && replies.version() >= Opening.VERSION_4) {
       replies.send(new Frame.LostAfter(opened.lostAfter()));
     }
+    if (!core.over()) {
+      acceptRows();
+    }
     happened(
         new SessionEvent.Opened(positions, checkpoint, diverged, host.cluster().clientAddresses()));
   }
 
   private void leave() {
     staged.expectNothing();
+    if (rows != null) {
+      rows.close();
+    }
     if (feeding != null) {
       host.feeding().remove(feeding.key(), this);
     }

@@ -27,6 +27,9 @@ final class SessionCheckpoint {
    */
   private static final long LOOK_MS = 10_000;
 
+  /** While rows stream, the checkpoint is written this many times less often. */
+  private static final int ROWS_DELAY_FACTOR = 10;
+
   private static final String ANOTHERS = "another session feeds from this source";
 
   /** Tries of a STOP against sessions that write the same checkpoint. */
@@ -62,10 +65,13 @@ final class SessionCheckpoint {
   /**
    * Writes when it is time to.
    *
+   * @param onlyRows whether only rows have arrived since the last write; the sender repeats them
+   *     exactly, whatever the checkpoint says
    * @return why the session has to end; empty when it has not
    */
-  Optional<String> tick() {
-    if (host.clock().nowMs() - writtenAtMs < host.options().checkpointDelayMsMax()) {
+  Optional<String> tick(boolean onlyRows) {
+    long delayMs = host.options().checkpointDelayMsMax() * (onlyRows ? ROWS_DELAY_FACTOR : 1);
+    if (host.clock().nowMs() - writtenAtMs < delayMs) {
       return Optional.empty();
     }
     return tryWriteIfChanged() ? whatIsOver() : Optional.of(ANOTHERS);
@@ -102,6 +108,11 @@ final class SessionCheckpoint {
     Set<UUID> now = new HashSet<>();
     host.cluster().targets(database).forEach(target -> now.add(target.id()));
     return now.equals(Set.copyOf(written.targets()));
+  }
+
+  /** Returns the position that is known to be written. */
+  long position() {
+    return written.position();
   }
 
   /** The same without waiting; when the home cannot be asked, the next tick tries again. */

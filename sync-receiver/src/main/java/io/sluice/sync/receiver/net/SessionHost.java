@@ -44,7 +44,8 @@ public record SessionHost(
     AtomicLong tasksEnded,
     Semaphore comparing,
     Semaphore repairing,
-    Semaphore heartbeatSlots) {
+    Semaphore heartbeatSlots,
+    RowMemory rowMemory) {
   /** Of the workers, for comparisons; loads have the others. */
   private static final int COMPARING_MAX = 2;
 
@@ -78,6 +79,7 @@ public record SessionHost(
         new AtomicLong(),
         new Semaphore(COMPARING_MAX),
         new Semaphore(REPAIRING_MAX),
-        new Semaphore(options.connectionsMax() / 2));
+        new Semaphore(options.connectionsMax() / 2),
+        new RowMemory());
   }
 }

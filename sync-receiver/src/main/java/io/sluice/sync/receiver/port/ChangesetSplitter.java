@@ -1,5 +1,6 @@
 package io.sluice.sync.receiver.port;
 
+import io.sluice.common.sync.rows.SeriesPoints;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,6 +29,16 @@ public interface ChangesetSplitter {
    */
   List<ChangesetPart> splitDeletion(Path file, int crc32c, String database, Predicate<UUID> wanted)
       throws CorruptChangesetException, TargetUnavailableException, IOException;
+
+  /**
+   * Returns the parts of streamed rows by target, under the same rules. It is called only if {@link
+   * TargetCluster#acceptsRows}.
+   */
+  default List<ChangesetPart> splitRows(
+      List<SeriesPoints> columns, String database, Predicate<UUID> wanted)
+      throws CorruptChangesetException, TargetUnavailableException {
+    throw new TargetUnavailableException("this cluster does not accept rows");
+  }
 
   /**
    * Returns the series of a TsFile that is not split, such as the rows for a corrupt file.

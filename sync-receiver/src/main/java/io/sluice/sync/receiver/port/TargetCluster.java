@@ -37,6 +37,11 @@ public interface TargetCluster {
   /** Returns the stored series and points, for senders that fetch their history. */
   TargetHistory history();
 
+  /** Returns whether all nodes can store streamed rows. Does not block. */
+  default boolean acceptsRows() {
+    return false;
+  }
+
   /** Where the tags, attributes and aliases of a source go. */
   TargetProperties properties(Source source, String database);
 

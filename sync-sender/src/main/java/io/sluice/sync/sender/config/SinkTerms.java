@@ -2,6 +2,7 @@ package io.sluice.sync.sender.config;
 
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.HeartbeatInterval;
+import io.sluice.common.sync.Linger;
 import java.util.Optional;
 
 /**
@@ -18,8 +19,19 @@ public record SinkTerms(
     Compression compression,
     long bytesPerSecondMax,
     Optional<String> trustStore,
-    HeartbeatInterval heartbeatInterval) {
+    HeartbeatInterval heartbeatInterval,
+    Linger linger) {
   public static final SinkTerms NONE = new SinkTerms(null, Compression.NONE, 0);
+
+  /** Without linger. */
+  public SinkTerms(
+      SinkCredentials credentials,
+      Compression compression,
+      long bytesPerSecondMax,
+      Optional<String> trustStore,
+      HeartbeatInterval heartbeatInterval) {
+    this(credentials, compression, bytesPerSecondMax, trustStore, heartbeatInterval, Linger.NONE);
+  }
 
   /** With the default heartbeat interval. */
   public SinkTerms(

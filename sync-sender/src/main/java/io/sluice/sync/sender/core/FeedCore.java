@@ -21,7 +21,7 @@ public final class FeedCore {
   private final FeedHealth health;
   private final Watchdog watchdog;
   private final FeedLink link;
-  private final RateMeter rate = new RateMeter();
+
   private final List<FeedEffect> effects = new ArrayList<>();
 
   private Goal goal = Goal.REST;
@@ -356,7 +356,12 @@ public final class FeedCore {
     if (event instanceof FeedEvent.Advanced && quiet()) {
       link.connect(nowMs);
     } else if (event instanceof FeedEvent.Advanced) {
-      ranges.lookAgain();
+      ranges.advanced();
+    } else if (event instanceof FeedEvent.OpenedRows opened) {
+      announcing();
+      ranges.openedRows(opened, nowMs);
+    } else if (event instanceof FeedEvent.Lingered lingered) {
+      ranges.lingered(lingered.token());
     } else if (event instanceof FeedEvent.Opened opened) {
       announcing();
       ranges.opened(opened);
@@ -379,8 +384,7 @@ public final class FeedCore {
     } else if (event instanceof FeedEvent.Sent) {
       watchdog.moved(nowMs);
     } else if (event instanceof FeedEvent.Delivered delivered) {
-      rate.add(nowMs, delivered.bytes());
-      ranges.delivered(delivered);
+      ranges.delivered(delivered, nowMs);
       link.delivered(nowMs);
     } else if (event instanceof FeedEvent.Capacity capacity) {
       ranges.capacity(capacity.bytes());
@@ -437,7 +441,7 @@ public final class FeedCore {
         ranges.appliedAtMs(),
         caughtUp(),
         caughtUp() ? nowMs : ranges.caughtUpAtMs(),
-        rate.bytesPerSecond(nowMs),
+        ranges.bytesPerSecond(nowMs),
         ranges.receivedBytes(),
         goal == Goal.RUN && health.databaseRefused(),
         health.counts(),

@@ -54,6 +54,11 @@ public sealed interface FeedEffect {
   record ReadProperties(long token, List<PropertyPosition> positions, long upToIndex)
       implements FeedEffect {}
 
+  /**
+   * Let rows accumulate; answered with the same token by Lingered, at the latest after the delay.
+   */
+  record Linger(long token, long delayMs) implements FeedEffect {}
+
   /** Have the region seal the rows in its memory soon. */
   record SealSoon() implements FeedEffect {}
 

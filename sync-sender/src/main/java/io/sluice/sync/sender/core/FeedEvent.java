@@ -70,6 +70,26 @@ public sealed interface FeedEvent {
       Frame.Content content)
       implements FeedEvent {}
 
+  /**
+   * A range from memory is ready to send.
+   *
+   * @param frames its announcement and content
+   * @param bytes the length of the frames
+   * @param lingerMs how long to wait before the next range is opened; 0 if that is ready already
+   */
+  record OpenedRows(
+      long token,
+      long end,
+      long cutBy,
+      Route via,
+      List<Frame.FromSender> frames,
+      long bytes,
+      long lingerMs)
+      implements FeedEvent {}
+
+  /** Answer to {@link FeedEffect.Linger}. */
+  record Lingered(long token) implements FeedEvent {}
+
   /** A range has nothing to ship. */
   record OpenedEmpty(long token, long start, long end, long epoch, long cutBy)
       implements FeedEvent {}

@@ -71,6 +71,8 @@ enum FeedPhase {
       return lateBut(OPENING);
     } else if (event instanceof FeedEvent.Opened
         || event instanceof FeedEvent.OpenedEmpty
+        || event instanceof FeedEvent.OpenedRows
+        || event instanceof FeedEvent.Lingered
         || event instanceof FeedEvent.NoRange
         || event instanceof FeedEvent.OpenFailed
         || event instanceof FeedEvent.PropertiesRead
@@ -103,7 +105,8 @@ enum FeedPhase {
         connected()
             && (frame instanceof Frame.Refused
                 || frame instanceof Frame.Wait
-                || frame instanceof Frame.Pong));
+                || frame instanceof Frame.Pong
+                || frame instanceof Frame.OfRows));
   }
 
   private EventFit only(FeedPhase phase) {

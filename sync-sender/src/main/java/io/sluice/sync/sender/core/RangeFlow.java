@@ -15,6 +15,11 @@ final class RangeFlow {
   private final int changesetsMax;
   private final List<FeedEffect> effects;
   private final Window window = new Window();
+  private final RateMeter rate = new RateMeter();
+  private RowWindow rows = new RowWindow();
+
+  /** Token of the range after which the feed lingers, 0 for none. */
+  private long lingering;
 
   private boolean flowing;
 
@@ -74,6 +79,8 @@ final class RangeFlow {
     stagedBytes = receivedBytes();
     flowing = false;
     window.clear();
+    rows = new RowWindow();
+    lingering = 0;
     opening = 0;
     caughtUp = false;
   }
@@ -83,13 +90,13 @@ final class RangeFlow {
     draining = true;
   }
 
-  /** Whether the connection can be closed without sending any bytes again. */
+  /** Whether the connection can be closed without sending any bytes of a file again. */
   boolean drained() {
     return !window.travelling();
   }
 
   boolean isEmpty() {
-    return window.isEmpty();
+    return window.isEmpty() && rows.isEmpty();
   }
 
   /** The region may have grown: asks for the next range. */
@@ -121,6 +128,40 @@ final class RangeFlow {
                 opened.crc32c(),
                 opened.content())));
     openNext();
+  }
+
+  void openedRows(FeedEvent.OpenedRows opened, long nowMs) {
+    if (!takes(opened.token())) {
+      return;
+    }
+    boolean last = opened.lingerMs() > 0;
+    rows.add(new RowWindow.Sent(opened.end(), opened.bytes(), nowMs, last));
+    announcedTo = opened.end();
+    exhausted &= last;
+    caughtUp = exhausted;
+    tellCut(opened.cutBy());
+    if (!(opened.frames().get(0) instanceof Frame.Passed)) {
+      tellVia(opened.via());
+    }
+    opened.frames().forEach(frame -> effects.add(new FeedEffect.Send(frame)));
+    if (last) {
+      lingering = opened.token();
+      effects.add(new FeedEffect.Linger(lingering, opened.lingerMs()));
+    }
+    openNext();
+  }
+
+  void lingered(long token) {
+    if (token == lingering) {
+      lingering = 0;
+      openNext();
+    }
+  }
+
+  /** The region has grown. */
+  void advanced() {
+    caughtUp &= lingering == 0 && rows.hasRoom();
+    lookAgain();
   }
 
   void openedEmpty(FeedEvent.OpenedEmpty empty) {
@@ -185,7 +226,12 @@ final class RangeFlow {
     streamNext();
   }
 
-  void delivered(FeedEvent.Delivered delivered) {
+  long bytesPerSecond(long nowMs) {
+    return rate.bytesPerSecond(nowMs);
+  }
+
+  void delivered(FeedEvent.Delivered delivered, long nowMs) {
+    rate.add(nowMs, delivered.bytes());
     window.delivered(delivered.end(), delivered.bytes());
   }
 
@@ -217,6 +263,10 @@ final class RangeFlow {
     for (long token : window.applied(end)) {
       effects.add(new FeedEffect.Release(token));
     }
+    for (RowWindow.Sent sent : rows.applied(end, nowMs)) {
+      rate.add(nowMs, sent.bytes());
+      caughtUpAtMs = sent.last() ? Math.max(caughtUpAtMs, sent.atMs()) : caughtUpAtMs;
+    }
     position = end;
     appliedAtMs = nowMs;
     openNext();
@@ -224,7 +274,7 @@ final class RangeFlow {
   }
 
   private void openNext() {
-    if (opening == 0 && !exhausted && !draining && hasRoom()) {
+    if (opening == 0 && !exhausted && !draining && lingering == 0 && hasRoom() && rows.hasRoom()) {
       // Assumed until the answer comes; lookAgain takes it back when the region grows meanwhile.
       exhausted = true;
       opening = ++tokens;
@@ -265,12 +315,12 @@ final class RangeFlow {
 
   /** End of the oldest range that is not applied yet. */
   long oldestEnd() {
-    return window.oldestEnd();
+    return window.isEmpty() ? rows.oldestEnd() : Math.min(window.oldestEnd(), rows.oldestEnd());
   }
 
   /** Everything that was in the region when it was last asked is applied. */
   boolean caughtUp() {
-    return flowing && caughtUp && window.isEmpty();
+    return flowing && caughtUp && isEmpty();
   }
 
   /** Whether it is caught up and the region is not being asked for more. */

@@ -57,7 +57,8 @@ public final class CurrentTerms {
             to.compression(),
             to.bytesPerSecondMax(),
             to.trustStore(),
-            to.heartbeatInterval());
+            to.heartbeatInterval(),
+            to.linger());
     limit.change(to.bytesPerSecondMax());
   }
 

@@ -26,6 +26,7 @@ import io.sluice.sync.sender.core.SendWindow;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import javax.net.ssl.SSLException;
 
 /**
@@ -121,6 +122,11 @@ final class FeedConnection {
                 lost(address.host() + ":" + address.port() + ": " + textOf(future.cause()));
               }
             });
+  }
+
+  /** Reports the length of everything that is written from now on, after encryption. */
+  void countSentBytes(LongConsumer counter) {
+    wire.countSentBytes(counter);
   }
 
   Channel channel() {

@@ -7,6 +7,7 @@ import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.sender.config.PipeSpec;
 import io.sluice.sync.sender.core.FeedEffect;
 import io.sluice.sync.sender.core.FeedEvent;
+import io.sluice.sync.sender.core.RowStream;
 import io.sluice.sync.sender.port.ChangesetFile;
 import io.sluice.sync.sender.port.ReadyRange;
 import io.sluice.sync.sender.port.SourceRegion;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -91,8 +93,9 @@ final class OpenChangesets {
    * On an opener: asks the region for the next range and opens its file.
    *
    * @param receiver the cluster it is for
+   * @param rows empty unless the receiver accepts rows
    */
-  void openNext(FeedEffect.OpenNext wanted, UUID receiver) {
+  void openNext(FeedEffect.OpenNext wanted, UUID receiver, Optional<RowStream> rows) {
     long token = wanted.token();
     try {
       // Read before asking for a range: what is sealed meanwhile brings an Advanced of its own.
@@ -101,14 +104,22 @@ final class OpenChangesets {
       Optional<ReadyRange> next =
           region.openNextAfter(
               wanted.index(),
-              new Wanted(pipe.number(), pipe.scope(), pipe.syncDeletions(), receiver, lostAfter));
+              new Wanted(
+                  pipe.number(),
+                  pipe.scope(),
+                  pipe.syncDeletions(),
+                  receiver,
+                  lostAfter,
+                  rows.map(RowStream::bounds)));
       if (next.isEmpty()) {
         post.accept(new FeedEvent.NoRange(token, lastDataIndex));
         return;
       }
       ReadyRange range = next.get();
       long epoch = region.epochs().numberAt(range.end());
-      if (range.file().isEmpty()) {
+      if (range.rows().isPresent()) {
+        postInTurn(rows.orElseThrow().encode(token, range, epoch, terms.now().linger()));
+      } else if (range.file().isEmpty()) {
         post.accept(
             new FeedEvent.OpenedEmpty(token, range.start(), range.end(), epoch, range.cutBy()));
       } else {
@@ -117,6 +128,17 @@ final class OpenChangesets {
     } catch (IOException | RuntimeException | Error e) {
       LOG.warn("pipe {} {}: a range cannot be opened", pipe.name(), region.id(), e);
       post.accept(new FeedEvent.OpenFailed(token, String.valueOf(e.getMessage())));
+    }
+  }
+
+  /** Hands rows to the feed when the pipe's rate limit allows them to be sent. */
+  private void postInTurn(FeedEvent.OpenedRows opened) {
+    long nowMs = clock.nowMs();
+    long delayMs = terms.limit().take(opened.bytes(), nowMs).atMs() - nowMs;
+    if (delayMs <= 0) {
+      post.accept(opened);
+    } else {
+      var unused = loop.schedule(() -> step.accept(opened), delayMs, TimeUnit.MILLISECONDS);
     }
   }
 

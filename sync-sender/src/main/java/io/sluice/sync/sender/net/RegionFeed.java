@@ -6,6 +6,7 @@ import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.sender.config.PipeSpec;
 import io.sluice.sync.sender.config.SyncSenderOptions;
@@ -14,15 +15,17 @@ import io.sluice.sync.sender.core.FeedEffect;
 import io.sluice.sync.sender.core.FeedEvent;
 import io.sluice.sync.sender.core.FeedState;
 import io.sluice.sync.sender.core.Health;
+import io.sluice.sync.sender.core.RowStream;
 import io.sluice.sync.sender.port.SourceRegion;
 import io.sluice.sync.sender.report.FeedReport;
 import io.sluice.sync.sender.report.Shipped;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,8 +57,13 @@ public final class RegionFeed {
   private final PropertyReader properties;
   private volatile ScheduledFuture<?> nextTick;
 
-  /** Set while an Advanced waits for the loop, so that a busy region costs one event at a time. */
-  private final AtomicBoolean advancing = new AtomicBoolean();
+  private final AdvanceSignal advances;
+
+  /** Bytes written to all connections so far. */
+  private final LongAdder sentBytes = new LongAdder();
+
+  /** Empty until the receiver has accepted rows on the current connection. */
+  private Optional<RowStream> rows = Optional.empty();
 
   private FeedConnection connection;
 
@@ -107,6 +115,7 @@ public final class RegionFeed {
         new FeedCore(options, region.id(), sink, pipe.scope().syncProperties(), terms.roundTrip());
     this.properties = new PropertyReader(pipe, region, terms, loop, clock, this::post);
     this.changesets = new OpenChangesets(pipe, region, terms, loop, clock, this::step, this::post);
+    this.advances = new AdvanceSignal(loop, this::step);
     FeedEvent.Learned known = receivers.behind(sink);
     if (known != null) {
       post(known);
@@ -125,6 +134,10 @@ public final class RegionFeed {
     if (held != toldHeld) {
       toldHeld = held;
       step(new FeedEvent.QuarantineSize(held));
+    }
+    // Whoever flushes the region, such as VERIFY PIPE, waits for its rows.
+    if (advances.lingers() && region.sealedIndex() > state.begunTo()) {
+      advances.endLinger();
     }
     step(new FeedEvent.Tick());
   }
@@ -154,17 +167,7 @@ public final class RegionFeed {
 
   /** Any thread: the region went on. */
   public void advanced() {
-    if (advancing.compareAndSet(false, true)) {
-      try {
-        loop.execute(
-            () -> {
-              advancing.set(false);
-              step(new FeedEvent.Advanced());
-            });
-      } catch (RejectedExecutionException e) {
-        LOG.debug("event after close", e);
-      }
-    }
+    advances.raise();
   }
 
   public HostPort sink() {
@@ -232,6 +235,7 @@ public final class RegionFeed {
         region.backlogAfter(now.position()),
         now.bytesPerSecond(),
         now.receivedBytes(),
+        sentBytes.sum(),
         now.databaseRefused(),
         now.failures(),
         now.lastTrouble(),
@@ -274,7 +278,10 @@ public final class RegionFeed {
       claims.tooOld(pipe.number());
     } else if (effect instanceof FeedEffect.OpenNext open) {
       UUID receivedBy = receiver;
-      onOpener(() -> changesets.openNext(open, receivedBy));
+      Optional<RowStream> stream = rows;
+      onOpener(() -> changesets.openNext(open, receivedBy, stream));
+    } else if (effect instanceof FeedEffect.Linger linger) {
+      advances.linger(linger);
     } else if (effect instanceof FeedEffect.ReadProperties read) {
       UUID receivedBy = receiver;
       onOpener(() -> properties.read(read, receivedBy));
@@ -327,6 +334,7 @@ public final class RegionFeed {
         new FeedConnection(
             terms, clock, event -> loop.execute(() -> fromConnection(made[0], event)));
     connection = made[0];
+    connection.countSentBytes(sentBytes::add);
     connection.connect(loop, address);
   }
 
@@ -338,11 +346,25 @@ public final class RegionFeed {
 
   private void fromConnection(FeedConnection sender, FeedEvent event) {
     if (sender == connection) {
+      if (event instanceof FeedEvent.Received received) {
+        noteRows(received.frame());
+      }
       step(SenderPaths.restore(event, pipe.scope().prefix()));
     }
   }
 
+  private void noteRows(Frame.FromReceiver frame) {
+    if (frame instanceof Frame.RowsAccepted accepted && rows.isEmpty()) {
+      rows = Optional.of(new RowStream(accepted));
+    } else if (frame instanceof Frame.Checkpointed checkpointed) {
+      region.releaseRows(pipe.number(), checkpointed.position());
+    }
+  }
+
   private void sendHello() {
+    if (region.streams() && connection.version() >= Opening.VERSION_4) {
+      connection.send(new Frame.RowsOffered());
+    }
     EpochHistory epochs = region.epochs();
     connection.send(
         new Frame.Hello(
@@ -367,6 +389,8 @@ public final class RegionFeed {
       probe.close();
       probe = null;
     }
+    rows = Optional.empty();
+    advances.cancelLinger();
     changesets.closeAll();
   }
 

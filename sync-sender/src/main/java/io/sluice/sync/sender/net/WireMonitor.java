@@ -1,7 +1,10 @@
 package io.sluice.sync.sender.net;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
+import io.netty.channel.FileRegion;
 import io.sluice.common.time.MonotonicClock;
 import java.util.function.LongConsumer;
 
@@ -13,6 +16,7 @@ final class WireMonitor extends ChannelDuplexHandler {
   private final MonotonicClock clock;
   private final LongConsumer firstRoundTrip;
   private final Runnable partialProgress;
+  private LongConsumer sentBytes = bytes -> {};
   private long firstSentAtMs;
   private boolean sent;
   private boolean answered;
@@ -40,6 +44,21 @@ final class WireMonitor extends ChannelDuplexHandler {
   public void channelActive(ChannelHandlerContext ctx) {
     partialProgress.run();
     ctx.fireChannelActive();
+  }
+
+  void countSentBytes(LongConsumer counter) {
+    sentBytes = counter;
+  }
+
+  @Override
+  @SuppressWarnings("FutureReturnValueIgnored") // The caller has the promise.
+  public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
+    if (message instanceof ByteBuf bytes) {
+      sentBytes.accept(bytes.readableBytes());
+    } else if (message instanceof FileRegion file) {
+      sentBytes.accept(file.count());
+    }
+    ctx.write(message, promise);
   }
 
   @Override

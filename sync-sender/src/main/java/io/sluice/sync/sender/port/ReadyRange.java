@@ -4,7 +4,7 @@ import io.sluice.common.sync.Route;
 import java.util.Optional;
 
 /**
- * A durable range of a region's log, ready to ship.
+ * A range of a region's log, ready to ship.
  *
  * @param start exclusive
  * @param end inclusive; ranges are ordered by it
@@ -12,6 +12,17 @@ import java.util.Optional;
  *     when it is as it was written
  * @param via the clusters that it had passed before it came to this one
  * @param file what to ship, empty when there is nothing in the range
+ * @param rows present instead of a file if the range is sent from memory
  */
 public record ReadyRange(
-    long start, long end, long cutBy, Route via, Optional<ChangesetFile> file) {}
+    long start,
+    long end,
+    long cutBy,
+    Route via,
+    Optional<ChangesetFile> file,
+    Optional<ReadyRows> rows) {
+  /** Creates a range that is not sent from memory. */
+  public ReadyRange(long start, long end, long cutBy, Route via, Optional<ChangesetFile> file) {
+    this(start, end, cutBy, via, file, Optional.empty());
+  }
+}

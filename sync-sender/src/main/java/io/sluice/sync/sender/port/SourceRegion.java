@@ -61,7 +61,8 @@ public interface SourceRegion {
    * The first durable range whose end is above {@code index}, and what to ship of it as it looks
    * now, without what is quarantined or not wanted. Its start is at or below {@code index}: what
    * lies between holds nothing. A series that rejoins comes as a range of its own, before any range
-   * that has it again.
+   * that has it again. If the receiver accepts rows and they come next, the range has rows from
+   * memory and need not be sealed.
    *
    * @return empty when no further range is durable
    * @throws IOException when it cannot be read or cut; trying again may help
@@ -99,6 +100,25 @@ public interface SourceRegion {
   default Optional<Frame.Properties> propertiesAfter(
       List<PropertyPosition> received, long upToIndex, Wanted wanted) throws IOException {
     return Optional.empty();
+  }
+
+  /** Returns whether {@link #openNextAfter} can return rows. Not blocking. */
+  default boolean streams() {
+    return false;
+  }
+
+  /**
+   * Keeps the rows that are in memory now, because an earlier process or leader may have begun to
+   * stream them for the pipe. Not blocking.
+   */
+  default void holdRows(long pipeNumber) {}
+
+  /** Releases the rows up to an index, which the pipe will not send again. Not blocking. */
+  default void releaseRows(long pipeNumber, long index) {}
+
+  /** Returns the end of the last durable range, or 0 if that is unknown. Not blocking. */
+  default long sealedIndex() {
+    return 0;
   }
 
   /** A pipe waits for rows that are still in memory: seal soon after the last one. Not blocking. */

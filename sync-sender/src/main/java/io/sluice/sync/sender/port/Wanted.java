@@ -1,6 +1,7 @@
 package io.sluice.sync.sender.port;
 
 import io.sluice.common.sync.PipeScope;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -13,11 +14,17 @@ import java.util.UUID;
  * @param receiver the receiving cluster: data that came from there is not sent back
  * @param lostAfter deletions up to this log index are not sent, because the receiver has later
  *     points that the region has lost; 0 for none
+ * @param rows empty if the receiver accepts only files
  */
 public record Wanted(
-    long pipeNumber, PipeScope scope, boolean deletions, UUID receiver, long lostAfter) {
-  /** For a region that has lost nothing. */
+    long pipeNumber,
+    PipeScope scope,
+    boolean deletions,
+    UUID receiver,
+    long lostAfter,
+    Optional<RowBounds> rows) {
+  /** Asks for the files of a region that has lost nothing. */
   public Wanted(long pipeNumber, PipeScope scope, boolean deletions, UUID receiver) {
-    this(pipeNumber, scope, deletions, receiver, 0);
+    this(pipeNumber, scope, deletions, receiver, 0, Optional.empty());
   }
 }

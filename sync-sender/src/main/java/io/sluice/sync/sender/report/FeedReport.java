@@ -22,6 +22,7 @@ import java.util.UUID;
  * @param backlog sealed files past the position
  * @param bytesPerSecond that reached the receiver, over the last minute
  * @param receivedBytes the part of the backlog that has reached the receiver
+ * @param sentBytes written to the feed's connections since the feed began
  * @param databaseRefused nothing is sent because the receiver cannot make the database
  * @param failures how often, by cause, since the feed began
  * @param lastTrouble also when it is over; null for none
@@ -42,6 +43,7 @@ public record FeedReport(
     Backlog backlog,
     long bytesPerSecond,
     long receivedBytes,
+    long sentBytes,
     boolean databaseRefused,
     Map<Trouble.Cause, Long> failures,
     Trouble lastTrouble,

@@ -42,6 +42,7 @@ class PipeConditionsTest {
         backlog,
         0,
         0,
+        0,
         false,
         Map.of(),
         trouble,

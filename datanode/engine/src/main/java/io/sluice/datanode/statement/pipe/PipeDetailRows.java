@@ -33,7 +33,8 @@ final class PipeDetailRows {
                 "BytesPerSecond",
                 "SecondsBehind",
                 "EstimatedSecondsToGo")
-            .text("LastAcknowledgement", "LastError");
+            .text("LastAcknowledgement", "LastError")
+            .columns(TSDataType.INT64, "BytesSent");
     String status = answer.getPipe().getStatus().name();
     Set<String> wanted =
         asked.databases().stream().map(path -> String.join(".", path)).collect(Collectors.toSet());
@@ -71,7 +72,8 @@ final class PipeDetailRows {
       feed.isSetAcknowledgedAtMs() ? ShownTime.of(feed.getAcknowledgedAtMs(), zone) : null,
       feed.isSetLastError()
           ? ShownTime.of(feed.getLastErrorAtMs(), zone) + " " + feed.getLastError()
-          : null
+          : null,
+      feed.isSetBytesSent() ? feed.getBytesSent() : null
     };
   }
 
@@ -94,7 +96,8 @@ final class PipeDetailRows {
       zeroOrUnknown,
       zeroOrUnknown,
       null,
-      null
+      null,
+      zeroOrUnknown
     };
   }
 

@@ -77,6 +77,9 @@ public final class PipeSinkStatements {
     if (options != null && options.isTls()) {
       features.get().require(Feature.TLS_SINKS);
     }
+    if (options != null && options.isSetLingerMs()) {
+      features.get().require(Feature.STREAMED_ROWS);
+    }
     if (options != null && options.isSetHeartbeatIntervalSeconds()) {
       features.get().require(Feature.HEARTBEAT_INTERVALS);
     }

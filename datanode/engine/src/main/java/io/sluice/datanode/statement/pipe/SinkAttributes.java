@@ -7,6 +7,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.HeartbeatInterval;
+import io.sluice.common.sync.Linger;
 import io.sluice.sql.expression.Attribute;
 import java.util.HashSet;
 import java.util.List;
@@ -21,7 +22,7 @@ record SinkAttributes(
 
   private static final String NAMES =
       "host, ip, port, user, password, ssl, trust_store_path, compression,"
-          + " rate_limit_bytes_per_second, heartbeat_interval_seconds";
+          + " rate_limit_bytes_per_second, heartbeat_interval_seconds, linger_ms";
 
   /** With a lower limit, pauses would exceed the receiver's time-out. */
   static final long BYTES_PER_SECOND_MIN = 1_024;
@@ -50,6 +51,7 @@ record SinkAttributes(
         case "trust_store_path" -> options.setTrustStore(value);
         case "rate_limit_bytes_per_second" -> options.setRateLimitBytesPerSecond(rate(value));
         case "heartbeat_interval_seconds" -> options.setHeartbeatIntervalSeconds(interval(value));
+        case "linger_ms" -> options.setLingerMs(linger(value));
         case "compression" -> options.setCompression(compression(value));
         default ->
             throw refused(
@@ -129,6 +131,16 @@ record SinkAttributes(
     }
   }
 
+  private static int linger(String value) throws StatusException {
+    try {
+      return new Linger(Integer.parseInt(value)).ms();
+    } catch (IllegalArgumentException e) {
+      throw refused(
+          "linger_ms=%s is invalid. Use a whole number from 0 to %d."
+              .formatted(value, Linger.MS_MAX));
+    }
+  }
+
   private static String compression(String value) throws StatusException {
     return Compression.ofWord(value)
         .map(Compression::word)
@@ -162,6 +174,9 @@ record SinkAttributes(
     }
     if (sink.isSetHeartbeatIntervalSeconds()) {
       text.append(",heartbeat_interval_seconds=").append(sink.getHeartbeatIntervalSeconds());
+    }
+    if (sink.isSetLingerMs()) {
+      text.append(",linger_ms=").append(sink.getLingerMs());
     }
     return text.toString();
   }

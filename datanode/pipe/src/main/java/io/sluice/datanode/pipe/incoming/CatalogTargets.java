@@ -1,6 +1,7 @@
 package io.sluice.datanode.pipe.incoming;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.feature.Feature;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.CreateDatabaseReq;
@@ -85,6 +86,11 @@ public final class CatalogTargets implements TargetCluster {
   @Override
   public TargetProperties properties(Source source, String database) {
     return new CatalogProperties(regions, calls, source, database);
+  }
+
+  @Override
+  public boolean acceptsRows() {
+    return regions.features().supports(Feature.STREAMED_ROWS);
   }
 
   @Override

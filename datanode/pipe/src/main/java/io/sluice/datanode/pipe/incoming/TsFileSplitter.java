@@ -1,8 +1,11 @@
 package io.sluice.datanode.pipe.incoming;
 
 import io.sluice.common.file.DurableFiles;
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.path.SeriesSlot;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.StoredSeries;
+import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.datanode.pipe.outgoing.DeletionChangeset;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
@@ -134,6 +137,43 @@ public final class TsFileSplitter implements ChangesetSplitter {
                 new DeletionPart(
                     targets.get(id), new Deletion(all.range(), all.series(), part), loaders)));
     return List.copyOf(parts);
+  }
+
+  @Override
+  public List<ChangesetPart> splitRows(
+      List<SeriesPoints> columns, String database, Predicate<UUID> wanted)
+      throws CorruptChangesetException, TargetUnavailableException {
+    Dealing dealing = dealing(database);
+    Map<UUID, StreamedPart> parts = new LinkedHashMap<>();
+    String device = null;
+    StreamedPart part = null;
+    for (SeriesPoints column : columns) {
+      StoredSeries series = column.series();
+      if (!series.device().equals(device)) {
+        device = series.device();
+        requireWithin(device, database);
+        requirePath(device, Integer.MAX_VALUE);
+        RegionAccess region = dealing.regionOf(device);
+        part =
+            parts.computeIfAbsent(
+                region.id(), id -> new StreamedPart(region, new ArrayList<>(), loaders));
+      }
+      requirePath(series.measurement(), 1);
+      part.columns().add(column);
+    }
+    parts.keySet().removeIf(wanted.negate());
+    return List.copyOf(parts.values());
+  }
+
+  /** Rejects a name that could not be written to a TsFile or queried. */
+  private static void requirePath(String name, int nodesMax) throws CorruptChangesetException {
+    try {
+      if (PathPattern.split(name).size() > nodesMax) {
+        throw new IllegalArgumentException("it has several nodes");
+      }
+    } catch (IllegalArgumentException e) {
+      throw new CorruptChangesetException("the rows have an illegal name: " + e.getMessage(), e);
+    }
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.sluice.datanode.pipe.outgoing;
 
 import io.sluice.storage.region.Baseline;
-import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.replica.LocalRegion;
@@ -168,12 +167,12 @@ public final class PipeBaselines {
   }
 
   /**
-   * Returns the timestamp before which a pipe skips the points of a file because they had expired
-   * when the pipe was created, or Long.MIN_VALUE if it skips none.
+   * Returns the timestamp before which a pipe skips the points of the range with this end because
+   * they had expired when the pipe was created, or Long.MIN_VALUE if it skips none.
    */
-  long skippedBeforeMs(long pipeNumber, LocalRegion region, SealedFile file) {
+  long skippedBeforeMs(long pipeNumber, LocalRegion region, long end) {
     Baseline baseline = of(pipeNumber, region);
-    boolean history = file.end() <= baseline.certainIndex();
+    boolean history = end <= baseline.certainIndex();
     // A TTL that was raised or removed has made some of these points visible again.
     boolean stillExpired = firstUnexpiredMs.applyAsLong(region) >= baseline.firstUnexpiredMs();
     return history && stillExpired ? baseline.firstUnexpiredMs() : Long.MIN_VALUE;

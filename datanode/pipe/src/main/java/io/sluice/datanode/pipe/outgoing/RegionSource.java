@@ -40,9 +40,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,11 +63,17 @@ public final class RegionSource implements SourceRegion {
   private final ShippingOrder order;
   private final ConfigNodePipes pipes;
   private final Path outgoing;
+  private final RowChangesets rows;
+  private final BooleanSupplier streaming;
+
+  /** The pipes for which {@link #holdRows} has been called. */
+  private final Set<Long> holding = ConcurrentHashMap.newKeySet();
 
   /**
    * @param baselines tell the history of the region from what was written after a pipe was created
    * @param order decides which pipes ship the region now
    * @param outgoing folder for links and files made to be sent
+   * @param streaming whether rows may be sent from memory now
    */
   public RegionSource(
       LocalRegion region,
@@ -75,7 +83,8 @@ public final class RegionSource implements SourceRegion {
       PipeBaselines baselines,
       ShippingOrder order,
       ConfigNodePipes pipes,
-      Path outgoing) {
+      Path outgoing,
+      BooleanSupplier streaming) {
     this.region = region;
     this.sealedFiles = new SealedFileChangeset(region, cutter);
     this.rejoins = rejoins;
@@ -85,6 +94,8 @@ public final class RegionSource implements SourceRegion {
     this.order = order;
     this.pipes = pipes;
     this.outgoing = outgoing;
+    this.streaming = streaming;
+    this.rows = new RowChangesets(region, selections, baselines, rejoins, this::fresh);
   }
 
   LocalRegion region() {
@@ -149,8 +160,13 @@ public final class RegionSource implements SourceRegion {
           oldest = oldest == null ? file : oldest;
         }
       }
-      long rows = view.memory().stream().mapToLong(RegionView.Memory::rows).sum();
-      return new Backlog(files, bytes, oldest == null ? 0 : writtenAtMs(oldest), rows);
+      long flushing =
+          view.memory().stream()
+              .filter(memory -> index < memory.end() && memory.end() < Long.MAX_VALUE)
+              .mapToLong(RegionView.Memory::rows)
+              .sum();
+      long unsent = flushing + region.memoryRows().rowsAfter(index);
+      return new Backlog(files, bytes, oldest == null ? 0 : writtenAtMs(oldest), unsent);
     }
   }
 
@@ -166,17 +182,84 @@ public final class RegionSource implements SourceRegion {
   @Override
   public Optional<ReadyRange> openNextAfter(long index, Wanted wanted) throws IOException {
     selections.complete(wanted, this::propose);
+    Optional<ReadyRange> streamed = rowsAfter(index, wanted);
+    if (streamed.isPresent()) {
+      return streamed;
+    }
     // This view keeps the next file until it is linked or copied.
     try (RegionView pinned = region.view()) {
-      Optional<SealedFile> next = region.firstSealedAfter(index);
+      Optional<SealedFile> next = fileAfter(index, wanted);
       if (next.isEmpty()) {
         return Optional.empty();
       }
+      // Rows may have been written and flushed since the first look.
+      streamed = rowsAfter(index, wanted);
+      if (streamed.isPresent()) {
+        return streamed;
+      }
       // Read after the file is known: this view and the image have all entries before its end.
       try (RegionView view = region.view()) {
-        return Optional.of(open(view, index, next.get(), wanted));
+        ReadyRange range = open(view, index, next.get(), wanted);
+        region.memoryRows().skip(wanted.pipeNumber(), index, range.end());
+        return Optional.of(range);
       }
     }
+  }
+
+  private Optional<ReadyRange> rowsAfter(long index, Wanted wanted) throws IOException {
+    return wanted.rows().isPresent() && streaming.getAsBoolean()
+        ? rows.next(index, wanted, wanted.rows().get())
+        : Optional.empty();
+  }
+
+  /** Returns the next durable range, except the receiver's own files amid rows that it lacks. */
+  private Optional<SealedFile> fileAfter(long index, Wanted wanted) {
+    Optional<SealedFile> next = region.firstSealedAfter(index);
+    while (next.isPresent()
+        && next.get().route().passes(wanted.receiver())
+        && passesRows(next.get(), wanted)) {
+      next = region.firstSealedAfter(next.get().end());
+    }
+    // A handshake can return to a position before a held range. Its file must not be next then.
+    long heldStart =
+        region.memoryRows().nextHeldStart(wanted.pipeNumber(), index).orElse(Long.MAX_VALUE);
+    return wanted.rows().isPresent() && next.isPresent() && heldStart <= next.get().start()
+        ? Optional.of(new SealedFile(index, heldStart, null, 0, 0, TimeRange.NONE, Route.HERE))
+        : next;
+  }
+
+  /** Returns whether a later file may have rows for the receiver that precede this file's end. */
+  private boolean passesRows(SealedFile file, Wanted wanted) {
+    long durableIndex = region.durableIndex();
+    return region.image().files().stream()
+        .anyMatch(
+            later ->
+                later.start() < file.end()
+                    && file.end() < later.end()
+                    && later.end() <= durableIndex
+                    && !later.route().passes(wanted.receiver()));
+  }
+
+  @Override
+  public boolean streams() {
+    return true;
+  }
+
+  @Override
+  public void holdRows(long pipeNumber) {
+    if (streaming.getAsBoolean() && holding.add(pipeNumber)) {
+      region.memoryRows().hold(rows.holder(pipeNumber));
+    }
+  }
+
+  @Override
+  public void releaseRows(long pipeNumber, long index) {
+    region.memoryRows().release(pipeNumber, index);
+  }
+
+  @Override
+  public long sealedIndex() {
+    return region.durableIndex();
   }
 
   /**
@@ -196,7 +279,7 @@ public final class RegionSource implements SourceRegion {
     long stepAt = step.map(SelectionStep::index).orElse(Long.MAX_VALUE);
     if (stepAt <= file.end() && stepAt < Math.min(rejoinAt, Math.min(deletionAt, resendAt))) {
       cutBy = Math.max(cutBy, view.lastDeletion());
-      PointFilter added = withoutQuarantined(history.filterOf(step.get()), held, stepAt);
+      PointFilter added = history.filterOf(step.get()).withoutQuarantined(held, stepAt);
       return backfilling(view, index, step.get(), cutBy, added, wanted);
     }
     if (rejoinAt <= file.end() && rejoinAt < Math.min(deletionAt, resendAt)) {
@@ -204,7 +287,7 @@ public final class RegionSource implements SourceRegion {
     }
     if (resendAt <= file.end() && resendAt < deletionAt) {
       cutBy = Math.max(cutBy, view.lastDeletion());
-      PointFilter filter = withoutQuarantined(history.filterAt(resendAt), held, resendAt);
+      PointFilter filter = history.filterAt(resendAt).withoutQuarantined(held, resendAt);
       return resending(view, index, resend.get(), cutBy, filter);
     }
     Baseline baseline = baselines.of(wanted.pipeNumber(), region);
@@ -216,7 +299,7 @@ public final class RegionSource implements SourceRegion {
     }
     // Files are ordered by their end; ranges without points have none.
     long start = Math.min(index, file.start());
-    long firstMs = baselines.skippedBeforeMs(wanted.pipeNumber(), region, file);
+    long firstMs = baselines.skippedBeforeMs(wanted.pipeNumber(), region, file.end());
     PointFilter unexpired =
         history.filterAt(file.end()).within(new TimeRange(firstMs, Long.MAX_VALUE));
     Set<SeriesKey> replaced = wanted.deletions() ? Set.of() : sealedFiles.replaced(view, file);
@@ -229,6 +312,9 @@ public final class RegionSource implements SourceRegion {
             : Math.min(
                 view.lastDeletion(), Math.max(baseline.certainIndex(), history.selectedAt()));
     cutBy = deletedUpTo > file.end() ? Math.max(cutBy, deletedUpTo) : cutBy;
+    // This position does not cover all earlier rows. If a restore reopens their range, the receiver
+    // must not continue there.
+    cutBy = passesRows(file, wanted) ? Math.max(cutBy, logEnd()) : cutBy;
     Optional<ChangesetFile> changeset =
         sealedFiles.make(
             view, file, held, replaced, wanted, unexpired, deletedUpTo, fresh(file.end()));
@@ -280,16 +366,6 @@ public final class RegionSource implements SourceRegion {
             .write(ViewPart.without(view, wanted.receiver()), keys, step.index(), added, target)
             .map(facts -> new OutgoingFile(target, facts.lengthBytes(), facts.crc32c()));
     return new ReadyRange(start, step.index(), cutBy, Route.HERE, file);
-  }
-
-  private static PointFilter withoutQuarantined(
-      PointFilter filter, List<QuarantinedSeries> held, long end) {
-    Set<SeriesKey> without =
-        held.stream()
-            .filter(one -> one.leftOutOf(end))
-            .map(QuarantinedSeries::key)
-            .collect(Collectors.toSet());
-    return filter.only(key -> !without.contains(key));
   }
 
   private static OptionalLong nextRejoin(List<QuarantinedSeries> held, long index) {
@@ -368,6 +444,7 @@ public final class RegionSource implements SourceRegion {
 
   @Override
   public void forgetPipe(long pipeNumber) {
+    releaseRows(pipeNumber, Long.MAX_VALUE);
     if (!region.image().knowsPipe(pipeNumber)) {
       return;
     }

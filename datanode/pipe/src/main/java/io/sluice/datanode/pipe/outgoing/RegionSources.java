@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 
 /**
  * The regions that this node leads, for the sender. {@link #poll}, which the host calls regularly,
@@ -30,6 +31,7 @@ public final class RegionSources implements SourceRegions {
   private final ShippingOrder order;
   private final ConfigNodePipes pipes;
   private final Path outgoing;
+  private final BooleanSupplier streaming;
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
   /** Replicas with a listener for their advances. */
@@ -45,6 +47,7 @@ public final class RegionSources implements SourceRegions {
 
   /**
    * @param outgoing folder for links and cut copies, on the regions' file system; emptied at start
+   * @param streaming whether rows may be sent from memory now
    */
   public RegionSources(
       UUID clusterId,
@@ -55,7 +58,8 @@ public final class RegionSources implements SourceRegions {
       PipeBaselines baselines,
       ShippingOrder order,
       ConfigNodePipes pipes,
-      Path outgoing) {
+      Path outgoing,
+      BooleanSupplier streaming) {
     this.clusterId = clusterId;
     this.regions = regions;
     this.cutter = cutter;
@@ -65,6 +69,7 @@ public final class RegionSources implements SourceRegions {
     this.order = order;
     this.pipes = pipes;
     this.outgoing = outgoing;
+    this.streaming = streaming;
   }
 
   /**
@@ -90,7 +95,7 @@ public final class RegionSources implements SourceRegions {
             known != null && known.region() == region
                 ? known
                 : new RegionSource(
-                    region, cutter, reader, rejoins, baselines, order, pipes, outgoing));
+                    region, cutter, reader, rejoins, baselines, order, pipes, outgoing, streaming));
       }
     }
     heard.retainAll(Set.copyOf(all));

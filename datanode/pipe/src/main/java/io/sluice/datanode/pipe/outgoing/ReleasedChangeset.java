@@ -54,6 +54,10 @@ public final class ReleasedChangeset {
     this.writer = writer;
   }
 
+  SealedFileWriter writer() {
+    return writer;
+  }
+
   /**
    * @param view stays the caller's to close
    * @param index of the release: only ranges that end before it are read

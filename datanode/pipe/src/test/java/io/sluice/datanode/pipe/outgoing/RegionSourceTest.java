@@ -20,6 +20,7 @@ import io.sluice.storage.tsfile.read.CorruptFileException;
 import io.sluice.storage.tsfile.write.SealOptions;
 import io.sluice.sync.sender.port.ChangesetFile;
 import io.sluice.sync.sender.port.ReadyRange;
+import io.sluice.sync.sender.port.RowBounds;
 import io.sluice.sync.sender.port.SourceRegion;
 import io.sluice.sync.sender.port.SourceRegionContract;
 import io.sluice.sync.sender.port.Wanted;
@@ -27,7 +28,9 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -187,5 +190,35 @@ class RegionSourceTest extends SourceRegionContract {
       }
     }
     assertThat(sent).containsExactly(new TimeRange(10, 10), new TimeRange(20, 20));
+  }
+
+  @Test
+  void handshakeBeforeABegunRangeDoesNotSendItsFile() throws Exception {
+    node.write(
+        new LogEntry.CreateSeries(List.of(Writes.series(DEVICE, "s", TSDataType.INT64)), false),
+        DEVICE);
+    seal();
+    SourceRegion source = region();
+    long start = source.openNextAfter(0, rows(List.of())).orElseThrow().end();
+    write(10);
+    long applied = source.openNextAfter(start, rows(List.of())).orElseThrow().end();
+    write(11);
+    seal();
+
+    Wanted again = rows(List.of(applied));
+    assertThat(source.openNextAfter(0, again).orElseThrow().end()).isEqualTo(start);
+    ReadyRange repeated = source.openNextAfter(start, again).orElseThrow();
+    assertThat(repeated.end()).isEqualTo(applied);
+    assertThat(repeated.rows()).isPresent();
+  }
+
+  private static Wanted rows(List<Long> positions) {
+    return new Wanted(
+        1,
+        EVERYTHING.scope(),
+        true,
+        EVERYTHING.receiver(),
+        0,
+        Optional.of(new RowBounds(positions)));
   }
 }

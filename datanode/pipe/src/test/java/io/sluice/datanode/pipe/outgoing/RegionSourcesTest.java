@@ -69,7 +69,8 @@ class RegionSourcesTest {
             null,
             new ShippingOrder(() -> catalog),
             null,
-            folder);
+            folder,
+            () -> true);
     sources.listen(
         new SourceRegions.Listener() {
           @Override

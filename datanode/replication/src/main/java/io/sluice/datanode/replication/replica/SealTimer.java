@@ -12,6 +12,9 @@ final class SealTimer {
   /** A failed flush is tried again after this. */
   static final long FLUSH_RETRY_MS = 1_000;
 
+  /** Limits the rows that a pipe repeats if it has to send a begun range as a file. */
+  static final long STREAMED_AGE_MS_MAX = 600_000;
+
   private final RegionOptions options;
   private boolean asked;
   private boolean proposed;
@@ -50,10 +53,12 @@ final class SealTimer {
       askedSinceMs = nowMs;
     }
     long tableBytes = unsealed.memtableBytes();
+    long ageMs =
+        Math.min(options.sealAgeMs(), unsealed.streamed() ? STREAMED_AGE_MS_MAX : Long.MAX_VALUE);
     proposed =
         unsealed.largestBytes() >= options.sealBytes()
             || tableBytes >= pressureBytes
-            || dataSinceMs != NEVER && nowMs - dataSinceMs >= options.sealAgeMs()
+            || dataSinceMs != NEVER && nowMs - dataSinceMs >= ageMs
             || askedSinceMs != NEVER && nowMs - askedSinceMs >= options.sealSoonMs()
             || unsealed.loadedFiles() >= LOADED_FILES_MAX
             || unsealed.anything() && logBytes >= options.retiredLogBytes();

@@ -50,4 +50,12 @@ class SealTimerTest {
     assertThat(due(OPTIONS.sealAgeMs(), ROWS)).isTrue();
     assertThat(due(OPTIONS.sealAgeMs() * 2, ROWS)).as("one proposal at a time").isFalse();
   }
+
+  @Test
+  void streamedRangeIsSealedEarlierAndEachRouteHasItsOwnSizeLimit() {
+    var hourly = new SealTimer(new RegionOptions(100, 3_600_000, 1, 1_000, 1_000, 1, 1_000, 1_000));
+    var streamed = new Unsealed(500, 99, true, true, true, 0, 0);
+    assertThat(hourly.due(0, streamed, 0, Long.MAX_VALUE)).isFalse();
+    assertThat(hourly.due(SealTimer.STREAMED_AGE_MS_MAX, streamed, 0, Long.MAX_VALUE)).isTrue();
+  }
 }

@@ -1,0 +1,91 @@
+package io.sluice.sync.receiver.net;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import io.sluice.common.sync.StoredSeries;
+import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.sync.frame.Refusal;
+import io.sluice.common.sync.frame.RowContent;
+import io.sluice.common.sync.rows.RowDecoder;
+import io.sluice.common.sync.rows.RowEncoder;
+import io.sluice.common.sync.rows.SeriesPoints;
+import io.sluice.sync.receiver.core.SessionEffect;
+import io.sluice.sync.receiver.core.SessionEvent;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import org.apache.tsfile.enums.TSDataType;
+import org.apache.tsfile.file.metadata.enums.CompressionType;
+import org.apache.tsfile.file.metadata.enums.TSEncoding;
+import org.junit.jupiter.api.Test;
+
+/** The limits on streamed rows that wait at a receiver, and content that is malformed. */
+class IncomingRowsTest {
+  private static final int PART_BYTES = 32 << 10;
+
+  private final List<SessionEvent> events = new ArrayList<>();
+
+  private List<Refusal> refusalsAfter(int parts, IncomingRows rows) {
+    for (int i = 0; i < parts && events.isEmpty(); i++) {
+      rows.receive(new Frame.RowPart(ByteBuffer.allocate(PART_BYTES)));
+    }
+    return events.stream().map(event -> ((SessionEvent.Failed) event).why()).toList();
+  }
+
+  @Test
+  void endlessChangesetEndsItsSessionAndFreesItsMemory() {
+    var memory = new RowMemory();
+    int permits = memory.encodedBytes().availablePermits();
+    var rows = new IncomingRows(memory, null, events::add);
+    assertThat(refusalsAfter(RowContent.UNAPPLIED_BYTES_MAX / PART_BYTES + 1, rows))
+        .containsExactly(Refusal.PROTOCOL);
+    rows.close();
+    assertThat(memory.encodedBytes().availablePermits()).isEqualTo(permits);
+  }
+
+  @Test
+  void allSessionsShareOneLimit() {
+    var memory = new RowMemory(new Semaphore(3 * PART_BYTES), new Semaphore(0));
+    assertThat(refusalsAfter(2, new IncomingRows(memory, null, events::add))).isEmpty();
+    assertThat(refusalsAfter(2, new IncomingRows(memory, null, events::add)))
+        .containsExactly(Refusal.UNAVAILABLE);
+  }
+
+  @Test
+  void rowsThatWaitForMemoryEndWithTheirSession() {
+    var rows =
+        new IncomingRows(new RowMemory(new Semaphore(0), new Semaphore(0)), null, events::add);
+    rows.split(new SessionEffect.SplitRows(7, 1, Set.of()));
+    assertThat(events).isEmpty();
+    rows.close();
+    assertThat(events).containsExactly(new SessionEvent.NotSplit(7));
+  }
+
+  @Test
+  void contentIsRejectedIfItOutweighsItsAnnouncementOrIsCutShort() throws IOException {
+    var series =
+        new StoredSeries(
+            "root.a.d", "s", false, TSDataType.INT64, TSEncoding.PLAIN, CompressionType.LZ4);
+    List<SeriesPoints> columns =
+        List.of(new SeriesPoints(series, new long[] {1, 2}, new long[] {3, 4}, 2));
+    var range =
+        (Frame.RowRange)
+            RowContent.encode(new RowEncoder(), 0, 1, 1, RowContent.batches(columns).orElseThrow())
+                .get(0);
+    byte[] content = new byte[range.content().remaining()];
+    range.content().get(content);
+    assertThat(RowContent.decode(new RowDecoder(), content, range.weight())).isEqualTo(columns);
+    assertThatIOException()
+        .isThrownBy(() -> RowContent.decode(new RowDecoder(), content, range.weight() - 1));
+    assertThatIOException()
+        .isThrownBy(
+            () ->
+                RowContent.decode(
+                    new RowDecoder(), Arrays.copyOf(content, content.length - 1), range.weight()));
+  }
+}

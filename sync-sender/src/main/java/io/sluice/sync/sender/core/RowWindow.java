@@ -1,0 +1,70 @@
+package io.sluice.sync.sender.core;
+
+import io.sluice.common.sync.frame.RowContent;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The changesets of rows that are sent and not yet applied. Their total size is limited to what the
+ * link delivers without a long queue. While the window is full, rows accumulate at the sender and
+ * travel in larger changesets, which take fewer bytes per point. Pure; owned by one feed.
+ */
+final class RowWindow {
+  /** Enough for 40 changesets per second on a link with a round trip of 6 seconds. */
+  private static final int CHANGESETS_MAX = 256;
+
+  private static final long FIRST_LIMIT_BYTES = 16 << 10;
+  private static final long LIMIT_BYTES_MIN = 2 << 10;
+
+  /** The limit grows while acknowledgements are at most this much slower than the fastest. */
+  private static final long QUEUE_MS = 1_000;
+
+  private final ArrayDeque<Sent> unapplied = new ArrayDeque<>();
+  private long bytes;
+  private long limitBytes = FIRST_LIMIT_BYTES;
+  private long fastestMs = Long.MAX_VALUE;
+
+  /**
+   * One changeset.
+   *
+   * @param last whether no rows followed it when it was sent
+   */
+  record Sent(long end, long bytes, long atMs, boolean last) {}
+
+  void add(Sent sent) {
+    unapplied.add(sent);
+    bytes += sent.bytes();
+  }
+
+  /** Removes and returns the changesets that end at or before the index. */
+  List<Sent> applied(long end, long nowMs) {
+    List<Sent> applied = new ArrayList<>(1);
+    while (!unapplied.isEmpty() && unapplied.peek().end() <= end) {
+      Sent sent = unapplied.remove();
+      applied.add(sent);
+      bytes -= sent.bytes();
+      long delayMs = nowMs - sent.atMs();
+      fastestMs = Math.min(fastestMs, delayMs);
+      limitBytes =
+          delayMs - fastestMs < QUEUE_MS
+              ? Math.min(RowContent.WINDOW_BYTES, limitBytes + sent.bytes())
+              : Math.max(
+                  LIMIT_BYTES_MIN, Math.min(limitBytes, bytes + sent.bytes()) - sent.bytes() / 2);
+    }
+    return applied;
+  }
+
+  boolean hasRoom() {
+    return unapplied.size() < CHANGESETS_MAX && bytes < limitBytes;
+  }
+
+  boolean isEmpty() {
+    return unapplied.isEmpty();
+  }
+
+  /** Returns the end of the oldest changeset, or Long.MAX_VALUE. */
+  long oldestEnd() {
+    return unapplied.isEmpty() ? Long.MAX_VALUE : unapplied.peek().end();
+  }
+}

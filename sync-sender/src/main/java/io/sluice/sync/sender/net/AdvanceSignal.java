@@ -1,0 +1,76 @@
+package io.sluice.sync.sender.net;
+
+import io.netty.channel.EventLoop;
+import io.sluice.sync.sender.core.FeedEffect;
+import io.sluice.sync.sender.core.FeedEvent;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells a feed that its region has grown, and times the feed's linger. A busy region costs one
+ * event at a time, and only one during a linger. Used on the feed's event loop, except {@link
+ * #raise}.
+ */
+final class AdvanceSignal {
+  private static final Logger LOG = LoggerFactory.getLogger("sync.sender");
+
+  private final EventLoop loop;
+  private final Consumer<FeedEvent> step;
+
+  /** Set while further advances would tell the feed nothing new. */
+  private final AtomicBoolean raised = new AtomicBoolean();
+
+  /** Null unless the feed lingers. */
+  private ScheduledFuture<?> timer;
+
+  private long token;
+
+  AdvanceSignal(EventLoop loop, Consumer<FeedEvent> step) {
+    this.loop = loop;
+    this.step = step;
+  }
+
+  /** Reports an advance. Any thread. */
+  void raise() {
+    if (raised.compareAndSet(false, true)) {
+      try {
+        loop.execute(
+            () -> {
+              raised.set(lingers());
+              step.accept(new FeedEvent.Advanced());
+            });
+      } catch (RejectedExecutionException e) {
+        LOG.debug("event after close", e);
+      }
+    }
+  }
+
+  void linger(FeedEffect.Linger linger) {
+    token = linger.token();
+    timer = loop.schedule(this::endLinger, linger.delayMs(), TimeUnit.MILLISECONDS);
+  }
+
+  boolean lingers() {
+    return timer != null;
+  }
+
+  /** Lets the feed open its next range. */
+  void endLinger() {
+    cancelLinger();
+    step.accept(new FeedEvent.Lingered(token));
+  }
+
+  /** Ends a linger without an event, because the session has ended. */
+  void cancelLinger() {
+    if (lingers()) {
+      timer.cancel(false);
+      timer = null;
+      raised.set(false);
+    }
+  }
+}
