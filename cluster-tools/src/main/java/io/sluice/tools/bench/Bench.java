@@ -33,6 +33,7 @@ public final class Bench implements Callable<Integer> {
           Map.entry(FleetBench.FLAG, FleetBench::new),
           Map.entry(LiveFleetBench.FLAG, LiveFleetBench::new),
           Map.entry(BusyPipeBench.FLAG, BusyPipeBench::new),
+          Map.entry(LineProtocolBench.FLAG, LineProtocolBench::new),
           Map.entry(PlantBench.FLAG, PlantBench::new),
           Map.entry(GrowthBench.FLAG, GrowthBench::new));
 
@@ -133,6 +134,11 @@ public final class Bench implements Callable<Integer> {
       names = BusyPipeBench.FLAG,
       description = "measures the lag under full-speed ingest instead; with --help, its options")
   private boolean busyPipe;
+
+  @CommandLine.Option(
+      names = LineProtocolBench.FLAG,
+      description = "compares line protocol with tablets instead; with --help, its options")
+  private boolean lineProtocol;
 
   public static void main(String[] arguments) {
     System.exit(new CommandLine(asked(List.of(arguments))).execute(arguments));
