@@ -28,6 +28,7 @@ public final class Bench implements Callable<Integer> {
       Map.ofEntries(
           Map.entry(QueryBench.FLAG, QueryBench::new),
           Map.entry(TlsBench.FLAG, TlsBench::new),
+          Map.entry(MqttBench.FLAG, MqttBench::new),
           Map.entry(SendersBench.FLAG, SendersBench::new),
           Map.entry(PrefixBench.FLAG, PrefixBench::new),
           Map.entry(FleetBench.FLAG, FleetBench::new),
@@ -104,6 +105,11 @@ public final class Bench implements Callable<Integer> {
       names = TlsBench.FLAG,
       description = "compares uploads with TLS and without instead; with --help, its options")
   private boolean tls;
+
+  @CommandLine.Option(
+      names = MqttBench.FLAG,
+      description = "compares MQTT with single Thrift rows instead; with --help, its options")
+  private boolean mqtt;
 
   @CommandLine.Option(
       names = SendersBench.FLAG,
