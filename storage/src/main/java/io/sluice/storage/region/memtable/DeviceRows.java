@@ -99,6 +99,11 @@ final class DeviceRows {
     return map == null ? newest : map.get(measurement);
   }
 
+  int series() {
+    Map<String, RowBlock> map = newestBySeries;
+    return map == null ? newest.columns.size() : map.size();
+  }
+
   List<String> sortedMeasurements() {
     Map<String, RowBlock> map = newestBySeries;
     return map == null

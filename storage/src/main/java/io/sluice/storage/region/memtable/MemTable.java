@@ -125,6 +125,11 @@ public final class MemTable {
     return lastMs;
   }
 
+  /** Counts the series that have points. Nothing may be appended meanwhile. */
+  public long series() {
+    return devices.values().stream().mapToLong(DeviceRows::series).sum();
+  }
+
   public boolean empty() {
     return points == 0;
   }

@@ -18,6 +18,12 @@ import java.util.function.Function;
  * @param writer makes a file of sorted points
  */
 record RangeWriter(RegionFolder folder, SealedFileWriter writer) {
+  /**
+   * The index of a file takes about 400 bytes of heap for each series. If that is more than half of
+   * the memtable, a large index is built on disk, which takes longer.
+   */
+  private static final long SERIES_BYTES_MIN = 800;
+
   /** Writes one durable file for each route that has points in the range. */
   List<SealedFile> write(SealedRange range) throws IOException {
     List<SealedFile> files = new ArrayList<>();
@@ -39,8 +45,10 @@ record RangeWriter(RegionFolder folder, SealedFileWriter writer) {
             ? key ->
                 range.image().series(key).map(SeriesInfo::properties).orElse(SeriesProperties.NONE)
             : key -> SeriesProperties.NONE;
+    var devices = rows.table.inOrder(range.keptToMs(), properties);
+    boolean indexFits = rows.table.bytes() >= SERIES_BYTES_MIN * rows.table.series();
     SealedFileWriter.Facts facts =
-        writer.writeInIdOrder(target, rows.table.inOrder(range.keptToMs(), properties));
+        indexFits ? writer.write(target, devices) : writer.writeInIdOrder(target, devices);
     return new SealedFile(
         range.startOf(rows),
         end,

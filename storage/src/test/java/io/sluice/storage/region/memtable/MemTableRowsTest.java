@@ -86,6 +86,7 @@ class MemTableRowsTest {
         table.append(WrittenPoints.of(new InsertRows(List.of(row))), time + 1);
       }
       assertThat(table.bytes()).isBetween(8 * table.points(), 12 * table.points());
+      assertThat(table.series()).isEqualTo(10_000);
     }
   }
 
