@@ -1,11 +1,11 @@
 /** @file The query page: runs the statements in the editor, and shows the last result and the history. */
 import { ApiError, execute } from "../app/api.js";
 import { highlight } from "../sql/highlight.js";
-import { locateError, splitStatements } from "../sql/script.js";
+import { locateError, splitStatements, withoutPosition } from "../sql/script.js";
 import { button, pageHeader } from "../ui/controls.js";
 import { h, render } from "../ui/dom.js";
 import { plural } from "../ui/format.js";
-import { emptyState, errorNotice, loadingState, messageOf, notice } from "../ui/states.js";
+import { emptyState, errorNotice, loadingState, notice } from "../ui/states.js";
 import { loadDraft, saveDraft } from "./draft.js";
 import { Editor } from "./editor.js";
 import { addToHistory, clearHistory, loadHistory } from "./history.js";
@@ -48,12 +48,13 @@ export function queryPage(_parameters, signal) {
           output.replaceChildren(resultView(result, performance.now() - startedAt, request));
         }
       } catch (error) {
-        showFailure(request.aborted ? null : error, done);
         if (error instanceof ApiError && error.code && editor.text === text) {
-          const span = locateError(sql, messageOf(error));
+          const span = locateError(sql, error.message);
           const offset = selection.start + start;
           editor.markError({ start: offset + span.start, end: offset + span.end });
+          error.message = withoutPosition(error.message);
         }
+        showFailure(request.aborted ? null : error, done);
         break;
       }
     }

@@ -8,6 +8,9 @@
 /** Quoted text, which may be unterminated; a word or path; or one other character. */
 const TOKEN = /'(?:[^']|'')*'?|"(?:[^"]|"")*"?|`(?:[^`]|``)*`?|[\p{L}\p{N}_:@#${}.]+|\S/gu;
 
+/** The start of a syntax error's message. */
+const POSITION = /^[^:]*: line (\d+):(\d+) /;
+
 /** The keywords that are highlighted. */
 const KEYWORDS = new Set(
   `ALIGN ALIGNED ALL ALTER AND AS ASC BEGIN BETWEEN BY CASE CLUSTER CONFIGURATION CONTINUOUS CREATE DATABASE
@@ -78,7 +81,7 @@ export function splitStatements(text) {
  * @returns {Span}
  */
 export function locateError(statement, message) {
-  const position = /^[^:]*: line (\d+):(\d+) /.exec(message);
+  const position = POSITION.exec(message);
   if (!position) {
     return { start: 0, end: statement.length };
   }
@@ -88,6 +91,14 @@ export function locateError(statement, message) {
   const offset = before.join("\n").length;
   const tokens = tokenize(statement);
   return tokens.find(({ end }) => end > offset) ?? tokens.at(-1) ?? { start: 0, end: 0 };
+}
+
+/**
+ * Removes the position from a syntax error. It counts from the start of the statement, and not of the editor.
+ * @param {string} message
+ */
+export function withoutPosition(message) {
+  return message.replace(POSITION, "Syntax error: ");
 }
 
 /**
