@@ -95,6 +95,8 @@ class OverheardTrafficIT {
       throws Exception {
     try (Sql sender = Sql.at(edge.clientPort(0));
         Sql receiver = Sql.at(cloud.clientPort(0))) {
+      // Streamed rows are compressed, so only a file shows the texts.
+      sender.run("FLUSH");
       sender.run(
           "CREATE PIPESINK sink_%s AS IoTDB (ip='127.0.0.1', port=%d, ssl='%s')"
               .formatted(tls, port, tls),
