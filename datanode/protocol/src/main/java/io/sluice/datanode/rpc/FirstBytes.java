@@ -58,7 +58,12 @@ final class FirstBytes extends ByteToMessageDecoder {
 
   private void timedOut(ChannelHandlerContext ctx) {
     if (!ctx.isRemoved()) {
-      refuse(ctx, "sent nothing that tells its protocol in time");
+      SslHandler tls = ctx.pipeline().get(SslHandler.class);
+      refuse(
+          ctx,
+          tls != null && !tls.handshakeFuture().isDone()
+              ? "did not finish a TLS handshake: it timed out"
+              : "sent nothing that tells its protocol in time");
     }
   }
 
