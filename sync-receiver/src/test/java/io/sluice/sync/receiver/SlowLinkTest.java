@@ -9,11 +9,14 @@ import io.sluice.common.sync.Source;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.sync.receiver.port.FakeTargetCluster;
 import io.sluice.sync.sender.SyncSender;
+import io.sluice.sync.sender.config.PipeSpec;
 import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.port.FakeSourceRegion;
 import io.sluice.sync.sender.report.FeedReport;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
@@ -72,6 +75,40 @@ class SlowLinkTest extends LoopbackPair {
     assertThat(report.bytesPerSecond()).isBetween(2_500L, 3_500L);
     assertThat(sender.reports().get(0).failures()).isEmpty();
     assertThat(link.bytesForwarded()).isLessThan(fileBytes * 105 / 100);
+  }
+
+  @Test
+  void aSinkThatWasMovedToAnotherClusterStillShowsItsPosition() throws Exception {
+    FakeSourceRegion region = regions.add("root.a", folder);
+    fill(region, 0, 10);
+    SyncSender sender = sender();
+    PipeSpec pipe = pipe(1, receiver("127.0.0.1/32").port());
+    sender.start(pipe);
+    await().atMost(PATIENCE).until(() -> sender.reports().get(0).caughtUp());
+    long position = sender.reports().get(0).position();
+    var other =
+        new ReceiverServer(
+            ReceiverServer.OPTIONS,
+            "127.0.0.1/32",
+            folder.resolve("other"),
+            new FakeTargetCluster(1));
+    toClose.add(other);
+
+    sender.start(
+        new PipeSpec(
+            pipe.name(),
+            1,
+            pipe.host(),
+            other.port(),
+            pipe.createdAtMs(),
+            pipe.scope(),
+            false,
+            pipe.terms(),
+            Optional.of(cluster.clusterId())));
+
+    await().atMost(PATIENCE).until(() -> sender.health(1).cause().contains("another cluster"));
+    assertThat(sender.reports().get(0).position()).isPositive().isEqualTo(position);
+    assertThat(sender.reports().get(0).backlog().files()).isZero();
   }
 
   /**

@@ -11,6 +11,7 @@ import io.sluice.sync.sender.report.Shipped;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
@@ -21,6 +22,10 @@ final class PipeFeeds {
   private final CurrentTerms terms;
   private final NewFeed newFeed;
   private final Map<UUID, RegionFeed> feeds = new HashMap<>();
+
+  /** The closed feeds of the sink's former address, until their regions have new ones. */
+  private final Map<UUID, RegionFeed> predecessors = new HashMap<>();
+
   private PipeSpec spec;
   private boolean running;
 
@@ -49,6 +54,20 @@ final class PipeFeeds {
       feeds.values().forEach(RegionFeed::close);
       feeds.clear();
     }
+  }
+
+  /** Takes over from the feeds of a sink that has moved, if only their receiver may answer. */
+  void succeed(PipeFeeds former) {
+    predecessors.putAll(former.predecessors);
+    predecessors.putAll(former.feeds);
+    Optional<UUID> receiver = spec.receiverCluster();
+    boolean pinnedBefore = former.spec.receiverCluster().equals(receiver);
+    predecessors
+        .values()
+        .removeIf(
+            feed ->
+                receiver.isEmpty()
+                    || !(pinnedBefore || receiver.get().equals(feed.shipped().receiver())));
   }
 
   CurrentTerms terms() {
@@ -148,6 +167,7 @@ final class PipeFeeds {
       return null;
     }
     RegionFeed feed = newFeed.of(this, region);
+    Optional.ofNullable(predecessors.remove(region.id())).ifPresent(feed::succeed);
     feeds.put(region.id(), feed);
     return feed;
   }

@@ -161,6 +161,7 @@ public final class SyncSender implements AutoCloseable {
     old.all().forEach(RegionFeed::close);
     claims.rests(spec.number());
     PipeFeeds pipe = newFeeds(spec);
+    pipe.succeed(old);
     // What was once learned through the new address may lead back to the old one.
     if (!sinksInUse().contains(pipe.sink())) {
       receivers.forget(pipe.sink());

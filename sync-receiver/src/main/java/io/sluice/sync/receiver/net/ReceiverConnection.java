@@ -13,6 +13,7 @@ import io.sluice.common.sync.frame.BadFrameException;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.FrameDecoder;
 import io.sluice.common.sync.frame.Opening;
+import io.sluice.common.sync.frame.PingToken;
 import io.sluice.common.sync.frame.Refusal;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -30,9 +31,6 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
   private static final Logger LOG = LoggerFactory.getLogger("sync.receiver");
 
   private static final long TICK_MS = 250;
-
-  /** A sender that hears nothing for longer may think that we are gone. */
-  private static final long SPEAK_MS = 1_000;
 
   /** A task of this sender's that takes longer may hang: it is not told to wait for that. */
   private static final long PATIENCE_MS_MAX = 15_000;
@@ -84,6 +82,9 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
 
   /** How often the longest silence has passed since bytes last arrived; in the loop. */
   private int silences;
+
+  /** A sender that hears nothing for longer may think that we are gone; in the loop. */
+  private long speakMs = PingToken.silenceMs(0);
 
   /** Tasks that the workers had ended when last looked at; in the loop. */
   private long tasksEnded;
@@ -146,6 +147,7 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
     } else if (session == null) {
       LOG.debug("{} goes on after a refusal", channel.remoteAddress());
     } else if (message instanceof Frame.Ping ping) {
+      speakMs = PingToken.silenceMs(version >= Opening.VERSION_4 ? ping.token() : 0);
       send(new Frame.Pong(ping.token()));
     } else if (message instanceof Frame.Introduction
         || message instanceof Frame.Heartbeat
@@ -248,7 +250,7 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
     closeDeaf();
     // Bytes that arrive slowly are progress, of which the sender cannot know.
     boolean waits = waitsForItsTurn() || wire.unanswered();
-    if (!leaving && channel.isWritable() && host.clock().nowMs() - saidAtMs >= SPEAK_MS) {
+    if (!leaving && channel.isWritable() && host.clock().nowMs() - saidAtMs >= speakMs) {
       // Also while pings wait behind a file's bytes, or nothing is read.
       // A WAIT would answer a question: it would be asked again, and answered twice.
       send(feeds && waits ? new Frame.Wait() : new Frame.Pong(0));

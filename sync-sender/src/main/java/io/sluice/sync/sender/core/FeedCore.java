@@ -382,6 +382,7 @@ public final class FeedCore {
     } else if (event instanceof FeedEvent.PropertiesReadFailed failed) {
       properties.readFailed(failed, nowMs);
     } else if (event instanceof FeedEvent.Sent) {
+      ranges.sent(nowMs);
       watchdog.moved(nowMs);
     } else if (event instanceof FeedEvent.Delivered delivered) {
       ranges.delivered(delivered, nowMs);

@@ -235,6 +235,11 @@ final class RangeFlow {
     window.delivered(delivered.end(), delivered.bytes());
   }
 
+  /** Starts the measurement of the rate with the first byte sent, not the first that arrives. */
+  void sent(long nowMs) {
+    rate.add(nowMs, 0);
+  }
+
   void capacity(long bytes) {
     capacityBytes = bytes;
     openNext();

@@ -81,6 +81,9 @@ public final class RegionFeed {
   /** What the core was last told of series quarantined. */
   private int toldHeld;
 
+  /** The position that is shown until the receiver has named one. */
+  private volatile long inheritedPosition;
+
   /** What others see of the core, which only the loop may touch. */
   private volatile FeedState state;
 
@@ -216,9 +219,15 @@ public final class RegionFeed {
         receiver);
   }
 
+  /** Continues the reports of the feed that sent to the same cluster at another address. */
+  public void succeed(RegionFeed former) {
+    inheritedPosition = Math.max(former.inheritedPosition, former.state.completeTo());
+  }
+
   /** How it is doing. Any thread; may block for the region. */
   public FeedReport report() {
     FeedState now = state;
+    long inherited = inheritedPosition;
     return new FeedReport(
         pipe.name(),
         pipe.number(),
@@ -227,12 +236,12 @@ public final class RegionFeed {
         now.health().worse(finding),
         now.receiver(),
         now.connected(),
-        now.completeTo(),
+        Math.max(inherited, now.completeTo()),
         region.lastDataIndex(),
         now.appliedAtMs(),
         now.caughtUp(),
         now.caughtUpAtMs(),
-        region.backlogAfter(now.position()),
+        region.backlogAfter(Math.max(inherited, now.position())),
         now.bytesPerSecond(),
         now.receivedBytes(),
         sentBytes.sum(),
@@ -253,6 +262,9 @@ public final class RegionFeed {
       carryOut(effect);
     }
     state = core.state();
+    if (state.connected()) {
+      inheritedPosition = 0;
+    }
   }
 
   private void carryOut(FeedEffect effect) {
