@@ -245,6 +245,23 @@ public final class Parameters {
   public static final Parameter<Integer> DN_RPC_PORT =
       listed(
           "dn_rpc_port", DATANODE, port(), "6667", AT_RESTART, "The port for clients and senders.");
+  public static final Parameter<String> DN_ADVERTISED_RPC_ADDRESS =
+      listed(
+          "dn_advertised_rpc_address",
+          DATANODE,
+          Parameter.text("a host name or an IP address"),
+          "",
+          AT_RESTART,
+          "The address that clients and senders are told for this DataNode, if it is behind NAT or a proxy."
+              + " Empty means dn_rpc_address. With 0.0.0.0, they keep the address that they were given.");
+  public static final Parameter<Integer> DN_ADVERTISED_RPC_PORT =
+      listed(
+          "dn_advertised_rpc_port",
+          DATANODE,
+          Parameter.integer(0, 65_535),
+          "0",
+          AT_RESTART,
+          "The port that clients and senders are told for this DataNode. 0 means dn_rpc_port.");
   public static final Parameter<String> DN_INTERNAL_ADDRESS =
       listed(
           "dn_internal_address",

@@ -80,11 +80,19 @@ record NodeOptions(Settings settings) {
     return new ClusterMembership.Options(
         settings.folder(Parameters.DN_SYSTEM_DIR),
         settings.get(Parameters.CLUSTER_NAME),
-        new Endpoint(settings.get(Parameters.DN_RPC_ADDRESS), settings.get(Parameters.DN_RPC_PORT)),
+        advertised(),
         new Endpoint(internal, settings.get(Parameters.DN_INTERNAL_PORT)),
         new Endpoint(internal, settings.get(Parameters.DN_CONSENSUS_PORT)),
         processId,
         REGISTER_PAUSE_MS);
+  }
+
+  private Endpoint advertised() {
+    String host = settings.get(Parameters.DN_ADVERTISED_RPC_ADDRESS);
+    int port = settings.get(Parameters.DN_ADVERTISED_RPC_PORT);
+    return new Endpoint(
+        host.isEmpty() ? settings.get(Parameters.DN_RPC_ADDRESS) : host,
+        port == 0 ? settings.get(Parameters.DN_RPC_PORT) : port);
   }
 
   RegionHostOptions regions(ClusterMembership.Joined joined, NodeTls tls) {
