@@ -3,6 +3,7 @@ package io.sluice.tools.bench;
 import io.sluice.tools.figures.Figures;
 import io.sluice.tools.fleet.FleetBench;
 import io.sluice.tools.fleet.LiveFleetBench;
+import io.sluice.tools.link.LinkBench;
 import io.sluice.tools.local.LocalNode;
 import io.sluice.tools.local.ScratchFolder;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ public final class Bench implements Callable<Integer> {
           Map.entry(MqttBench.FLAG, MqttBench::new),
           Map.entry(SendersBench.FLAG, SendersBench::new),
           Map.entry(PrefixBench.FLAG, PrefixBench::new),
+          Map.entry(LinkBench.FLAG, LinkBench::new),
           Map.entry(FleetBench.FLAG, FleetBench::new),
           Map.entry(LiveFleetBench.FLAG, LiveFleetBench::new),
           Map.entry(BusyPipeBench.FLAG, BusyPipeBench::new),
@@ -120,6 +122,12 @@ public final class Bench implements Callable<Integer> {
       names = PrefixBench.FLAG,
       description = "compares uploads with a prefix and without instead; with --help, its options")
   private boolean prefix;
+
+  @CommandLine.Option(
+      names = LinkBench.FLAG,
+      description =
+          "compares a pipe with plain TCP on poor links instead; with --help, its options")
+  private boolean link;
 
   @CommandLine.Option(
       names = PlantBench.FLAG,
