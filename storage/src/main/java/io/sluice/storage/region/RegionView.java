@@ -64,6 +64,11 @@ public interface RegionView extends AutoCloseable {
 
   /** One memtable, open or being flushed. */
   interface Memory {
+    /** Returns a log index below all its rows, as {@link SealedFile#start} does. */
+    default long start() {
+      return 0;
+    }
+
     /** End of its range; Long.MAX_VALUE while it is open. */
     long end();
 

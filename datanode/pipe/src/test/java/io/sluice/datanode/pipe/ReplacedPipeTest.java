@@ -113,6 +113,23 @@ class ReplacedPipeTest extends ConnectedClusters {
   }
 
   @Test
+  void repeatedDeletionSparesStreamedPointsThatAreStillInMemory() throws Exception {
+    write("s", false, 1, 1L);
+    deleteSeries("s");
+    edge.flush();
+    write("s", false, 5, 2L);
+    run(1);
+    awaitAtCloud("s 5");
+    operate(PipeOperation.DROP, 1);
+
+    run(2, 10);
+    write("s", false, 20, 3L);
+
+    await().atMost(PATIENCE).until(() -> cloud.points().containsKey(DEVICE + ".s 20"));
+    assertThat(cloud.points()).containsOnlyKeys(DEVICE + ".s 5", DEVICE + ".s 20");
+  }
+
+  @Test
   void newPipeWithoutSyncDelOpDoesNotBringDeletedPointsBack() throws Exception {
     write("s", false, 5, 1L);
     run(1);

@@ -423,14 +423,18 @@ final class RegionMemory {
       List<RegionView.Memory> tables = new ArrayList<>(sealing.size() + 1);
       for (SealedRange range : sealing) {
         for (RangeRows.RouteRows rows : range.points().routes()) {
-          tables.add(new StoreView.Points(rows.table, rows.route, range.endOf(rows), range.end()));
+          tables.add(points(rows, range.endOf(rows), range.end()));
         }
       }
       for (RangeRows.RouteRows rows : open.routes()) {
-        tables.add(new StoreView.Points(rows.table, rows.route, Long.MAX_VALUE, image.index()));
+        tables.add(points(rows, Long.MAX_VALUE, image.index()));
       }
       return new StoreView(image, List.copyOf(tables), files);
     }
+  }
+
+  private static StoreView.Points points(RangeRows.RouteRows rows, long end, long appliedIndex) {
+    return new StoreView.Points(rows.table, rows.route, rows.firstIndex - 1, end, appliedIndex);
   }
 
   MemoryRows streamed() {

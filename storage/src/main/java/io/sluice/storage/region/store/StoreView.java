@@ -30,7 +30,8 @@ final class StoreView implements RegionView {
   }
 
   /** The points of a memtable up to {@code appliedIndex}. */
-  record Points(MemTable table, Route route, long end, long appliedIndex) implements Memory {
+  record Points(MemTable table, Route route, long start, long end, long appliedIndex)
+      implements Memory {
     @Override
     public long rows() {
       return table.rows();

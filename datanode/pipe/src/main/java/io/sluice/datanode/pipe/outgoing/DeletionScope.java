@@ -73,9 +73,11 @@ final class DeletionScope {
       long firstMs = Math.max(baseline.firstUnexpiredMs(), region.expiredBeforeMs());
       times = times.intersect(new TimeRange(firstMs, Long.MAX_VALUE));
     }
-    // An earlier pipe or selection may have sent the points in these files.
+    // An earlier pipe or selection may have sent the points in these files and memtables.
     long historyEnd = Math.max(baseline.index(), alteredAt);
-    ViewPart history = new ViewPart(view, file -> file.start() < historyEnd, memory -> false);
+    ViewPart history =
+        new ViewPart(
+            view, file -> file.start() < historyEnd, memory -> memory.start() < historyEnd);
     times = withoutUnselectedPoints(history, existing, times, filter.times());
     return new Deletion(
         deletion.range().intersect(times),
