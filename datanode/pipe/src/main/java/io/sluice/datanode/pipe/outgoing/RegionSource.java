@@ -200,7 +200,8 @@ public final class RegionSource implements SourceRegion {
       // Read after the file is known: this view and the image have all entries before its end.
       try (RegionView view = region.view()) {
         ReadyRange range = open(view, index, next.get(), wanted);
-        region.memoryRows().skip(wanted.pipeNumber(), index, range.end());
+        long skippedTo = Math.max(range.end(), endOfFilesAcrossHold(index, wanted));
+        region.memoryRows().skip(wanted.pipeNumber(), index, skippedTo);
         return Optional.of(range);
       }
     }
@@ -226,6 +227,23 @@ public final class RegionSource implements SourceRegion {
     return wanted.rows().isPresent() && next.isPresent() && heldStart <= next.get().start()
         ? Optional.of(new SealedFile(index, heldStart, null, 0, 0, TimeRange.NONE, Route.HERE))
         : next;
+  }
+
+  /**
+   * Returns the last end of the merged files that reach from before the next held range into it, or
+   * 0. They must be sent, because the range's rows would pass their end without their older points.
+   */
+  private long endOfFilesAcrossHold(long index, Wanted wanted) {
+    OptionalLong heldStart = region.memoryRows().nextHeldStart(wanted.pipeNumber(), index);
+    if (heldStart.isEmpty()) {
+      return 0;
+    }
+    return region.image().files().stream()
+        .filter(file -> file.start() < heldStart.getAsLong() && heldStart.getAsLong() < file.end())
+        .filter(file -> !file.route().passes(wanted.receiver()))
+        .mapToLong(SealedFile::end)
+        .max()
+        .orElse(0);
   }
 
   /** Returns whether a later file may have rows for the receiver that precede this file's end. */

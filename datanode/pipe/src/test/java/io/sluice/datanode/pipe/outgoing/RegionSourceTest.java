@@ -3,11 +3,17 @@ package io.sluice.datanode.pipe.outgoing;
 import static io.sluice.storage.region.Writes.row;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.file.FlippedBit;
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.PipeScope;
+import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
+import io.sluice.common.sync.Source;
+import io.sluice.common.sync.StoredSeries;
+import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.pipe.PipeNode;
@@ -26,11 +32,14 @@ import io.sluice.sync.sender.port.SourceRegionContract;
 import io.sluice.sync.sender.port.Wanted;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.tsfile.enums.TSDataType;
+import org.apache.tsfile.file.metadata.enums.CompressionType;
+import org.apache.tsfile.file.metadata.enums.TSEncoding;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -210,6 +219,50 @@ class RegionSourceTest extends SourceRegionContract {
     ReadyRange repeated = source.openNextAfter(start, again).orElseThrow();
     assertThat(repeated.end()).isEqualTo(applied);
     assertThat(repeated.rows()).isPresent();
+  }
+
+  /** One region of the receiver has lost everything, and another is inside the held range. */
+  @Test
+  void rowsDoNotPassAMergedFileThatBeginsBeforeTheirRange() throws Exception {
+    LocalRegion region = node.regions().get(0);
+    SourceRegion source = region();
+    receive(1);
+    write(2);
+    seal();
+    long start = region.durableIndex();
+    receive(3);
+    long applied = source.openNextAfter(start, rows(List.of())).orElseThrow().end();
+    seal();
+    node.write(new LogEntry.Compact(0, region.durableIndex(), false), DEVICE);
+    await().atMost(Duration.ofSeconds(60)).until(() -> region.image().files().size() == 2);
+
+    List<TimeRange> sent = new ArrayList<>();
+    for (long position = 0; position < applied; ) {
+      ReadyRange range = source.openNextAfter(position, rows(List.of(applied))).orElseThrow();
+      position = range.end();
+      if (range.file().isPresent()) {
+        try (ChangesetFile file = range.file().get()) {
+          sent.add(new ChunkCutter(SealOptions.DEFAULT).contents(file.path()).times());
+        }
+      }
+    }
+    assertThat(sent).containsExactly(new TimeRange(2, 2), new TimeRange(1, 3));
+  }
+
+  /** Writes a point that another cluster has streamed to this one. */
+  private void receive(long time) throws Exception {
+    var sender = new Source(new UUID(7, 7), new UUID(8, 8));
+    var series =
+        new StoredSeries(
+            DEVICE, "s", false, TSDataType.INT64, TSEncoding.PLAIN, CompressionType.LZ4);
+    node.write(
+        new LogEntry.LoadRows(
+            sender,
+            Route.HERE,
+            node.regions().get(0).image().appliedPositions().get(sender),
+            new AppliedPosition(1, 1, time),
+            List.of(new SeriesPoints(series, new long[] {time}, new long[] {time}, 1))),
+        DEVICE);
   }
 
   private static Wanted rows(List<Long> positions) {
