@@ -67,7 +67,7 @@ final class Browser implements AutoCloseable {
     try {
       driver = new RemoteWebDriver(service.getUrl(), options, /* enableTracing= */ false);
     } catch (WebDriverException e) {
-      service.close();
+      service.stop();
       throw e;
     }
   }
@@ -166,8 +166,11 @@ final class Browser implements AutoCloseable {
 
   @Override
   public void close() {
-    try (service) {
+    try {
       driver.quit();
+    } finally {
+      // Closing the service would leave the process running.
+      service.stop();
     }
   }
 }
