@@ -25,11 +25,21 @@ public final class Json {
 
   private static final int BYTES_PER_CONTAINER = 160;
 
-  /** Creates parsers and generators. It keeps no buffers and no names between requests. */
+  /** Bounds the memory of Jackson's cache, which keeps thousands of keys. */
+  private static final int KEY_BYTES_MAX = 256;
+
+  /**
+   * Creates parsers and generators. It keeps no buffers between requests. Its cache of keys must
+   * stay enabled: without it, Jackson uses a parser that silently replaces invalid UTF-8.
+   */
   public static final JsonFactory FACTORY =
       JsonFactory.builder()
-          .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(DEPTH_MAX).build())
-          .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+          .streamReadConstraints(
+              StreamReadConstraints.builder()
+                  .maxNestingDepth(DEPTH_MAX)
+                  .maxNameLength(KEY_BYTES_MAX)
+                  .build())
+          .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
           .enable(StreamReadFeature.USE_FAST_DOUBLE_PARSER)
           .recyclerPool(JsonRecyclerPools.nonRecyclingPool())
           .build();

@@ -121,7 +121,7 @@ final class IotdbJson {
         case BOOLEAN -> bool(text);
         case INT32 -> Integer.valueOf(text);
         case INT64, TIMESTAMP -> Long.valueOf(text);
-        case FLOAT -> Float.valueOf(text);
+        case FLOAT -> toFloat(text);
         case DOUBLE -> Double.valueOf(text);
         case DATE -> DateUtils.parseDateExpressionToInt(LocalDate.parse(text));
         case TEXT, STRING, BLOB -> new Binary(text, StandardCharsets.UTF_8);
@@ -130,6 +130,15 @@ final class IotdbJson {
     } catch (NumberFormatException | DateTimeException e) {
       throw new MalformedPayloadException(json, "a value of type " + type, e);
     }
+  }
+
+  /** Java rounds a number outside the range of FLOAT to infinity. */
+  private static Float toFloat(String text) throws MalformedPayloadException {
+    float number = Float.parseFloat(text);
+    if (Float.isInfinite(number) && !text.endsWith("Infinity")) {
+      throw new MalformedPayloadException(text, "a value of type FLOAT", null);
+    }
+    return number;
   }
 
   private static Boolean bool(String text) throws MalformedPayloadException {

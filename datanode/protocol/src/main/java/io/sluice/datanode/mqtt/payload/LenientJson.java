@@ -17,11 +17,17 @@ import java.io.IOException;
 final class LenientJson {
   private static final int DEPTH_MAX = 16;
 
+  /** Admits every key that fits into a path, and bounds Jackson's cache of thousands of keys. */
+  private static final int KEY_BYTES_MAX = 2 << 10;
+
   private static final ObjectReader READER =
       JsonMapper.builder(
               JsonFactory.builder()
                   .streamReadConstraints(
-                      StreamReadConstraints.builder().maxNestingDepth(DEPTH_MAX).build())
+                      StreamReadConstraints.builder()
+                          .maxNestingDepth(DEPTH_MAX)
+                          .maxNameLength(KEY_BYTES_MAX)
+                          .build())
                   .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
                   .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                   .enable(

@@ -1,5 +1,6 @@
 package io.sluice.datanode.http.rest;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -69,6 +70,19 @@ class RestApiTest extends HttpFixture {
     assertThat(insert(type, "[1]", "[" + value + "]"))
         .startsWith("{\"code\":507")
         .contains("measurement s", type);
+    assertThat(cluster.databases).isEmpty();
+  }
+
+  @Test
+  void textInAnotherEncodingIsRejected() throws Exception {
+    byte[] latin1 =
+        """
+        {"device":"root.db.d","timestamps":[1],"measurements":["s"],"data_types":["TEXT"],
+         "values":[["21 °C"]]}"""
+            .getBytes(ISO_8859_1);
+
+    assertThat(send("POST", "/rest/v2/insertTablet", latin1, "Authorization", ROOT).body())
+        .contains("line 2", "UTF-8");
     assertThat(cluster.databases).isEmpty();
   }
 

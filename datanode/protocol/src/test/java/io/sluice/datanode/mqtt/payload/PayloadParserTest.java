@@ -174,6 +174,7 @@ class PayloadParserTest {
     assertThat(problem(start + "'timestamp':'x','values':[1]}")).contains("milliseconds");
     assertThat(problem(start + "'values':[[1]]}")).contains("[1] is not");
     assertThat(problem(start + "'values':[1.5],'datatypes':['INT32']}")).contains("INT32");
+    assertThat(problem(start + "'values':[1e39],'datatypes':['FLOAT']}")).contains("FLOAT");
     assertThat(problem(start + "'values':[1],'datatypes':['INT']}")).contains("not a data type");
     assertThat(problem("[" + start + "'values':[1]}]")).contains("needs \"timestamp\"");
   }
@@ -217,6 +218,13 @@ class PayloadParserTest {
     assertThat(problem("[".repeat(100_000))).contains("depth", "16");
     assertThat(problem("1".repeat(100_000))).contains("limit");
     assertThat(problem("[" + "[1],".repeat(50_000) + "[1]]")).contains("50000 rows");
+  }
+
+  /** Jackson keeps thousands of the keys that it has parsed, even those of rejected messages. */
+  @Test
+  void aLongKeyIsRejectedWhileItIsParsed() throws Exception {
+    assertThat(problem("{'" + "k".repeat(40_000) + "':1}")).contains("Name length");
+    assertThat(points("a", "{'" + "温".repeat(500) + "':1}")).hasSize(1);
   }
 
   @Test
