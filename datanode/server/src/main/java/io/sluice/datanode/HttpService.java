@@ -15,12 +15,10 @@ import io.sluice.datanode.http.influx.InfluxApi;
 import io.sluice.datanode.http.rest.RestApi;
 import io.sluice.datanode.http.rest.SqlApi;
 import io.sluice.datanode.lineprotocol.LineWriter;
-import io.sluice.datanode.rpc.PortSecurity;
 import io.sluice.datanode.session.Sessions;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,7 +50,7 @@ final class HttpService {
                     settings.get(RestParameters.BODY_BYTES_MAX)),
                 routes(settings.get(RestParameters.ROW_LIMIT), lines, logins, history),
                 logins,
-                security(node),
+                node.certificates::httpPort,
                 node.metrics.registry(),
                 node.clock));
     LOG.info("Serving HTTP on port {}", server.port());
@@ -69,16 +67,5 @@ final class HttpService {
     routes.addAll(ConsoleFiles.routes());
     routes.add(OpenApi.route());
     return routes;
-  }
-
-  private static Supplier<PortSecurity> security(NodeEnvironment node) throws IOException {
-    NodeCertificates certificates = node.certificates;
-    if (!node.settings.get(RestParameters.HTTPS)) {
-      return certificates::port;
-    }
-    if (certificates.identity().subject() == null) {
-      throw new IOException("enable_https=true requires a certificate. Set key_store_path.");
-    }
-    return () -> new PortSecurity(certificates.identity(), false);
   }
 }

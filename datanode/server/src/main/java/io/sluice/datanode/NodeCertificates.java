@@ -3,6 +3,7 @@ package io.sluice.datanode;
 import io.netty.handler.ssl.SslContext;
 import io.sluice.common.collect.LastUsed;
 import io.sluice.common.config.ClientTlsParameters;
+import io.sluice.common.config.RestParameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
 import io.sluice.common.node.Reconfiguration;
@@ -31,6 +32,12 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
   private static final int TRUST_STORES_MAX = 100;
 
   private final Map<String, TlsIdentity> bySinksTrust = new LastUsed<>(TRUST_STORES_MAX);
+
+  /**
+   * Whether the HTTP port requires TLS regardless of the client port. Only a restart changes it.
+   */
+  private final boolean https;
+
   private Settings settings;
   private volatile TlsIdentity identity;
   private volatile PortSecurity port;
@@ -38,7 +45,10 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
   /** The new identity that was checked and is to be applied next. */
   private TlsIdentity checked;
 
-  private NodeCertificates(Settings settings, TlsIdentity identity, PortSecurity port) {
+  private NodeCertificates(Settings settings, TlsIdentity identity, PortSecurity port)
+      throws SettingsException {
+    this.https = settings.get(RestParameters.ENABLED) && settings.get(RestParameters.HTTPS);
+    prepareHttps(identity);
     this.settings = settings;
     this.identity = identity;
     this.port = port;
@@ -67,12 +77,21 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
     if (!settings.get(ClientTlsParameters.CLIENT_TLS)) {
       return PortSecurity.NONE;
     }
+    prepareToListen(identity, ClientTlsParameters.CLIENT_TLS.key());
+    return new PortSecurity(identity, settings.get(ClientTlsParameters.PLAIN_CLIENTS));
+  }
+
+  private void prepareHttps(TlsIdentity candidate) throws SettingsException {
+    if (https) {
+      prepareToListen(candidate, RestParameters.HTTPS.key());
+    }
+  }
+
+  private static void prepareToListen(TlsIdentity identity, String key) throws SettingsException {
     if (identity.subject() == null) {
-      throw new SettingsException(
-          "enable_thrift_ssl=true requires a certificate. Set key_store_path.", null);
+      throw new SettingsException(key + "=true requires a certificate. Set key_store_path.", null);
     }
     identity.listening(); // Done now, since the first connection would do it on an event loop.
-    return new PortSecurity(identity, settings.get(ClientTlsParameters.PLAIN_CLIENTS));
   }
 
   /** Looks for a renewed certificate regularly, until the timer ends. */
@@ -93,6 +112,10 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
 
   PortSecurity port() {
     return port;
+  }
+
+  PortSecurity httpPort() {
+    return https ? new PortSecurity(identity, false) : port;
   }
 
   /**
@@ -124,6 +147,7 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
       if (dryRun) {
         checked = identity.renewed(keys(fresh), trust(fresh));
         port(fresh, checked);
+        prepareHttps(checked);
       } else {
         port = port(fresh, checked);
         identity = checked;

@@ -3,12 +3,22 @@ package io.sluice.datanode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.handler.ssl.SslContext;
 import io.sluice.common.config.Settings;
 import io.sluice.common.node.Reconfiguration;
+import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.tls.StoreFile;
 import io.sluice.common.tls.TestAuthority;
 import io.sluice.common.tls.TlsIdentity;
+import io.sluice.datanode.http.HttpOptions;
+import io.sluice.datanode.http.HttpServer;
+import io.sluice.datanode.http.OpenApi;
 import io.sluice.datanode.rpc.PortSecurity;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -26,6 +36,9 @@ class NodeCertificatesTest {
   private static final String STORE = "key_store_path=own.p12";
   private static final String TLS = "enable_thrift_ssl=true";
 
+  private static final String REST = "enable_rest_service=true";
+  private static final String HTTPS = "enable_https=true";
+
   @TempDir private Path home;
   private TestAuthority authority;
   private Path own;
@@ -33,7 +46,7 @@ class NodeCertificatesTest {
   @BeforeEach
   void issue() throws Exception {
     authority = TestAuthority.create(home, "plant");
-    own = Files.copy(authority.issue("edge-1"), home.resolve("own.p12"));
+    own = Files.copy(authority.issue("edge-1", "ip:127.0.0.1"), home.resolve("own.p12"));
   }
 
   private Settings settings(String... lines) throws Exception {
@@ -64,6 +77,46 @@ class NodeCertificatesTest {
     Files.write(own, new byte[0]);
     assertThatThrownBy(() -> NodeCertificates.open(settings(TLS, STORE)))
         .hasMessage("key_store_path: " + own + " is empty");
+  }
+
+  @Test
+  void httpsRequiresTlsOnlyOnTheHttpPort() throws Exception {
+    NodeCertificates certificates = NodeCertificates.open(settings(REST, HTTPS, STORE));
+    StoreFile trust =
+        StoreFile.of("trust_store_path", authority.trustStore(), TestAuthority.PASSWORD);
+    HttpClient client =
+        HttpClient.newBuilder()
+            .sslContext(TestAuthority.sockets(TlsIdentity.load(null, trust)))
+            .build();
+
+    try (HttpServer server =
+        new HttpServer(
+            HttpOptions.defaults("127.0.0.1", 0, 1 << 10),
+            List.of(OpenApi.route()),
+            head -> null,
+            certificates::httpPort,
+            new SimpleMeterRegistry(),
+            MonotonicClock.SYSTEM)) {
+      String location = "://127.0.0.1:" + server.port() + "/openapi.json";
+      assertThat(get(client, "https" + location)).contains("/rest/v2/query");
+      assertThat(get(client, "http" + location)).contains("accepts only TLS");
+    }
+    assertThat(certificates.port()).isEqualTo(PortSecurity.NONE);
+  }
+
+  private static String get(HttpClient client, String url) throws Exception {
+    HttpRequest request = HttpRequest.newBuilder(URI.create(url)).build();
+    return client.send(request, HttpResponse.BodyHandlers.ofString()).body();
+  }
+
+  @Test
+  void httpsRequiresACertificateAtStartAndAtReload() throws Exception {
+    String message = "enable_https=true requires a certificate. Set key_store_path.";
+    assertThatThrownBy(() -> NodeCertificates.open(settings(REST, HTTPS))).hasMessage(message);
+
+    NodeCertificates certificates = NodeCertificates.open(settings(REST, HTTPS, STORE));
+    assertThatThrownBy(() -> reload(certificates, settings(REST))).hasMessage(message);
+    assertThat(certificates.identity().subject()).isEqualTo("CN=edge-1");
   }
 
   @Test
