@@ -178,7 +178,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
       timeout.cancel(false);
       requestComplete = true;
       Exchange running = exchange;
-      server.workers().execute(() -> run(running));
+      server.workers().execute(running.route().workload(), () -> run(running));
       state = State.RUNNING;
     }
   }

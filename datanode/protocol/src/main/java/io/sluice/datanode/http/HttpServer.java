@@ -23,7 +23,6 @@ import io.sluice.datanode.rpc.TcpListener;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -35,13 +34,11 @@ public final class HttpServer implements AutoCloseable {
   static final int HEAD_BYTES_MAX = 16 << 10;
 
   private static final int CHUNK_BYTES_MAX = 64 << 10;
-  private static final int WORKERS = 16;
   private static final int LOGIN_THREADS = 8;
   private static final int THREAD_IDLE_SECONDS = 30;
   private static final int STOP_WAIT_SECONDS = 5;
 
   private final EventLoopGroup loop;
-  private final ThreadPoolExecutor workers;
   private final ThreadPoolExecutor loginThreads;
   private final Shared shared;
   private final AtomicInteger connections = new AtomicInteger();
@@ -53,7 +50,7 @@ public final class HttpServer implements AutoCloseable {
       Router router,
       IdleConnections idle,
       Logins logins,
-      Executor workers,
+      Workers workers,
       MemoryBudget requestMemory,
       MemoryBudget responseMemory,
       Supplier<PortSecurity> security,
@@ -77,15 +74,20 @@ public final class HttpServer implements AutoCloseable {
     loop =
         new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("http-io", true), NioIoHandler.newFactory());
-    workers = pool("http-request", WORKERS, options);
-    loginThreads = pool("http-login", LOGIN_THREADS, options);
+    // A connection has at most one login at a time.
+    loginThreads =
+        ThreadPool.withQueue(
+            new DefaultThreadFactory("http-login", true),
+            LOGIN_THREADS,
+            2 * options.connectionsMax(),
+            THREAD_IDLE_SECONDS);
     shared =
         new Shared(
             options,
             new Router(routes),
             new IdleConnections(),
             new Logins(authenticator, loginThreads),
-            workers,
+            new Workers(THREAD_IDLE_SECONDS),
             requestMemory(options.requestMemoryBytes()),
             responseMemory(options.responseMemoryBytes()),
             security,
@@ -98,15 +100,6 @@ public final class HttpServer implements AutoCloseable {
       stopThreads();
       throw e;
     }
-  }
-
-  private static ThreadPoolExecutor pool(String name, int threads, HttpOptions options) {
-    // A connection has at most one task at a time.
-    return ThreadPool.withQueue(
-        new DefaultThreadFactory(name, true),
-        threads,
-        2 * options.connectionsMax(),
-        THREAD_IDLE_SECONDS);
   }
 
   private static MemoryBudget requestMemory(long bytes) {
@@ -201,13 +194,6 @@ public final class HttpServer implements AutoCloseable {
   private void stopThreads() {
     loop.shutdownGracefully(0, STOP_WAIT_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
     loginThreads.shutdownNow();
-    workers.getQueue().clear();
-    workers.shutdown();
-    try {
-      workers.awaitTermination(STOP_WAIT_SECONDS, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-    workers.shutdownNow();
+    shared.workers().stop(STOP_WAIT_SECONDS, shared.clock());
   }
 }

@@ -16,6 +16,7 @@ public record Route(
     HttpMethod method,
     String path,
     boolean authenticated,
+    Workload workload,
     Handler handler,
     Function<HttpException, Response> errors) {
 
@@ -26,19 +27,24 @@ public record Route(
     Response handle(Request request) throws HttpException, StatusException;
   }
 
-  /** Returns a route that requires a login. */
+  /** Returns a route that requires a login, and whose requests count as queries. */
   public static Route authenticated(HttpMethod method, String path, Handler handler) {
-    return new Route(method, path, true, handler, Response::error);
+    return new Route(method, path, true, Workload.QUERY, handler, Response::error);
   }
 
   /** Returns a route that needs no login. Its request bodies are limited to a few kilobytes. */
   public static Route anonymous(HttpMethod method, String path, Handler handler) {
-    return new Route(method, path, false, handler, Response::error);
+    return new Route(method, path, false, Workload.ANONYMOUS, handler, Response::error);
   }
 
   /** Returns this route with another format of errors than {@link Response#error}. */
   public Route withErrors(Function<HttpException, Response> format) {
-    return new Route(method, path, authenticated, handler, format);
+    return new Route(method, path, authenticated, workload, handler, format);
+  }
+
+  /** Returns this route with the workers of another kind of request. */
+  public Route withWorkload(Workload kind) {
+    return new Route(method, path, authenticated, kind, handler, errors);
   }
 
   boolean matches(String requested) {

@@ -17,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -171,6 +172,39 @@ class HttpLimitsTest extends HttpFixture {
     }
     awaitGauge("request.memory.bytes", 40);
     assertThat(post("/write?db=db", "m v=1").statusCode()).isEqualTo(204);
+  }
+
+  @Test
+  void slowQueriesDelayOnlyQueriesAndCannotTakeAllConnections() throws Exception {
+    CompletableFuture<Void> finish = new CompletableFuture<>();
+    extraRoutes.add(
+        Route.authenticated(
+            HttpMethod.GET,
+            "/slow",
+            request -> {
+              finish.join();
+              return Response.empty(HttpResponseStatus.NO_CONTENT);
+            }));
+    try {
+      // 16 run, 128 wait, and one is rejected.
+      for (int i = 0; i < 145; i++) {
+        open("GET /slow?u=root&p=root HTTP/1.1\r\n\r\n");
+      }
+      await()
+          .atMost(Duration.ofSeconds(30))
+          .until(
+              () ->
+                  cluster.meters.find("sluice.http.requests").tag("status", "503").counter()
+                      != null);
+
+      assertThat(query("show databases")).contains("606", "Retry later");
+      assertThat(post("/write?db=db", "m v=1").statusCode()).isEqualTo(204);
+      assertThat(post("/rest/v2/insertRecords", "{}").body()).contains("303");
+      assertThat(nonQuery("insert into root.db.m(time, v) values (1, 2)")).contains("SUCCESS");
+      assertThat(send("GET", "/health", new byte[0]).statusCode()).isEqualTo(200);
+    } finally {
+      finish.complete(null);
+    }
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.sluice.datanode.http.Json;
 import io.sluice.datanode.http.Request;
 import io.sluice.datanode.http.Response;
 import io.sluice.datanode.http.Route;
+import io.sluice.datanode.http.Workload;
 import io.sluice.datanode.lineprotocol.LinePaths;
 import io.sluice.datanode.lineprotocol.LineReport;
 import io.sluice.datanode.lineprotocol.LineWriter;
@@ -41,10 +42,13 @@ public final class InfluxApi {
         Route.anonymous(GET, "/ping", InfluxApi::ping),
         Route.anonymous(GET, "/health", request -> health()),
         Route.authenticated(POST, "/write", request -> write(request, "db"))
+            .withWorkload(Workload.WRITE)
             .withErrors(InfluxApi::errorOfVersion1),
         Route.authenticated(POST, "/api/v2/write", request -> write(request, "bucket"))
+            .withWorkload(Workload.WRITE)
             .withErrors(InfluxApi::errorOfVersion2),
         Route.authenticated(POST, "/query", InfluxQl::execute)
+            .withWorkload(Workload.COMMAND)
             .withErrors(InfluxApi::errorOfVersion1),
         Route.authenticated(GET, "/query", InfluxQl::execute)
             .withErrors(InfluxApi::errorOfVersion1));

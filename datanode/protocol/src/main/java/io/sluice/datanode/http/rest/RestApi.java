@@ -10,6 +10,7 @@ import io.sluice.datanode.http.Json;
 import io.sluice.datanode.http.Request;
 import io.sluice.datanode.http.Response;
 import io.sluice.datanode.http.Route;
+import io.sluice.datanode.http.Workload;
 import io.sluice.datanode.session.Cursor;
 import io.sluice.datanode.session.Result;
 import io.sluice.datanode.write.WriteOutcome;
@@ -31,11 +32,13 @@ public final class RestApi {
     for (ApiVersion version : ApiVersion.values()) {
       String rest = "/rest/" + version.segment();
       routes.add(post(rest + "/query", request -> query(request, version)));
-      routes.add(post(rest + "/nonQuery", RestApi::nonQuery));
+      routes.add(post(rest + "/nonQuery", RestApi::nonQuery).withWorkload(Workload.COMMAND));
       routes.add(
-          post(rest + "/insertTablet", request -> written(Inserts.tablet(request, version))));
+          post(rest + "/insertTablet", request -> written(Inserts.tablet(request, version)))
+              .withWorkload(Workload.WRITE));
       routes.add(
-          post(rest + "/insertRecords", request -> written(Inserts.records(request, version))));
+          post(rest + "/insertRecords", request -> written(Inserts.records(request, version)))
+              .withWorkload(Workload.WRITE));
       String grafana = "/grafana/" + version.segment();
       routes.add(Route.authenticated(HttpMethod.GET, grafana + "/login", request -> success("")));
       routes.add(
