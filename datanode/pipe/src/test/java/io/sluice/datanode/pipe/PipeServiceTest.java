@@ -268,6 +268,7 @@ class PipeServiceTest extends ConnectedClusters {
     run(1);
     writeSome(1_000);
     awaitEqual();
+    edge.flush(); // The reported times cover whole ranges.
     // The cloud recreates it with another type.
     delete(cloud, odd);
     cloud.write(typed("root.vehicle.d3", "s1", TSDataType.INT32, 1, 7), "root.vehicle.d3");
