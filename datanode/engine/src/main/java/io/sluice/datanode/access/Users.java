@@ -37,6 +37,12 @@ public final class Users implements Credentials {
 
   private static final long CHECK_WAIT_MS_MAX = 5_000;
 
+  /**
+   * This many logins may wait longer. A client opens several connections at once, and one check can
+   * take all of the waiting time on a busy machine.
+   */
+  private static final int PATIENT_LOGINS = 4;
+
   /** Minimum time between two catalog refreshes because of failed logins. */
   private static final long LOOK_AGAIN_MS = 1_000;
 
@@ -170,26 +176,34 @@ public final class Users implements Credentials {
     if (verifier.isPresent() && known.holds(user, password, verifier.get())) {
       return info.map(Account::of);
     }
-    boolean right = slowly(user, password, verifier.orElseGet(this::rootAtFirst));
-    if (right && verifier.isPresent()) {
-      known.add(user, password, verifier.get());
-      return info.map(Account::of);
-    }
-    return Optional.empty();
+    return slowly(user, password, verifier) ? info.map(Account::of) : Optional.empty();
   }
 
-  private boolean slowly(String user, String password, Verifier verifier) throws StatusException {
+  private boolean slowly(String user, String password, Optional<Verifier> verifier)
+      throws StatusException {
     try {
-      if (!checks.tryAcquire(CHECK_WAIT_MS_MAX, TimeUnit.MILLISECONDS)) {
-        throw new StatusException(
-            StatusCode.INTERNAL_ERROR, "too many logins at once: try again in a moment");
+      while (!checks.tryAcquire(CHECK_WAIT_MS_MAX, TimeUnit.MILLISECONDS)) {
+        if (checks.getQueueLength() >= PATIENT_LOGINS) {
+          throw new StatusException(
+              StatusCode.INTERNAL_ERROR, "too many logins at once: try again in a moment");
+        }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new StatusException(StatusCode.INTERNAL_ERROR, "This DataNode is closing", e);
     }
     try {
-      return verifier.accepts(PasswordKey.of(user, password));
+      // An earlier login in the queue may have checked the same password.
+      if (verifier.isPresent() && known.holds(user, password, verifier.get())) {
+        return true;
+      }
+      boolean right =
+          verifier.orElseGet(this::rootAtFirst).accepts(PasswordKey.of(user, password))
+              && verifier.isPresent();
+      if (right) {
+        known.add(user, password, verifier.get());
+      }
+      return right;
     } finally {
       checks.release();
     }

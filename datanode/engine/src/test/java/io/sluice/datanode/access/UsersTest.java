@@ -11,9 +11,14 @@ import io.sluice.common.status.StatusException;
 import io.sluice.datanode.rights.Account;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
@@ -85,6 +90,23 @@ class UsersTest {
     assertThat(refusal("bob", "x")).hasMessage("Wrong user name or password");
     assertThat(refusal(null, "x").code()).isEqualTo(801);
     assertThat(refusal("ann", null).code()).isEqualTo(801);
+  }
+
+  /** Checked one by one, most of these logins would give up waiting. */
+  @Test
+  void aFleetThatReconnectsAtOnceIsLetIn() throws Exception {
+    source.known.put("ann", user("ann", "x"));
+    int clients = 200;
+    ExecutorService threads = Executors.newFixedThreadPool(clients);
+    try {
+      Callable<StatusException> login = () -> refusal("ann", "x");
+      for (Future<StatusException> refused :
+          threads.invokeAll(Collections.nCopies(clients, login))) {
+        assertThat(refused.get()).isNull();
+      }
+    } finally {
+      threads.shutdown();
+    }
   }
 
   /** Accepted passwords are cached, but only as long as their verifier is unchanged. */
