@@ -16,6 +16,8 @@ import java.util.function.Predicate;
  * full; of several the longest is taken. A region with many small files merges the run that saves
  * most files per rewritten byte; with fewer, only files that all pipes have sent are merged.
  *
+ * <p>A run becomes one file for each route, so the limits of a run apply to each of its routes.
+ *
  * <p>The rule of sizes is that of HBase's "exploring" compaction. Files that are full are never
  * merged again, and do not count as many: a region has about one for each {@link #RUN_BYTES_MAX},
  * and some tens of small ones. Pure; the same arguments give the same plan.
@@ -27,8 +29,16 @@ public final class CompactionPlan {
   /** Files that a merge must save: files of different routes are not merged into one. */
   private static final int RUN_SAVED = 4;
 
-  /** Limit of a run, since all its files are open at a time, with index entries in memory. */
-  static final int RUN_FILES_MAX = 32;
+  /**
+   * Limit of one route in a run, since its files are open at a time, with index entries in memory.
+   */
+  private static final int ROUTE_FILES_MAX = 32;
+
+  /** Limit of all routes in a run, since a merge needs disk space and delays later orders. */
+  private static final long ALL_ROUTES_BYTES_MAX = 1L << 30;
+
+  /** With many routes, runs are long, so only this many starts are tried for one file of each. */
+  private static final int STARTS_PER_ROUND = 8;
 
   /** With this many files a region has many small ones. */
   static final int MANY_FILES = 32;
@@ -124,17 +134,21 @@ public final class CompactionPlan {
 
   private Run best() {
     int[] segments = segments();
+    long routes = files.stream().map(SealedFile::route).distinct().count();
+    long stride = Math.max(1, routes / STARTS_PER_ROUND);
     Run best = null;
     for (int from = 0; from < files.size(); from++) {
-      if (segments[from] == ALONE) {
+      if (segments[from] == ALONE || (from % stride != 0 && segments[from - 1] == segments[from])) {
         continue;
       }
       boolean apply = applies(files.get(from));
       RunSizes sizes = new RunSizes();
-      int end = Math.min(files.size(), from + RUN_FILES_MAX);
+      int end = Math.min(files.size(), from + FileMerge.INPUTS_MAX);
       for (int to = from + 1; to <= end && segments[to - 1] == segments[from]; to++) {
         sizes.add(files.get(to - 1));
-        if (sizes.bytes() > RUN_BYTES_MAX) {
+        if (sizes.routeFilesMax() > ROUTE_FILES_MAX
+            || sizes.routeBytesMax() > RUN_BYTES_MAX
+            || sizes.bytes() > ALL_ROUTES_BYTES_MAX) {
           break;
         }
         Run run = new Run(from, to, sizes.bytes(), sizes.saved(), apply);

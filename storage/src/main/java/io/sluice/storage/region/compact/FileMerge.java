@@ -8,6 +8,7 @@ import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.RegionImage;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +25,11 @@ import java.util.Map;
  */
 public record FileMerge(
     long index, LogEntry.Compact order, List<SealedFile> inputs, List<Output> outputs) {
-  /** Files that are merged at a time, since all of them are open. */
-  private static final int INPUTS_MAX = 64;
+  /** Files of one route that are merged at a time, since all of them are open. */
+  private static final int ROUTE_INPUTS_MAX = 64;
+
+  /** Files of all routes that are merged at a time. They are all open if they share devices. */
+  static final int INPUTS_MAX = 2_048;
 
   /**
    * One file to be made.
@@ -45,8 +49,13 @@ public record FileMerge(
    */
   public static FileMerge of(long index, LogEntry.Compact order, RegionImage durable) {
     List<SealedFile> inputs = new ArrayList<>();
+    Map<Route, Integer> counts = new HashMap<>();
     for (SealedFile file : durable.files()) {
-      if (file.end() > order.after() && file.end() <= order.last() && inputs.size() < INPUTS_MAX) {
+      if (file.end() > order.after() && file.end() <= order.last()) {
+        if (inputs.size() == INPUTS_MAX
+            || counts.merge(file.route(), 1, Integer::sum) > ROUTE_INPUTS_MAX) {
+          break;
+        }
         inputs.add(file);
       }
     }

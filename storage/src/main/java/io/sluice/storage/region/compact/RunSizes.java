@@ -18,10 +18,14 @@ final class RunSizes {
   private long bytes;
   private long weight;
   private long doubling;
+  private int routeFilesMax;
+  private long routeBytesMax;
 
   private static final class OfRoute {
     private long weight;
     private long largest;
+    private int files;
+    private long bytes;
 
     /** Bytes of files that would at least double. */
     long doubling() {
@@ -39,6 +43,20 @@ final class RunSizes {
     weight += fileWeight;
     bytes += file.lengthBytes();
     files++;
+    route.files++;
+    route.bytes += file.lengthBytes();
+    routeFilesMax = Math.max(routeFilesMax, route.files);
+    routeBytesMax = Math.max(routeBytesMax, route.bytes);
+  }
+
+  /** Returns the most files that one route has. */
+  int routeFilesMax() {
+    return routeFilesMax;
+  }
+
+  /** Returns the most bytes that one route has. */
+  long routeBytesMax() {
+    return routeBytesMax;
   }
 
   /** What the merge reads and writes. */

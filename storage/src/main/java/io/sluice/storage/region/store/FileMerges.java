@@ -162,7 +162,7 @@ final class FileMerges {
   private static FileTime oldest(FileMerge merge, int output) throws IOException {
     FileTime oldest = null;
     for (SealedFile input : merge.inputs()) {
-      if (merge.outputOf(input) == output) {
+      if (input.route().equals(merge.outputs().get(output).route())) {
         FileTime written = Files.getLastModifiedTime(input.path());
         oldest = oldest == null || written.compareTo(oldest) < 0 ? written : oldest;
       }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +36,32 @@ public final class TsFileMerger implements SealedFileMerger {
 
   @Override
   public List<Optional<SealedFileWriter.Facts>> merge(
+      List<Input> inputs,
+      List<Path> targets,
+      Function<SeriesKey, Optional<SeriesInfo>> schema,
+      BooleanSupplier goOn)
+      throws IOException {
+    if (targets.size() == 1) {
+      return mergeTogether(inputs, targets, schema, goOn);
+    }
+    List<Optional<SealedFileWriter.Facts>> facts =
+        new ArrayList<>(Collections.nCopies(targets.size(), Optional.empty()));
+    try {
+      for (MergeGroup group : MergeGroup.split(inputs, targets.size(), goOn)) {
+        List<Path> paths = group.targets().stream().map(targets::get).toList();
+        var made = mergeTogether(group.inputs(), paths, schema, goOn);
+        for (int i = 0; i < made.size(); i++) {
+          facts.set(group.targets().get(i), made.get(i));
+        }
+      }
+      return facts;
+    } catch (IOException | RuntimeException | Error e) {
+      deleteCommitted(facts, targets);
+      throw e;
+    }
+  }
+
+  private List<Optional<SealedFileWriter.Facts>> mergeTogether(
       List<Input> inputs,
       List<Path> targets,
       Function<SeriesKey, Optional<SeriesInfo>> schema,
@@ -96,12 +123,17 @@ public final class TsFileMerger implements SealedFileMerger {
       }
       return facts;
     } catch (IOException | RuntimeException e) {
-      for (int i = 0; i < facts.size(); i++) {
-        if (facts.get(i).isPresent()) {
-          Files.deleteIfExists(targets.get(i));
-        }
-      }
+      deleteCommitted(facts, targets);
       throw e;
+    }
+  }
+
+  private static void deleteCommitted(
+      List<Optional<SealedFileWriter.Facts>> facts, List<Path> targets) throws IOException {
+    for (int i = 0; i < facts.size(); i++) {
+      if (facts.get(i).isPresent()) {
+        Files.deleteIfExists(targets.get(i));
+      }
     }
   }
 

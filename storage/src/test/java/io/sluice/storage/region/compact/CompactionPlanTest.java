@@ -132,7 +132,7 @@ class CompactionPlanTest {
     assertThat(image.files()).hasSizeBetween(16, 32);
   }
 
-  private static SealedFile from(Route route, SealedFile file) {
+  static SealedFile from(Route route, SealedFile file) {
     return new SealedFile(
         file.start(),
         file.end(),
@@ -206,10 +206,9 @@ class CompactionPlanTest {
     List<SealedFile> made = new ArrayList<>();
     for (int i = 0; i < merge.outputs().size(); i++) {
       FileMerge.Output output = merge.outputs().get(i);
-      int number = i;
       long bytes =
           merge.inputs().stream()
-              .filter(input -> merge.outputOf(input) == number)
+              .filter(input -> input.route().equals(output.route()))
               .mapToLong(SealedFile::lengthBytes)
               .sum();
       made.add(from(output.route(), file(output.end(), bytes, false)));

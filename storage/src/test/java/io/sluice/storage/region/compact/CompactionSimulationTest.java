@@ -2,6 +2,7 @@ package io.sluice.storage.region.compact;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.RegionView.Hidden;
 import io.sluice.storage.region.SealedFile;
@@ -10,9 +11,11 @@ import io.sluice.storage.region.image.Change;
 import io.sluice.storage.region.image.RegionImage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Random;
+import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -168,5 +171,34 @@ class CompactionSimulationTest {
       }
       assertThat(to - from).isLessThan(100);
     }
+  }
+
+  /** Each range has a file of nearly every sender, in any order. */
+  @ParameterizedTest
+  @CsvSource({"50, 200, 300000", "300, 40, 30000"})
+  void keepsUpWithManySenders(int senders, int ranges, int bytesMax) {
+    Random random = new Random(senders);
+    List<Route> routes = new ArrayList<>();
+    for (int i = 0; i < senders; i++) {
+      routes.add(Route.of(new UUID(8, i)));
+    }
+    for (int range = 0; range < ranges; range++) {
+      Collections.shuffle(routes, random);
+      List<Change> changes = new ArrayList<>();
+      for (Route route : routes.subList(random.nextInt(3), senders)) {
+        SealedFile file = CompactionPlanTest.file(++index, 1 + random.nextInt(bytesMax), true);
+        changes.add(new Change.FileAdded(CompactionPlanTest.from(route, file)));
+        writtenBytes += file.lengthBytes();
+      }
+      changes.add(new Change.Advanced(1, index, index));
+      image = image.replay(changes);
+      for (int merges = 0; merges < 2; merges++) {
+        order();
+        merge();
+      }
+    }
+
+    assertThat(filesMax).isLessThan(12 * senders);
+    assertThat(amplification()).isLessThan(12);
   }
 }

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.time.TimeRange;
+import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.tsfile.merge.SealedFileMerger.CalledOffException;
 import io.sluice.storage.tsfile.merge.SealedFileMerger.Input;
 import io.sluice.storage.tsfile.read.CorruptFileException;
@@ -30,6 +32,9 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import org.apache.tsfile.enums.TSDataType;
+import org.apache.tsfile.file.metadata.enums.CompressionType;
+import org.apache.tsfile.file.metadata.enums.TSEncoding;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -205,5 +210,63 @@ class TsFileMergerTest {
     }
     assertThat(asked).isGreaterThan(3);
     assertThat(LibraryReads.points(target)).isEqualTo(LibraryReads.points(input.file().path()));
+  }
+
+  /** Targets 0 and 2 share a device, and target 1 has its own. */
+  @Test
+  void targetsWithoutACommonDeviceAreMergedApartAndSucceedOrFailTogether() throws IOException {
+    List<Input> inputs =
+        List.of(
+            doubles("root.a.x", 0, 0, 1),
+            doubles("root.a.y", 1, 0, 2),
+            doubles("root.a.x", 2, 5, 4),
+            doubles("root.a.y", 1, 5, 8));
+    List<Path> paths = List.of(folder.resolve("0"), folder.resolve("1"), folder.resolve("2"));
+    var merger = new TsFileMerger(SealOptions.DEFAULT);
+
+    assertThatThrownBy(
+            () ->
+                merger.merge(
+                    inputs, paths, key -> Optional.empty(), () -> !Files.exists(paths.get(0))))
+        .isInstanceOf(SealedFileMerger.CalledOffException.class);
+    assertThat(paths).noneMatch(Files::exists);
+
+    assertThat(merger.merge(inputs, paths, key -> Optional.empty(), () -> true))
+        .extracting(facts -> facts.orElseThrow().points())
+        .containsExactly(5L, 15L, 10L);
+  }
+
+  /** The inputs have one decimal place, three, no short form, and none. */
+  @Test
+  void decimalsOfDifferentPlacesAndOtherValuesKeepTheirBits() throws IOException {
+    double[] divisors = {10, 1_000, 3, 1};
+    List<Input> inputs = new ArrayList<>();
+    Map<Long, Object> expected = new TreeMap<>();
+    for (double divisor : divisors) {
+      Input input = doubles("root.a.x", 0, expected.size(), divisor);
+      inputs.add(input);
+      LibraryReads.points(input.file().path()).values().forEach(expected::putAll);
+      Path merged = folder.resolve("merged-" + inputs.size());
+
+      new TsFileMerger(SealOptions.DEFAULT)
+          .merge(inputs, List.of(merged), key -> Optional.empty(), () -> true);
+
+      assertThat(LibraryReads.points(merged).get(new SeriesKey("root.a.x", "s")))
+          .isEqualTo(expected);
+    }
+  }
+
+  /** Seals ten points whose values are their times divided by {@code divisor}. */
+  private Input doubles(String device, int target, long firstTime, double divisor)
+      throws IOException {
+    long[] times = LongStream.range(firstTime, firstTime + 10).toArray();
+    double[] values = LongStream.of(times).mapToDouble(time -> time / divisor).toArray();
+    var spec = new SeriesSpec("s", TSDataType.DOUBLE, TSEncoding.GORILLA, CompressionType.SNAPPY);
+    var column = new SealedFileWriter.Column(spec, new PointBatch(spec.type(), times, values, 10));
+    var points = new SealedFileWriter.DevicePoints(device, false, List.of(column));
+    Path path = folder.resolve(device + "-" + firstTime);
+    var facts = new TsFileSealer(SealOptions.DEFAULT).write(path, List.of(points).iterator());
+    return new Input(
+        new FileKey(path, facts.lengthBytes(), facts.crc32c()), series -> List.of(), target);
   }
 }
