@@ -50,7 +50,7 @@ record FeedRows(long monotonicMs, long epochMs) {
 
   /**
    * The age of the oldest data that is not sent. Rows still in memory are younger than any file;
-   * their age is measured from when the feed was last caught up.
+   * their age is measured from the time up to which the feed has caught up.
    */
   private OptionalLong secondsBehind(FeedReport report) {
     if (done(report)) {

@@ -53,6 +53,11 @@ final class RangeFlow {
 
   private boolean caughtUp;
   private long caughtUpAtMs;
+
+  /** The region's last data index at {@link #unsealedAtMs}. Kept until it is applied. */
+  private long unsealedIndex;
+
+  private long unsealedAtMs;
   private long appliedAtMs;
 
   RangeFlow(int changesetsMax, List<FeedEffect> effects) {
@@ -204,6 +209,10 @@ final class RangeFlow {
     caughtUp = none.lastDataIndex() <= announcedTo;
     if (!caughtUp) {
       effects.add(new FeedEffect.SealSoon());
+      if (unsealedIndex <= position) {
+        unsealedIndex = none.lastDataIndex();
+        unsealedAtMs = nowMs;
+      }
     }
     if (!caughtUp()) {
       return false;
@@ -272,6 +281,9 @@ final class RangeFlow {
       rate.add(nowMs, sent.bytes());
       caughtUpAtMs = sent.last() ? Math.max(caughtUpAtMs, sent.atMs()) : caughtUpAtMs;
     }
+    if (position < unsealedIndex && unsealedIndex <= end) {
+      caughtUpAtMs = Math.max(caughtUpAtMs, unsealedAtMs);
+    }
     position = end;
     appliedAtMs = nowMs;
     openNext();
@@ -313,7 +325,7 @@ final class RangeFlow {
     return appliedAtMs;
   }
 
-  /** When all was applied last; 0 for never. */
+  /** A time before which all data of the region is known to be applied; 0 for none. */
   long caughtUpAtMs() {
     return caughtUpAtMs;
   }

@@ -18,7 +18,7 @@ import java.util.UUID;
  * @param lastDataIndex of the region now
  * @param appliedAtMs when the receiver last said that it applied something
  * @param caughtUp everything that was in the region when last asked is applied
- * @param caughtUpAtMs when that was so last
+ * @param caughtUpAtMs all data written before this time is applied; 0 if unknown
  * @param backlog sealed files past the position
  * @param bytesPerSecond that reached the receiver, over the last minute
  * @param receivedBytes the part of the backlog that has reached the receiver

@@ -278,4 +278,24 @@ class FeedCoreTest extends FeedFixture {
     assertThat(hear(new Frame.Greeting(Opening.VERSION, RECEIVER)))
         .containsExactly(new SendNotice(Frame.Notice.What.STOP));
   }
+
+  @Test
+  void aFeedThatIsNeverIdleHasCaughtUpToWhenItLastFoundWhatIsNowApplied() {
+    feedFrom(0);
+    for (long end = 10; end <= 30; end += 10) {
+      nowMs += 500;
+      long foundAtMs = nowMs;
+      on(new FeedEvent.NoRange(lastOpen().token(), end));
+      nowMs += 100;
+      on(new FeedEvent.Advanced());
+      on(new FeedEvent.NoRange(lastOpen().token(), end + 1));
+      on(new FeedEvent.Advanced());
+      open(end - 10, end, 500);
+      assertThat(core.state().caughtUpAtMs()).isLessThan(foundAtMs);
+
+      hear(new Frame.Applied(end));
+
+      assertThat(core.state().caughtUpAtMs()).isEqualTo(foundAtMs);
+    }
+  }
 }
