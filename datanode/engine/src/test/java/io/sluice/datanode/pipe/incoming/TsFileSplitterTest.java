@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.file.FlippedBit;
+import io.sluice.common.sync.StoredSeries;
+import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.datanode.statement.FakeCluster;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.region.Writes;
@@ -27,6 +29,8 @@ import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A file in staging for two regions. */
 class TsFileSplitterTest {
@@ -93,5 +97,40 @@ class TsFileSplitterTest {
         .isNotInstanceOf(CorruptChangesetException.class)
         .hasMessageContaining("sent again");
     assertThat(folder.resolve("parts")).isEmptyDirectory();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"root.a.d, *", "root.a.d, **", "root.a.d, s*", "root.a.*, s", "root.a.**.d, s"})
+  void rejectsWildcardsInRowsAndFiles(String device, String measurement) throws Exception {
+    List<SeriesPoints> rows = stagePoint(device, measurement);
+
+    assertThatThrownBy(() -> splitter.splitRows(rows, DATABASE, id -> true))
+        .isInstanceOf(CorruptChangesetException.class)
+        .hasMessageContaining("wildcard");
+    assertThatThrownBy(this::split)
+        .isInstanceOf(CorruptChangesetException.class)
+        .hasMessageContaining("wildcard");
+  }
+
+  @Test
+  void acceptsAnAsteriskInBackquotes() throws Exception {
+    List<SeriesPoints> rows = stagePoint("root.a.`x.*`", "`*`");
+
+    assertThat(splitter.splitRows(rows, DATABASE, id -> true)).hasSize(1);
+    assertThat(split()).hasSize(1);
+  }
+
+  /** Stages a file with one point, and returns the same point as rows. */
+  private List<SeriesPoints> stagePoint(String device, String measurement) throws IOException {
+    var spec = Writes.spec(measurement, TSDataType.INT64);
+    long[] one = {1};
+    var column = new SealedFileWriter.Column(spec, new PointBatch(spec.type(), one, one, 1));
+    var points = new SealedFileWriter.DevicePoints(device, false, List.of(column));
+    staged = folder.resolve("point");
+    facts = new TsFileSealer(SealOptions.DEFAULT).write(staged, List.of(points).iterator());
+    var series =
+        new StoredSeries(
+            device, measurement, false, spec.type(), spec.encoding(), spec.compression());
+    return List.of(new SeriesPoints(series, one, one, 1));
   }
 }

@@ -167,12 +167,24 @@ public final class TsFileSplitter implements ChangesetSplitter {
 
   /** Rejects a name that could not be written to a TsFile or queried. */
   private static void requirePath(String name, int nodesMax) throws CorruptChangesetException {
+    requireNoWildcard(name);
     try {
       if (PathPattern.split(name).size() > nodesMax) {
         throw new IllegalArgumentException("it has several nodes");
       }
     } catch (IllegalArgumentException e) {
       throw new CorruptChangesetException("the rows have an illegal name: " + e.getMessage(), e);
+    }
+  }
+
+  /** No statement could address a series with a wildcard in its name without matching others. */
+  private static void requireNoWildcard(String name) throws CorruptChangesetException {
+    try {
+      if (name.contains("*") && PathPattern.parse(name).hasWildcard()) {
+        throw new IllegalArgumentException(name + " has a wildcard outside backquotes");
+      }
+    } catch (IllegalArgumentException e) {
+      throw new CorruptChangesetException("a series has an illegal name: " + e.getMessage(), e);
     }
   }
 
@@ -203,6 +215,8 @@ public final class TsFileSplitter implements ChangesetSplitter {
     Map<UUID, Share> shares = new LinkedHashMap<>();
     for (SeriesInfo one : series) {
       requireWithin(one.device(), database);
+      requireNoWildcard(one.device());
+      requireNoWildcard(one.spec().measurement());
       RegionAccess region = dealing.regionOf(one.device());
       shares.computeIfAbsent(region.id(), id -> new Share(region)).series.add(one);
     }
