@@ -3,6 +3,7 @@ package io.sluice.storage.region.memtable;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesSpec;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -115,6 +116,31 @@ final class DeviceRows {
   SeriesSpec spec(String measurement) {
     ColumnSet columns = newest(measurement).columns;
     return columns.spec(columns.columnOf(measurement));
+  }
+
+  /** See {@link MemTable#mayHoldTimesOf}. */
+  boolean mayHoldTimesOf(WrittenPoints write, int comparedMax) {
+    String measurement = write.spec().measurement();
+    RowBlock block = newest(measurement);
+    if (block == null || block.columns.columnOf(measurement) < 0 || write.run().count() == 0) {
+      return false;
+    }
+    long[] times = Arrays.copyOf(write.run().times(), write.run().count());
+    Arrays.sort(times);
+    int compared = 0;
+    while (block != null && block.latestMs() >= times[0]) {
+      int from = block.firstCandidate(times[0]);
+      for (int row = from; block.isCandidate(row, times[times.length - 1]); row++) {
+        if (++compared > comparedMax || Arrays.binarySearch(times, block.time(row)) >= 0) {
+          return true;
+        }
+      }
+      if (++compared > comparedMax) {
+        return true;
+      }
+      block = block.previous(block.columns.columnOf(measurement));
+    }
+    return false;
   }
 
   /** Returns the sorted points of the entries up to {@code upToIndex}, or null for none. */

@@ -69,6 +69,7 @@ public final class MemTable {
       block = device.addBlock(columns, write, index);
       blockBytes = 0;
     }
+    block.noteTimes(first.run().count());
     long total = points + (long) first.run().count() * write.size();
     journal.add(index, block, total);
     cost += journal.heapBytes() + device.heapBytes() + block.heapBytes() - blockBytes;
@@ -137,6 +138,15 @@ public final class MemTable {
   /** Whether it has rows of this device. */
   public boolean holds(String device) {
     return devices.containsKey(device);
+  }
+
+  /**
+   * Returns whether the series has a point at one of the times of a write, or true if finding out
+   * would compare more than {@code comparedMax} points. For the applying thread only.
+   */
+  public boolean mayHoldTimesOf(WrittenPoints write, int comparedMax) {
+    DeviceRows device = devices.get(write.device());
+    return device != null && device.mayHoldTimesOf(write, comparedMax);
   }
 
   /** Sorted points of entries up to {@code upToIndex}, null for none. */

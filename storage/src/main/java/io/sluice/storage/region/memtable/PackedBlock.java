@@ -101,6 +101,16 @@ final class PackedBlock extends RowBlock {
   }
 
   @Override
+  int rows() {
+    return rows;
+  }
+
+  @Override
+  long time(int row) {
+    return cells[row * width() + TIME_CELL];
+  }
+
+  @Override
   int rowsUpTo(long index) {
     int high = rows;
     long[] source = cells;

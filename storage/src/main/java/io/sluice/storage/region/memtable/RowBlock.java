@@ -17,10 +17,17 @@ abstract sealed class RowBlock permits TabletBlock, PackedBlock {
   /** Whether a newer block holds one of the series. For the applying thread only. */
   boolean superseded;
 
+  // Bounds for searching by time. For the applying thread only.
+  private boolean ascending = true;
+  private long latestMs = Long.MIN_VALUE;
+
   RowBlock(DeviceRows device, ColumnSet columns, RowBlock[] previous) {
     this.device = device;
     this.columns = columns;
     this.previous = previous;
+    for (RowBlock older : previous) {
+      latestMs = older == null ? latestMs : Math.max(latestMs, older.latestMs);
+    }
   }
 
   /** Returns the next older block with the series of this column, or null. */
@@ -28,9 +35,46 @@ abstract sealed class RowBlock permits TabletBlock, PackedBlock {
     return previous[previous.length == 1 ? 0 : column];
   }
 
+  /** Must be called after each write, with the number of its rows. */
+  final void noteTimes(int appended) {
+    for (int row = rows() - appended; row < rows(); row++) {
+      ascending &= row == 0 || time(row - 1) <= time(row);
+      latestMs = Math.max(latestMs, time(row));
+    }
+  }
+
+  /** Returns a time that no row of this block or of an older block in its chains exceeds. */
+  final long latestMs() {
+    return latestMs;
+  }
+
+  /** Returns a row before which all rows are earlier than {@code firstMs}. */
+  final int firstCandidate(long firstMs) {
+    int low = 0;
+    int high = ascending ? rows() : 0;
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (time(middle) < firstMs) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
+  }
+
+  /** Returns whether this row or a following one can have a time up to {@code lastMs}. */
+  final boolean isCandidate(int row, long lastMs) {
+    return row < rows() && (!ascending || time(row) <= lastMs);
+  }
+
+  abstract int rows();
+
+  abstract long time(int row);
+
   /** Returns the estimated heap. For the applying thread only. */
   long heapBytes() {
-    return 96 + 4L * previous.length;
+    return 104 + 4L * previous.length;
   }
 
   /** Appends the rows of a write with these columns, and returns false if there is no room. */

@@ -41,6 +41,16 @@ final class TabletBlock extends RowBlock {
   }
 
   @Override
+  int rows() {
+    return rows;
+  }
+
+  @Override
+  long time(int row) {
+    return times[row];
+  }
+
+  @Override
   int rowsUpTo(long upToIndex) {
     return index <= upToIndex ? rows : 0;
   }

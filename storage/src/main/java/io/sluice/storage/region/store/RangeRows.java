@@ -1,10 +1,7 @@
 package io.sluice.storage.region.store;
 
 import io.sluice.common.sync.Route;
-import io.sluice.storage.point.PointBatch;
-import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.memtable.MemTable;
-import io.sluice.storage.region.memtable.PointRun;
 import io.sluice.storage.region.memtable.WrittenPoints;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,7 +17,7 @@ import java.util.function.Predicate;
  * log index have the same route. One thread appends; any thread reads.
  */
 final class RangeRows {
-  /** Looking up timestamps in a longer series costs more than closing the range. */
+  /** Comparing a write with more points of a series costs more than closing the range. */
   private static final int COMPARED_POINTS_MAX = 8192;
 
   /** The heap of one element of the arrays that record the order. */
@@ -156,15 +153,7 @@ final class RangeRows {
   }
 
   private static boolean overlaps(MemTable table, WrittenPoints series) {
-    PointRun run = series.run();
-    var key = new SeriesKey(series.device(), series.spec().measurement());
-    PointBatch held = run == null ? null : table.points(key, Long.MAX_VALUE);
-    if (held == null) {
-      return false;
-    }
-    return held.count() > COMPARED_POINTS_MAX
-        || Arrays.stream(run.times(), 0, run.count())
-            .anyMatch(time -> Arrays.binarySearch(held.times(), 0, held.count(), time) >= 0);
+    return series.run() != null && table.mayHoldTimesOf(series, COMPARED_POINTS_MAX);
   }
 
   synchronized boolean holds(String device) {
