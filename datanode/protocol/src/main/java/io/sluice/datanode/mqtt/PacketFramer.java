@@ -31,6 +31,9 @@ final class PacketFramer extends ChannelInboundHandlerAdapter {
   /** An incomplete packet must grow by this much in each stall interval. */
   private static final int PROGRESS_BYTES_MIN = 1_024;
 
+  /** While others wait for memory, a large packet must arrive within this many stall intervals. */
+  private static final int CONTENDED_INTERVALS_MAX = 10;
+
   private final InFlightBytes budget;
   private final long stallMs;
   private final BiConsumer<Fault, String> onFault;
@@ -281,6 +284,10 @@ final class PacketFramer extends ChannelInboundHandlerAdapter {
     stallCheck = null;
     if (consumedBytes - before < PROGRESS_BYTES_MIN) {
       fail(Fault.TIMEOUT, "it did not complete a packet within " + stallMs + " ms");
+    } else if (reservation != null
+        && consumedBytes - before < (length - skippedBytes) / CONTENDED_INTERVALS_MAX
+        && budget.isContended()) {
+      fail(Fault.TIMEOUT, "it sent a large packet too slowly while others waited for memory");
     } else {
       watchForStall();
     }

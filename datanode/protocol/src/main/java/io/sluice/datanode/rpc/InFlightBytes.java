@@ -34,6 +34,11 @@ public final class InFlightBytes {
     return reservation;
   }
 
+  /** Returns whether a reservation waits for memory. */
+  public synchronized boolean isContended() {
+    return !line.isEmpty();
+  }
+
   /** Bytes reserved now. */
   synchronized long used() {
     return used;
