@@ -8,17 +8,13 @@ import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.LocalDate;
-import java.util.HexFormat;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.utils.Binary;
 
 /** Converts constants to values of a series' type. */
 final class LiteralValue {
   private static final int ISO_DATE_CHARS = 10;
-  private static final Pattern BLOB = Pattern.compile("[xX]'(\\p{XDigit}*)'");
 
   private LiteralValue() {}
 
@@ -133,8 +129,7 @@ final class LiteralValue {
 
   /** Clients that send values as strings write a BLOB as SQL does. */
   private static Binary blob(Literal literal) {
-    Matcher hex = BLOB.matcher(text(literal));
-    return hex.matches() ? new Binary(HexFormat.of().parseHex(hex.group(1))) : binary(literal);
+    return BlobText.ofSql(text(literal)).orElseGet(() -> binary(literal));
   }
 
   private static Binary binary(Literal literal) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.session.LogText;
+import io.sluice.datanode.write.BlobText;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -59,8 +60,8 @@ final class JsonValues {
     }
     Object converted;
     try {
-      converted = value.isValueNode() ? convertOrNull(value, type) : null;
-    } catch (NumberFormatException | DateTimeException e) {
+      converted = value.isValueNode() && !overflowed(value) ? convertOrNull(value, type) : null;
+    } catch (IllegalArgumentException | DateTimeException e) {
       converted = null;
     }
     if (converted == null) {
@@ -91,8 +92,14 @@ final class JsonValues {
         yield Double.isInfinite(number) && !namesInfinity(value) ? null : number;
       }
       case DATE -> date(value);
+      case BLOB -> BlobText.ofJson(value.asText());
       default -> new Binary(value.asText(), UTF_8);
     };
+  }
+
+  /** The parser turns a number such as 1e999 into infinity. */
+  private static boolean overflowed(JsonNode value) {
+    return value.isDouble() && Double.isInfinite(value.doubleValue());
   }
 
   private static boolean namesInfinity(JsonNode value) {

@@ -3,6 +3,7 @@ package io.sluice.datanode.mqtt.payload;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.datanode.session.TextRow;
 import io.sluice.datanode.session.TypedRow;
+import io.sluice.datanode.write.BlobText;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -121,22 +122,23 @@ final class IotdbJson {
         case BOOLEAN -> bool(text);
         case INT32 -> Integer.valueOf(text);
         case INT64, TIMESTAMP -> Long.valueOf(text);
-        case FLOAT -> toFloat(text);
-        case DOUBLE -> Double.valueOf(text);
+        case FLOAT -> inRange(Float.valueOf(text), text, type);
+        case DOUBLE -> inRange(Double.valueOf(text), text, type);
         case DATE -> DateUtils.parseDateExpressionToInt(LocalDate.parse(text));
-        case TEXT, STRING, BLOB -> new Binary(text, StandardCharsets.UTF_8);
+        case TEXT, STRING -> new Binary(text, StandardCharsets.UTF_8);
+        case BLOB -> BlobText.ofJson(text);
         default -> throw new MalformedPayloadException(type, "a supported data type", null);
       };
-    } catch (NumberFormatException | DateTimeException e) {
+    } catch (IllegalArgumentException | DateTimeException e) {
       throw new MalformedPayloadException(json, "a value of type " + type, e);
     }
   }
 
-  /** Java rounds a number outside the range of FLOAT to infinity. */
-  private static Float toFloat(String text) throws MalformedPayloadException {
-    float number = Float.parseFloat(text);
-    if (Float.isInfinite(number) && !text.endsWith("Infinity")) {
-      throw new MalformedPayloadException(text, "a value of type FLOAT", null);
+  /** Java rounds a number outside the range of its type to infinity. */
+  private static Number inRange(Number number, String text, TSDataType type)
+      throws MalformedPayloadException {
+    if (Double.isInfinite(number.doubleValue()) && !text.endsWith("Infinity")) {
+      throw new MalformedPayloadException(text, "a value of type " + type, null);
     }
     return number;
   }

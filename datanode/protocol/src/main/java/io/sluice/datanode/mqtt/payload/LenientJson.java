@@ -2,15 +2,18 @@ package io.sluice.datanode.mqtt.payload;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 
 /** Reads JSON, including the forms of numbers that sensors print. Thread-safe. */
@@ -50,8 +53,9 @@ final class LenientJson {
         payload.length > 0 && payload[payload.length - 1] == 0
             ? payload.length - 1
             : payload.length;
-    try {
-      return READER.readTree(payload, 0, length);
+    try (JsonParser parser = new RangeCheck(READER.createParser(payload, 0, length))) {
+      JsonNode json = READER.readTree(parser);
+      return json == null ? MissingNode.getInstance() : json;
     } catch (StreamConstraintsException e) {
       throw new MalformedPayloadException("the JSON exceeds a limit: " + e.getOriginalMessage());
     } catch (JsonProcessingException e) {
@@ -63,6 +67,22 @@ final class LenientJson {
               + e.getOriginalMessage());
     } catch (IOException e) {
       throw new MalformedPayloadException("the payload is not valid text: " + e.getMessage());
+    }
+  }
+
+  /** Rejects a number such as 1e999, which a tree cannot tell from an explicit infinity. */
+  private static final class RangeCheck extends JsonParserDelegate {
+    RangeCheck(JsonParser parser) {
+      super(parser);
+    }
+
+    @Override
+    public double getDoubleValue() throws IOException {
+      double value = super.getDoubleValue();
+      if (Double.isInfinite(value) && !isNaN()) {
+        throw new StreamConstraintsException(getText() + " is outside the range of DOUBLE");
+      }
+      return value;
     }
   }
 }

@@ -24,6 +24,9 @@ final class PlainJson {
 
   private final List<TypedRow> rows = new ArrayList<>();
 
+  /** Why a value was left out, or null. */
+  private String problem;
+
   private PlainJson() {}
 
   /**
@@ -38,7 +41,7 @@ final class PlainJson {
     if (json.isValueNode()) {
       // A series needs a device below root.
       int last = topic.size() - 1;
-      Row row = new Row();
+      Row row = reader.new Row();
       row.add(last > 1 ? topic.get(last) : "value", json);
       reader.add(row, last > 1 ? String.join(".", topic.subList(0, last)) : path, arrivalMs);
     } else if (json.isArray() && allHaveTimestamps(json)) {
@@ -48,7 +51,7 @@ final class PlainJson {
     } else {
       reader.readReading(json, path, zone, arrivalMs);
     }
-    return new Payload(reader.rows, List.of(), null);
+    return new Payload(reader.rows, List.of(), reader.problem);
   }
 
   private static boolean allHaveTimestamps(JsonNode array) {
@@ -94,7 +97,7 @@ final class PlainJson {
   }
 
   /** The values of one device. */
-  private static final class Row {
+  private final class Row {
     final List<String> names = new ArrayList<>();
     final List<TSDataType> types = new ArrayList<>();
     final List<Object> values = new ArrayList<>();
@@ -108,6 +111,11 @@ final class PlainJson {
       } else if (value.isLong()
           && (value.longValue() > DOUBLE_EXACT_MAX || value.longValue() < -DOUBLE_EXACT_MAX)) {
         add(name, TSDataType.INT64, value.longValue());
+      } else if (value.isBigInteger()) {
+        problem =
+            "the integer of "
+                + name
+                + " is outside the range of INT64. Send it as a string, or with a decimal point to have it rounded";
       } else if (value.isNumber()) {
         add(name, TSDataType.DOUBLE, value.doubleValue());
       }

@@ -64,6 +64,8 @@ class RestApiTest extends HttpFixture {
     "DOUBLE, true",
     "BOOLEAN, 2",
     "DATE, 20260231",
+    "BLOB, '\"0xabc\"'",
+    "TEXT, 1e999",
     "TEXT, [1]"
   })
   void aValueIsNeverChangedToFitItsType(String type, String value) throws Exception {
@@ -134,5 +136,14 @@ class RestApiTest extends HttpFixture {
     assertThat(post("/grafana/v1/node", "[\"root\",\"db\",\"`a-b`\"]").body())
         .isEqualTo("[\"`c.d`\"]");
     assertThat(post("/grafana/v1/node", "[\"root\",\"db limit 1\"]").body()).contains("509");
+  }
+
+  @Test
+  void aBlobIsAcceptedAsAQueryReturnsItAndAsSqlWritesIt() throws Exception {
+    assertThat(insert("BLOB", "[1,2,3,4]", "[\"0xcafe\",\"X'CAFE'\",\"0x\",\"0xy\"]"))
+        .isEqualTo(SUCCESS);
+
+    assertThat(query("select s from root.db.d"))
+        .contains("[\"0xcafe\",\"0xcafe\",\"0x\",\"0x307879\"]");
   }
 }

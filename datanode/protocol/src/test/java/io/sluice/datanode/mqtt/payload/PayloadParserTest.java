@@ -251,4 +251,35 @@ class PayloadParserTest {
     }
     assertThat(rejected).isBetween(1, 9_999);
   }
+
+  @Test
+  void anIntegerBeyondInt64IsRejectedAndTheOtherValuesAreKept() throws Exception {
+    Payload parsed = parse("a", "{'count':18446744073709551615,'v':1}");
+
+    assertThat(parsed.problem()).contains("count", "INT64");
+    assertThat(parsed.typed().get(0).measurements()).containsExactly("v");
+    assertThat(problem("-9223372036854775809")).contains("INT64");
+  }
+
+  @Test
+  void aNumberDoesNotOverflowToInfinity() throws Exception {
+    String row = "{'device':'root.a.d','measurements':['s'],%s}";
+    for (String payload :
+        List.of(
+            "1e999",
+            "{'v':[-1e999]}",
+            row.formatted("'values':[1e999]"),
+            row.formatted("'values':['1e999'],'datatypes':['DOUBLE']"))) {
+      assertThat(problem(payload)).as(payload).contains("1e999", "DOUBLE");
+    }
+    assertThat(points("a/t", "-Infinity")).containsExactly("root.a.t @99 DOUBLE -Infinity");
+  }
+
+  @Test
+  void aDeclaredBlobMayBeHexadecimal() throws Exception {
+    String row = "{'device':'root.a.d','measurements':['s'],'datatypes':['BLOB'],'values':['%s']}";
+
+    assertThat(points("a", row.formatted("0x6162"))).containsExactly("root.a.d.s @99 BLOB ab");
+    assertThat(problem(row.formatted("0x616"))).contains("BLOB");
+  }
 }
