@@ -17,7 +17,7 @@ import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.core.FeedCore;
 import io.sluice.sync.sender.core.FeedEffect;
 import io.sluice.sync.sender.core.FeedEvent;
-import io.sluice.sync.sender.core.RowStream;
+import io.sluice.sync.sender.net.RowStream;
 import io.sluice.sync.sender.port.ReadyRange;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package io.sluice.sync.sender.core;
 
-import io.sluice.common.sync.frame.PingToken;
+import io.sluice.common.sync.PingToken;
 import java.util.ArrayDeque;
 import java.util.Optional;
 

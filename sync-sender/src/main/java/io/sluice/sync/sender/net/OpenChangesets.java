@@ -7,7 +7,6 @@ import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.sender.config.PipeSpec;
 import io.sluice.sync.sender.core.FeedEffect;
 import io.sluice.sync.sender.core.FeedEvent;
-import io.sluice.sync.sender.core.RowStream;
 import io.sluice.sync.sender.port.ChangesetFile;
 import io.sluice.sync.sender.port.ReadyRange;
 import io.sluice.sync.sender.port.SourceRegion;

@@ -15,7 +15,6 @@ import io.sluice.sync.sender.core.FeedEffect;
 import io.sluice.sync.sender.core.FeedEvent;
 import io.sluice.sync.sender.core.FeedState;
 import io.sluice.sync.sender.core.Health;
-import io.sluice.sync.sender.core.RowStream;
 import io.sluice.sync.sender.port.SourceRegion;
 import io.sluice.sync.sender.report.FeedReport;
 import io.sluice.sync.sender.report.Shipped;

@@ -2,7 +2,7 @@ package io.sluice.sync.sender.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.common.sync.frame.PingToken;
+import io.sluice.common.sync.PingToken;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

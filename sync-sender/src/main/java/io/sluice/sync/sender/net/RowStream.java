@@ -1,10 +1,11 @@
-package io.sluice.sync.sender.core;
+package io.sluice.sync.sender.net;
 
 import io.sluice.common.sync.Linger;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.FrameEncoder;
 import io.sluice.common.sync.frame.RowContent;
 import io.sluice.common.sync.rows.RowEncoder;
+import io.sluice.sync.sender.core.FeedEvent;
 import io.sluice.sync.sender.port.ReadyRange;
 import io.sluice.sync.sender.port.ReadyRows;
 import io.sluice.sync.sender.port.RowBounds;
@@ -20,7 +21,7 @@ public final class RowStream {
    * The least time between two changesets of a feed that has caught up. It bounds the share of CPU
    * and disk syncs that a pipe takes from a fast writer.
    */
-  static final long LINGER_MS_MIN = 25;
+  private static final long LINGER_MS_MIN = 25;
 
   private final RowEncoder encoder = new RowEncoder();
   private final RowBounds bounds;

@@ -1,4 +1,4 @@
-package io.sluice.common.sync.frame;
+package io.sluice.common.sync;
 
 /**
  * The token of a PING. Since version 4, its highest byte says for how many seconds the receiver may
