@@ -48,7 +48,10 @@ class PropertyReplicationTest {
     edge.apply(deletion(name));
     var deleted =
         new Deletion(TimeRange.ALL, true, List.of(new Deletion.Device(DEVICE, List.of(name))));
-    cloud.apply(new LogEntry.LoadDeletion(edge.source, null, edgePosition(), deleted));
+    // The position after a deletion names that deletion as its cutBy.
+    AppliedPosition end = edgePosition();
+    var position = new AppliedPosition(end.pipeNumber(), end.epoch(), end.index(), end.index());
+    cloud.apply(new LogEntry.LoadDeletion(edge.source, null, position, deleted));
   }
 
   private void sendPoints(String name) {
