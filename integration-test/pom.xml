@@ -60,7 +60,7 @@
     <!-- The suites in containers, beside all others. -->
     <profile>
       <id>containers</id>
-      <properties><it.excludedGroups>containers-long,long</it.excludedGroups><it.forks>4</it.forks></properties>
+      <properties><it.excludedGroups>containers-long,long</it.excludedGroups></properties>
     </profile>
     <!-- As many states as -Dstates says take their time. -->
     <profile>
