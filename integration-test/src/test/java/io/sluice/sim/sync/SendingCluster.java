@@ -320,6 +320,9 @@ final class SendingCluster {
     SimFeed deposed = current;
     deposed.depose();
     region.newLeader(newNumber());
+    if (streams) {
+      region.holdOpenRange();
+    }
     feed();
     if (world.strikes(SyncFault.DEPOSED_SENDER_GOES_ON, 0.5)) {
       world.after(world.between(100, 4_000), () -> leave(deposed));

@@ -145,6 +145,11 @@ final class SendingRegion {
     apply(new LogEntry.NewLeader(number), Entry.OTHER);
   }
 
+  /** A new leader does this first, because the deposed one may still begin to stream the range. */
+  void holdOpenRange() {
+    heldRanges.add(sealedTo);
+  }
+
   void write(List<Point> points) {
     log.add(Entry.of(points));
     lastDataIndex = log.size();
