@@ -137,7 +137,7 @@ public final class RegionFeed {
       toldHeld = held;
       step(new FeedEvent.QuarantineSize(held));
     }
-    // Whoever flushes the region, such as VERIFY PIPE, waits for its rows.
+    // A flush ends the linger, because callers such as VERIFY PIPE wait for the sealed rows.
     if (advances.lingers() && region.sealedIndex() > state.begunTo()) {
       advances.endLinger();
     }
