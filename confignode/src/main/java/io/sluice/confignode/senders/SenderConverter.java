@@ -29,6 +29,12 @@ final class SenderConverter {
         peer.getAddress(), peer.getUser(), peer.getCertificate(), peer.getVersion());
   }
 
+  /** An IoTDB sender may not tell when its pipe was created. */
+  private static long createdAtMs(Sender sender) {
+    long toldMs = sender.profile().pipeCreatedAtMs();
+    return toldMs == 0 ? sender.activity().firstContactMs() : toldMs;
+  }
+
   static SenderInfo info(Sender sender) {
     Sender.Profile profile = sender.profile();
     Sender.Peer peer = sender.peer();
@@ -40,7 +46,7 @@ final class SenderConverter {
                     profile.clusterName(),
                     profile.pipe(),
                     profile.pipeNumber(),
-                    profile.pipeCreatedAtMs(),
+                    createdAtMs(sender),
                     profile.prefix(),
                     profile.heartbeatIntervalSeconds()),
                 new SenderPeer(peer.address(), peer.user(), peer.certificate(), peer.version()),

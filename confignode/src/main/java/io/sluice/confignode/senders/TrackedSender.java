@@ -97,11 +97,12 @@ final class TrackedSender {
   /** Whether another user claims this cluster ID for another pipe while the sender is connected. */
   boolean isImpersonatedBy(SenderContact contact) {
     String user = contact.getPeer().getUser();
+    long createdAtMs = contact.getPipe().getCreatedAtMs();
     return !connections.isEmpty()
         && !user.isEmpty()
         && !peer.user().isEmpty()
         && !user.equals(peer.user())
-        && contact.getPipe().getCreatedAtMs() != profile.pipeCreatedAtMs();
+        && (createdAtMs == 0 || createdAtMs != profile.pipeCreatedAtMs());
   }
 
   /** Records a contact, and returns whether it is the first one of an accepted connection. */

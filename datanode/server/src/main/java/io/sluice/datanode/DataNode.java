@@ -260,7 +260,9 @@ public final class DataNode implements AutoCloseable {
       throws IOException, InterruptedException {
     ProtocolSwitch senders =
         new ProtocolSwitch.Sync(
-            Opening.MAGIC, channel -> pipes.receiver().install(channel.pipeline()));
+            Opening.MAGIC,
+            channel -> pipes.receiver().install(channel.pipeline()),
+            pipes.receiver()::foreign);
     ClientServer clients =
         resources.add(
             new ClientServer(

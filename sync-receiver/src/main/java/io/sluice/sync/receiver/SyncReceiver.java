@@ -112,6 +112,17 @@ public final class SyncReceiver implements AutoCloseable {
         new ReceiverConnection(host, new Door()));
   }
 
+  /** Returns the receiver's side of a client connection, in case an IoTDB sender speaks on it. */
+  public ForeignSender foreign(Channel channel) {
+    return new ForeignSender(
+        channel,
+        new Door(),
+        () -> refusal(channel),
+        host.users(),
+        contacts,
+        host.staging().forForeignConnection());
+  }
+
   /**
    * Takes effect at once: connections that are no longer allowed are told so and closed; what is
    * being applied for them is finished.

@@ -17,6 +17,7 @@ import io.sluice.datanode.write.WriteOutcome;
 import io.sluice.sql.statement.SelectInto;
 import io.sluice.sql.statement.Statement;
 import io.sluice.storage.read.QueryMemory;
+import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.function.Consumer;
@@ -117,6 +118,15 @@ public final class Session implements AutoCloseable {
       recordIfWrite(sql, WriteOutcome.refused(e));
       throw e;
     }
+  }
+
+  /**
+   * Loads a TsFile that a sender has transferred, with the deletion file beside it. Unlike LOAD,
+   * this needs only the privilege to insert into the file's series.
+   */
+  public void loadReceived(Path tsFile) throws StatusException {
+    requireOpen();
+    services.statements().loads().loadReceived(tsFile, writer::authorizeSeries);
   }
 
   /** Parses a statement without executing it, and throws if it is malformed. */

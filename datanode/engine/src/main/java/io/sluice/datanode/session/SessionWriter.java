@@ -7,9 +7,11 @@ import io.sluice.datanode.rights.Need;
 import io.sluice.datanode.write.PointWriter;
 import io.sluice.datanode.write.UntypedRow;
 import io.sluice.datanode.write.WriteOutcome;
+import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.entry.LogEntry;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -199,6 +201,11 @@ public final class SessionWriter {
   /** Counts and logs one row that the protocol could not parse. */
   public void reportMalformed(WriteOutcome rejection) {
     record(null, rejection);
+  }
+
+  PointWriter authorizeSeries(Collection<SeriesKey> series) throws StatusException {
+    return authorize(
+        List.copyOf(series), key -> new Target(key.device(), Stream.of(key.measurement())));
   }
 
   /** Checks INSERT_TIMESERIES. Paths are built only if the user may not write everywhere. */

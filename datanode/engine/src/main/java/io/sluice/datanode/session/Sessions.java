@@ -13,6 +13,7 @@ import io.sluice.datanode.statement.schema.SeriesDefinitions;
 import io.sluice.datanode.write.DefaultStorage;
 import io.sluice.storage.read.QueryMemory;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -77,13 +78,30 @@ public final class Sessions {
       throw e;
     }
     limiter.acquire();
+    return open(account, address, zone, limiter::release);
+  }
+
+  /**
+   * Opens a session for an IoTDB sender whose connection the receiver has admitted and counted.
+   *
+   * @param user null for none; like any sender without a user, it may change all data
+   */
+  public Session logInSender(String user, String password, String address) throws StatusException {
+    Account account =
+        user == null
+            ? Account.named("root")
+            : services.credentials().login(user, password, address);
+    return open(account, address, ZoneOffset.UTC, () -> {});
+  }
+
+  private Session open(Account account, String address, ZoneId zone, Runnable onClose) {
     return new Session(
         account,
         zone,
         services,
         new OpenCursors(options.cursorIdleMs()),
         rejectedWrites.of(account.name(), address),
-        limiter::release,
+        onClose,
         clock);
   }
 

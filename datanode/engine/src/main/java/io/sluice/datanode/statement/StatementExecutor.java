@@ -319,6 +319,11 @@ public final class StatementExecutor {
     }
   }
 
+  /** Returns the executor of LOAD, which also loads the files of IoTDB senders. */
+  public FileLoads loads() {
+    return loads;
+  }
+
   /** Parses a statement in the session's time zone. */
   public Statement parse(String sql, StatementContext context) throws StatusException {
     if (sql == null) {

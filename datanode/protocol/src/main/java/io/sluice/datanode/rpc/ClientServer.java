@@ -45,6 +45,7 @@ public final class ClientServer implements AutoCloseable {
   private final EventLoopGroup loops;
   private final ThreadPoolExecutor workers;
   private final InFlightBytes inFlight;
+  private final SenderResources senders;
   private final UnreadReplies unread;
   private final AtomicInteger connections = new AtomicInteger();
   private final Channel listener;
@@ -82,6 +83,7 @@ public final class ClientServer implements AutoCloseable {
             options.workers(),
             2 * options.connectionsMax(),
             WORKER_IDLE_SECONDS);
+    this.senders = SenderResources.of(options);
     AtomicLong sessionIds = new AtomicLong();
     Connections admitted =
         new Connections(
@@ -90,6 +92,7 @@ public final class ClientServer implements AutoCloseable {
             inFlight,
             unread,
             workers,
+            senders,
             security,
             new RefusalLog(clock),
             clock,
@@ -130,7 +133,7 @@ public final class ClientServer implements AutoCloseable {
 
   /** Bytes of client frames held now. */
   public long inFlightBytes() {
-    return inFlight.used();
+    return inFlight.used() + senders.inFlight().used();
   }
 
   /** Bytes of replies that clients have not taken whole. */
@@ -146,6 +149,11 @@ public final class ClientServer implements AutoCloseable {
 
   private void stopThreads() {
     loops.shutdownGracefully(0, STOP_WAIT_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
+    stop(senders.workers());
+    stop(workers);
+  }
+
+  private static void stop(ThreadPoolExecutor workers) {
     workers.shutdown();
     try {
       if (!workers.awaitTermination(STOP_WAIT_SECONDS, TimeUnit.SECONDS)) {
@@ -164,6 +172,7 @@ public final class ClientServer implements AutoCloseable {
       InFlightBytes inFlight,
       UnreadReplies unread,
       ThreadPoolExecutor workers,
+      SenderResources senders,
       Supplier<PortSecurity> security,
       RefusalLog refusals,
       MonotonicClock clock,

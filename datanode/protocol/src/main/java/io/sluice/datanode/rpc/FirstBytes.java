@@ -9,7 +9,9 @@ import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.sluice.common.tls.TlsFailure;
 import io.sluice.common.tls.TlsIdentity;
+import io.sluice.datanode.iotdb.IotdbSender;
 import io.sluice.datanode.rpc.call.ClientConnection;
+import io.sluice.sync.receiver.ForeignSender;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -94,6 +96,8 @@ final class FirstBytes extends ByteToMessageDecoder {
     if (first > 0
         && first <= connections.options().loginFrameBytesMax()
         && (firstOfFrame == ClientConnection.BINARY || firstOfFrame == ClientConnection.COMPACT)) {
+      ForeignSender foreign =
+          other instanceof ProtocolSwitch.Sync sync ? sync.foreign().apply(ctx.channel()) : null;
       ctx.pipeline()
           .addLast(
               new FrameHandler(
@@ -103,6 +107,7 @@ final class FirstBytes extends ByteToMessageDecoder {
                       : (user, password, address, zone) -> {
                         throw connections.tlsRequired();
                       },
+                  new IotdbSender(foreign, connections.sessions()),
                   firstOfFrame == ClientConnection.COMPACT));
       ctx.pipeline().remove(this);
       return;

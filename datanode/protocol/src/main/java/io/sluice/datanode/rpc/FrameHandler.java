@@ -6,7 +6,9 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.codec.DecoderException;
 import io.netty.util.concurrent.Future;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.datanode.iotdb.IotdbSender;
 import io.sluice.datanode.rpc.call.ClientConnection;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -23,9 +25,13 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
 
   private static final long CHECK_EVERY_MS = 1_000;
 
+  /** An IoTDB sender with a rate limit may pause for a long time between two pieces of a file. */
+  private static final long PARTIAL_FILE_IDLE_MS = TimeUnit.HOURS.toMillis(1);
+
   private final ClientServerOptions options;
   private final ClientServer.Connections connections;
   private final ClientConnection connection;
+  private final IotdbSender sender;
   private final MonotonicClock clock;
 
   private boolean busy;
@@ -42,13 +48,18 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
   private ReplyWriter replies;
 
   FrameHandler(
-      ClientServer.Connections connections, ClientConnection.Login login, boolean compact) {
+      ClientServer.Connections connections,
+      ClientConnection.Login login,
+      IotdbSender sender,
+      boolean compact) {
     this.options = connections.options();
     this.connections = connections;
     this.clock = connections.clock();
+    this.sender = sender;
     this.connection =
         new ClientConnection(
             login,
+            sender,
             connections.sessions().definitions(),
             connections.workers(),
             connections.sessionIds(),
@@ -63,7 +74,8 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
     frames =
         new FrameReader(
             ctx,
-            connections,
+            () -> sender.admitted() ? connections.senders().inFlight() : connections.inFlight(),
+            clock,
             () -> connection.loggedIn() ? options.frameBytesMax() : options.loginFrameBytesMax(),
             () -> startNext(ctx),
             why -> refuse(ctx, why));
@@ -95,6 +107,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
         && !busy
         && frames.isEmpty()
         && !connection.hasQueries()
+        && !sender.hasPartialFiles()
         && options.sessionIdleMs() == 0;
   }
 
@@ -106,6 +119,10 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
       return;
     }
     watch(ctx);
+    if (sender.admitted()) {
+      // A pipe must make progress on any link, however slow.
+      frames.restartDeadline();
+    }
     frames.add(bytes);
   }
 
@@ -116,7 +133,9 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
     FrameReader.Frame next = frames.next();
     busy = true;
     try {
-      connections.workers().execute(() -> answer(ctx, next));
+      Executor workers =
+          sender.admitted() ? connections.senders().workers() : connections.workers();
+      workers.execute(() -> answer(ctx, next));
     } catch (RejectedExecutionException e) {
       next.reservation().release();
       busy = false;
@@ -220,6 +239,10 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
       refuse(ctx, "no session within " + options.loginWaitMs() + " ms");
     } else if (options.sessionIdleMs() > 0 && nowMs - lastCallMs > options.sessionIdleMs()) {
       refuse(ctx, "the session was idle for " + options.sessionIdleMs() + " ms");
+    } else if (sender.hasPartialFiles()
+        && nowMs - lastCallMs > PARTIAL_FILE_IDLE_MS
+        && frames.isEmpty()) {
+      refuse(ctx, "the rest of a file did not come within " + PARTIAL_FILE_IDLE_MS + " ms");
     } else if (connection.hasIdleQueries()) {
       onWorkers(ctx, connection::tendQueries);
     }

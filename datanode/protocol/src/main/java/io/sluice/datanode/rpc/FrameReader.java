@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
 /**
  * Gathers the frames of one client connection, each in one array. While the node's budget is used
@@ -20,7 +21,7 @@ final class FrameReader {
   private static final int FRAME_BYTES_PER_MS_MIN = 16;
 
   private final ChannelHandlerContext ctx;
-  private final InFlightBytes inFlight;
+  private final Supplier<InFlightBytes> inFlight;
   private final MonotonicClock clock;
   private final IntSupplier frameBytesMax;
   private final Runnable onFrame;
@@ -45,19 +46,21 @@ final class FrameReader {
   record Frame(byte[] bytes, InFlightBytes.Reservation reservation) {}
 
   /**
+   * @param inFlight asked for each frame: senders have a budget of their own
    * @param frameBytesMax asked for each frame: who has logged in may send longer ones
    * @param onFrame run when {@link #next} has another
    * @param refuse told why the connection is to end
    */
   FrameReader(
       ChannelHandlerContext ctx,
-      ClientServer.Connections connections,
+      Supplier<InFlightBytes> inFlight,
+      MonotonicClock clock,
       IntSupplier frameBytesMax,
       Runnable onFrame,
       Consumer<String> refuse) {
     this.ctx = ctx;
-    this.inFlight = connections.inFlight();
-    this.clock = connections.clock();
+    this.inFlight = inFlight;
+    this.clock = clock;
     this.frameBytesMax = frameBytesMax;
     this.onFrame = onFrame;
     this.refuse = refuse;
@@ -122,7 +125,7 @@ final class FrameReader {
       return;
     }
     reservation =
-        inFlight.reserve(lengthBytes, () -> ctx.executor().execute(this::readGrantedFrame));
+        inFlight.get().reserve(lengthBytes, () -> ctx.executor().execute(this::readGrantedFrame));
   }
 
   private int lengthBytes() {
@@ -150,6 +153,11 @@ final class FrameReader {
     headerFilled = 0;
     reservation = null;
     onFrame.run();
+  }
+
+  /** Gives the frame that is being read its whole time again. */
+  void restartDeadline() {
+    frameStartedMs = clock.nowMs();
   }
 
   /**

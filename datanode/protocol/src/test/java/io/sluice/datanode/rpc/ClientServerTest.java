@@ -68,7 +68,8 @@ class ClientServerTest {
                               protected void channelRead0(ChannelHandlerContext ctx, ByteBuf in) {
                                 senders.append(in.toString(StandardCharsets.ISO_8859_1));
                               }
-                            })),
+                            }),
+                channel -> null),
             MonotonicClock.SYSTEM);
     return server;
   }

@@ -280,11 +280,11 @@ public final class ContactRecorder extends ChannelDuplexHandler {
     return new SenderPipe(clusterId.toString(), "", name(name), number, 0, "", 0);
   }
 
-  private static String name(String untrusted) {
+  static String name(String untrusted) {
     return text(untrusted, NAME_CHARS_MAX);
   }
 
-  private static String text(String untrusted, int charsMax) {
+  static String text(String untrusted, int charsMax) {
     String truncated = untrusted.substring(0, Math.min(untrusted.length(), charsMax));
     return CONTROL.matcher(truncated).replaceAll("?");
   }

@@ -5,6 +5,7 @@ import io.sluice.common.collect.LastUsed;
 import io.sluice.common.rpc.DeviceOverwrite;
 import io.sluice.common.rpc.RefusedPeer;
 import io.sluice.common.rpc.SenderContact;
+import io.sluice.common.rpc.SenderPipe;
 import io.sluice.common.rpc.SendersReport;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.time.MonotonicClock;
@@ -23,11 +24,13 @@ public final class SenderContacts {
   private static final int CONTACTS_MAX = 20_000;
   private static final int REFUSED_MAX = 200;
   private static final int OVERWRITES_MAX = 1_000;
+  private static final int UNRESOLVED_MAX = 1_000;
 
   private final MonotonicClock clock;
   private final Map<List<?>, SenderContact> contacts = new LastUsed<>(CONTACTS_MAX);
   private final Map<List<?>, RefusedPeer> refused = new LastUsed<>(REFUSED_MAX);
   private final Map<List<?>, DeviceOverwrite> overwrites = new LastUsed<>(OVERWRITES_MAX);
+  private final Map<List<?>, Boolean> unresolved = new LastUsed<>(UNRESOLVED_MAX);
   private final Map<String, Channel> channels = new ConcurrentHashMap<>();
   private volatile boolean reported;
 
@@ -49,6 +52,16 @@ public final class SenderContacts {
 
   synchronized void add(DeviceOverwrite overwrite) {
     overwrites.put(List.of(overwrite.getClusterId(), overwrite.getByClusterId()), overwrite);
+  }
+
+  /** Remembers that a request of an IoTDB sender about this subject was refused. */
+  synchronized void awaitResolution(SenderPipe pipe, String subject) {
+    unresolved.put(List.of(pipe, subject), true);
+  }
+
+  /** Forgets such a refusal, and returns whether there was one. */
+  synchronized boolean resolve(SenderPipe pipe, String subject) {
+    return !unresolved.isEmpty() && unresolved.remove(List.of(pipe, subject)) != null;
   }
 
   private static List<?> key(SenderContact contact) {

@@ -1,5 +1,6 @@
 package io.sluice.sync.receiver.staging;
 
+import io.sluice.common.file.DurableFiles;
 import io.sluice.common.sync.Source;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The folder of files on their way in, and how much of it is spoken for. A file's full length is
@@ -20,6 +22,9 @@ import java.util.Set;
 public final class StagingArea {
   private static final String CONTENT = ".part";
   private static final String JOURNAL = ".chunks";
+
+  /** The subdirectory for the files of IoTDB senders. */
+  private static final String FOREIGN = "iotdb";
 
   /** Held and idle ones together: each held one has two files open. */
   static final int FILES_MAX = 4_096;
@@ -38,6 +43,8 @@ public final class StagingArea {
 
   /** Of {@link #held}, those that are being made durable. */
   private final Set<PartialFile> syncing = new HashSet<>();
+
+  private final AtomicLong foreignConnections = new AtomicLong();
 
   private long reservedBytes;
 
@@ -63,6 +70,7 @@ public final class StagingArea {
   /** Takes over what an earlier run left in {@code folder}. */
   public static StagingArea open(Path folder, long bytesMax) throws IOException {
     Files.createDirectories(folder);
+    DurableFiles.deleteTree(folder.resolve(FOREIGN));
     StagingArea area = new StagingArea(folder, bytesMax);
     try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*" + CONTENT)) {
       for (Path file : files) {
@@ -159,6 +167,25 @@ public final class StagingArea {
   private boolean fits(long bytes, String name) {
     int others = held.size() + opening.size() + idle.size() - (idle.containsKey(name) ? 1 : 0);
     return reservedBytes + bytes <= bytesMax && others < FILES_MAX;
+  }
+
+  /** Returns the place for the files of one connection of an IoTDB sender. Does not block. */
+  public IncomingFiles forForeignConnection() {
+    String name = Long.toString(foreignConnections.incrementAndGet());
+    return new IncomingFiles(this, folder.resolve(FOREIGN).resolve(name));
+  }
+
+  /** IoTDB announces no lengths, so its files are counted as they grow. */
+  synchronized boolean reserveForeign(long bytes) throws IOException {
+    boolean fits = makeRoom(bytes, "");
+    if (fits) {
+      reservedBytes += bytes;
+    }
+    return fits;
+  }
+
+  synchronized void releaseForeign(long bytes) {
+    reservedBytes -= bytes;
   }
 
   /** Lengths of all files, as declared. */

@@ -11,11 +11,13 @@ import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.write.PointWriter;
 import io.sluice.sql.statement.LoadFiles;
+import io.sluice.storage.point.SeriesKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -67,6 +69,39 @@ public final class FileLoads {
       }
     }
     points.requireComplete();
+  }
+
+  /** Authorizes the load of a received file. */
+  @FunctionalInterface
+  public interface Guard {
+    /** Returns the writer to use, or throws if one of the series must not be written. */
+    PointWriter allow(Collection<SeriesKey> series) throws StatusException;
+  }
+
+  /**
+   * Loads a file that a sender has transferred. On return, all its points are durable, including
+   * those that a TTL hides. The caller deletes the file.
+   */
+  public void loadReceived(Path tsFile, Guard guard) throws StatusException {
+    DeletionFiles deletions = new DeletionFiles(memory.bytesMax());
+    LoadedTypes types = new LoadedTypes(memory.bytesMax());
+    Set<SeriesKey> series = new LinkedHashSet<>();
+    try {
+      ForeignFile.read(
+          tsFile,
+          deletions.read(tsFile),
+          memory.bytesMax(),
+          run -> {
+            memory.requireFits(run);
+            types.add(run.series(), tsFile);
+            series.add(run.series().key());
+          });
+    } catch (IOException e) {
+      throw unreadable(tsFile, "nothing is loaded", e);
+    }
+    PointWriter writer = guard.allow(series);
+    types.requireFit(regions);
+    load(tsFile, deletions, new LoadWriter(writer, memory, false));
   }
 
   /** Checks everything that the files' headers tell, and returns the devices that have points. */

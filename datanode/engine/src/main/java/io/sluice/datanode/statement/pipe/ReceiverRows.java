@@ -6,6 +6,7 @@ import io.sluice.common.rpc.ReceivedPipe;
 import io.sluice.common.rpc.SenderInfo;
 import io.sluice.common.rpc.SenderPipe;
 import io.sluice.common.rpc.SenderState;
+import io.sluice.sync.receiver.contact.ForeignPipe;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -66,13 +67,18 @@ final class ReceiverRows {
     }
     known.forEach(
         (key, sender) -> {
-          if (sender.getState() == SenderState.REFUSED
+          if ((sender.getState() == SenderState.REFUSED || isIotdb(sender))
               && !sender.isRetired()
               && !listed.contains(key)) {
-            pipes.add(withoutDatabase(sender));
+            pipes.add(withState(withoutDatabase(sender), sender.getState()));
           }
         });
     return pipes;
+  }
+
+  /** The regions store nothing about such a pipe. */
+  private static boolean isIotdb(SenderInfo sender) {
+    return sender.getPeer().getVersion().startsWith(ForeignPipe.PRODUCT);
   }
 
   private static ReceivedPipe withState(ReceivedPipe pipe, SenderState state) {
@@ -95,7 +101,7 @@ final class ReceiverRows {
             sender.getPeer().getAddress(),
             sender.getStatus(),
             "",
-            PipeHealth.ERROR)
+            isIotdb(sender) ? PipeHealth.NORMAL : PipeHealth.ERROR)
         .setClusterId(pipe.getClusterId())
         .setSubject(certificate.isEmpty() ? null : certificate);
   }

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.datanode.iotdb.IotdbSender;
 import io.sluice.datanode.session.Session;
 import io.sluice.datanode.session.Sessions;
 import io.sluice.datanode.statement.schema.SeriesDefinitions;
@@ -47,6 +48,7 @@ public final class ClientConnection {
   private final boolean compact;
   private final MonotonicClock clock;
   private final ClientSession session;
+  private final IotdbSender sender;
   private final ClientRpcHandler handler;
   private final CallProcessor processor;
   private String address = "";
@@ -69,6 +71,7 @@ public final class ClientConnection {
    */
   public ClientConnection(
       Login login,
+      IotdbSender sender,
       SeriesDefinitions definitions,
       Executor waiting,
       LongSupplier sessionIds,
@@ -77,6 +80,7 @@ public final class ClientConnection {
     this.compact = compact;
     this.clock = clock;
     this.session = new ClientSession(sessionIds);
+    this.sender = sender;
     this.handler = new ClientRpcHandler(login, definitions, session, this, waiting);
     this.processor = new CallProcessor(handler);
   }
@@ -93,8 +97,14 @@ public final class ClientConnection {
     return address;
   }
 
+  /** Returns the connection's state as an IoTDB sender. */
+  IotdbSender sender() {
+    return sender;
+  }
+
+  /** Whether a client has logged in or an IoTDB sender has been admitted. */
   public boolean loggedIn() {
-    return session.current() != null;
+    return session.current() != null || sender.admitted();
   }
 
   /** Whether the session has queries open, which time has to be kept for. */
@@ -198,7 +208,7 @@ public final class ClientConnection {
   }
 
   private void expireIdleCursors() {
-    if (loggedIn()) {
+    if (session.current() != null) {
       session.current().expireIdleCursors();
     }
   }
@@ -206,6 +216,7 @@ public final class ClientConnection {
   /** Closes the session with all it has open. */
   public synchronized void end() {
     session.close();
+    sender.close();
   }
 
   /**
