@@ -1,5 +1,6 @@
 package io.sluice.storage.tsfile.cut;
 
+import io.sluice.storage.tsfile.write.TsFileDialect;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.DeletedRanges;
 import io.sluice.storage.point.SeriesInfo;
@@ -61,16 +62,17 @@ public final class ChunkCutter implements TsFileCutter {
   public Optional<SealedFileWriter.Facts> temporaryCopy(
       Path source,
       Path target,
+      TsFileDialect dialect,
       UnaryOperator<String> rename,
       long firstTime,
       Function<SeriesKey, List<TimeRange>> hidden)
       throws IOException {
     try (OpenTsFile in = OpenTsFile.open(source);
-        NewTsFile out = new NewTsFile(target)) {
+        NewTsFile out = new NewTsFile(target, dialect)) {
       // The index needs ascending IDs, and renaming can change their order.
       Map<IDeviceID, IDeviceID> sourceIds = new TreeMap<>();
       for (IDeviceID id : in.devices()) {
-        sourceIds.put(DeviceIds.of(rename.apply(DeviceIds.pathOf(id))), id);
+        sourceIds.put(DeviceIds.of(dialect.device(rename.apply(DeviceIds.pathOf(id)))), id);
       }
       for (Map.Entry<IDeviceID, IDeviceID> device : sourceIds.entrySet()) {
         copyDevice(in, device.getValue(), out, device.getKey(), firstTime, hidden);

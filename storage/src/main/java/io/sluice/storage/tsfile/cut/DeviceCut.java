@@ -1,5 +1,7 @@
 package io.sluice.storage.tsfile.cut;
 
+import io.sluice.storage.tsfile.write.TsFileDialect;
+import org.apache.tsfile.file.header.ChunkHeader;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.DeletedRanges;
 import io.sluice.storage.point.PointBatch;
@@ -23,7 +25,6 @@ import java.util.function.Function;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.file.metadata.IChunkMetadata;
 import org.apache.tsfile.file.metadata.IDeviceID;
-import org.apache.tsfile.file.metadata.statistics.Statistics;
 
 /** Cuts one device of a file into another. Used once. */
 final class DeviceCut {
@@ -81,7 +82,7 @@ final class DeviceCut {
       if (hidden.cover(times)) {
         continue;
       }
-      if (!hidden.touch(times)) {
+      if (!hidden.touch(times) && canCopy(chunk)) {
         openGroup();
         copy(chunk);
         count(chunk);
@@ -115,7 +116,7 @@ final class DeviceCut {
         continue;
       }
       // Leaving out a column may leave rows without any value, so all rows have to be checked.
-      if (columns.stream().anyMatch(column -> column.touched(number))) {
+      if (columns.stream().anyMatch(column -> column.touched(number)) || !canCopy(left, round)) {
         rewriteRound(index.times().get(round), round, left);
       } else {
         copyRound(index.times().get(round), round, left);
@@ -149,14 +150,7 @@ final class DeviceCut {
         copy(chunk);
         count(chunk);
       } else {
-        SeriesSpec spec = column.spec();
-        out.writer()
-            .writeEmptyValueChunk(
-                spec.measurement(),
-                spec.compression(),
-                spec.type(),
-                spec.encoding(),
-                Statistics.getStatsByType(spec.type()));
+        out.writeEmptyColumn(column.spec());
       }
     }
   }
@@ -184,6 +178,23 @@ final class DeviceCut {
 
   private static PointBatch none(TSDataType type) {
     return new PointBatch(type, new long[0], PointBatch.newValues(type, 0), 0);
+  }
+
+  private boolean canCopy(List<Column> columns, int round) throws IOException {
+    for (Column column : columns) {
+      if (column.keeps(round) && !canCopy(column.chunkByRound().get(round))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private boolean canCopy(IChunkMetadata chunk) throws IOException {
+    if (out.dialect() == TsFileDialect.SLUICE) {
+      return true;
+    }
+    ChunkHeader header = ChunkLayout.readHeader(in, chunk.getOffsetOfChunkHeader()).header();
+    return out.dialect().accepts(header.getDataType(), header.getEncodingType());
   }
 
   private void copy(IChunkMetadata chunk) throws IOException {

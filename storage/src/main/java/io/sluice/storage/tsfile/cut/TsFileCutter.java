@@ -1,5 +1,6 @@
 package io.sluice.storage.tsfile.cut;
 
+import io.sluice.storage.tsfile.write.TsFileDialect;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
@@ -39,9 +40,24 @@ public interface TsFileCutter {
    * @param rename returns a device's path in the copy; different devices must get different paths
    * @param hidden is asked with the series' names in {@code source}
    */
+  default Optional<SealedFileWriter.Facts> temporaryCopy(
+      Path source,
+      Path target,
+      UnaryOperator<String> rename,
+      long firstTime,
+      Function<SeriesKey, List<TimeRange>> hidden)
+      throws IOException {
+    return temporaryCopy(source, target, TsFileDialect.SLUICE, rename, firstTime, hidden);
+  }
+
+  /**
+   * Makes a temporary copy for the program that {@code dialect} names. Chunks whose encoding does
+   * not suit that program are rewritten, and names are spelled as it requires.
+   */
   Optional<SealedFileWriter.Facts> temporaryCopy(
       Path source,
       Path target,
+      TsFileDialect dialect,
       UnaryOperator<String> rename,
       long firstTime,
       Function<SeriesKey, List<TimeRange>> hidden)

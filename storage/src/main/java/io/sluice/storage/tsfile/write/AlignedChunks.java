@@ -40,7 +40,7 @@ public final class AlignedChunks {
     int[] sizes = widest(rows, columns);
     List<MeasurementSchema> schemas =
         columns.stream()
-            .map(column -> SafeEncoding.schema(column.spec(), column.points()))
+            .map(column -> SafeEncoding.schema(column.spec(), column.points(), file.dialect()))
             .toList();
     int from = 0;
     while (from < rows.count()) {
@@ -134,7 +134,7 @@ public final class AlignedChunks {
     PointBatch points = column.points();
     ValueChunkWriter chunk =
         new ValueChunkWriter(
-            spec.measurement(),
+            schema.getMeasurementName(),
             spec.compression(),
             spec.type(),
             schema.getEncodingType(),

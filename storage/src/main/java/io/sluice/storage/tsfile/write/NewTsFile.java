@@ -1,5 +1,7 @@
 package io.sluice.storage.tsfile.write;
 
+import io.sluice.storage.point.SeriesSpec;
+import io.sluice.common.iotdb.Version3Writer;
 import io.sluice.common.time.TimeRange;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -29,13 +31,19 @@ public final class NewTsFile implements AutoCloseable {
   private final Path target;
   private final Path temporary;
   private final ChecksummedOutput output;
-  private final SpillingWriter writer;
+  private final TsFileDialect dialect;
+  private final TsFileIOWriter writer;
   private long firstTime = Long.MAX_VALUE;
   private long lastTime = Long.MIN_VALUE;
   private long points;
   private boolean committed;
 
   public NewTsFile(Path target) throws IOException {
+    this(target, TsFileDialect.SLUICE);
+  }
+
+  public NewTsFile(Path target, TsFileDialect dialect) throws IOException {
+    this.dialect = dialect;
     this.target = target;
     this.temporary = target.resolveSibling(target.getFileName() + TEMPORARY_SUFFIX);
     Path spillFile = target.resolveSibling(target.getFileName() + ".index" + TEMPORARY_SUFFIX);
@@ -46,12 +54,16 @@ public final class NewTsFile implements AutoCloseable {
     Files.deleteIfExists(temporary);
     output = new ChecksummedOutput(temporary);
     try {
-      writer = new SpillingWriter(output, spillFile, INDEX_HEAP_BYTES_MAX);
+      writer = dialect == TsFileDialect.IOTDB_1 ? new Version3Writer(output) : new SpillingWriter(output, spillFile, INDEX_HEAP_BYTES_MAX);
     } catch (IOException | RuntimeException e) {
       output.release();
       Files.deleteIfExists(temporary);
       throw e;
     }
+  }
+
+  public TsFileDialect dialect() {
+    return dialect;
   }
 
   /**
@@ -97,7 +109,7 @@ public final class NewTsFile implements AutoCloseable {
     // The library's own method to copy chunks loses the flags of time and value columns.
     int pageCount = (header.getChunkType() & PAGES_BITS) == SINGLE_PAGE ? 1 : 2;
     writer.startFlushChunk(
-        header.getMeasurementID(),
+        dialect.measurement(header.getMeasurementID()),
         header.getCompressionType(),
         header.getDataType(),
         header.getEncodingType(),
@@ -107,6 +119,16 @@ public final class NewTsFile implements AutoCloseable {
         header.getChunkType() & MASK_BITS);
     output.copy(pages, header.getDataSize());
     writer.endCurrentChunk();
+  }
+
+  /** Writes the chunk of an aligned device's column that has no point in the current round. */
+  public void writeEmptyColumn(SeriesSpec spec) throws IOException {
+    writer.writeEmptyValueChunk(
+        dialect.measurement(spec.measurement()),
+        spec.compression(),
+        spec.type(),
+        dialect.encoding(spec.type(), spec.encoding()),
+        Statistics.getStatsByType(spec.type()));
   }
 
   /** Ends the file, makes it durable and gives it its name. */
@@ -146,6 +168,8 @@ public final class NewTsFile implements AutoCloseable {
       output.release();
       Files.deleteIfExists(temporary);
     }
-    writer.deleteSpillFile();
+    if (writer instanceof SpillingWriter spilling) {
+      spilling.deleteSpillFile();
+    }
   }
 }

@@ -17,7 +17,7 @@ public final class PlainChunks {
   /** Writes all of {@code points}, at least one, into the chunk group that is open. */
   public void write(NewTsFile file, SeriesSpec spec, PointBatch points) throws IOException {
     int[] sizes = PageSlices.sizes(points);
-    ChunkWriterImpl chunk = new ChunkWriterImpl(SafeEncoding.schema(spec, points));
+    ChunkWriterImpl chunk = new ChunkWriterImpl(SafeEncoding.schema(spec, points, file.dialect()));
     int chunkFrom = 0;
     int from = 0;
     while (from < points.count()) {

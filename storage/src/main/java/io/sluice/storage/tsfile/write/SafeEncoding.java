@@ -32,10 +32,11 @@ final class SafeEncoding {
   private SafeEncoding() {}
 
   /** Returns the schema with which the library writes these points without changing them. */
-  static MeasurementSchema schema(SeriesSpec spec, PointBatch points) {
-    TSEncoding encoding = of(spec, points);
+  static MeasurementSchema schema(SeriesSpec spec, PointBatch points, TsFileDialect dialect) {
+    TSEncoding encoding = dialect.encoding(spec.type(), of(spec, points));
     Map<String, String> options = null;
-    if (isFraction(spec)
+    if (isFraction(spec.type())
+        && dialect.accepts(spec.type(), TSEncoding.TS_2DIFF)
         && encoding == TSEncoding.GORILLA
         && points.count() >= DECIMAL_POINTS_MIN) {
       OptionalInt places = DecimalPlaces.of(points);
@@ -45,16 +46,16 @@ final class SafeEncoding {
       }
     }
     return new MeasurementSchema(
-        spec.measurement(), spec.type(), encoding, spec.compression(), options);
+        dialect.measurement(spec.measurement()), spec.type(), encoding, spec.compression(), options);
   }
 
-  private static boolean isFraction(SeriesSpec spec) {
-    return spec.type() == TSDataType.FLOAT || spec.type() == TSDataType.DOUBLE;
+  static boolean isFraction(TSDataType type) {
+    return type == TSDataType.FLOAT || type == TSDataType.DOUBLE;
   }
 
   static TSEncoding of(SeriesSpec spec, PointBatch points) {
     TSEncoding wanted = spec.encoding();
-    if (isFraction(spec) && !LOSSLESS_FOR_FRACTIONS.contains(wanted)) {
+    if (isFraction(spec.type()) && !LOSSLESS_FOR_FRACTIONS.contains(wanted)) {
       return TSEncoding.GORILLA;
     }
     return wanted == TSEncoding.SPRINTZ && !sprintzHolds(points) ? TSEncoding.TS_2DIFF : wanted;
