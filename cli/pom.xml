@@ -25,6 +25,11 @@
 
   <dependencies>
     <dependency><groupId>org.apache.iotdb</groupId><artifactId>iotdb-session</artifactId></dependency>
+    <!-- Only for io.sluice.common.iotdb, which needs no library but TsFile. -->
+    <dependency>
+      <groupId>io.sluice</groupId><artifactId>sluice-common</artifactId>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId></dependency>

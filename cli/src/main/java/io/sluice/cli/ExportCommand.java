@@ -2,8 +2,10 @@ package io.sluice.cli;
 
 import io.sluice.cli.dump.BadColumnsException;
 import io.sluice.cli.dump.CsvExport;
+import io.sluice.cli.dump.ExportFormat;
 import io.sluice.cli.dump.ExportLayout;
 import io.sluice.cli.dump.ExportTarget;
+import io.sluice.cli.dump.TsFileExport;
 import io.sluice.cli.server.Answer;
 import io.sluice.cli.server.RefusedException;
 import io.sluice.cli.server.ResultRows;
@@ -27,14 +29,15 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** {@code export}: a query's rows as a CSV file. */
+/** {@code export}: a query's rows as a CSV file or a TsFile. */
 @Command(
     name = "export",
     separator = " ",
     sortOptions = false,
     description = {
       "Write the rows of a query as CSV, with the types in the header.",
-      "The import command reads the file without further options."
+      "The import command reads the file without further options.",
+      "With --format tsfile, write a file that LOAD reads in IoTDB and in Sluice."
     })
 final class ExportCommand implements Callable<Integer> {
   private static final Set<String> OWN_OUTPUT =
@@ -56,6 +59,20 @@ final class ExportCommand implements Callable<Integer> {
   private Path target;
 
   @Option(
+      names = "--format",
+      paramLabel = "FORMAT",
+      defaultValue = "csv",
+      description = "csv (default) or tsfile.")
+  private ExportFormat format;
+
+  @Option(
+      names = "--tsfile-version",
+      paramLabel = "N",
+      defaultValue = "3",
+      description = "3: for IoTDB 1.x and 2.x (default); 4: for IoTDB 2.x only.")
+  private int tsFileVersion;
+
+  @Option(
       names = "--layout",
       paramLabel = "LAYOUT",
       defaultValue = "time",
@@ -71,6 +88,7 @@ final class ExportCommand implements Callable<Integer> {
   public Integer call() {
     ServerAddress address = cli.address();
     String statement = statement();
+    checkOptions();
     try (ServerConnection connection = ServerConnection.open(address)) {
       Answer answer = connection.execute(statement, address.zone());
       if (!(answer instanceof Answer.Rows withRows)) {
@@ -78,17 +96,56 @@ final class ExportCommand implements Callable<Integer> {
       }
       try (ResultRows rows = withRows.rows();
           ExportTarget to = toStandardOutput() ? standardOutput() : ExportTarget.file(target)) {
-        TimeText times = new TimeText(address.zone(), connection.precision());
-        CsvExport export = new CsvExport(layout, forSpreadsheets, times);
-        long lines = export.run(rows, to);
-        report("Exported " + lines + " lines to " + targetName() + ".");
-        warnOfFormulas(export.formulas());
+        if (format == ExportFormat.TSFILE) {
+          exportTsFile(rows, to, address);
+        } else {
+          exportCsv(rows, to, new TimeText(address.zone(), connection.precision()));
+        }
         return ExitStatus.OK;
       }
     } catch (BadColumnsException | RefusedException | UnreachableException e) {
       return failed(e.getMessage());
     } catch (IOException e) {
       return failed("cannot write " + targetName() + ": " + FileReason.of(e));
+    }
+  }
+
+  private void checkOptions() {
+    boolean tsFile = format == ExportFormat.TSFILE;
+    for (String option :
+        tsFile ? List.of("--layout", "--spreadsheet") : List.of("--tsfile-version")) {
+      if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+        throw new ParameterException(
+            spec.commandLine(), option + " requires --format " + (tsFile ? "csv" : "tsfile"));
+      }
+    }
+    if (tsFile && target == null) {
+      throw new ParameterException(spec.commandLine(), "--format tsfile requires --to FILE.tsfile");
+    }
+    if (tsFileVersion != TsFileExport.VERSION_3 && tsFileVersion != TsFileExport.VERSION_4) {
+      throw new ParameterException(spec.commandLine(), "--tsfile-version must be 3 or 4");
+    }
+  }
+
+  private void exportCsv(ResultRows rows, ExportTarget to, TimeText times)
+      throws IOException, BadColumnsException, RefusedException, UnreachableException {
+    CsvExport export = new CsvExport(layout, forSpreadsheets, times);
+    long lines = export.run(rows, to);
+    report("Exported " + lines + " lines to " + targetName() + ".");
+    warnOfFormulas(export.formulas());
+  }
+
+  private void exportTsFile(ResultRows rows, ExportTarget to, ServerAddress address)
+      throws IOException, BadColumnsException, RefusedException, UnreachableException {
+    TsFileExport export = new TsFileExport(address, tsFileVersion);
+    long points = export.run(rows, to);
+    report("Exported " + points + " points to " + targetName() + ".");
+    if (export.needsVersion4()) {
+      cli.console()
+          .err()
+          .println(
+              "WARN: IoTDB 2.x sorts these devices differently from IoTDB 1.x and can overlook some"
+                  + " of them in this file. For IoTDB 2.x, export with --tsfile-version 4.");
     }
   }
 

@@ -1,5 +1,6 @@
 package io.sluice.rules;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -107,11 +108,18 @@ class LayersTest {
   void theCommandLineKnowsNoServer() {
     never(
         "io.sluice.cli..",
-        "io.sluice.common..",
         "io.sluice.storage..",
         "io.sluice.confignode..",
         "io.sluice.datanode..",
         "io.sluice.sync..");
+    noClasses()
+        .that()
+        .resideInAPackage("io.sluice.cli..")
+        .should()
+        .dependOnClassesThat(
+            resideInAnyPackage("io.sluice.common..")
+                .and(not(resideInAnyPackage("io.sluice.common.iotdb"))))
+        .check(SLUICE);
   }
 
   @Test

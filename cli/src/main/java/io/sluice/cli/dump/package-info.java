@@ -1,5 +1,6 @@
 /**
- * Export: the rows of a query as a CSV file that an import takes back.
+ * Export: the rows of a query as a CSV file that an import takes back, or as a TsFile ({@link
+ * io.sluice.cli.dump.TsFileExport}).
  *
  * <p>Nouns: {@link io.sluice.cli.dump.ExportLayout} (one column per series, or one line per
  * device), {@link io.sluice.cli.dump.ExportTarget} (a file, pipe or stream), {@link

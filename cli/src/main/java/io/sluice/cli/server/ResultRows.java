@@ -100,6 +100,35 @@ public final class ResultRows implements AutoCloseable {
     };
   }
 
+  /**
+   * Returns this row's values, one per column, with null for the time and for missing values. A
+   * DATE is an Integer, a TIMESTAMP a Long, and texts and BLOBs are Binary.
+   *
+   * @throws RefusedException if the answer's blocks do not fit its own columns
+   */
+  public Object[] values() throws RefusedException {
+    try {
+      Object[] values = new Object[names.size()];
+      for (int i = hasTime ? 1 : 0; i < values.length; i++) {
+        values[i] = rows.isNull(i + 1) ? null : value(i + 1, types.get(i));
+      }
+      return values;
+    } catch (StatementExecutionException e) {
+      throw new RefusedException(e.getStatusCode(), e.getMessage());
+    }
+  }
+
+  private Object value(int at, TSDataType type) throws StatementExecutionException {
+    return switch (type) {
+      case BOOLEAN -> rows.getBoolean(at);
+      case INT32, DATE -> rows.getInt(at);
+      case INT64, TIMESTAMP -> rows.getLong(at);
+      case FLOAT -> rows.getFloat(at);
+      case DOUBLE -> rows.getDouble(at);
+      default -> rows.getBinary(at);
+    };
+  }
+
   /** A date is the whole number yyyymmdd. */
   private static String dateText(int date) {
     return LocalDate.of(date / 10_000, date / 100 % 100, date % 100).toString();

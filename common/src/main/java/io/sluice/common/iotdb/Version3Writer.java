@@ -75,7 +75,9 @@ public final class Version3Writer extends TsFileIOWriter {
     TSMIterator all = getTSMIterator();
     while (all.hasNext()) {
       Pair<Path, TimeseriesMetadata> series = all.next();
-      devices.computeIfAbsent(series.left.getIDeviceID(), id -> new ArrayList<>()).add(series.right);
+      devices
+          .computeIfAbsent(series.left.getIDeviceID(), id -> new ArrayList<>())
+          .add(series.right);
     }
     return devices;
   }
@@ -85,7 +87,8 @@ public final class Version3Writer extends TsFileIOWriter {
     BloomFilter filter =
         BloomFilter.getEmptyBloomFilter(TS_FILE_CONFIG.getBloomFilterErrorRate(), count);
     devices.forEach(
-        (device, series) -> series.forEach(one -> filter.add(device + "." + one.getMeasurementId())));
+        (device, series) ->
+            series.forEach(one -> filter.add(device + "." + one.getMeasurementId())));
     return filter;
   }
 }

@@ -1,6 +1,5 @@
 package io.sluice.storage.tsfile.cut;
 
-import io.sluice.storage.tsfile.write.TsFileDialect;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.DeletedRanges;
 import io.sluice.storage.point.SeriesInfo;
@@ -11,6 +10,7 @@ import io.sluice.storage.tsfile.read.OpenTsFile;
 import io.sluice.storage.tsfile.write.NewTsFile;
 import io.sluice.storage.tsfile.write.SealOptions;
 import io.sluice.storage.tsfile.write.SealedFileWriter;
+import io.sluice.storage.tsfile.write.TsFileDialect;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,5 @@
 package io.sluice.storage.tsfile.cut;
 
-import io.sluice.storage.tsfile.write.TsFileDialect;
-import org.apache.tsfile.file.header.ChunkHeader;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.DeletedRanges;
 import io.sluice.storage.point.PointBatch;
@@ -16,6 +14,7 @@ import io.sluice.storage.tsfile.write.NewTsFile;
 import io.sluice.storage.tsfile.write.PlainChunks;
 import io.sluice.storage.tsfile.write.SealOptions;
 import io.sluice.storage.tsfile.write.SealedFileWriter;
+import io.sluice.storage.tsfile.write.TsFileDialect;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.apache.tsfile.enums.TSDataType;
+import org.apache.tsfile.file.header.ChunkHeader;
 import org.apache.tsfile.file.metadata.IChunkMetadata;
 import org.apache.tsfile.file.metadata.IDeviceID;
 

@@ -1,10 +1,10 @@
 package io.sluice.storage.tsfile.cut;
 
-import io.sluice.storage.tsfile.write.TsFileDialect;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.tsfile.write.SealedFileWriter;
+import io.sluice.storage.tsfile.write.TsFileDialect;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.sluice.storage.tsfile.write;
 
-import io.sluice.storage.point.SeriesSpec;
 import io.sluice.common.iotdb.Version3Writer;
 import io.sluice.common.time.TimeRange;
+import io.sluice.storage.point.SeriesSpec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileAlreadyExistsException;
@@ -54,7 +54,10 @@ public final class NewTsFile implements AutoCloseable {
     Files.deleteIfExists(temporary);
     output = new ChecksummedOutput(temporary);
     try {
-      writer = dialect == TsFileDialect.IOTDB_1 ? new Version3Writer(output) : new SpillingWriter(output, spillFile, INDEX_HEAP_BYTES_MAX);
+      writer =
+          dialect == TsFileDialect.IOTDB_1
+              ? new Version3Writer(output)
+              : new SpillingWriter(output, spillFile, INDEX_HEAP_BYTES_MAX);
     } catch (IOException | RuntimeException e) {
       output.release();
       Files.deleteIfExists(temporary);

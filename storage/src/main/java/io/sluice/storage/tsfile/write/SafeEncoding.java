@@ -46,7 +46,11 @@ final class SafeEncoding {
       }
     }
     return new MeasurementSchema(
-        dialect.measurement(spec.measurement()), spec.type(), encoding, spec.compression(), options);
+        dialect.measurement(spec.measurement()),
+        spec.type(),
+        encoding,
+        spec.compression(),
+        options);
   }
 
   static boolean isFraction(TSDataType type) {

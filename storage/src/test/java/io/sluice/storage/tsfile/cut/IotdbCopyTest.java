@@ -78,7 +78,8 @@ class IotdbCopyTest {
             points
                 .computeIfAbsent(
                     new SeriesKey(device.path(), series.measurement()), key -> new TreeMap<>())
-                .putAll(RandomDevices.map(ChunkPoints.read(file, values, rows, DeletedRanges.NONE)));
+                .putAll(
+                    RandomDevices.map(ChunkPoints.read(file, values, rows, DeletedRanges.NONE)));
           }
         }
       }

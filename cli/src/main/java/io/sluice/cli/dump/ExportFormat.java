@@ -1,0 +1,7 @@
+package io.sluice.cli.dump;
+
+/** The format of an exported file. */
+public enum ExportFormat {
+  CSV,
+  TSFILE
+}
