@@ -53,6 +53,14 @@ public final class LogEntryBytes {
   /** Bodies of this size and more are deflated, except tablets and streamed rows. */
   static final int DEFLATE_FROM_BYTES = 64 << 10;
 
+  /**
+   * Rows of this size are deflated too. A plant's writes are synced one by one, and a smaller entry
+   * less often reaches into a second block of the disk. Larger writes are limited by the CPU.
+   */
+  private static final int DEFLATED_ROWS_BYTES_MIN = 1 << 10;
+
+  private static final int DEFLATED_ROWS_BYTES_MAX = 4 << 10;
+
   /** Largest body a deflated one may become. */
   static final int INFLATED_BYTES_MAX = 256 << 20;
 
@@ -76,13 +84,21 @@ public final class LogEntryBytes {
       return finish(all);
     }
     byte[] body = head.toByteArray();
-    if (body.length >= DEFLATE_FROM_BYTES
-        && kind != EntryBodyReader.RESTRICTED
-        && kind != EntryBodyReader.LOAD_ROWS) {
+    if (deflates(kind, body.length)) {
       body = deflate(body);
       kind |= DEFLATED;
     }
     return finish(begin(kind, body.length).put(body));
+  }
+
+  private static boolean deflates(int kind, int bodyBytes) {
+    boolean fewRows = DEFLATED_ROWS_BYTES_MIN <= bodyBytes && bodyBytes <= DEFLATED_ROWS_BYTES_MAX;
+    return switch (kind) {
+      case EntryBodyReader.RESTRICTED -> false;
+      case EntryBodyReader.LOAD_ROWS -> fewRows;
+      case EntryBodyReader.INSERT_ROWS -> fewRows || bodyBytes >= DEFLATE_FROM_BYTES;
+      default -> bodyBytes >= DEFLATE_FROM_BYTES;
+    };
   }
 
   /**
@@ -161,7 +177,7 @@ public final class LogEntryBytes {
       deflater.finish();
       ByteArrayOutputStream out = new ByteArrayOutputStream(body.length / 4 + 64);
       out.writeBytes(ByteBuffer.allocate(4).putInt(body.length).array());
-      byte[] buffer = new byte[1 << 16];
+      byte[] buffer = new byte[Math.min(body.length, 1 << 16)];
       while (!deflater.finished()) {
         out.write(buffer, 0, deflater.deflate(buffer));
       }

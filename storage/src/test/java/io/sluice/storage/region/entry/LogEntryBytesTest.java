@@ -291,4 +291,21 @@ class LogEntryBytesTest {
     assertThat(bytes.length).isLessThan(200_000);
     assertThat(LogEntryBytes.decode(ByteBuffer.wrap(bytes))).isEqualTo(entry);
   }
+
+  @Test
+  void rowsOfAPlantTakeLessThanTheirTimesAndValues() throws Exception {
+    List<SeriesSpec> columns = new ArrayList<>();
+    List<Object> values = new ArrayList<>();
+    for (long i = 0; i < 10; i++) {
+      columns.add(spec("s" + i, TSDataType.INT64));
+      values.add(1_000 * i);
+    }
+    List<Row> rows = new ArrayList<>();
+    for (int device = 0; device < 10; device++) {
+      rows.add(new Row("root.plant.d" + device, false, 1, columns, values));
+    }
+    byte[] bytes = LogEntryBytes.encode(new InsertRows(rows));
+    assertThat(bytes.length).isLessThan(10 * 11 * Long.BYTES);
+    assertThat(LogEntryBytes.decode(ByteBuffer.wrap(bytes))).isEqualTo(new InsertRows(rows));
+  }
 }

@@ -4,6 +4,7 @@ import io.sluice.common.sync.Linger;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.FrameEncoder;
 import io.sluice.common.sync.frame.RowContent;
+import io.sluice.common.sync.rows.RowBatch;
 import io.sluice.common.sync.rows.RowEncoder;
 import io.sluice.sync.sender.core.FeedEvent;
 import io.sluice.sync.sender.port.ReadyRange;
@@ -17,11 +18,17 @@ import java.util.List;
  * #encode} must be sent, in order. One thread at a time.
  */
 public final class RowStream {
-  /**
-   * The least time between two changesets of a feed that has caught up. It bounds the share of CPU
-   * and disk syncs that a pipe takes from a fast writer.
-   */
+  /** The least time between two changesets of a feed that has caught up. */
   private static final long LINGER_MS_MIN = 25;
+
+  /**
+   * The linger that each write of a changeset earns. Above 200 writes per second, every changeset
+   * is therefore larger than the last, until the linger reaches {@link #BUSY_LINGER_MS_MAX}. This
+   * bounds the share of CPU and disk syncs that a pipe takes from a fast writer.
+   */
+  private static final long LINGER_MS_PER_WRITE = 5;
+
+  private static final long BUSY_LINGER_MS_MAX = 200;
 
   private final RowEncoder encoder = new RowEncoder();
   private final RowBounds bounds;
@@ -47,8 +54,15 @@ public final class RowStream {
     for (Frame frame : frames) {
       bytes += FrameEncoder.lengthBytes(frame);
     }
-    long lingerMs = rows.more() ? 0 : Math.max(LINGER_MS_MIN, linger.ms());
+    long lingerMs = rows.more() ? 0 : Math.max(leastLingerMs(range, rows), linger.ms());
     return new FeedEvent.OpenedRows(
         token, range.end(), range.cutBy(), range.via(), frames, bytes, lingerMs);
+  }
+
+  private static long leastLingerMs(ReadyRange range, ReadyRows rows) {
+    // Both are upper bounds: the indexes of a shared log also count the writes of other regions.
+    long points = rows.batches().stream().mapToLong(RowBatch::points).sum();
+    long writes = Math.min(range.end() - range.start(), points);
+    return Math.max(LINGER_MS_MIN, Math.min(BUSY_LINGER_MS_MAX, writes * LINGER_MS_PER_WRITE));
   }
 }
