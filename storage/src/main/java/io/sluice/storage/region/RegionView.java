@@ -80,6 +80,9 @@ public interface RegionView extends AutoCloseable {
     /** Rows written, those of equal times counted each. */
     long rows();
 
+    /** Returns whether it may have rows of the device. */
+    boolean holds(String device);
+
     /** Sorted points of one series without duplicates, null when it has none here. */
     PointBatch points(SeriesKey key);
   }

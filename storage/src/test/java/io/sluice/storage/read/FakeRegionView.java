@@ -27,6 +27,11 @@ final class FakeRegionView implements RegionView {
     }
 
     @Override
+    public boolean holds(String device) {
+      return batches.keySet().stream().anyMatch(key -> key.device().equals(device));
+    }
+
+    @Override
     public PointBatch points(SeriesKey key) {
       return batches.get(key);
     }

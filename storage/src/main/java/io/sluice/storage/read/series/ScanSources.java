@@ -19,9 +19,17 @@ import org.apache.tsfile.enums.TSDataType;
  * newer than a memtable that is still being flushed.
  */
 public final class ScanSources {
+  /** Looking into this many parts is cheaper than finding out which of them have the device. */
+  private static final int FEW_PARTS = 16;
+
   private final RegionView view;
   private final SealedFileReader reader;
-  private final List<Part> parts = new ArrayList<>();
+  private final List<Part> all = new ArrayList<>();
+
+  /** The parts of the device that was asked for last, or null. */
+  private DeviceParts last;
+
+  private record DeviceParts(String device, List<Part> parts) {}
 
   /**
    * A memtable or a file.
@@ -45,23 +53,32 @@ public final class ScanSources {
     this.reader = reader;
     for (SealedFile file : view.files()) {
       if (file.path() != null && file.times().overlaps(times)) {
-        parts.add(new Part(file.end(), null, file));
+        all.add(new Part(file.end(), null, file));
       }
     }
     for (RegionView.Memory memory : view.memory()) {
-      parts.add(new Part(memory.end(), memory, null));
+      all.add(new Part(memory.end(), memory, null));
     }
     // A stable sort: of two parts with the same end, the memtable stays behind the file.
-    parts.sort(Comparator.comparingLong(Part::end));
+    all.sort(Comparator.comparingLong(Part::end));
   }
 
-  /** By ascending rank. */
-  List<Part> parts() {
-    return parts;
+  /** Returns the parts that may have the device, by ascending rank. */
+  List<Part> parts(String device) {
+    if (all.size() <= FEW_PARTS) {
+      return all;
+    }
+    if (last == null || !last.device().equals(device)) {
+      Predicate<FileKey> inFile = reader.mayHold(device);
+      Predicate<Part> mayHold =
+          part -> part.file() == null ? part.memory().holds(device) : inFile.test(part.fileKey());
+      last = new DeviceParts(device, all.stream().filter(mayHold).toList());
+    }
+    return last.parts();
   }
 
-  /** For each part, the times to leave out: deleted ones, and those outside the request. */
-  List<DeletedRanges> hidden(SeriesKey series, TimeRange times) {
+  /** For each of the parts, the times to leave out: deleted ones, and those outside the request. */
+  List<DeletedRanges> hidden(List<Part> parts, SeriesKey series, TimeRange times) {
     List<RegionView.Hidden> deletions = view.hidden(series);
     List<DeletedRanges> hidden = new ArrayList<>(parts.size());
     DeletedRanges none = DeletedRanges.NONE.butOnly(times);
@@ -94,7 +111,8 @@ public final class ScanSources {
   /** The same for a caller that uses only some points at a time. */
   public MergedSeries merged(
       SeriesKey series, TSDataType type, TimeRange times, ScanOrder order, int pointsWanted) {
-    List<DeletedRanges> hidden = hidden(series, times);
+    List<Part> parts = parts(series.device());
+    List<DeletedRanges> hidden = hidden(parts, series, times);
     Predicate<ChunkSpan> current = current(series, type);
     List<SeriesSource> sources = new ArrayList<>();
     for (int rank = 0; rank < parts.size(); rank++) {

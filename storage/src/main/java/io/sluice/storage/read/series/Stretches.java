@@ -72,10 +72,11 @@ public final class Stretches {
 
   private List<Stretch> all() throws StatusException {
     List<Stretch> all = new ArrayList<>();
-    List<DeletedRanges> hidden = sources.hidden(series, wanted);
+    List<ScanSources.Part> parts = sources.parts(series.device());
+    List<DeletedRanges> hidden = sources.hidden(parts, series, wanted);
     Predicate<ChunkSpan> current = sources.current(series, type);
-    for (int i = 0; i < sources.parts().size(); i++) {
-      ScanSources.Part part = sources.parts().get(i);
+    for (int i = 0; i < parts.size(); i++) {
+      ScanSources.Part part = parts.get(i);
       DeletedRanges out = hidden.get(i);
       if (part.memory() != null) {
         PointBatch points = part.memory().points(series);

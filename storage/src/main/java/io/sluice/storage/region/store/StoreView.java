@@ -38,6 +38,11 @@ final class StoreView implements RegionView {
     }
 
     @Override
+    public boolean holds(String device) {
+      return table.holds(device);
+    }
+
+    @Override
     public PointBatch points(SeriesKey key) {
       return table.points(key, appliedIndex);
     }

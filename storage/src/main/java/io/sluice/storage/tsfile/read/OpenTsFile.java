@@ -10,11 +10,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.zip.CRC32C;
 import org.apache.tsfile.common.conf.TSFileConfig;
 import org.apache.tsfile.file.metadata.IDeviceID;
+import org.apache.tsfile.file.metadata.MetadataIndexNode;
 import org.apache.tsfile.file.metadata.TimeseriesMetadata;
+import org.apache.tsfile.file.metadata.enums.MetadataIndexNodeType;
 import org.apache.tsfile.read.TsFileDeviceIterator;
 import org.apache.tsfile.read.TsFileSequenceReader;
 
@@ -72,6 +75,22 @@ public final class OpenTsFile implements AutoCloseable {
           Set<String> segments = reader.readFileMetadata().getTableMetadataIndexNodeMap().keySet();
           boolean known = segments.contains(device.getTableName()) || segments.contains("");
           return known ? reader.getDeviceTimeseriesMetadata(device) : List.of();
+        });
+  }
+
+  /** Returns the devices of the file if the root of its index names them all. */
+  Optional<List<IDeviceID>> devicesInRoot() throws IOException {
+    return indexed(
+        reader -> {
+          List<IDeviceID> devices = new ArrayList<>();
+          for (MetadataIndexNode root :
+              reader.readFileMetadata().getTableMetadataIndexNodeMap().values()) {
+            if (root.getNodeType() != MetadataIndexNodeType.LEAF_DEVICE) {
+              return Optional.empty();
+            }
+            root.getChildren().forEach(child -> devices.add((IDeviceID) child.getCompareKey()));
+          }
+          return Optional.of(devices);
         });
   }
 

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.utils.Binary;
 
@@ -44,6 +45,7 @@ public final class SealedFileReader implements AutoCloseable {
   private static final int SLICES_MAX = 32;
 
   private final OpenFiles files;
+  private final FileDevices devices = new FileDevices();
   private volatile Consumer<Path> damage = path -> {};
   private final Cache<DeviceOfFile, DeviceChunks> indexes;
 
@@ -138,11 +140,19 @@ public final class SealedFileReader implements AutoCloseable {
     return device.series().getOrDefault(series.measurement(), List.of());
   }
 
+  /** Returns a test that fails for files that are known to lack the device. It reads nothing. */
+  public Predicate<FileKey> mayHold(String device) {
+    return devices.mayHold(device);
+  }
+
   /** Reads and caches a device's index; returns the part with the series, if there is one. */
   private DeviceChunks readIndex(OpenTsFile open, FileKey file, SeriesKey series)
       throws IOException {
     String device = series.device();
     DeviceIndex index = DeviceIndex.read(open, DeviceIds.of(device));
+    if (index.series().isEmpty()) {
+      devices.learn(file, open);
+    }
     if (!DeviceChunks.isWide(index)) {
       DeviceChunks whole = DeviceChunks.of(open, file, index, 0, index.series().size());
       indexes.put(new DeviceOfFile(file, device, ""), whole);
