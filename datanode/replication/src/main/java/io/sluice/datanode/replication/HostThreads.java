@@ -10,6 +10,7 @@ import io.sluice.datanode.replication.replica.FileTools;
 import io.sluice.datanode.replication.replica.Proposals;
 import io.sluice.datanode.replication.replica.ReplicaContext;
 import io.sluice.datanode.replication.replica.SchemaAdmission;
+import io.sluice.datanode.replication.replica.SealPace;
 import io.sluice.storage.region.compact.FileExpiry;
 import io.sluice.storage.region.compact.PipeFloors;
 import io.sluice.storage.region.replica.PeerReplicas;
@@ -53,6 +54,7 @@ final class HostThreads implements AutoCloseable {
   private static final int THREAD_IDLE_SECONDS = 5;
 
   private final MonotonicClock clock;
+  private final SealPace sealPace = new SealPace();
   private final Supplier<Collection<ReplicatedLog>> logs;
   private final ScheduledExecutorService chores =
       Executors.newSingleThreadScheduledExecutor(DaemonThreads.numbered("region-chores"));
@@ -92,6 +94,7 @@ final class HostThreads implements AutoCloseable {
         copies,
         limits,
         new SchemaAdmission(limits.memtables().schema(), peers, copies, clock),
+        sealPace,
         peers,
         corrupt,
         new Compaction.Tools(files, floors, expiry, corrupt, mergers, clock),

@@ -215,6 +215,11 @@ public final class MemoryBudget {
     return usedBytes() > bytesMax() / 2;
   }
 
+  /** Returns whether more than three quarters are in use. */
+  public boolean nearlyFull() {
+    return usedBytes() > bytesMax() / 4 * 3;
+  }
+
   /** Whether writers are waiting or about to. */
   public boolean full() {
     return usedBytes() >= bytesMax();

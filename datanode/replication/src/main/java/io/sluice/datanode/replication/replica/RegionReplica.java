@@ -90,7 +90,7 @@ public final class RegionReplica implements LocalRegion {
     this.sealing =
         new Sealing(
             id,
-            new SealTimer(options),
+            new SealTimer(options, shared.sealPace()),
             proposals,
             writer,
             shared.limits().memtables(),

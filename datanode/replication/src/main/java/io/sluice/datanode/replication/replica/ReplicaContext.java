@@ -25,6 +25,7 @@ public record ReplicaContext(
     Executor copies,
     Proposals.Limits limits,
     SchemaAdmission schema,
+    SealPace sealPace,
     PeerReplicas peers,
     CorruptFileRegister corrupt,
     Compaction.Tools merging,

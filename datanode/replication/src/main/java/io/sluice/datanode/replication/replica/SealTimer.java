@@ -15,7 +15,11 @@ final class SealTimer {
   /** Limits the rows that a pipe repeats if it has to send a begun range as a file. */
   static final long STREAMED_AGE_MS_MAX = 600_000;
 
+  /** While memory is short, even small memtables of this age are sealed. */
+  static final long PRESSED_AGE_MS = 60_000;
+
   private final RegionOptions options;
+  private final SealPace pace;
   private boolean asked;
   private boolean proposed;
   private boolean flushFailed;
@@ -23,8 +27,24 @@ final class SealTimer {
   private long askedSinceMs = NEVER;
   private long retryAtMs = NEVER;
 
-  SealTimer(RegionOptions options) {
+  /** How short the node is of memory for memtables. */
+  enum Pressure {
+    NONE(Long.MAX_VALUE),
+    TIGHT(1 << 20),
+    NEARLY_FULL(1 << 20),
+    FULL(1);
+
+    /** A memtable of this size is sealed at once, for the sake of the others. */
+    private final long bytes;
+
+    Pressure(long bytes) {
+      this.bytes = bytes;
+    }
+  }
+
+  SealTimer(RegionOptions options, SealPace pace) {
     this.options = options;
+    this.pace = pace;
   }
 
   /** Somebody waits for what is in memory. */
@@ -36,9 +56,8 @@ final class SealTimer {
    * Whether to propose a seal now; if so, {@link #sealed} must follow.
    *
    * @param logBytes proposed since the last seal
-   * @param pressureBytes a memtable of this size is sealed early, for others' sake
    */
-  synchronized boolean due(long nowMs, Unsealed unsealed, long logBytes, long pressureBytes) {
+  synchronized boolean due(long nowMs, Unsealed unsealed, long logBytes, Pressure pressure) {
     if (proposed) {
       return false;
     }
@@ -52,16 +71,22 @@ final class SealTimer {
     if (asked && unsealed.data() && askedSinceMs == NEVER) {
       askedSinceMs = nowMs;
     }
-    long tableBytes = unsealed.memtableBytes();
-    long ageMs =
+    long ageMs = dataSinceMs == NEVER ? -1 : nowMs - dataSinceMs;
+    long ageMsMax =
         Math.min(options.sealAgeMs(), unsealed.streamed() ? STREAMED_AGE_MS_MAX : Long.MAX_VALUE);
-    proposed =
+    long heldLogBytes = unsealed.anything() ? logBytes : -1;
+    boolean wanted =
+        ageMs >= ageMsMax
+            || heldLogBytes >= options.retiredLogBytes()
+            || pressure == Pressure.NEARLY_FULL && ageMs >= PRESSED_AGE_MS;
+    boolean urgent =
         unsealed.largestBytes() >= options.sealBytes()
-            || tableBytes >= pressureBytes
-            || dataSinceMs != NEVER && nowMs - dataSinceMs >= ageMs
+            || unsealed.memtableBytes() >= pressure.bytes
             || askedSinceMs != NEVER && nowMs - askedSinceMs >= options.sealSoonMs()
             || unsealed.loadedFiles() >= LOADED_FILES_MAX
-            || unsealed.anything() && logBytes >= options.retiredLogBytes();
+            || ageMs / 2 >= ageMsMax
+            || heldLogBytes / 2 >= options.retiredLogBytes();
+    proposed = urgent || wanted && pace.tryBegin(nowMs);
     if (proposed) {
       dataSinceMs = NEVER;
       askedSinceMs = NEVER;

@@ -23,9 +23,6 @@ import org.slf4j.LoggerFactory;
 final class Sealing {
   private static final Logger LOG = LoggerFactory.getLogger(Sealing.class);
 
-  /** Unless memory is used up, a smaller memtable is not written out for others' sake. */
-  private static final long WORTH_A_FILE_BYTES = 1 << 20;
-
   private final UUID id;
   private final SealTimer timer;
   private final Proposals proposals;
@@ -114,18 +111,20 @@ final class Sealing {
   /** At the leader, now and then: proposes a seal when it is time for one. */
   void tick(long nowMs) {
     RegionStore.Unsealed unsealed = store.get().unsealed();
-    if (timer.due(nowMs, unsealed, log.unsealedBytes(), pressureBytes())) {
+    if (timer.due(nowMs, unsealed, log.unsealedBytes(), pressure())) {
       log.sealed();
       proposals.submit(new LogEntry.Seal()).whenComplete((result, failure) -> timer.sealed());
     }
   }
 
-  /** Size from which a memtable is to go early because this node's memory is short. */
-  private long pressureBytes() {
+  private SealTimer.Pressure pressure() {
     if (memtables.full()) {
-      return 1;
+      return SealTimer.Pressure.FULL;
     }
-    return memtables.tight() ? WORTH_A_FILE_BYTES : Long.MAX_VALUE;
+    if (memtables.nearlyFull()) {
+      return SealTimer.Pressure.NEARLY_FULL;
+    }
+    return memtables.tight() ? SealTimer.Pressure.TIGHT : SealTimer.Pressure.NONE;
   }
 
   /** After an entry that may have closed a range. */

@@ -2,7 +2,10 @@ package io.sluice.datanode.replication.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.datanode.replication.replica.SealTimer.Pressure;
 import io.sluice.storage.region.store.RegionStore.Unsealed;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class SealTimerTest {
@@ -10,10 +13,11 @@ class SealTimerTest {
   private static final Unsealed NOTHING = new Unsealed(0, false, false, 0, 0);
   private static final Unsealed ROWS = new Unsealed(100, true, true, 0, 0);
 
-  private final SealTimer timer = new SealTimer(OPTIONS);
+  private final SealPace pace = new SealPace();
+  private final SealTimer timer = new SealTimer(OPTIONS, pace);
 
   private boolean due(long nowMs, Unsealed unsealed) {
-    return timer.due(nowMs, unsealed, 0, Long.MAX_VALUE);
+    return timer.due(nowMs, unsealed, 0, Pressure.NONE);
   }
 
   @Test
@@ -53,9 +57,35 @@ class SealTimerTest {
 
   @Test
   void streamedRangeIsSealedEarlierAndEachRouteHasItsOwnSizeLimit() {
-    var hourly = new SealTimer(new RegionOptions(100, 3_600_000, 1, 1_000, 1_000, 1, 1_000, 1_000));
+    var hourly =
+        new SealTimer(new RegionOptions(100, 3_600_000, 1, 1_000, 1_000, 1, 1_000, 1_000), pace);
     var streamed = new Unsealed(500, 99, true, true, true, 0, 0);
-    assertThat(hourly.due(0, streamed, 0, Long.MAX_VALUE)).isFalse();
-    assertThat(hourly.due(SealTimer.STREAMED_AGE_MS_MAX, streamed, 0, Long.MAX_VALUE)).isTrue();
+    assertThat(hourly.due(0, streamed, 0, Pressure.NONE)).isFalse();
+    assertThat(hourly.due(SealTimer.STREAMED_AGE_MS_MAX, streamed, 0, Pressure.NONE)).isTrue();
+  }
+
+  @Test
+  void regionsThatBecomeDueTogetherTakeTurnsUntilTheLogIsTwiceItsLimit() {
+    List<SealTimer> fleet = Stream.generate(() -> new SealTimer(OPTIONS, pace)).limit(100).toList();
+    long limit = OPTIONS.retiredLogBytes();
+    assertThat(countDue(fleet, 0, limit, Pressure.NONE)).isEqualTo(SealPace.BURST);
+    assertThat(countDue(fleet, 2 * SealPace.INTERVAL_MS, limit, Pressure.NONE)).isEqualTo(2);
+    assertThat(countDue(fleet, 2 * SealPace.INTERVAL_MS, 2 * limit, Pressure.NONE))
+        .isEqualTo(100 - SealPace.BURST - 2);
+  }
+
+  @Test
+  void smallMemtablesTakeTurnsBeforeMemoryIsFull() {
+    List<SealTimer> fleet = Stream.generate(() -> new SealTimer(OPTIONS, pace)).limit(100).toList();
+    long oldMs = SealTimer.PRESSED_AGE_MS;
+    assertThat(countDue(fleet, 0, 0, Pressure.NEARLY_FULL)).isZero();
+    assertThat(countDue(fleet, oldMs, 0, Pressure.TIGHT)).isZero();
+    assertThat(countDue(fleet, oldMs, 0, Pressure.NEARLY_FULL)).isEqualTo(SealPace.BURST);
+    assertThat(countDue(fleet, oldMs, 0, Pressure.FULL)).isEqualTo(100 - SealPace.BURST);
+  }
+
+  private static long countDue(
+      List<SealTimer> timers, long nowMs, long logBytes, Pressure pressure) {
+    return timers.stream().filter(one -> one.due(nowMs, ROWS, logBytes, pressure)).count();
   }
 }
