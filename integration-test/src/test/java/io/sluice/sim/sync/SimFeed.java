@@ -223,7 +223,7 @@ final class SimFeed {
             wanted.index(),
             pipeNumber,
             edge.deletions,
-            stream.bounds(),
+            stream.bounds(wanted.rowPoints()),
             1 + world.random.nextInt(6));
     if (next.isEmpty()) {
       return false;

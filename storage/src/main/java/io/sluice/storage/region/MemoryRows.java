@@ -32,9 +32,10 @@ public interface MemoryRows {
    * @param after the pipe's position
    * @param upTo the highest index at which the slice may end
    * @param receivedTo the highest position that any region of the receiver has
+   * @param points the slice ends at the first index at which it has this many
    * @param sent accepts the routes whose points the pipe sends
    */
-  record Request(long after, long upTo, long receivedTo, Predicate<Route> sent) {}
+  record Request(long after, long upTo, long receivedTo, int points, Predicate<Route> sent) {}
 
   /**
    * Everything that a pipe has to send between its position and {@code end}.

@@ -22,9 +22,6 @@ import java.util.function.Supplier;
  * RegionMemory} reports each entry here before the entry becomes visible in the image.
  */
 final class StreamedRanges implements MemoryRows {
-  /** A slice ends at the first index at which it has this many points. */
-  static final int SLICE_POINTS = 8192;
-
   /** A pipe that is further behind catches up faster with files. */
   static final int BACKLOG_POINTS_MAX = 500_000;
 
@@ -152,7 +149,7 @@ final class StreamedRanges implements MemoryRows {
       range.holds.put(holder.pipeNumber(), holder.term());
     }
     RangeRows rows = range.rows;
-    RangeRows.Run run = rows.run(after, upTo, request.sent(), SLICE_POINTS);
+    RangeRows.Run run = rows.run(after, upTo, request.sent(), request.points());
     boolean more = isClosed || run.end() < available;
     if (run.rows() == null) {
       return Optional.of(new Slice(run.end(), Route.HERE, List.of(), isClosed, more, false));

@@ -48,7 +48,9 @@ class StreamedRangesTest extends StoreFixture {
   }
 
   private Optional<MemoryRows.Slice> next(long after) {
-    return store.memoryRows().next(PIPE, new MemoryRows.Request(after, Long.MAX_VALUE, 0, sent));
+    return store
+        .memoryRows()
+        .next(PIPE, new MemoryRows.Request(after, Long.MAX_VALUE, 0, 8192, sent));
   }
 
   private void assertSlice(long after, long end, long... times) {
@@ -93,7 +95,7 @@ class StreamedRangesTest extends StoreFixture {
     seal();
     write(11);
     assertThat(next(0)).isEmpty();
-    assertThat(store.memoryRows().next(PIPE, new MemoryRows.Request(0, 1, 1, sent)))
+    assertThat(store.memoryRows().next(PIPE, new MemoryRows.Request(0, 1, 1, 8192, sent)))
         .as("a receiving region is inside it")
         .isPresent();
   }
@@ -111,7 +113,7 @@ class StreamedRangesTest extends StoreFixture {
                 .memoryRows()
                 .next(
                     new MemoryRows.Holder(1, 2),
-                    new MemoryRows.Request(1, Long.MAX_VALUE, 0, sent)))
+                    new MemoryRows.Request(1, Long.MAX_VALUE, 0, 8192, sent)))
         .isEmpty();
     store.memoryRows().skip(1, 4, 5);
     assertThat(next(4)).isEmpty();

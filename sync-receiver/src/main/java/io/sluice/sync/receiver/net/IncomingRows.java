@@ -19,12 +19,15 @@ import java.util.function.Consumer;
 
 /**
  * The streamed rows of one session, from their frames to their parts. Rows wait in encoded form,
- * and are decoded when it is their turn and the node has memory for them. Used on the session's
- * lane.
+ * and are decoded when it is their turn and the node has memory for them. If memory is plentiful,
+ * the next ones are decoded while the regions load the last. Used on the session's lane.
  */
 final class IncomingRows {
   /** What a waiting changeset takes besides its content. */
   private static final int OVERHEAD_BYTES = 128;
+
+  /** As much as the session loads at once. */
+  private static final int AHEAD_WEIGHT_MAX = 2 << 20;
 
   private final RowMemory memory;
   private final ChangesetParts parts;
@@ -33,6 +36,14 @@ final class IncomingRows {
   private final Queue<Encoded> waiting = new ArrayDeque<>();
   private ByteArrayOutputStream arriving = new ByteArrayOutputStream();
   private int encodedBytes;
+
+  /** The changesets that precede {@link #waiting} and are decoded already. */
+  private final Queue<Decoded> ahead = new ArrayDeque<>();
+
+  private int aheadWeight;
+
+  /** Why the first waiting changeset cannot be decoded, or null. */
+  private CorruptChangesetException malformed;
 
   /** The split that waits for memory, or null. */
   private SessionEffect.SplitRows deferred;
@@ -49,6 +60,8 @@ final class IncomingRows {
       this.content = content;
     }
   }
+
+  private record Decoded(Frame.RowRange range, List<SeriesPoints> columns) {}
 
   IncomingRows(RowMemory memory, ChangesetParts parts, Consumer<SessionEvent> session) {
     this.memory = memory;
@@ -68,6 +81,7 @@ final class IncomingRows {
         waiting.add(new Encoded(announced, arriving.toByteArray()));
         arriving = new ByteArrayOutputStream();
         session.accept(new SessionEvent.Received(announced));
+        decodeAhead();
       }
     } else {
       if (frame instanceof Frame.FileBegin file) {
@@ -114,26 +128,66 @@ final class IncomingRows {
   /** Carries out the split that waits for memory, if there is memory now. */
   void resume() {
     SessionEffect.SplitRows split = deferred;
-    if (split == null || !memory.decodedWeight().tryAcquire(split.weight())) {
+    if (split == null) {
+      return;
+    }
+    int held =
+        ahead.stream()
+            .filter(decoded -> decoded.range().end() <= split.end())
+            .mapToInt(decoded -> decoded.range().weight())
+            .sum();
+    if (!memory.decodedWeight().tryAcquire(split.weight() - held)) {
       return;
     }
     deferred = null;
+    aheadWeight -= held;
     parts.splitRows(
         split, () -> decodeUpTo(split.end()), () -> memory.decodedWeight().release(split.weight()));
+    decodeAhead();
   }
 
   private List<SeriesPoints> decodeUpTo(long end) throws CorruptChangesetException {
     List<SeriesPoints> columns = new ArrayList<>();
+    while (!ahead.isEmpty() && ahead.peek().range().end() <= end) {
+      columns.addAll(ahead.remove().columns());
+    }
     while (!waiting.isEmpty() && waiting.peek().range.end() <= end) {
-      Encoded next = waiting.remove();
-      release(next.content.length + OVERHEAD_BYTES);
-      try {
-        columns.addAll(RowContent.decode(decoder, next.content, next.range.weight()));
-      } catch (IOException e) {
-        throw new CorruptChangesetException("the rows are malformed: " + e.getMessage(), e);
-      }
+      columns.addAll(decodeNext().columns());
     }
     return columns;
+  }
+
+  private void decodeAhead() {
+    while (deferred == null && malformed == null && !waiting.isEmpty()) {
+      int weight = waiting.peek().range.weight();
+      if (weight > AHEAD_WEIGHT_MAX - aheadWeight || !memory.tryAcquireAhead(weight)) {
+        return;
+      }
+      try {
+        ahead.add(decodeNext());
+        aheadWeight += weight;
+      } catch (CorruptChangesetException e) {
+        // It is reported in its turn, after the earlier changesets have been applied.
+        memory.decodedWeight().release(weight);
+      }
+    }
+  }
+
+  private Decoded decodeNext() throws CorruptChangesetException {
+    if (malformed != null) {
+      throw malformed;
+    }
+    Encoded next = waiting.element();
+    List<SeriesPoints> columns;
+    try {
+      columns = RowContent.decode(decoder, next.content, next.range.weight());
+    } catch (IOException e) {
+      malformed = new CorruptChangesetException("the rows are malformed: " + e.getMessage(), e);
+      throw malformed;
+    }
+    waiting.remove();
+    release(next.content.length + OVERHEAD_BYTES);
+    return new Decoded(next.range, columns);
   }
 
   private void release(int bytes) {
@@ -146,6 +200,9 @@ final class IncomingRows {
     waiting.clear();
     arriving = new ByteArrayOutputStream();
     release(encodedBytes);
+    ahead.clear();
+    memory.decodedWeight().release(aheadWeight);
+    aheadWeight = 0;
     if (deferred != null) {
       long end = deferred.end();
       deferred = null;

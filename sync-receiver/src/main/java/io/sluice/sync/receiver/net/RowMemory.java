@@ -16,4 +16,13 @@ public record RowMemory(Semaphore encodedBytes, Semaphore decodedWeight) {
   public RowMemory() {
     this(new Semaphore(ENCODED_BYTES_MAX), new Semaphore(DECODED_WEIGHT_MAX));
   }
+
+  /**
+   * Takes permits for rows whose turn has not come. Half of the permits stay free, so that sessions
+   * which hold some cannot all wait for more.
+   */
+  synchronized boolean tryAcquireAhead(int weight) {
+    return decodedWeight.availablePermits() - weight >= DECODED_WEIGHT_MAX / 2
+        && decodedWeight.tryAcquire(weight);
+  }
 }

@@ -7,6 +7,7 @@ import io.sluice.common.sync.StoredSeries;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
 import io.sluice.common.sync.frame.RowContent;
+import io.sluice.common.sync.rows.RowBatch;
 import io.sluice.common.sync.rows.RowDecoder;
 import io.sluice.common.sync.rows.RowEncoder;
 import io.sluice.common.sync.rows.SeriesPoints;
@@ -27,6 +28,11 @@ import org.junit.jupiter.api.Test;
 /** The limits on streamed rows that wait at a receiver, and content that is malformed. */
 class IncomingRowsTest {
   private static final int PART_BYTES = 32 << 10;
+  private static final StoredSeries SERIES =
+      new StoredSeries(
+          "root.a.d", "s", false, TSDataType.INT64, TSEncoding.PLAIN, CompressionType.LZ4);
+  private static final List<SeriesPoints> COLUMNS =
+      List.of(new SeriesPoints(SERIES, new long[] {1, 2}, new long[] {3, 4}, 2));
 
   private final List<SessionEvent> events = new ArrayList<>();
 
@@ -67,19 +73,42 @@ class IncomingRowsTest {
   }
 
   @Test
+  void rowsAreDecodedAheadOnlyWhileMemoryIsPlentiful() throws IOException {
+    var memory = new RowMemory();
+    int permits = memory.decodedWeight().availablePermits();
+    var rows = new IncomingRows(memory, null, events::add);
+    Frame.RowRange range = encode();
+    rows.receive(range);
+    assertThat(memory.decodedWeight().availablePermits()).isEqualTo(permits - range.weight());
+    rows.close();
+    assertThat(memory.decodedWeight().availablePermits()).isEqualTo(permits);
+
+    memory.decodedWeight().acquireUninterruptibly(permits / 2);
+    new IncomingRows(memory, null, events::add).receive(encode());
+    assertThat(memory.decodedWeight().availablePermits()).isEqualTo(permits / 2);
+  }
+
+  @Test
+  void malformedRowsDoNotEndTheSessionBeforeTheirTurn() {
+    var memory = new RowMemory();
+    int permits = memory.decodedWeight().availablePermits();
+    var rows = new IncomingRows(memory, null, events::add);
+    rows.receive(new Frame.RowRange(0, 1, 1, 100, ByteBuffer.wrap(new byte[] {9, 9})));
+    assertThat(events).singleElement().isInstanceOf(SessionEvent.Received.class);
+    assertThat(memory.decodedWeight().availablePermits()).isEqualTo(permits);
+  }
+
+  private static Frame.RowRange encode() throws IOException {
+    List<RowBatch> batches = RowContent.batches(COLUMNS).orElseThrow();
+    return (Frame.RowRange) RowContent.encode(new RowEncoder(), 0, 1, 1, batches).get(0);
+  }
+
+  @Test
   void contentIsRejectedIfItOutweighsItsAnnouncementOrIsCutShort() throws IOException {
-    var series =
-        new StoredSeries(
-            "root.a.d", "s", false, TSDataType.INT64, TSEncoding.PLAIN, CompressionType.LZ4);
-    List<SeriesPoints> columns =
-        List.of(new SeriesPoints(series, new long[] {1, 2}, new long[] {3, 4}, 2));
-    var range =
-        (Frame.RowRange)
-            RowContent.encode(new RowEncoder(), 0, 1, 1, RowContent.batches(columns).orElseThrow())
-                .get(0);
+    Frame.RowRange range = encode();
     byte[] content = new byte[range.content().remaining()];
     range.content().get(content);
-    assertThat(RowContent.decode(new RowDecoder(), content, range.weight())).isEqualTo(columns);
+    assertThat(RowContent.decode(new RowDecoder(), content, range.weight())).isEqualTo(COLUMNS);
     assertThatIOException()
         .isThrownBy(() -> RowContent.decode(new RowDecoder(), content, range.weight() - 1));
     assertThatIOException()

@@ -38,8 +38,12 @@ public sealed interface FeedEffect {
   /** Give up the claim to that cluster: a newer pipe feeds it. */
   record GiveWay() implements FeedEffect {}
 
-  /** Open the first range that ends above {@code index}; answered with the same token. */
-  record OpenNext(long token, long index) implements FeedEffect {}
+  /**
+   * Open the first range that ends above {@code index}; answered with the same token.
+   *
+   * @param rowPoints the size at which a changeset of rows ends
+   */
+  record OpenNext(long token, long index, int rowPoints) implements FeedEffect {}
 
   /** Send the file's content from {@code offset} on; answered by Streamed. */
   record Stream(long token, long offset) implements FeedEffect {}

@@ -295,7 +295,7 @@ final class RangeFlow {
       // Assumed until the answer comes; lookAgain takes it back when the region grows meanwhile.
       exhausted = true;
       opening = ++tokens;
-      effects.add(new FeedEffect.OpenNext(opening, announcedTo));
+      effects.add(new FeedEffect.OpenNext(opening, announcedTo, rows.changesetPoints()));
     }
   }
 

@@ -17,6 +17,12 @@ final class RowWindow {
   private static final long FIRST_LIMIT_BYTES = 16 << 10;
   private static final long LIMIT_BYTES_MIN = 2 << 10;
 
+  /** The size of a changeset on a slow link, about ten seconds at 9.6 kbit/s. */
+  static final int CHANGESET_POINTS_MIN = 8192;
+
+  /** A full window holds about this many changesets, at one byte per point. */
+  private static final int CHANGESETS_PER_WINDOW = 8;
+
   /** The limit grows while acknowledgements are at most this much slower than the fastest. */
   private static final long QUEUE_MS = 1_000;
 
@@ -57,6 +63,11 @@ final class RowWindow {
 
   boolean hasRoom() {
     return unapplied.size() < CHANGESETS_MAX && bytes < limitBytes;
+  }
+
+  /** Returns the size for the next changeset. Large ones cost a fast link fewer thread changes. */
+  int changesetPoints() {
+    return (int) Math.max(CHANGESET_POINTS_MIN, limitBytes / CHANGESETS_PER_WINDOW);
   }
 
   boolean isEmpty() {

@@ -109,7 +109,7 @@ final class OpenChangesets {
                   pipe.syncDeletions(),
                   receiver,
                   lostAfter,
-                  rows.map(RowStream::bounds)));
+                  rows.map(stream -> stream.bounds(wanted.rowPoints()))));
       if (next.isEmpty()) {
         post.accept(new FeedEvent.NoRange(token, lastDataIndex));
         return;

@@ -31,15 +31,16 @@ public final class RowStream {
   private static final long BUSY_LINGER_MS_MAX = 200;
 
   private final RowEncoder encoder = new RowEncoder();
-  private final RowBounds bounds;
+  private final List<Long> positions;
 
   /** Begins the stream that the receiver has accepted. */
   public RowStream(Frame.RowsAccepted accepted) {
-    this.bounds = new RowBounds(accepted.positions());
+    this.positions = accepted.positions();
   }
 
-  public RowBounds bounds() {
-    return bounds;
+  /** Returns the bounds of a changeset of the given size. */
+  public RowBounds bounds(int points) {
+    return new RowBounds(positions, points);
   }
 
   /** Turns a range that has {@link ReadyRange#rows} into the answer to an OpenNext. */

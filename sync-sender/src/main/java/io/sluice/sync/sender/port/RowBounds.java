@@ -3,10 +3,13 @@ package io.sluice.sync.sender.port;
 import java.util.List;
 
 /**
- * The positions that the receiving regions had at the handshake. A changeset of rows must not reach
- * across one of them, or that region would apply some rows twice.
+ * Where a changeset of rows ends.
+ *
+ * @param positions those that the receiving regions had at the handshake. A changeset must not
+ *     reach across one of them, or that region would apply some rows twice.
+ * @param points a changeset ends at the first log index at which it has this many
  */
-public record RowBounds(List<Long> positions) {
+public record RowBounds(List<Long> positions, int points) {
   public RowBounds {
     positions = List.copyOf(positions);
   }

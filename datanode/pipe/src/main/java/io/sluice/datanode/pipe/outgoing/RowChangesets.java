@@ -71,6 +71,7 @@ final class RowChangesets {
             index,
             bounds.endAfter(index),
             bounds.last(),
+            bounds.points(),
             route -> !route.passes(wanted.receiver()));
     Optional<MemoryRows.Slice> next =
         region.memoryRows().next(holder(wanted.pipeNumber()), request);

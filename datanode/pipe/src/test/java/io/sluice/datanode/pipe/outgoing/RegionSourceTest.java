@@ -272,6 +272,6 @@ class RegionSourceTest extends SourceRegionContract {
         true,
         EVERYTHING.receiver(),
         0,
-        Optional.of(new RowBounds(positions)));
+        Optional.of(new RowBounds(positions, 8192)));
   }
 }
