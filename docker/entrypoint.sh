@@ -39,7 +39,8 @@ fallback_file() {
 # The value in the environment or in the parameter's own file; fails if there is none: explicit_setting FILE KEY
 explicit_setting() {
   local override="SLUICE_$2"
-  if [ -n "${!override+x}" ]; then echo "${!override}"; else property "$conf/$1" "$2"; fi
+  [ -n "${!override+x}" ] || override="${override/target_config_node_list/seed_config_node}"
+  if [ -n "${!override+x}" ]; then echo "${!override}"; else property "$conf/$1" "$2" || property "$conf/$1" "${2/target_config_node_list/seed_config_node}"; fi
 }
 
 # The value of a parameter: setting FILE KEY

@@ -564,6 +564,15 @@ struct VariablesResp {
   2: optional map<string, string> variables
 }
 
+struct SetConfigurationReq {
+  1: required map<string, string> values
+  /** Keys that return to their values in the configuration files. */
+  2: required set<string> resets
+  /** Absent for all nodes. */
+  3: optional i32 node
+  4: optional bool checkOnly
+}
+
 struct IdentityResp {
   1: required Status status
   2: required string clusterId
@@ -684,6 +693,11 @@ service ConfigNodeService {
   Status loadOwnConfiguration()
   /** The parameters this ConfigNode runs with, by key, whether it leads or not. */
   VariablesResp runningSettings()
+  /** These three need feature level 3. The leader lets every node check the change before any applies it. */
+  Status setConfiguration(1: SetConfigurationReq req)
+  Status setOwnConfiguration(1: SetConfigurationReq req)
+  /** The parameters that one node runs with, by key. */
+  VariablesResp nodeSettings(1: i32 node)
 
   Status createUser(1: UserInfo user)
   Status dropUser(1: string name)
@@ -1140,6 +1154,8 @@ service DataNodeService {
   /** Every feed of this pipe here. */
   FeedDetailsResp pipeDetails(1: i64 number)
   Status loadConfiguration()
+  /** Needs feature level 3. */
+  Status setConfiguration(1: SetConfigurationReq req)
   /** The parameters this DataNode runs with, by key. */
   VariablesResp runningSettings()
 

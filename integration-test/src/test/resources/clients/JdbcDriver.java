@@ -1,10 +1,16 @@
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Properties;
+import java.util.stream.Stream;
 
 /**
  * Uses one published version of the JDBC driver the way an application does. Arguments: the client
@@ -28,9 +34,11 @@ public class JdbcDriver {
       rows(connection, database);
       batch(connection, database);
       errors(connection, database);
+      browse(connection, database);
       require(
           connection.getMetaData().getDatabaseProductVersion() != null, "no version is given");
     }
+    tableModel(url);
     System.out.println("DRIVER OK");
     System.exit(0);
   }
@@ -109,6 +117,66 @@ public class JdbcDriver {
     refused(connection, "CREATE DATABASE " + database, "501");
     refused(connection, "DELETE DATABASE root.nosuch" + database.substring(5), "508");
     refused(connection, "START PIPE nosuch", "1107");
+  }
+
+  /** Makes every call of DatabaseMetaData, with the arguments that a database browser passes. */
+  private static void browse(Connection connection, String database) throws Exception {
+    DatabaseMetaData meta = connection.getMetaData();
+    for (Method call : DatabaseMetaData.class.getMethods()) {
+      if (call.getParameterCount() == 0) {
+        try {
+          if (call.invoke(meta) instanceof ResultSet rows) {
+            column(rows, 1);
+          }
+        } catch (InvocationTargetException e) {
+          // The driver itself lacks some methods. Only the server's errors have a status code.
+          require(!e.getCause().toString().matches("(?s).*\\b\\d{3}: .*"), call + ": " + e.getCause());
+        }
+      }
+    }
+    require(column(meta.getCatalogs(), 1).contains(database), "catalogs");
+    require(column(meta.getSchemas(), 1).contains(database), "schemas");
+    require(meta.getSystemFunctions().contains("AVG"), "system functions");
+    require(column(meta.getFunctions(null, null, "%"), 3).contains("AVG"), "functions");
+    require(!column(meta.getFunctionColumns(null, null, "%", "%"), 3).isEmpty(), "arguments");
+    List<String> tables = column(meta.getTables(database, null, "%", null), 3);
+    require(tables.containsAll(List.of("a", "batch", "d")), "tables " + tables);
+    List<String> columns = column(meta.getColumns(database, null, "a", "%"), 4);
+    require(columns.size() == 2, "columns " + columns);
+    require(column(meta.getColumns(database, null, "a", "i"), 6).equals(List.of("INT32")), "type");
+    require(column(meta.getPrimaryKeys(database, null, "a"), 4).contains("time"), "keys");
+    column(meta.getTables(null, null, "%", null), 3);
+    column(meta.getTablePrivileges(database, null, "%"), 3);
+    column(meta.getColumnPrivileges(database, null, "a", null), 3);
+    try (Statement statement = connection.createStatement()) {
+      require(column(statement.executeQuery("SHOW CURRENT_USER"), 1).contains("root"), "user");
+      require(column(statement.executeQuery("SHOW CURRENT_TIMESTAMP"), 1).size() == 1, "time");
+    }
+  }
+
+  private static List<String> column(ResultSet rows, int number) throws SQLException {
+    List<String> values = new ArrayList<>();
+    while (rows != null && rows.next()) {
+      values.add(rows.getString(number));
+    }
+    return values;
+  }
+
+  private static void tableModel(String url) throws SQLException {
+    try (Connection connection = connect(url, "root")) {
+      refused(connection, "SET SQL_DIALECT=TABLE", "205");
+      refused(connection, "USE plant", "205");
+      if (Stream.of(connection.getClass().getMethods())
+          .noneMatch(method -> method.getName().equals("getSqlDialect"))) {
+        return;
+      }
+    }
+    try {
+      connect(url + "?sql_dialect=table", "root").close();
+      throw new IllegalStateException("the table model is accepted");
+    } catch (SQLException e) {
+      require(String.valueOf(e).contains("table model"), "the table model says " + e);
+    }
   }
 
   private static void refused(Connection connection, String sql, String code) {

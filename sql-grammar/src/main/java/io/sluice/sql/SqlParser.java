@@ -8,9 +8,11 @@ import io.sluice.sql.refusal.MistypedWord;
 import io.sluice.sql.refusal.ParseRefusal;
 import io.sluice.sql.refusal.SqlException;
 import io.sluice.sql.refusal.TerseErrors;
+import io.sluice.sql.refusal.UnsupportedStatements;
 import io.sluice.sql.statement.Statement;
 import io.sluice.sql.time.TimeContext;
 import java.time.ZoneId;
+import java.util.Optional;
 import org.antlr.v4.runtime.CharStreams;
 import org.antlr.v4.runtime.UnbufferedTokenStream;
 import org.antlr.v4.runtime.atn.PredictionMode;
@@ -40,7 +42,7 @@ public final class SqlParser {
       return parse(sql, moment, PredictionMode.SLL, null);
     } catch (ParseRefusal refusal) {
       if (refusal.byLexer()) {
-        throw refusal.meant();
+        throw UnsupportedStatements.refusal(sql).orElse(refusal.meant());
       }
       return parseExactly(sql, moment);
     }
@@ -54,6 +56,10 @@ public final class SqlParser {
     try {
       return parse(sql, moment, PredictionMode.LL, null);
     } catch (ParseRefusal refusal) {
+      Optional<SqlException> unsupported = UnsupportedStatements.refusal(sql);
+      if (unsupported.isPresent()) {
+        throw unsupported.get();
+      }
       String meant = MistypedWord.meant(sql, refusal, text -> refusalOf(text, moment, null));
       ParseRefusal said = meant == null ? refusal : refusalOf(sql, moment, meant);
       throw refusal.wrong() == null ? said.meant() : LaterSyntax.explained(sql, said.meant());

@@ -136,7 +136,6 @@ class RecordedRefusalTest {
           CREATE PIPE a\tWITH SOURCE () WITH SINK ()            | 1:14 missing TO at 'WITH'. In Sluice, a pipe requires a PIPESINK
           grant read_data, write_data on root.** to user ann    | 1:15 mismatched input ','
           grant all on root.** to role r                        | 1:10 missing TO at 'on'. In Sluice, use the form GRANT USER
-          create view root.v.x as select s from root.a          | 1:7 no viable alternative at input 'create view'
           """)
   void whoComesFromALaterReleaseIsToldHowItIsWrittenHere(String sql, String expected) {
     assertThat(refusal(sql)).hasMessageStartingWith(PREFIX + expected);

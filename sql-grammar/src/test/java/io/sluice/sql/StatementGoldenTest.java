@@ -38,6 +38,11 @@ class StatementGoldenTest {
     check("spellings.txt");
   }
 
+  @Test
+  void statementsAboutTheSessionAndTheServer() throws IOException {
+    check("server.txt");
+  }
+
   private static void check(String name) throws IOException {
     Path file = FOLDER.resolve(name);
     List<String> answered = new ArrayList<>();

@@ -1,15 +1,12 @@
 package io.sluice.common.config;
 
-import io.sluice.common.file.DurableFiles;
 import java.io.IOException;
-import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 
 /**
  * The parameters that decide which node a process is, where its data is, and where it listens.
@@ -58,7 +55,7 @@ record NodePlacement(
   /** Returns the values that the node in a directory saved; empty if there is no node. */
   Optional<Map<Parameter<?>, String>> saved(Path directory) throws IOException {
     return hasNode(directory)
-        ? Optional.of(PropertiesFile.read(directory.resolve(SAVED_FILE), Map.of(), ignored -> {}))
+        ? Optional.of(PropertiesFile.read(directory.resolve(SAVED_FILE)))
         : Optional.empty();
   }
 
@@ -67,24 +64,23 @@ record NodePlacement(
     if (hasNode(directory)) {
       return;
     }
-    Properties values = new Properties();
-    for (Parameter<?> parameter : parameters) {
-      if (fromSystemFile.containsKey(parameter)) {
-        values.setProperty(parameter.key(), fromSystemFile.get(parameter));
-      }
-    }
+    Map<Parameter<?>, String> values = new HashMap<>(fromSystemFile);
+    values
+        .keySet()
+        .removeIf(
+            key ->
+                !parameters.contains(key) && !key.equals(Parameters.NEW_USERS_HAVE_ALL_PRIVILEGES));
     Path file = directory.resolve(SAVED_FILE);
     // A first start that failed may have left other values.
     if (!values.isEmpty() || Files.exists(file)) {
-      StringWriter text = new StringWriter();
-      values.store(
-          text, "Values that this node took from iotdb-system.properties at its first start");
-      Files.createDirectories(directory);
-      DurableFiles.replace(file, text.toString().getBytes(StandardCharsets.UTF_8));
+      PropertiesFile.write(
+          file, values, "Values that this node took from IoTDB's configuration at its first start");
     }
   }
 
-  private boolean hasNode(Path directory) {
-    return Files.exists(directory.resolve(identityFile));
+  /** Returns whether a node of Sluice has started in the system directory. */
+  boolean hasNode(Path directory) throws IOException {
+    Path file = directory.resolve(identityFile);
+    return Files.exists(file) && !IotdbDirectories.isIdentityFile(file);
   }
 }

@@ -1,6 +1,7 @@
 package io.sluice.common.config;
 
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * One parameter of the configuration files.
@@ -26,6 +27,16 @@ public record Parameter<T>(
   /** Returns a value of this parameter as logs and answers may show it. */
   String shown(String text) {
     return type.secret() && !text.isEmpty() ? "***" : text;
+  }
+
+  /** Returns why a value is invalid, beginning with the key; empty if it is valid. */
+  Optional<String> problem(String text) {
+    try {
+      type.parse(text);
+      return Optional.empty();
+    } catch (IllegalArgumentException e) {
+      return Optional.of(key + ": " + e.getMessage());
+    }
   }
 
   /** The files, all in one folder. */

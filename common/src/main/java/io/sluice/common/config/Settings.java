@@ -22,13 +22,16 @@ public final class Settings {
   private final Map<Parameter<?>, String> fromSystemFile;
   private final List<String> warnings;
   private final List<String> ignored;
+  private final List<String> unsupported;
 
   private Settings(
       Path home,
       Map<Parameter<?>, String> texts,
       Map<Parameter<?>, String> fromSystemFile,
       List<String> warnings,
-      List<String> ignored) {
+      List<String> ignored,
+      List<String> unsupported) {
+    this.unsupported = List.copyOf(unsupported);
     this.home = home;
     this.texts = Map.copyOf(texts);
     this.fromSystemFile = Map.copyOf(fromSystemFile);
@@ -50,16 +53,14 @@ public final class Settings {
     List<String> warnings = new ArrayList<>();
     List<String> ignored = new ArrayList<>();
     List<String> errors = new ArrayList<>();
-    Map<Parameter<?>, String> texts = readFiles(folder, warnings, ignored);
-    for (Parameter<?> parameter : Parameters.ALL) {
-      String override = environment.get(OVERRIDE_PREFIX + parameter.key());
-      if (override != null) {
-        texts.put(parameter, override.trim());
-      }
-    }
+    IotdbSettings iotdb = new IotdbSettings();
+    Map<Parameter<?>, String> texts = readFiles(folder, iotdb, warnings, ignored);
+    texts.putAll(readEnvironment(environment, iotdb));
     Map<Parameter<?>, String> fromSystemFile =
-        SystemFile.read(folder.resolve(SystemFile.NAME), home, texts, ignored::add);
+        SystemFile.read(folder.resolve(SystemFile.NAME), home, texts, iotdb, ignored::add);
     texts.putAll(fromSystemFile);
+    IotdbSettings.translate(texts, home, ignored::add);
+    ignored.addAll(0, iotdb.unsupported());
     for (Parameter<?> parameter : Parameters.ALL) {
       String text = texts.getOrDefault(parameter, parameter.defaultText());
       if (!texts.containsKey(parameter)
@@ -72,26 +73,41 @@ public final class Settings {
                     parameter.defaultText(),
                     parameter.shippedText()));
       }
-      try {
-        parameter.type().parse(text);
-      } catch (IllegalArgumentException e) {
-        errors.add(parameter.key() + ": " + e.getMessage());
-      }
+      parameter.problem(text).ifPresent(errors::add);
     }
     if (!errors.isEmpty()) {
       throw new SettingsException(errors);
     }
-    return new Settings(home, texts, fromSystemFile, warnings, ignored);
+    return new Settings(home, texts, fromSystemFile, warnings, ignored, iotdb.unsupported());
+  }
+
+  private static Map<Parameter<?>, String> readEnvironment(
+      Map<String, String> environment, IotdbSettings iotdb) {
+    Map<Parameter<?>, String> texts = new HashMap<>();
+    environment.forEach(
+        (name, value) -> {
+          if (name.startsWith(OVERRIDE_PREFIX)) {
+            String key = name.substring(OVERRIDE_PREFIX.length());
+            Parameter<?> parameter = PropertiesFile.parameter(key);
+            if (parameter == null) {
+              iotdb.examine(key, value.trim(), "the environment");
+            } else if (key.equals(parameter.key()) || !texts.containsKey(parameter)) {
+              texts.put(parameter, value.trim());
+            }
+          }
+        });
+    return texts;
   }
 
   /** Reads the three files; if several set a parameter, the last one wins. */
   private static Map<Parameter<?>, String> readFiles(
-      Path folder, List<String> warnings, List<String> ignored) throws IOException {
+      Path folder, IotdbSettings iotdb, List<String> warnings, List<String> ignored)
+      throws IOException {
     Map<Parameter<?>, String> texts = new HashMap<>();
     Map<Parameter<?>, Path> sources = new HashMap<>();
     for (Parameter.ConfFile file : Parameter.ConfFile.values()) {
       Path path = folder.resolve(file.fileName());
-      Map<Parameter<?>, String> values = PropertiesFile.read(path, Map.of(), ignored::add);
+      Map<Parameter<?>, String> values = PropertiesFile.read(path, iotdb, ignored::add);
       for (Parameter<?> parameter : values.keySet()) {
         Path earlier = sources.put(parameter, path);
         if (earlier != null) {
@@ -164,7 +180,46 @@ public final class Settings {
         mixed.put(parameter, fresh.text(parameter));
       }
     }
-    return new Settings(home, mixed, fromSystemFile, fresh.warnings, fresh.ignored);
+    return new Settings(
+        home, mixed, fromSystemFile, fresh.warnings, fresh.ignored, fresh.unsupported);
+  }
+
+  /**
+   * Returns these settings with the values of SET CONFIGURATION, which take precedence.
+   *
+   * @throws SettingsException naming every invalid value
+   */
+  public Settings overriddenBy(Map<Parameter<?>, String> stored) throws SettingsException {
+    Map<Parameter<?>, String> mixed = new HashMap<>(texts);
+    List<String> overridden = new ArrayList<>(ignored);
+    List<String> errors = new ArrayList<>();
+    for (Parameter<?> parameter : Parameters.ALL) {
+      String value = stored.get(parameter);
+      if (value == null) {
+        continue;
+      }
+      parameter.problem(value).ifPresent(text -> errors.add(text + " in " + StoredSettings.FILE));
+      String replaced = mixed.put(parameter, value);
+      if (replaced != null && !replaced.equals(value)) {
+        overridden.add(
+            ("%1$s=%2$s in the configuration files is ignored: SET CONFIGURATION has stored '%3$s'"
+                    + " in %4$s (SET CONFIGURATION '%1$s'=DEFAULT removes it)")
+                .formatted(
+                    parameter.key(),
+                    parameter.shown(replaced),
+                    parameter.shown(value),
+                    StoredSettings.FILE));
+      }
+    }
+    if (!errors.isEmpty()) {
+      throw new SettingsException(errors);
+    }
+    return new Settings(home, mixed, fromSystemFile, warnings, overridden, unsupported);
+  }
+
+  /** Returns a line for each setting of IoTDB that a new node must not ignore. */
+  List<String> unsupported() {
+    return unsupported;
   }
 
   /** Lines to log: {@link #ignored}, keys in the wrong file, and values to decide on. */

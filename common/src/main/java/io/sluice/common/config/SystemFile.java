@@ -16,14 +16,6 @@ import java.util.function.Consumer;
 final class SystemFile {
   static final String NAME = "iotdb-system.properties";
 
-  /** Keys that IoTDB has renamed. */
-  private static final Map<String, Parameter<?>> ALIASES =
-      Map.of(
-          "cn_seed_config_node",
-          Parameters.CN_TARGETS,
-          "dn_seed_config_node",
-          Parameters.DN_TARGETS);
-
   private SystemFile() {}
 
   /**
@@ -33,16 +25,26 @@ final class SystemFile {
    * @param ignored receives a warning for each line that has no effect
    */
   static Map<Parameter<?>, String> read(
-      Path path, Path home, Map<Parameter<?>, String> explicit, Consumer<String> ignored)
+      Path path,
+      Path home,
+      Map<Parameter<?>, String> explicit,
+      IotdbSettings iotdb,
+      Consumer<String> ignored)
       throws IOException {
-    Map<Parameter<?>, String> inFile = PropertiesFile.read(path, ALIASES, ignored);
+    Map<Parameter<?>, String> inFile = PropertiesFile.read(path, iotdb, ignored);
     Map<Parameter<?>, String> values = new HashMap<>(inFile);
+    boolean exists = false;
     for (NodePlacement placement : new TreeMap<>(NodePlacement.OF_ROLE).values()) {
       Optional<Map<Parameter<?>, String>> saved = existingNode(placement, home, explicit, inFile);
       if (saved.isPresent()) {
         values.keySet().removeAll(placement.parameters());
-        values.putAll(saved.get());
+        saved.get().forEach(values::putIfAbsent);
+        exists = true;
       }
+    }
+    if (!exists && iotdb.fromIotdb()) {
+      // As in IoTDB. The parameter's default is for the files of version 0.1.0.
+      values.putIfAbsent(Parameters.NEW_USERS_HAVE_ALL_PRIVILEGES, "false");
     }
     values.keySet().removeAll(explicit.keySet());
     inFile.forEach(

@@ -18,6 +18,7 @@ public enum Feature {
   REPLICATED_BASELINES(3, "pipe baselines in the log of a region"),
   SENDER_TABLE(3, "SHOW SENDERS and DROP SENDER"),
   HEARTBEAT_INTERVALS(3, "the sink attribute heartbeat_interval_seconds"),
+  SET_CONFIGURATION(3, "SET CONFIGURATION and SHOW CONFIGURATION"),
   FETCH(3, "FETCH PIPE"),
   SINK_MOVES(3, "changes of a pipe sink's host or port"),
   STREAMED_ROWS(3, "streamed rows and the sink attribute linger_ms"),

@@ -2,6 +2,8 @@ package io.sluice.common.node;
 
 import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
+import io.sluice.common.config.StartCheck;
+import io.sluice.common.config.StoredSettings;
 import io.sluice.common.file.FileTrouble;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -83,10 +85,14 @@ public final class Main {
     Path conf = Path.of(System.getProperty("sluice.conf", "conf"));
     Path home = home();
     Reconfiguration.Source source = () -> Settings.read(conf, home, System.getenv());
+    Reconfiguration reconfiguration;
     Settings settings;
     try {
       new UnfinishedCommand(home).requireNone();
-      settings = source.read();
+      Settings fromFiles = source.read();
+      StartCheck.run(fromFiles, roles);
+      reconfiguration = new Reconfiguration(source, fromFiles, StoredSettings.of(fromFiles, roles));
+      settings = reconfiguration.running();
       for (String name : roles) {
         role(name).check(settings);
       }
@@ -100,7 +106,6 @@ public final class Main {
       LOG.warn(warning);
       System.err.println("sluice: " + warning);
     }
-    Reconfiguration reconfiguration = new Reconfiguration(source, settings);
     for (String name : roles) {
       running.push(role(name).start(settings, reconfiguration, this::fault));
     }

@@ -1,8 +1,10 @@
 package io.sluice.common.node;
 
+import io.sluice.common.config.ConfigurationChange;
 import io.sluice.common.config.Parameter;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
+import io.sluice.common.rpc.SetConfigurationReq;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import java.util.List;
@@ -23,6 +25,15 @@ public interface NodeConfiguration {
    */
   List<String> reload() throws StatusException;
 
+  /**
+   * Executes SET CONFIGURATION on this node, or only checks it.
+   *
+   * @throws StatusException naming the refused key or value; nothing was changed then
+   */
+  default void set(SetConfigurationReq request) throws StatusException {
+    throw new StatusException(StatusCode.UNSUPPORTED, "this node has no configuration files");
+  }
+
   /** Returns warnings about the files as they were last read, such as lines without effect. */
   default List<String> ignored() {
     return List.of();
@@ -40,6 +51,17 @@ public interface NodeConfiguration {
       public List<String> reload() throws StatusException {
         try {
           return files.reload();
+        } catch (Reconfiguration.SettingsRefusedException e) {
+          throw new StatusException(StatusCode.ILLEGAL_PARAMETER, e.getMessage(), e);
+        }
+      }
+
+      @Override
+      public void set(SetConfigurationReq request) throws StatusException {
+        try {
+          files.set(
+              new ConfigurationChange(request.getValues(), request.getResets()),
+              request.isCheckOnly());
         } catch (Reconfiguration.SettingsRefusedException e) {
           throw new StatusException(StatusCode.ILLEGAL_PARAMETER, e.getMessage(), e);
         }

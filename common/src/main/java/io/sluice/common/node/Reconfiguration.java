@@ -1,11 +1,15 @@
 package io.sluice.common.node;
 
+import io.sluice.common.config.ConfigurationChange;
 import io.sluice.common.config.Parameter;
 import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
+import io.sluice.common.config.StoredSettings;
+import io.sluice.common.file.FileTrouble;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,10 +19,14 @@ public final class Reconfiguration {
   private static final Logger LOG = LoggerFactory.getLogger(Reconfiguration.class);
 
   private final Source source;
+  private final StoredSettings stored;
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
   /** The values in use; parameters that need a restart keep their values of the start. */
   private volatile Settings running;
+
+  /** The files as they were last read, without the values of SET CONFIGURATION. */
+  private Settings fromFiles;
 
   /** Where settings come from: the files as they are now. */
   @FunctionalInterface
@@ -51,7 +59,18 @@ public final class Reconfiguration {
 
   public Reconfiguration(Source source, Settings current) {
     this.source = source;
+    this.stored = StoredSettings.NONE;
+    this.fromFiles = current;
     this.running = current;
+  }
+
+  /** Starts with the files as they were read, overridden by the stored values. */
+  public Reconfiguration(Source source, Settings fromFiles, StoredSettings stored)
+      throws IOException, SettingsException {
+    this.source = source;
+    this.stored = stored;
+    this.fromFiles = fromFiles;
+    this.running = fromFiles.overriddenBy(stored.read());
   }
 
   public void onReload(Listener listener) {
@@ -78,15 +97,48 @@ public final class Reconfiguration {
    * @throws SettingsRefusedException with a line for the operator; the running values stay
    */
   public synchronized List<String> reload() throws SettingsRefusedException {
+    Settings files;
     Settings fresh;
     try {
-      fresh = source.read();
+      files = source.read();
+      fresh = files.overriddenBy(stored.read());
     } catch (IOException | SettingsException e) {
       throw new SettingsRefusedException(e.getMessage());
     }
+    check(fresh);
+    List<String> takeRestart = apply(fresh);
+    fromFiles = files;
+    return takeRestart;
+  }
+
+  /**
+   * Stores values durably and applies them, all or none. It does not read the configuration files.
+   *
+   * @param checkOnly whether to stop before anything is changed
+   */
+  public synchronized void set(ConfigurationChange change, boolean checkOnly)
+      throws SettingsRefusedException {
+    try {
+      Map<Parameter<?>, String> values = stored.read();
+      change.applyTo(values);
+      Settings fresh = fromFiles.overriddenBy(values);
+      check(fresh);
+      if (!checkOnly) {
+        stored.write(values);
+        apply(fresh);
+      }
+    } catch (IOException | SettingsException e) {
+      throw new SettingsRefusedException(FileTrouble.textOf(e));
+    }
+  }
+
+  private void check(Settings fresh) throws SettingsRefusedException {
     for (Listener listener : listeners) {
       listener.reload(fresh, true);
     }
+  }
+
+  private List<String> apply(Settings fresh) throws SettingsRefusedException {
     for (Listener listener : listeners) {
       listener.reload(fresh, false);
     }

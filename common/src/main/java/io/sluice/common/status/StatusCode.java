@@ -7,6 +7,7 @@ package io.sluice.common.status;
 public final class StatusCode {
   public static final int SUCCESS = 200;
   public static final int INCOMPATIBLE_VERSION = 201;
+  public static final int UNSUPPORTED_DIALECT = 205;
   public static final int UNSUPPORTED = 300;
   public static final int EXECUTE_ERROR = 301;
   public static final int MULTIPLE_ERROR = 302;

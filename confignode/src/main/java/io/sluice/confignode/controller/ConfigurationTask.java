@@ -6,6 +6,7 @@ import io.sluice.common.net.NodeTls;
 import io.sluice.common.rpc.ConfigNodeService;
 import io.sluice.common.rpc.DataNodeService;
 import io.sluice.common.rpc.Endpoint;
+import io.sluice.common.rpc.SetConfigurationReq;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.rpc.VariablesResp;
 import io.sluice.common.status.StatusCode;
@@ -17,9 +18,11 @@ import io.sluice.confignode.core.statement.NodeFailure;
 import io.sluice.confignode.raft.MetadataGroup;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
@@ -28,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * LOAD CONFIGURATION and what SHOW VARIABLES asks of every node that is not Unknown, ConfigNodes
- * included: in parallel, each call bounded by its time-out. Thread-safe.
+ * LOAD CONFIGURATION, SET CONFIGURATION and what SHOW VARIABLES asks of every node that is not
+ * Unknown, ConfigNodes included: in parallel, each call bounded by its time-out. Thread-safe.
  */
 public final class ConfigurationTask implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ConfigurationTask.class);
@@ -63,9 +66,19 @@ public final class ConfigurationTask implements AutoCloseable {
     T run() throws TException;
   }
 
+  private interface Setter {
+    Status run(SetConfigurationReq request) throws TException;
+  }
+
   /** One node to ask, and as what it stands in messages. */
   private record Node(
-      String kind, int id, HostPort internal, Ask<Status> load, Ask<VariablesResp> running) {
+      String kind,
+      int id,
+      HostPort internal,
+      boolean up,
+      Ask<Status> load,
+      Setter set,
+      Ask<VariablesResp> running) {
     String text(String cause) {
       return NodeFailure.text(kind, id, internal, cause);
     }
@@ -96,7 +109,7 @@ public final class ConfigurationTask implements AutoCloseable {
   public Status load() throws StatusException {
     List<CompletableFuture<Loaded>> asked = new ArrayList<>();
     for (Node node : nodes()) {
-      asked.add(CompletableFuture.supplyAsync(() -> loaded(node), executor));
+      asked.add(CompletableFuture.supplyAsync(() -> loaded(node, node.load()), executor));
     }
     List<Loaded> answers = asked.stream().map(CompletableFuture::join).toList();
     List<String> failures = answers.stream().flatMap(one -> one.failure().stream()).toList();
@@ -110,9 +123,9 @@ public final class ConfigurationTask implements AutoCloseable {
         .setIgnoredSettings(answers.stream().flatMap(one -> one.ignored().stream()).toList());
   }
 
-  private static Loaded loaded(Node node) {
+  private static Loaded loaded(Node node, Ask<Status> call) {
     try {
-      Status answer = node.load().run();
+      Status answer = call.run();
       if (answer.getCode() != StatusCode.SUCCESS) {
         return Loaded.not(node.text(answer.getMessage()));
       }
@@ -123,6 +136,66 @@ public final class ConfigurationTask implements AutoCloseable {
     } catch (TException e) {
       return Loaded.not(node.text(CallFailure.cause(e)));
     }
+  }
+
+  /**
+   * Executes SET CONFIGURATION. No node is changed unless every addressed node accepts the values.
+   *
+   * @throws StatusException naming each node that failed, and why
+   */
+  public Status set(SetConfigurationReq request) throws StatusException {
+    List<Node> nodes = request.isSetNode() ? List.of(node(request.getNode())) : allNodes();
+    List<String> failures = failures(nodes, request.deepCopy().setCheckOnly(true));
+    if (!failures.isEmpty()) {
+      throw new StatusException(
+          StatusCode.EXECUTE_ERROR,
+          "The configuration was not changed: " + String.join(", ", failures) + ".");
+    }
+    failures = failures(nodes, request);
+    if (!failures.isEmpty()) {
+      throw new StatusException(
+          StatusCode.EXECUTE_ERROR,
+          "The configuration was changed except on these nodes: %s. Run the statement again."
+              .formatted(String.join(", ", failures)));
+    }
+    return new Status(StatusCode.SUCCESS, "");
+  }
+
+  private List<String> failures(List<Node> nodes, SetConfigurationReq request) {
+    List<CompletableFuture<Optional<String>>> asked = new ArrayList<>();
+    for (Node node : nodes) {
+      asked.add(CompletableFuture.supplyAsync(() -> failure(node, request), executor));
+    }
+    return asked.stream().map(CompletableFuture::join).flatMap(Optional::stream).toList();
+  }
+
+  private static Optional<String> failure(Node node, SetConfigurationReq request) {
+    return node.up()
+        ? loaded(node, () -> node.set().run(request)).failure()
+        : Optional.of(node.text("the status is Unknown (use ON to change the other nodes)"));
+  }
+
+  /** Returns the parameters that one node runs with, by key. */
+  public Map<String, String> runningOn(int id) throws StatusException {
+    Node node = node(id);
+    return settings(node)
+        .values()
+        .orElseThrow(
+            () ->
+                new StatusException(
+                    StatusCode.EXECUTE_ERROR,
+                    node.shortName() + " does not answer. SHOW CLUSTER shows its status."));
+  }
+
+  private Node node(int id) throws StatusException {
+    return allNodes().stream()
+        .filter(node -> node.id() == id)
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new StatusException(
+                    StatusCode.ILLEGAL_PARAMETER,
+                    "There is no node " + id + ". SHOW CLUSTER lists the nodes."));
   }
 
   /** Rows of SHOW VARIABLES: parameters that are the cluster's, and where nodes differ. */
@@ -148,6 +221,10 @@ public final class ConfigurationTask implements AutoCloseable {
   }
 
   private List<Node> nodes() {
+    return allNodes().stream().filter(Node::up).toList();
+  }
+
+  private List<Node> allNodes() {
     ClusterImage image = group.image();
     List<Node> nodes = new ArrayList<>();
     Map<Integer, Long> silenceMs = silenceMs();
@@ -155,25 +232,28 @@ public final class ConfigurationTask implements AutoCloseable {
       boolean heard =
           member.id() == selfId
               || health.recent(silenceMs.getOrDefault(member.id(), Long.MAX_VALUE));
-      if (heard) {
-        Endpoint at = new Endpoint(member.internal().host(), member.internal().port());
-        nodes.add(
-            new Node(
-                "ConfigNode",
-                member.id(),
-                member.internal(),
-                () -> configNodes.callFresh(at, client -> client.loadOwnConfiguration()),
-                () -> configNodes.callFresh(at, client -> client.runningSettings())));
-      }
+      Endpoint at = new Endpoint(member.internal().host(), member.internal().port());
+      nodes.add(
+          new Node(
+              "ConfigNode",
+              member.id(),
+              member.internal(),
+              heard,
+              () -> configNodes.callFresh(at, client -> client.loadOwnConfiguration()),
+              request -> configNodes.callFresh(at, client -> client.setOwnConfiguration(request)),
+              () -> configNodes.callFresh(at, client -> client.runningSettings())));
     }
-    for (int id : health.up(image.nodes().dataNodes().keySet())) {
+    Collection<Integer> up = health.up(image.nodes().dataNodes().keySet());
+    for (int id : new TreeSet<>(image.nodes().dataNodes().keySet())) {
       DataNodeMember member = image.nodes().dataNodes().get(id);
       nodes.add(
           new Node(
               "DataNode",
               id,
               member.internal(),
+              up.contains(id),
               () -> dataNodes.operate(member, DataNodeService.Client::loadConfiguration),
+              request -> dataNodes.operate(member, client -> client.setConfiguration(request)),
               () -> dataNodes.operate(member, DataNodeService.Client::runningSettings)));
     }
     return nodes;

@@ -5,6 +5,7 @@ import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.net.NodeTls;
+import io.sluice.common.rpc.SetConfigurationReq;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
@@ -430,6 +431,18 @@ public final class LeaderTasks implements AutoCloseable {
   public Status loadConfiguration() throws StatusException, InterruptedException {
     awaitFirstRound();
     return configuration.load();
+  }
+
+  /** See {@link ConfigurationTask#set}. */
+  public Status setConfiguration(SetConfigurationReq request)
+      throws StatusException, InterruptedException {
+    awaitFirstRound();
+    return configuration.set(request);
+  }
+
+  /** See {@link ConfigurationTask#runningOn}. */
+  public Map<String, String> settingsOf(int node) throws StatusException {
+    return configuration.runningOn(node);
   }
 
   /** See {@link ConfigurationTask#running}. */

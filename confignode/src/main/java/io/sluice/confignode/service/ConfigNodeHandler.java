@@ -24,6 +24,7 @@ import io.sluice.common.rpc.RegisterDataNodeResp;
 import io.sluice.common.rpc.SendersReport;
 import io.sluice.common.rpc.SendersReportResp;
 import io.sluice.common.rpc.SendersResp;
+import io.sluice.common.rpc.SetConfigurationReq;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.rpc.TemplateInfo;
 import io.sluice.common.rpc.VariablesResp;
@@ -440,5 +441,27 @@ public final class ConfigNodeHandler extends RightsCalls {
   @Override
   public Status loadConfiguration() {
     return leading.answer(LeaderTasks::loadConfiguration, Function.identity());
+  }
+
+  @Override
+  public Status setConfiguration(SetConfigurationReq request) {
+    return leading.answer(leader -> leader.setConfiguration(request), Function.identity());
+  }
+
+  @Override
+  public Status setOwnConfiguration(SetConfigurationReq request) {
+    try {
+      own.set(request);
+      return success();
+    } catch (StatusException e) {
+      return new Status(e.code(), e.getMessage());
+    }
+  }
+
+  @Override
+  public VariablesResp nodeSettings(int node) {
+    return leading.answer(
+        leader -> new VariablesResp(success()).setVariables(leader.settingsOf(node)),
+        VariablesResp::new);
   }
 }

@@ -4,6 +4,7 @@ import io.sluice.common.node.NodeConfiguration;
 import io.sluice.common.rpc.Endpoint;
 import io.sluice.common.status.StatusException;
 import java.util.List;
+import java.util.Map;
 
 /** LOAD CONFIGURATION ON LOCAL: the answer names this node as one of the cluster would. */
 record NamedReload(NodeConfiguration files, int nodeId, Endpoint internal)
@@ -21,6 +22,11 @@ record NamedReload(NodeConfiguration files, int nodeId, Endpoint internal)
   @Override
   public List<String> ignored() {
     return files.ignored().stream().map(this::named).toList();
+  }
+
+  @Override
+  public Map<String, String> running() {
+    return files.running();
   }
 
   private String named(String text) {

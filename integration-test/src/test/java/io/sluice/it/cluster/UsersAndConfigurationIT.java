@@ -7,12 +7,15 @@ import static org.awaitility.Awaitility.await;
 import io.sluice.it.Sql;
 import io.sluice.it.StoredText;
 import io.sluice.it.TestClusters;
+import io.sluice.it.ThriftClient;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
 import java.time.Duration;
 import java.util.List;
 import org.apache.iotdb.rpc.IoTDBConnectionException;
 import org.apache.iotdb.rpc.StatementExecutionException;
+import org.apache.iotdb.service.rpc.thrift.TSOpenSessionReq;
+import org.apache.iotdb.service.rpc.thrift.TSProtocolVersion;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -164,6 +167,39 @@ class UsersAndConfigurationIT {
                       + ")}"));
       assertThat(sql.table("SHOW VARIABLES").rows())
           .contains(List.of("ip_white_list", "127.0.0.1/32"));
+    }
+  }
+
+  @Test
+  void setConfigurationChangesAllNodesOrNoneAndSurvivesAKill() throws Exception {
+    String key = "max_number_of_sync_file_retry";
+    try (Sql sql = Sql.at(node(0))) {
+      assertThat(sql.refusal("SET CONFIGURATION '" + key + "'='9' 'ip_white_list'='nonsense/8'"))
+          .contains("was not changed", "'nonsense/8'", "on DataNode: {id=1");
+      assertThat(sql.table("SHOW CONFIGURATION ON 0").rows()).contains(List.of(key, "5", "5"));
+      assertThat(sql.refusal("SET CONFIGURATION '" + key + "'='9' ON 7")).contains("no node 7");
+      sql.run("SET CONFIGURATION '" + key + "'='7'", "SET CONFIGURATION '" + key + "'='8' ON 2");
+      node(1).kill9();
+      assertThat(sql.refusal("SET CONFIGURATION '" + key + "'='9'"))
+          .contains("was not changed", "on DataNode: {id=2");
+      node(1).start();
+      await()
+          .atMost(HEARD_WITHIN)
+          .untilAsserted(
+              () ->
+                  assertThat(sql.table("SHOW VARIABLES").rows())
+                      .contains(List.of(key, "7 on ConfigNode 0, DataNode 1; 8 on DataNode 2")));
+      try (ThriftClient tool = new ThriftClient(node(0))) {
+        assertThat(tool.showConfiguration(2).getStatus().getCode()).isEqualTo(802);
+        tool.openSession(
+            new TSOpenSessionReq(TSProtocolVersion.IOTDB_SERVICE_PROTOCOL_V3, "UTC", "root")
+                .setPassword("root"));
+        assertThat(tool.showConfiguration(2).getContent()).contains(key + "=8\n");
+        assertThat(tool.showConfigurationTemplate().getContent())
+            .contains("hot_reload\n" + key + "=5\n");
+      }
+      sql.run("SET CONFIGURATION '" + key + "'=DEFAULT");
+      assertThat(sql.table("SHOW VARIABLES").rows()).contains(List.of(key, "5"));
     }
   }
 }

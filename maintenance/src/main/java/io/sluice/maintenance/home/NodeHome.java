@@ -3,8 +3,10 @@ package io.sluice.maintenance.home;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
+import io.sluice.common.config.StoredSettings;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -29,7 +31,8 @@ public record NodeHome(
       throws IOException {
     Settings settings;
     try {
-      settings = Settings.read(conf, directory, environment);
+      Settings fromFiles = Settings.read(conf, directory, environment);
+      settings = fromFiles.overriddenBy(StoredSettings.of(fromFiles, List.of("datanode")).read());
     } catch (SettingsException e) {
       throw new IOException(e.getMessage(), e);
     }

@@ -40,20 +40,26 @@ statement
   // The flag names IoTDB's memtables for rows in order and out of order: here they are one.
   | FLUSH (path (COMMA path)*)? (TRUE | FALSE)? scope?                                    # flush
   | FULL? MERGE scope?                                                                    # merge
-  | CLEAR CACHE scope?                                                                    # clearCache
-  | LOAD CONFIGURATION scope?                                                             # loadConfiguration
+  | CLEAR identifier? CACHE scope?                                                        # clearCache
+  | LOAD CONFIGURATION (MINUS identifier)? scope?                                         # loadConfiguration
+  | SET CONFIGURATION setting (COMMA? setting)* (ON INT)?                                 # setConfiguration
+  | SHOW ALL? CONFIGURATION (ON INT)?                                                     # showConfiguration
   | LOAD STRING (attribute (COMMA? attribute)*)?                                          # loadFiles
   | SCRUB (REGIONS | REGION INT (COMMA INT)*) scope? DETACHED?                            # scrub
   | SET TIME_ZONE EQ zone                                                                 # setTimeZone
+  | SET SQL_DIALECT EQ identifier                                                         # setSqlDialect
+  | SHOW (CURRENT_USER | CURRENT_SQL_DIALECT | CURRENT_TIMESTAMP | CURRENT_DATABASE)      # showCurrent
   | SHOW VERSION                                                                          # showVersion
   | SHOW CLUSTER DETAILS?                                                                 # showCluster
   | SHOW CLUSTERID                                                                        # showClusterId
   | SHOW DATANODES                                                                        # showDataNodes
   | SHOW CONFIGNODES                                                                      # showConfigNodes
-  | SHOW (DATA | SCHEMA)? REGIONS (OF DATABASE? path (COMMA path)*)? limits               # showRegions
+  | SHOW (DATA | SCHEMA)? REGIONS (OF (DATABASE | STORAGE GROUP)? path (COMMA path)*)?
+      (ON NODEID INT (COMMA INT)*)? limits                                                # showRegions
   | SHOW VARIABLES                                                                        # showVariables
   | SHOW FUNCTIONS                                                                        # showFunctions
   | SHOW TRIGGERS                                                                         # showTriggers
+  | SHOW (PIPEPLUGINS | TOPICS | SUBSCRIPTIONS | AINODES | MODELS | VIEW path? limits)    # showExtensions
   | SHOW (CONTINUOUS QUERIES | CQS)                                                       # showContinuousQueries
   | CREATE FUNCTION identifier AS STRING (USING identifier STRING)?                       # createFunction
   | DROP FUNCTION identifier                                                              # dropFunction
@@ -198,6 +204,7 @@ suffixPath : node (DOT node)* ;
 node       : identifier | TIME | TIMESTAMP | ROOT | GLOB | STAR | STARS ;
 
 userName       : identifier | ROOT ;
+setting        : key=STRING EQ (value=STRING | DEFAULT) ;
 scope          : ON (LOCAL | CLUSTER) ;
 queryId        : STRING | identifier | INT ;
 zone           : STRING | (identifier | INT | DECIMAL | PLUS | MINUS | SLASH)+ ;
@@ -208,7 +215,12 @@ sinkAttribute  : sinkKey EQ attributeValue ;
 sinkKey        : identifier | STRING | number ;
 attributeValue : sign? number | identifier | TIME | TIMESTAMP | STRING | DATETIME ;
 
-identifier : ID | QUOTED_ID | DURATION | EXPONENT | keyword ;
+serverKeyword
+  : AINODES | CURRENT_DATABASE | CURRENT_SQL_DIALECT | CURRENT_TIMESTAMP | CURRENT_USER | DEFAULT | MODELS | NODEID
+  | PIPEPLUGINS | SQL_DIALECT | SUBSCRIPTIONS | TOPICS | VIEW
+  ;
+
+identifier : ID | QUOTED_ID | DURATION | EXPONENT | keyword | serverKeyword ;
 keyword
   : ADD | ALIAS | ALIGN | ALIGNED | ALL | ALTER | AND | AS | ASC | ATTRIBUTES | AVAILABLE | BEGIN | BETWEEN | BLOCKED
   | BOUNDARY | BY | CACHE | CASE | CHILD | CLEAR | CLUSTER | CLUSTERID | CONFIGNODE | CONFIGNODES | CONFIGURATION

@@ -163,6 +163,21 @@ WHEN          : 'WHEN' ;
 WHERE         : 'WHERE' ;
 WITH          : 'WITH' ;
 
+// Keywords of the statements about the session and the server. They are names through rule "serverKeyword".
+AINODES             : 'AINODES' ;
+CURRENT_DATABASE    : 'CURRENT_DATABASE' ;
+CURRENT_SQL_DIALECT : 'CURRENT_SQL_DIALECT' ;
+CURRENT_TIMESTAMP   : 'CURRENT_TIMESTAMP' ;
+CURRENT_USER        : 'CURRENT_USER' ;
+DEFAULT             : 'DEFAULT' ;
+MODELS              : 'MODELS' ;
+NODEID              : 'NODEID' ;
+PIPEPLUGINS         : 'PIPEPLUGINS' ;
+SQL_DIALECT         : 'SQL_DIALECT' ;
+SUBSCRIPTIONS       : 'SUBSCRIPTIONS' ;
+TOPICS              : 'TOPICS' ;
+VIEW                : 'VIEW' ;
+
 SEMI    : ';' ;
 COMMA   : ',' ;
 DOT     : '.' ;

@@ -4,16 +4,30 @@ import io.sluice.sql.grammar.SqlGrammar;
 import io.sluice.sql.grammar.SqlGrammarBaseVisitor;
 import io.sluice.sql.refusal.ParseRefusal;
 import io.sluice.sql.statement.ClusterStatement;
+import io.sluice.sql.statement.ConfigurationStatement;
+import io.sluice.sql.statement.Secret;
+import io.sluice.sql.statement.SessionStatement;
 import io.sluice.sql.statement.Statement;
 import io.sluice.sql.statement.TaskStatement;
 import java.time.DateTimeException;
 import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.antlr.v4.runtime.ParserRuleContext;
+import org.antlr.v4.runtime.tree.TerminalNode;
 
 /** The alternatives of rule {@code statement} about the session, the nodes and the cluster. */
 abstract class ClusterBuilder extends SqlGrammarBaseVisitor<Statement> {
   @Override
   public Statement visitClearCache(SqlGrammar.ClearCacheContext context) {
+    requireOneOf(context.identifier(), "SCHEMA", "QUERY", "AUTH", "ALL");
     return new ClusterStatement.ClearCache();
   }
 
@@ -30,7 +44,73 @@ abstract class ClusterBuilder extends SqlGrammarBaseVisitor<Statement> {
 
   @Override
   public Statement visitLoadConfiguration(SqlGrammar.LoadConfigurationContext context) {
+    requireOneOf(context.identifier(), "GLOBAL");
     return new ClusterStatement.LoadConfiguration(local(context.scope()));
+  }
+
+  @Override
+  public Statement visitSetConfiguration(SqlGrammar.SetConfigurationContext context) {
+    Map<String, Secret> values = new TreeMap<>();
+    List<String> resets = new ArrayList<>();
+    Set<String> keys = new HashSet<>();
+    for (SqlGrammar.SettingContext setting : context.setting()) {
+      String key = Words.unquoted(setting.key.getText()).strip();
+      if (!keys.add(key)) {
+        throw ParseRefusal.semantic(ParseRefusal.shown(key) + " is set more than once");
+      } else if (setting.value == null) {
+        resets.add(key);
+      } else {
+        values.put(key, new Secret(Words.unquoted(setting.value.getText()).strip()));
+      }
+    }
+    return new ConfigurationStatement.Set(values, resets, node(context.INT()));
+  }
+
+  @Override
+  public Statement visitShowConfiguration(SqlGrammar.ShowConfigurationContext context) {
+    return new ConfigurationStatement.Show(node(context.INT()));
+  }
+
+  private static OptionalInt node(TerminalNode number) {
+    return number == null
+        ? OptionalInt.empty()
+        : OptionalInt.of(NodeNumbers.one(number.getSymbol()));
+  }
+
+  @Override
+  public Statement visitSetSqlDialect(SqlGrammar.SetSqlDialectContext context) {
+    requireOneOf(context.identifier(), "TREE", "TABLE");
+    if (context.identifier().getText().equalsIgnoreCase("TABLE")) {
+      throw ParseRefusal.ofTableModel("SET SQL_DIALECT=TABLE");
+    }
+    return new SessionStatement.SetTreeDialect();
+  }
+
+  @Override
+  public Statement visitShowCurrent(SqlGrammar.ShowCurrentContext context) {
+    String what = secondWord(context).substring("CURRENT_".length());
+    return new SessionStatement.Show(SessionStatement.Current.valueOf(what));
+  }
+
+  @Override
+  public Statement visitShowExtensions(SqlGrammar.ShowExtensionsContext context) {
+    return new ClusterStatement.ShowExtensions(
+        ClusterStatement.Extension.valueOf(secondWord(context)));
+  }
+
+  private static String secondWord(ParserRuleContext statement) {
+    return statement.getChild(1).getText().toUpperCase(Locale.ROOT);
+  }
+
+  /** Checks an optional word whose choices are not keywords of the grammar. */
+  private static void requireOneOf(SqlGrammar.IdentifierContext word, String... choices) {
+    if (word != null && Stream.of(choices).noneMatch(word.getText()::equalsIgnoreCase)) {
+      throw ParseRefusal.syntax(
+          word.getStart().getLine(),
+          word.getStart().getCharPositionInLine(),
+          "mismatched input '%s' expecting {%s}"
+              .formatted(ParseRefusal.textOf(word), String.join(", ", choices)));
+    }
   }
 
   @Override
@@ -91,7 +171,10 @@ abstract class ClusterBuilder extends SqlGrammarBaseVisitor<Statement> {
       kind = ClusterStatement.RegionKind.SCHEMA;
     }
     return new ClusterStatement.ShowRegions(
-        kind, Words.patterns(context.path()), Limits.slice(context.limits()));
+        kind,
+        Words.patterns(context.path()),
+        NodeNumbers.all(context.INT()),
+        Limits.slice(context.limits()));
   }
 
   @Override

@@ -19,8 +19,6 @@ public final class LaterSyntax {
           "In Sluice, use the form GRANT USER u PRIVILEGES READ_TIMESERIES ON"
               + " root.a.**, or the same with REVOKE or ROLE. See docs/security.md for the"
               + " privileges.",
-          begin("(create( or replace)?|alter|drop|delete|show|count) views?"),
-          "Sluice does not support views",
           begin("explain analyze"),
           "Sluice does not support EXPLAIN ANALYZE. Use EXPLAIN.");
 

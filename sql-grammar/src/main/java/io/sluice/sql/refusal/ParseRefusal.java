@@ -55,6 +55,11 @@ public final class ParseRefusal extends RuntimeException {
     return new ParseRefusal(SqlException.semantic(text), false, null);
   }
 
+  /** Rejects a statement that asks for the table model. */
+  public static ParseRefusal ofTableModel(String statement) {
+    return new ParseRefusal(SqlException.tableModel(statement), false, null);
+  }
+
   public static ParseRefusal ofContinuousQuery(String text) {
     return new ParseRefusal(SqlException.continuousQuery(text), false, null);
   }

@@ -11,6 +11,9 @@ public final class SqlException extends Exception {
   /** IoTDB's code for an invalid continuous query. */
   public static final int CONTINUOUS_QUERY = 305;
 
+  /** The statement belongs to the table model. */
+  public static final int TABLE_MODEL = 205;
+
   private final int code;
 
   private SqlException(int code, String message) {
@@ -19,8 +22,8 @@ public final class SqlException extends Exception {
   }
 
   /**
-   * {@link #SYNTAX}, {@link #SEMANTIC} or {@link #CONTINUOUS_QUERY}, the client protocol's status
-   * codes.
+   * {@link #SYNTAX}, {@link #SEMANTIC}, {@link #TABLE_MODEL} or {@link #CONTINUOUS_QUERY}, the
+   * client protocol's status codes.
    */
   public int code() {
     return code;
@@ -43,6 +46,14 @@ public final class SqlException extends Exception {
 
   static SqlException continuousQuery(String message) {
     return new SqlException(CONTINUOUS_QUERY, message);
+  }
+
+  static SqlException tableModel(String statement) {
+    return new SqlException(
+        TABLE_MODEL,
+        statement
+            + " needs the table model, which Sluice does not support. Use the tree model, in which"
+            + " paths begin with root.");
   }
 
   static SqlException semantic(String message) {

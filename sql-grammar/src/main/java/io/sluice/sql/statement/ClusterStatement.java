@@ -65,6 +65,19 @@ public sealed interface ClusterStatement extends Statement {
 
   record ShowTriggers() implements ClusterStatement {}
 
+  /** The kinds of objects that can be added to an IoTDB cluster, and not to this one. */
+  enum Extension {
+    PIPEPLUGINS,
+    TOPICS,
+    SUBSCRIPTIONS,
+    AINODES,
+    MODELS,
+    VIEW
+  }
+
+  /** SHOW PIPEPLUGINS, SHOW TOPICS and so on. */
+  record ShowExtensions(Extension kind) implements ClusterStatement {}
+
   /** SHOW AVAILABLE URLS: where clients may connect. */
   record ShowAvailableUrls() implements ClusterStatement {}
 
@@ -75,7 +88,10 @@ public sealed interface ClusterStatement extends Statement {
     SCHEMA
   }
 
-  /** SHOW [DATA | SCHEMA] REGIONS [OF [DATABASE] database, ...]; empty databases for all. */
-  record ShowRegions(RegionKind kind, List<List<String>> databases, Slice rows)
+  /**
+   * SHOW [DATA | SCHEMA] REGIONS [OF [DATABASE] database, ...] [ON NODEID node, ...]; an empty list
+   * stands for all.
+   */
+  record ShowRegions(RegionKind kind, List<List<String>> databases, List<Integer> nodes, Slice rows)
       implements ClusterStatement {}
 }

@@ -11,6 +11,8 @@ public sealed interface Statement
         DeleteData,
         Explain,
         ClusterStatement,
+        ConfigurationStatement,
+        SessionStatement,
         LoadFiles,
         ContinuousQueryStatement,
         PipeSinkStatement,

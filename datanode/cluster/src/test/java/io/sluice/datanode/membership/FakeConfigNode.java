@@ -30,6 +30,7 @@ import io.sluice.common.rpc.SenderInfo;
 import io.sluice.common.rpc.SendersReport;
 import io.sluice.common.rpc.SendersReportResp;
 import io.sluice.common.rpc.SendersResp;
+import io.sluice.common.rpc.SetConfigurationReq;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.rpc.TemplateInfo;
 import io.sluice.common.rpc.UserInfo;
@@ -182,6 +183,21 @@ public class FakeConfigNode implements ConfigNodeService.Iface {
   @Override
   public Status lead() {
     return new Status(leads ? StatusCode.SUCCESS : StatusCode.NOT_LEADER, "");
+  }
+
+  @Override
+  public Status setConfiguration(SetConfigurationReq request) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Status setOwnConfiguration(SetConfigurationReq request) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public VariablesResp nodeSettings(int node) {
+    throw new UnsupportedOperationException();
   }
 
   @Override

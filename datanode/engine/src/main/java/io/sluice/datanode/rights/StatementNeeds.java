@@ -1,10 +1,12 @@
 package io.sluice.datanode.rights;
 
+import io.sluice.common.config.ConfigurationChange;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rights.Privilege;
 import io.sluice.datanode.query.Paths;
 import io.sluice.datanode.query.into.IntoQueries;
 import io.sluice.sql.statement.ClusterStatement;
+import io.sluice.sql.statement.ConfigurationStatement;
 import io.sluice.sql.statement.ContinuousQueryStatement;
 import io.sluice.sql.statement.DatabaseStatement;
 import io.sluice.sql.statement.DeleteData;
@@ -19,6 +21,7 @@ import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.SelectInto;
 import io.sluice.sql.statement.SenderStatement;
 import io.sluice.sql.statement.SeriesStatement;
+import io.sluice.sql.statement.SessionStatement;
 import io.sluice.sql.statement.Statement;
 import io.sluice.sql.statement.TaskStatement;
 import io.sluice.sql.statement.TemplateStatement;
@@ -27,6 +30,7 @@ import io.sluice.sql.statement.UserStatement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The privileges that each statement needs, as in IoTDB 1.2. Statements that IoTDB reserves for
@@ -39,6 +43,10 @@ public final class StatementNeeds {
   private static final Map<Class<? extends Statement>, Need> FIXED =
       Map.ofEntries(
           Map.entry(ClusterStatement.SetTimeZone.class, Need.NOTHING),
+          Map.entry(SessionStatement.Show.class, Need.NOTHING),
+          Map.entry(SessionStatement.SetTreeDialect.class, Need.NOTHING),
+          Map.entry(ClusterStatement.ShowExtensions.class, Need.NOTHING),
+          Map.entry(ConfigurationStatement.Show.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(ClusterStatement.ShowVersion.class, Need.NOTHING),
           Map.entry(ClusterStatement.ShowFunctions.class, Need.NOTHING),
           Map.entry(ClusterStatement.CreateFunction.class, Need.of(Privilege.CREATE_FUNCTION)),
@@ -127,6 +135,11 @@ public final class StatementNeeds {
     Need fixed = FIXED.get(statement.getClass());
     if (fixed != null) {
       return fixed;
+    } else if (statement instanceof ConfigurationStatement.Set set) {
+      boolean access =
+          Stream.concat(set.values().keySet().stream(), set.resets().stream())
+              .anyMatch(ConfigurationChange::controlsAccess);
+      return access ? Need.ROOT : Need.of(Privilege.MAINTAIN);
     } else if (statement instanceof Insert insert) {
       return Need.on(
           Privilege.INSERT_TIMESERIES, () -> series(insert.device(), insert.measurements()));

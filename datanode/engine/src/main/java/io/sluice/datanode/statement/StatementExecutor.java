@@ -17,6 +17,7 @@ import io.sluice.datanode.rights.RightsStatements;
 import io.sluice.datanode.rights.StatementNeeds;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.statement.cluster.ClusterStatements;
+import io.sluice.datanode.statement.cluster.ConfigurationStatements;
 import io.sluice.datanode.statement.cluster.ServerVersion;
 import io.sluice.datanode.statement.load.FileLoads;
 import io.sluice.datanode.statement.pipe.PipeFetch;
@@ -39,6 +40,7 @@ import io.sluice.datanode.write.WriteOutcome;
 import io.sluice.sql.SqlParser;
 import io.sluice.sql.refusal.SqlException;
 import io.sluice.sql.statement.ClusterStatement;
+import io.sluice.sql.statement.ConfigurationStatement;
 import io.sluice.sql.statement.ContinuousQueryStatement;
 import io.sluice.sql.statement.DatabaseStatement;
 import io.sluice.sql.statement.DeleteData;
@@ -53,6 +55,7 @@ import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.SelectInto;
 import io.sluice.sql.statement.SenderStatement;
 import io.sluice.sql.statement.SeriesStatement;
+import io.sluice.sql.statement.SessionStatement;
 import io.sluice.sql.statement.Statement;
 import io.sluice.sql.statement.TaskStatement;
 import io.sluice.sql.statement.TemplateStatement;
@@ -70,6 +73,7 @@ public final class StatementExecutor {
   private final ClusterRegions regions;
   private final UserViews views;
   private final ClusterStatements cluster;
+  private final ConfigurationStatements configuration;
   private final TaskStatements tasks;
   private final QueryStatements openQueries;
   private final PipeSinkStatements pipeSinks;
@@ -162,6 +166,9 @@ public final class StatementExecutor {
     this.clock = clock;
     this.regions = ports.regions();
     this.views = views;
+    this.configuration =
+        new ConfigurationStatements(
+            ports.configNode(), ports.configuration(), ports.regions()::features);
     this.cluster =
         new ClusterStatements(
             ports.configNode(), ports.configuration(), options.version(), functions);
@@ -266,6 +273,12 @@ public final class StatementExecutor {
     }
     if (statement instanceof TaskStatement task) {
       return tasks.execute(task, context);
+    }
+    if (statement instanceof ConfigurationStatement settings) {
+      return configuration.execute(settings);
+    }
+    if (statement instanceof SessionStatement session) {
+      return SessionStatements.execute(session, context.user(), clock.nowMs());
     }
     if (statement instanceof ClusterStatement.SetTimeZone set) {
       return new StatementResult.ZoneSet(set.zone());

@@ -46,6 +46,11 @@ class StatementNeedsTest {
           "FLUSH | MAINTAIN",
           "CLEAR CACHE ON LOCAL | MAINTAIN",
           "LOAD CONFIGURATION | MAINTAIN",
+          "SET CONFIGURATION 'sync_backlog_bytes_max'='1' | MAINTAIN",
+          "SHOW CONFIGURATION | MAINTAIN",
+          "SET SQL_DIALECT=TREE | -",
+          "SHOW CURRENT_USER | -",
+          "SHOW PIPEPLUGINS | -",
           "SET TIME_ZONE=UTC | -",
           "SHOW VERSION | -",
           "SHOW FUNCTIONS | -",
@@ -179,6 +184,15 @@ class StatementNeedsTest {
       kinds.addAll(kinds(kind));
     }
     return kinds;
+  }
+
+  @Test
+  void onlyRootChangesWhoHasAccess() {
+    for (String change : List.of("'ip_white_list'='0.0.0.0/0'", "'enable_thrift_ssl'=DEFAULT")) {
+      String sql = "SET CONFIGURATION 'sync_backlog_bytes_max'='1' " + change;
+      assertThat(refusal(sql, ALL_PRIVILEGES)).isEqualTo("only root may do this");
+      assertThat(refusal(sql, Rights.OF_ROOT)).isEqualTo("-");
+    }
   }
 
   /** A user who could would be root. */

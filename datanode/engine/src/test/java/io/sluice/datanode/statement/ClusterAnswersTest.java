@@ -91,6 +91,26 @@ class ClusterAnswersTest extends ExecutedStatements {
   }
 
   @Test
+  void theSessionAndTheExtensionsAreShown() throws Exception {
+    assertThat(ask("SHOW CURRENT_USER")).isEqualTo("|CurrentUser|\n|       root|\n");
+    assertThat(ask("SHOW CURRENT_SQL_DIALECT")).contains("CurrentSqlDialect", "TREE");
+    assertThat(ask("SHOW CURRENT_DATABASE")).contains("CurrentDatabase", "null");
+    assertThat(ask("SHOW PIPEPLUGINS")).contains("PluginName", "IOTDB-THRIFT-SINK");
+    assertThat(ask("SHOW TOPICS")).isEqualTo("|TopicName|TopicConfigs|\n");
+    run("SET SQL_DIALECT=TREE");
+  }
+
+  @Test
+  void setConfigurationNamesEveryKeyThatItRefuses() {
+    refused(
+        "SET CONFIGURATION 'timestamp_precision'='us' 'dn_rpc_port'='1' 'sync_backlog_policy'='x'",
+        "301: The configuration was not changed: dn_rpc_port cannot be changed while the node runs"
+            + " (set it in iotdb-datanode.properties and restart the node); sync_backlog_policy:"
+            + " 'x' is not one of refuse_writes, drop_oldest; timestamp_precision is not a"
+            + " parameter of Sluice (see docs/reference/configuration.md)");
+  }
+
+  @Test
   void thereAreNoTriggers() throws Exception {
     assertThat(ask("SHOW TRIGGERS"))
         .isEqualTo("|TriggerName|Event|Type|State|PathPattern|ClassName|NodeID|\n");

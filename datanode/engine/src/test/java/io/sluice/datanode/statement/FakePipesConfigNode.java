@@ -23,6 +23,7 @@ import io.sluice.common.rpc.PrivilegesReq;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.rpc.ReplicaStatus;
 import io.sluice.common.rpc.ReplicaView;
+import io.sluice.common.rpc.SetConfigurationReq;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.rpc.TemplateInfo;
 import io.sluice.common.rpc.UserInfo;
@@ -272,6 +273,21 @@ public final class FakePipesConfigNode extends FakeConfigNode {
   @Override
   public Status lead() {
     return new Status(StatusCode.SUCCESS, "");
+  }
+
+  @Override
+  public Status setConfiguration(SetConfigurationReq request) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Status setOwnConfiguration(SetConfigurationReq request) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public VariablesResp nodeSettings(int node) {
+    throw new UnsupportedOperationException();
   }
 
   @Override

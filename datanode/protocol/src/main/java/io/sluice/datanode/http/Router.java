@@ -30,6 +30,12 @@ final class Router {
         return route;
       }
     }
+    if (candidates.isEmpty() && head.path().startsWith("/rest/table/")) {
+      throw new HttpException(
+          HttpResponseStatus.NOT_FOUND,
+          StatusCode.UNSUPPORTED_DIALECT,
+          "The table model is not supported. Use the tree model under /rest/v2/.");
+    }
     if (candidates.isEmpty()) {
       throw new HttpException(
           HttpResponseStatus.NOT_FOUND,

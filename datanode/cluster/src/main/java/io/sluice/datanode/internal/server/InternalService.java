@@ -17,6 +17,7 @@ import io.sluice.common.rpc.PipeTable;
 import io.sluice.common.rpc.ReceivedPipesResp;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.rpc.ScrubResp;
+import io.sluice.common.rpc.SetConfigurationReq;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.rpc.TaskResultResp;
 import io.sluice.common.rpc.VariablesResp;
@@ -265,6 +266,17 @@ public final class InternalService extends RegionCalls {
             new Status(StatusCode.SUCCESS, "")
                 .setTakeRestart(ports.configuration().reload())
                 .setIgnoredSettings(ports.configuration().ignored()),
+        Function.identity());
+  }
+
+  @Override
+  public Status setConfiguration(SetConfigurationReq request) {
+    return answer(
+        "Set configuration",
+        () -> {
+          ports.configuration().set(request);
+          return RegionMessages.OK;
+        },
         Function.identity());
   }
 

@@ -92,6 +92,9 @@ public final class ClusterStatements {
     if (statement instanceof ClusterStatement.ShowTriggers) {
       return new ResultTable().text(TRIGGERS).result();
     }
+    if (statement instanceof ClusterStatement.ShowExtensions show) {
+      return ExtensionTables.of(show.kind()).result();
+    }
     if (statement instanceof ClusterStatement.ClearCache) {
       // Nothing to do: caches are limited and never hold outdated data.
       return new StatementResult.Done();

@@ -53,8 +53,10 @@ final class RegionTable {
         .forEach(
             region -> {
               for (ReplicaView replica : replicas.getOrDefault(region.getId(), List.of())) {
-                long dealt = slots.getOrDefault(region.getId(), 0L);
-                row(table, region, dealt, replica, nodes.get(replica.getNode()), zone);
+                if (show.nodes().isEmpty() || show.nodes().contains(replica.getNode())) {
+                  long dealt = slots.getOrDefault(region.getId(), 0L);
+                  row(table, region, dealt, replica, nodes.get(replica.getNode()), zone);
+                }
               }
             });
     return table.slice(show.rows().limit(), show.rows().offset()).result();

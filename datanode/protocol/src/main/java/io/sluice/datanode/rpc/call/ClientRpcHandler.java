@@ -127,6 +127,24 @@ final class ClientRpcHandler implements IClientRPCService.Iface {
   }
 
   @Override
+  public TShowConfigurationTemplateResp showConfigurationTemplate() {
+    return guard.answer(
+        "showConfigurationTemplate",
+        session.id(),
+        ConfigurationCalls::template,
+        status -> new TShowConfigurationTemplateResp(status, ""));
+  }
+
+  @Override
+  public TShowConfigurationResp showConfiguration(int nodeId) {
+    return guard.answer(
+        "showConfiguration",
+        session.id(),
+        () -> ConfigurationCalls.running(session.current(), nodeId),
+        status -> new TShowConfigurationResp(status, ""));
+  }
+
+  @Override
   public TSStatus testConnectionEmptyRPC() {
     return Answers.success();
   }
@@ -438,16 +456,6 @@ final class ClientRpcHandler implements IClientRPCService.Iface {
   }
 
   // ------------------------------------------------------------ unsupported calls
-
-  @Override
-  public TShowConfigurationTemplateResp showConfigurationTemplate() {
-    return new TShowConfigurationTemplateResp(unsupported("configuration listings"), "");
-  }
-
-  @Override
-  public TShowConfigurationResp showConfiguration(int nodeId) {
-    return new TShowConfigurationResp(unsupported("configuration listings"), "");
-  }
 
   @Override
   public TSExecuteStatementResp executeGroupByQueryIntervalQuery(TSGroupByQueryIntervalReq req) {

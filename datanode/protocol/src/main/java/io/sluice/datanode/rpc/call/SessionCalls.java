@@ -16,7 +16,6 @@ import org.apache.iotdb.service.rpc.thrift.TSProtocolVersion;
 
 /** Logging in and out, and what a session is told about the server. */
 final class SessionCalls {
-  private static final int UNSUPPORTED_DIALECT = 205;
   private static final int NO_SUCH_ZONE_AT_LOGIN = 702;
   private static final int NO_SUCH_ZONE = 703;
   private static final long NO_SESSION = -1;
@@ -47,7 +46,10 @@ final class SessionCalls {
     String dialect = wishes.get(DIALECT);
     if (dialect != null && !dialect.equalsIgnoreCase("tree")) {
       throw new StatusException(
-          UNSUPPORTED_DIALECT, "sql_dialect=" + dialect + " is not supported, only tree is");
+          StatusCode.UNSUPPORTED_DIALECT,
+          "sql_dialect="
+              + dialect
+              + " is not supported: Sluice has no table model. Connect with sql_dialect=tree.");
     }
     ZoneId zone = zone(request.zoneId, NO_SUCH_ZONE_AT_LOGIN);
     session.open(

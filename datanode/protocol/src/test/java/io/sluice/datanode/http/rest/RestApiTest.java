@@ -52,6 +52,12 @@ class RestApiTest extends HttpFixture {
     softly.assertAll();
   }
 
+  @Test
+  void theRoutesOfTheTableModelSayThatItIsNotSupported() throws Exception {
+    assertThat(post("/rest/table/v1/query", "{\"sql\":\"show tables\"}").body())
+        .contains("\"code\":205", "table model is not supported");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "INT32, 2147483648",
