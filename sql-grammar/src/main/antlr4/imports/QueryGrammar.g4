@@ -13,7 +13,7 @@ selectTail
   : GROUP BY grouping (COMMA grouping)*                                                   # groupBy
   | HAVING condition                                                                      # having
   | ORDER BY sortKey (COMMA sortKey)*                                                     # orderBy
-  | FILL LPAREN condition RPAREN                                                          # fill
+  | FILL LPAREN condition (COMMA DURATION)? RPAREN                                        # fill
   | (LIMIT | OFFSET | SLIMIT | SOFFSET) INT                                               # limitOrOffset
   | ALIGN BY (TIME | identifier)                                                          # align
   | DISABLE ALIGN refused                                                                 # disableAlign
@@ -43,7 +43,7 @@ predicate
   : (LT | LE | GT | GE | EQ | EQEQ | NE) expression                                       # compare
   | NOT? BETWEEN expression AND expression                                                # between
   | NOT? (IN | CONTAINS) LPAREN expression (COMMA expression)* RPAREN                     # in
-  | NOT? (LIKE | REGEXP) STRING                                                           # like
+  | NOT? (LIKE STRING (ESCAPE STRING)? | REGEXP STRING)                                   # like
   | IS NOT? NULL                                                                          # isNull
   ;
 expression : term (sign term)* ;
@@ -59,5 +59,5 @@ primary
   | LPAREN condition RPAREN                                                               # grouped
   ;
 // CAST(s AS INT32), SUBSTRING(s FROM 1 FOR 2)
-argument : condition (AS (identifier | STRING) | FROM INT (identifier INT)?)? ;
+argument : condition (AS (identifier | STRING | TIMESTAMP) | FROM INT (identifier INT)?)? ;
 constant : number | DURATION | STRING | BLOB | DATETIME | NOW LPAREN RPAREN | TRUE | FALSE | NULL | NAN ;

@@ -36,7 +36,7 @@ statement
   | DELETE FROM path (COMMA path)* (WHERE condition)?                                     # deleteData
   | INSERT INTO path insertColumns ALIGNED? VALUES insertRows                             # insert
   | select                                                                                # selectStatement
-  | EXPLAIN select                                                                        # explain
+  | EXPLAIN (ANALYZE VERBOSE?)? select                                                    # explain
   // The flag names IoTDB's memtables for rows in order and out of order: here they are one.
   | FLUSH (path (COMMA path)*)? (TRUE | FALSE)? scope?                                    # flush
   | FULL? MERGE scope?                                                                    # merge
@@ -234,5 +234,6 @@ keyword
   | SET | SHOW | SLIMIT
   | SOFFSET | START | STATEFUL | STATELESS | STOP | STORAGE | SYSTEM | TAGS | TASK | TASKS | TEMPLATE | TEMPLATES
   | THEN | TIMEOUT | TIMESERIES | TIME_ZONE | TO | TRIGGER | TRIGGERS | TRUE | TTL | UNSET | UPSERT | URLS | USER
+  | ANALYZE | ESCAPE | VERBOSE
   | USING | VALUES | VARIABLES | VERIFY | VERSION | WHEN | WHERE | WITH
   ;

@@ -98,7 +98,10 @@ final class ExpressionBuilder {
               .toList();
       return new Expression.In(value, options, in.NOT() != null);
     } else if (context instanceof SqlGrammar.LikeContext like) {
-      String pattern = Words.unquoted(like.STRING().getText());
+      String pattern = Words.unquoted(like.STRING(0).getText());
+      if (like.ESCAPE() != null) {
+        pattern = LikeEscape.toBackslash(pattern, Words.unquoted(like.STRING(1).getText()));
+      }
       return new Expression.Matches(value, pattern, like.REGEXP() != null, like.NOT() != null);
     }
     return new Expression.IsNull(value, ((SqlGrammar.IsNullContext) context).NOT() != null);
@@ -221,12 +224,11 @@ final class ExpressionBuilder {
       return new Literal.Null();
     } else if (constant.NAN() != null) {
       return new Literal.Number("NaN", false);
+    } else if (constant.BLOB() != null) {
+      return InsertRows.blob(constant.getText());
     }
     throw ParseRefusal.notSupported(
-        constant,
-        constant.DURATION() != null
-            ? "A duration can only be added to a timestamp: " + ParseRefusal.textOf(constant)
-            : "A BLOB literal cannot be used in an expression");
+        constant, "A duration can only be added to a timestamp: " + ParseRefusal.textOf(constant));
   }
 
   /** {@code CASE x WHEN 1 ...} is {@code CASE WHEN x = 1 ...}. */
@@ -263,17 +265,21 @@ final class ExpressionBuilder {
         arguments.add(value);
       }
       if (argument.AS() != null) {
-        boolean quoted = argument.STRING() != null;
-        String type =
-            quoted
-                ? Words.unquoted(argument.STRING().getText())
-                : Words.name(argument.identifier());
-        attributes.add(new Attribute("type", type));
+        attributes.add(new Attribute("type", typeName(argument)));
       } else if (argument.FROM() != null) {
         attributes.addAll(substring(argument, name));
       }
     }
     return new Expression.Call(name, List.copyOf(arguments), List.copyOf(attributes));
+  }
+
+  private static String typeName(SqlGrammar.ArgumentContext argument) {
+    if (argument.TIMESTAMP() != null) {
+      return argument.TIMESTAMP().getText();
+    }
+    return argument.STRING() != null
+        ? Words.unquoted(argument.STRING().getText())
+        : Words.name(argument.identifier());
   }
 
   /** {@code FROM 1 FOR 2} */

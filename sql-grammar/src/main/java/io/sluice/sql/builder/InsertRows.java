@@ -114,7 +114,7 @@ public final class InsertRows {
       return time(time);
     }
     if (context instanceof SqlGrammar.BlobLiteralContext blob) {
-      return blob(blob);
+      return blob(blob.getText());
     }
     if (context instanceof SqlGrammar.TrueLiteralContext) {
       return TRUE;
@@ -141,8 +141,7 @@ public final class InsertRows {
         moment.shift(start, context.sign(), context.DURATION()), ParseRefusal.textOf(context));
   }
 
-  private static Literal blob(SqlGrammar.BlobLiteralContext context) {
-    String text = context.getText();
+  static Literal blob(String text) {
     String digits = text.substring(2, text.length() - 1);
     if (digits.length() % 2 != 0) {
       throw ParseRefusal.semantic(

@@ -10,6 +10,7 @@ import io.sluice.sql.statement.GroupBy;
 import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.Slice;
 import io.sluice.sql.statement.SortKey;
+import io.sluice.sql.time.DurationText;
 import io.sluice.sql.time.TimeContext;
 import java.util.HashSet;
 import java.util.List;
@@ -149,12 +150,19 @@ final class SelectBuilder {
   }
 
   private Fill fill(SqlGrammar.FillContext context) {
+    if (context.DURATION() != null) {
+      if (!context.condition().getText().equalsIgnoreCase("previous")) {
+        throw ParseRefusal.semantic(
+            "Only FILL(PREVIOUS) support specifying the time duration threshold.");
+      }
+      return new Fill.Previous(DurationText.span(context.DURATION().getText()));
+    }
     Expression given = expressions.of(context.condition());
     if (given instanceof Expression.Constant constant) {
       return new Fill.With(constant.value());
     }
     return switch (context.condition().getText().toLowerCase(Locale.ROOT)) {
-      case "previous" -> new Fill.Previous();
+      case "previous" -> new Fill.Previous(null);
       case "linear" -> new Fill.Linear();
       default ->
           throw ParseRefusal.notSupported(context, "FILL requires PREVIOUS, LINEAR or a constant");

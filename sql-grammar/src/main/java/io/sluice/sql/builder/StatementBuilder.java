@@ -199,7 +199,12 @@ public final class StatementBuilder extends ClusterBuilder {
   /** An INTO is ignored: EXPLAIN only describes the query. */
   @Override
   public Statement visitExplain(SqlGrammar.ExplainContext context) {
-    return new Explain(new SelectBuilder(moment).select(context.select()));
+    boolean analyze = context.ANALYZE() != null;
+    if (analyze && context.select().intoClause() != null) {
+      throw ParseRefusal.semantic("EXPLAIN ANALYZE does not write data. Remove the INTO clause.");
+    }
+    return new Explain(
+        new SelectBuilder(moment).select(context.select()), analyze, context.VERBOSE() != null);
   }
 
   @Override

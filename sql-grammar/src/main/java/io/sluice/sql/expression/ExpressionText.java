@@ -1,5 +1,6 @@
 package io.sluice.sql.expression;
 
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -104,6 +105,8 @@ public final class ExpressionText {
     if (name.equals("CAST") && attributes == 1) {
       String type = call.attributes().get(0).value();
       return "CAST(" + joined(call.arguments(), ", ") + " AS " + type + ")";
+    } else if (name.equals("COUNT_TIME")) {
+      return "count_time(*)";
     } else if (name.equals("SUBSTRING")) {
       return "SUBSTRING(" + joined(call.arguments(), ",") + part(call) + ")";
     } else if (name.equals("ROUND") && attributes == 0) {
@@ -166,7 +169,9 @@ public final class ExpressionText {
     } else if (literal instanceof Literal.Time time) {
       return Long.toString(time.epochMs());
     }
-    return literal instanceof Literal.Null ? "null" : "X'...'";
+    return literal instanceof Literal.Blob blob
+        ? "X'" + HexFormat.of().formatHex(blob.bytes()) + "'"
+        : "null";
   }
 
   private static String joined(List<Expression> parts, String sign, int strength) {

@@ -26,6 +26,12 @@ public sealed interface Literal {
   /** A quoted string, without its quotes. */
   record Text(String value) implements Literal {}
 
+  /**
+   * A value that a client sent as a string. A text series stores it unchanged, and a new series
+   * gets the type of the constant that it spells.
+   */
+  record Untyped(String text) implements Literal {}
+
   /** {@code X'0aff'}. The array is this literal's own: readers never write to it. */
   record Blob(byte[] bytes) implements Literal {
     @Override

@@ -18,9 +18,7 @@ public final class LaterSyntax {
           begin("(grant|revoke) (?>[a-z_, ]+? on) .* (to|from) (user|role)"),
           "In Sluice, use the form GRANT USER u PRIVILEGES READ_TIMESERIES ON"
               + " root.a.**, or the same with REVOKE or ROLE. See docs/security.md for the"
-              + " privileges.",
-          begin("explain analyze"),
-          "Sluice does not support EXPLAIN ANALYZE. Use EXPLAIN.");
+              + " privileges.");
 
   private LaterSyntax() {}
 

@@ -9,6 +9,7 @@ import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.entry.LogEntry;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -61,7 +62,8 @@ final class ConvertedRows {
         row.columns().stream().map(SeriesSpec::measurement).toList(),
         IntStream.range(0, row.values().size())
             .mapToObj(i -> literal(row.columns().get(i).type(), row.values().get(i)))
-            .toList());
+            .toList(),
+        null);
   }
 
   private static Literal literal(TSDataType type, Object value) {
@@ -72,7 +74,12 @@ final class ConvertedRows {
       return new Literal.Bool(bool);
     }
     if (value instanceof Binary text) {
-      return new Literal.Text(text.getStringValue(StandardCharsets.UTF_8));
+      String decoded = text.getStringValue(StandardCharsets.UTF_8);
+      // Clients of IoTDB 1.x send a BLOB as TEXT, which then need not be valid UTF-8.
+      boolean bytes =
+          type == TSDataType.BLOB
+              || !Arrays.equals(decoded.getBytes(StandardCharsets.UTF_8), text.getValues());
+      return bytes ? new Literal.Blob(text.getValues()) : new Literal.Text(decoded);
     }
     Number number = (Number) value;
     if (Double.compare(number.doubleValue(), -0.0) == 0) {

@@ -80,7 +80,8 @@ public final class Session implements AutoCloseable {
     this.onClose = onClose;
     this.clock = clock;
     this.writer =
-        new SessionWriter(this::authorize, new WriteValidator(services.storage()), rejections);
+        new SessionWriter(
+            this::authorize, new WriteValidator(services.storage(), this::zone), rejections);
     this.schema = new SessionSchema(this::authorize, account.name());
   }
 

@@ -7,10 +7,12 @@ import io.sluice.datanode.write.DefaultStorage;
 import io.sluice.datanode.write.UntypedRow;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.entry.LogEntry;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.apache.tsfile.enums.TSDataType;
 
 /**
@@ -19,8 +21,10 @@ import org.apache.tsfile.enums.TSDataType;
  */
 final class WriteValidator {
   private final DefaultStorage storage;
+  private final Supplier<ZoneId> zone;
 
-  WriteValidator(DefaultStorage storage) {
+  WriteValidator(DefaultStorage storage, Supplier<ZoneId> zone) {
+    this.zone = zone;
     this.storage = storage;
   }
 
@@ -42,7 +46,12 @@ final class WriteValidator {
   UntypedRow validate(TextRow row) throws StatusException {
     List<String> measurements = measurements(row.measurements(), row.values().size(), "values");
     return UntypedRow.ofTexts(
-        LegalPath.of(row.device()), row.aligned(), row.timeMs(), measurements, row.values());
+        LegalPath.of(row.device()),
+        row.aligned(),
+        row.timeMs(),
+        measurements,
+        row.values(),
+        zone.get());
   }
 
   LogEntry.InsertTablet validate(Tablet tablet) throws StatusException {

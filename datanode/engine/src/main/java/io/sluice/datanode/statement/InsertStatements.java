@@ -6,6 +6,7 @@ import io.sluice.datanode.write.PointWriter;
 import io.sluice.datanode.write.UntypedRow;
 import io.sluice.datanode.write.WriteOutcome;
 import io.sluice.sql.statement.Insert;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -16,9 +17,9 @@ final class InsertStatements {
   private InsertStatements() {}
 
   /** Returns when all rows are written. */
-  static void write(Insert insert, PointWriter writer) throws StatusException {
+  static void write(Insert insert, PointWriter writer, ZoneId zone) throws StatusException {
     check(insert);
-    for (WriteOutcome outcome : writer.writeUntyped(rows(insert))) {
+    for (WriteOutcome outcome : writer.writeUntyped(rows(insert, zone))) {
       outcome.orThrow();
     }
   }
@@ -28,10 +29,10 @@ final class InsertStatements {
    *
    * @return for each statement the outcome of its first refused row, DONE if there is none
    */
-  static List<WriteOutcome> write(List<Insert> inserts, PointWriter writer) {
+  static List<WriteOutcome> write(List<Insert> inserts, PointWriter writer, ZoneId zone) {
     List<UntypedRow> rows = new ArrayList<>();
     for (Insert insert : inserts) {
-      rows.addAll(rows(insert));
+      rows.addAll(rows(insert, zone));
     }
     List<WriteOutcome> written = writer.writeUntyped(rows);
     List<WriteOutcome> outcomes = new ArrayList<>(inserts.size());
@@ -57,13 +58,18 @@ final class InsertStatements {
     }
   }
 
-  private static List<UntypedRow> rows(Insert insert) {
+  private static List<UntypedRow> rows(Insert insert, ZoneId zone) {
     String device = String.join(".", insert.device());
     return insert.rows().stream()
         .map(
             row ->
                 new UntypedRow(
-                    device, insert.aligned(), row.timeMs(), insert.measurements(), row.values()))
+                    device,
+                    insert.aligned(),
+                    row.timeMs(),
+                    insert.measurements(),
+                    row.values(),
+                    zone))
         .toList();
   }
 }

@@ -62,6 +62,7 @@ import io.sluice.sql.statement.TemplateStatement;
 import io.sluice.sql.statement.TtlStatement;
 import io.sluice.sql.statement.UserStatement;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -214,14 +215,14 @@ public final class StatementExecutor {
     }
     UserView view = views.allowed(context.account(), StatementNeeds.of(statement, context.user()));
     if (statement instanceof Insert insert) {
-      InsertStatements.write(insert, view.writer());
+      InsertStatements.write(insert, view.writer(), context.zone());
       return new StatementResult.Done();
     }
     if (statement instanceof Select select) {
       return view.queries().select(select, context.zone(), context.memory());
     }
     if (statement instanceof Explain explain) {
-      return view.queries().explain(explain.query(), context.zone(), context.memory());
+      return view.queries().explain(explain, context.zone(), context.memory());
     }
     if (statement instanceof SelectInto into) {
       return view.copies().rows(into, context.zone(), context.memory());
@@ -306,7 +307,7 @@ public final class StatementExecutor {
           inserts.add(insert);
           continue;
         }
-        insertAll(inserts, writer, outcomes);
+        insertAll(inserts, writer, context.zone(), outcomes);
         if (execute(statement, context) instanceof StatementResult.Rows rows) {
           rows.blocks().close();
           outcomes.add(
@@ -316,18 +317,18 @@ public final class StatementExecutor {
           outcomes.add(WriteOutcome.DONE);
         }
       } catch (StatusException e) {
-        insertAll(inserts, writer, outcomes);
+        insertAll(inserts, writer, context.zone(), outcomes);
         outcomes.add(WriteOutcome.refused(e));
       }
     }
-    insertAll(inserts, writer, outcomes);
+    insertAll(inserts, writer, context.zone(), outcomes);
     return outcomes;
   }
 
   private static void insertAll(
-      List<Insert> inserts, PointWriter writer, List<WriteOutcome> outcomes) {
+      List<Insert> inserts, PointWriter writer, ZoneId zone, List<WriteOutcome> outcomes) {
     if (!inserts.isEmpty()) {
-      outcomes.addAll(InsertStatements.write(inserts, writer));
+      outcomes.addAll(InsertStatements.write(inserts, writer, zone));
       inserts.clear();
     }
   }

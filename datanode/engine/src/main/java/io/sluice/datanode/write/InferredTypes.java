@@ -47,6 +47,9 @@ public record InferredTypes(
 
   /** Constants of TEXT, TIMESTAMP and BLOB state their own type. */
   TSDataType of(Literal literal) {
+    if (literal instanceof Literal.Untyped untyped) {
+      return of(LiteralValue.ofText(untyped.text()));
+    }
     if (literal instanceof Literal.Bool) {
       return bool;
     }

@@ -2,24 +2,35 @@ package io.sluice.datanode.write;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.query.expression.Dates;
 import io.sluice.sql.expression.Literal;
+import io.sluice.sql.time.TimeContext;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
-import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.utils.Binary;
 
 /** Converts constants to values of a series' type. */
 final class LiteralValue {
-  private static final int ISO_DATE_CHARS = 10;
 
   private LiteralValue() {}
 
-  /** Parses a text that a client sent as a value without a type. */
+  /** Returns the constant that a client's string spells, from which a type can be inferred. */
   static Literal ofText(String text) {
+    try {
+      Optional<Binary> blob = BlobText.ofSql(text);
+      if (blob.isPresent()) {
+        return new Literal.Blob(blob.get().getValues());
+      }
+    } catch (IllegalArgumentException oddDigits) {
+      return new Literal.Text(text);
+    }
     String trimmed = text.trim();
     if (trimmed.equalsIgnoreCase("true") || trimmed.equalsIgnoreCase("false")) {
       return new Literal.Bool(Boolean.parseBoolean(trimmed.toLowerCase(Locale.ROOT)));
@@ -49,22 +60,21 @@ final class LiteralValue {
   /**
    * Converts the constant to {@code type}, in the Java class that log entries use for it.
    *
+   * @param zone of timestamps that are written as text; null to reject such texts
    * @throws StatusException 507 if it cannot be converted
    */
-  static Object as(TSDataType type, Literal literal, String path) throws StatusException {
+  static Object as(TSDataType type, Literal literal, String path, ZoneId zone)
+      throws StatusException {
     try {
       Object value =
           switch (type) {
             case BOOLEAN -> bool(literal);
             case INT32 -> whole(literal).intValueExact();
             case INT64 -> whole(literal).longValueExact();
-            case TIMESTAMP ->
-                literal instanceof Literal.Time time
-                    ? time.epochMs()
-                    : (Object) whole(literal).longValueExact();
+            case TIMESTAMP -> timestamp(literal, zone);
             case FLOAT -> finite(Float.parseFloat(numeric(literal)), literal);
             case DOUBLE -> finite(Double.parseDouble(numeric(literal)), literal);
-            case DATE -> date(literal);
+            case DATE -> date(literal, zone);
             case TEXT, STRING -> binary(literal);
             case BLOB -> blob(literal);
             default -> null;
@@ -95,6 +105,14 @@ final class LiteralValue {
     return text.equalsIgnoreCase("false") || text.equals("0") ? false : null;
   }
 
+  private static long timestamp(Literal literal, ZoneId zone) {
+    OptionalLong date =
+        zone == null || literal instanceof Literal.Time
+            ? OptionalLong.empty()
+            : new TimeContext(zone, 0).date(text(literal));
+    return date.orElseGet(() -> whole(literal).longValueExact());
+  }
+
   private static BigInteger whole(Literal literal) {
     return new BigInteger(numeric(literal));
   }
@@ -103,7 +121,9 @@ final class LiteralValue {
     if (literal instanceof Literal.Time time) {
       return Long.toString(time.epochMs());
     }
-    if (literal instanceof Literal.Number || literal instanceof Literal.Text) {
+    if (literal instanceof Literal.Number
+        || literal instanceof Literal.Text
+        || literal instanceof Literal.Untyped) {
       return text(literal).trim();
     }
     throw new NumberFormatException("no number");
@@ -117,14 +137,14 @@ final class LiteralValue {
     return Double.isInfinite(value) && !text(literal).contains("nfinity") ? null : (Double) value;
   }
 
-  private static Integer date(Literal literal) {
-    String text = text(literal).trim();
-    if (text.length() < ISO_DATE_CHARS) {
-      return null;
+  /** A date is taken as it is written, unless {@code now()} or a duration is involved. */
+  private static int date(Literal literal, ZoneId zone) {
+    if (literal instanceof Literal.Time time
+        && zone != null
+        && new TimeContext(zone, 0).date(time.text()).isEmpty()) {
+      return Dates.toValue(Dates.at(time.epochMs(), zone));
     }
-    String day = text.substring(0, ISO_DATE_CHARS).replace('/', '-').replace('.', '-');
-    LocalDate date = LocalDate.parse(day);
-    return date.getYear() * 10_000 + date.getMonthValue() * 100 + date.getDayOfMonth();
+    return Dates.toValue(Dates.parse(text(literal)));
   }
 
   /** Clients that send values as strings write a BLOB as SQL does. */
@@ -151,6 +171,9 @@ final class LiteralValue {
     }
     if (literal instanceof Literal.Time time) {
       return time.text();
+    }
+    if (literal instanceof Literal.Untyped untyped) {
+      return untyped.text();
     }
     return literal instanceof Literal.Blob ? "a blob" : "null";
   }

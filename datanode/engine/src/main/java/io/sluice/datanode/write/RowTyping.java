@@ -61,7 +61,8 @@ final class RowTyping {
     Literal literal = row.values().get(column);
     String path = row.device() + "." + row.measurements().get(column);
     if (!(literal instanceof Literal.Null)) {
-      return LiteralValue.as((spec == null ? inferred(row, column) : spec).type(), literal, path);
+      return LiteralValue.as(
+          (spec == null ? inferred(row, column) : spec).type(), literal, path, row.zone());
     }
     if (spec == null && !hasValueElsewhere(path)) {
       throw new StatusException(

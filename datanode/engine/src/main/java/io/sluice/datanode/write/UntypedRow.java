@@ -1,6 +1,7 @@
 package io.sluice.datanode.write;
 
 import io.sluice.sql.expression.Literal;
+import java.time.ZoneId;
 import java.util.List;
 
 /**
@@ -8,20 +9,32 @@ import java.util.List;
  *
  * @param measurements valid names, in the schema's notation
  * @param values one per measurement
+ * @param zone of timestamps that are written as text; null to reject such texts
  */
 public record UntypedRow(
-    String device, boolean aligned, long timeMs, List<String> measurements, List<Literal> values) {
+    String device,
+    boolean aligned,
+    long timeMs,
+    List<String> measurements,
+    List<Literal> values,
+    ZoneId zone) {
 
   /** A row of values that a client sent as texts. */
   public static UntypedRow ofTexts(
-      String device, boolean aligned, long timeMs, List<String> measurements, List<String> texts) {
+      String device,
+      boolean aligned,
+      long timeMs,
+      List<String> measurements,
+      List<String> texts,
+      ZoneId zone) {
     return new UntypedRow(
         device,
         aligned,
         timeMs,
         measurements,
         texts.stream()
-            .map(text -> text == null ? new Literal.Null() : LiteralValue.ofText(text))
-            .toList());
+            .<Literal>map(text -> text == null ? new Literal.Null() : new Literal.Untyped(text))
+            .toList(),
+        zone);
   }
 }

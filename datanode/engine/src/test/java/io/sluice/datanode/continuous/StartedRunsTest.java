@@ -118,4 +118,18 @@ class StartedRunsTest {
         .hasMessageContaining("GROUP BY needs an aggregate");
     assertThat(cluster.configNode.continuousQueries).isEmpty();
   }
+
+  @Test
+  void aRunKeepsTheNewerTypes() throws StatusException {
+    execute("create aligned timeseries root.p.t(b BLOB, d DATE, t TIMESTAMP, s STRING)");
+    execute("insert into root.p.t(time, b, d, t, s) values (1, X'FF', '2024-02-29', 7, 'x')");
+    runs.run(
+        run(
+            "create cq sums begin select last_value(b) as b, max_value(d) as d, max_value(t) as t, max_value(s) as s into root.c.t(::) from root.p.t group by (2ms) end",
+            "root",
+            1,
+            3));
+    assertThat(ask("select last * from root.c.t"))
+        .contains("|0xff|BLOB|", "|2024-02-29|DATE|", "|7|TIMESTAMP|", "|x|STRING|");
+  }
 }

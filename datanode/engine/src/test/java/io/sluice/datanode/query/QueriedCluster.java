@@ -3,12 +3,21 @@ package io.sluice.datanode.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.result.ResultColumn;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.statement.FakeCluster;
 import io.sluice.datanode.statement.PrintedTable;
 import io.sluice.datanode.statement.StatementContext;
 import io.sluice.datanode.statement.StatementExecutor;
+import io.sluice.storage.read.RowBlocks;
+import java.nio.charset.StandardCharsets;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.HexFormat;
+import java.util.StringJoiner;
+import org.apache.tsfile.block.column.Column;
+import org.apache.tsfile.enums.TSDataType;
+import org.apache.tsfile.read.common.block.TsBlock;
 
 /**
  * A cluster of fakes whose answers are short enough to stand beside their statements. Closing it
@@ -17,9 +26,10 @@ import java.time.ZoneOffset;
 final class QueriedCluster implements AutoCloseable {
   private final FakeCluster cluster = new FakeCluster();
   private final StatementExecutor executor = cluster.executor();
+  ZoneId zone = ZoneOffset.UTC;
 
   StatementResult execute(String sql) throws StatusException {
-    return executor.execute(sql, new StatementContext("root", ZoneOffset.UTC));
+    return executor.execute(sql, new StatementContext("root", zone));
   }
 
   /** The table on one line, without blanks; of times the milliseconds. */
@@ -29,6 +39,53 @@ final class QueriedCluster implements AutoCloseable {
         .replaceAll("1970-01-01T00:00:00(\\.00([0-9]))?Z", "$2")
         .strip()
         .replace("\n", ";");
+  }
+
+  /**
+   * The values of a query without names and times: columns apart by commas and rows by slashes. A
+   * TIMESTAMP starts with {@code @}. A failure is returned as its status code and message.
+   */
+  String values(String sql) {
+    StringJoiner rows = new StringJoiner(" / ");
+    try {
+      StatementResult.Rows result = (StatementResult.Rows) execute(sql);
+      try (RowBlocks blocks = result.blocks()) {
+        for (TsBlock block = blocks.next(); block != null; block = blocks.next()) {
+          for (int row = 0; row < block.getPositionCount(); row++) {
+            StringJoiner values = new StringJoiner(",");
+            for (ResultColumn column : result.columns()) {
+              values.add(text(column.type(), block.getColumn(column.block()), row));
+            }
+            rows.add(values.toString());
+          }
+        }
+      }
+    } catch (StatusException e) {
+      return e.code() + ": " + e.getMessage();
+    }
+    return rows.toString();
+  }
+
+  /** Checks the {@link #values} of a query, or the start of its error. */
+  void check(String sql, String expected) {
+    if (expected != null && expected.matches("\\d{3}: .*")) {
+      assertThat(values(sql)).as(sql).startsWith(expected);
+    } else {
+      assertThat(values(sql)).as(sql).isEqualTo(expected == null ? "" : expected);
+    }
+  }
+
+  private static String text(TSDataType type, Column column, int row) {
+    if (column.isNull(row)) {
+      return "null";
+    }
+    return switch (type) {
+      case DATE -> TSDataType.getDateStringValue(column.getInt(row));
+      case TIMESTAMP -> "@" + column.getLong(row);
+      case BLOB -> "0x" + HexFormat.of().formatHex(column.getBinary(row).getValues());
+      case TEXT, STRING -> column.getBinary(row).getStringValue(StandardCharsets.UTF_8);
+      default -> column.getObject(row).toString();
+    };
   }
 
   @Override

@@ -165,7 +165,7 @@ class SeriesFunctionsTest {
       value = {
         "top_k(n) > attribute \"k\" is required but was not provided",
         "top_k(n, 'k'='0') > k has to be greater than 0 and less than or equal to 1000.",
-        "top_k(ok, 'k'='1') > top_k takes numbers and TEXT, not BOOLEAN",
+        "top_k(ok, 'k'='1') > top_k takes numbers, texts, DATE and TIMESTAMP, not BOOLEAN",
         "top_k(n, x, 'k'='1') > takes 1 argument, not 2",
         "zero_count(n, 'min'='0') > min can not be smaller than 1.",
         "zero_count(n, 'min'='3', 'max'='2') > max can not be smaller than min.",

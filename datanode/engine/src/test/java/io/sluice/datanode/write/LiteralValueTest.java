@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.sluice.common.status.StatusException;
 import io.sluice.sql.expression.Literal;
 import java.nio.charset.StandardCharsets;
+import java.time.ZoneOffset;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.utils.Binary;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ class LiteralValueTest {
     "DOUBLE,NaN", "TEXT,12", "STRING,true", "DATE,2024-02-29", "TIMESTAMP,1"
   })
   void valuesFitTheirSeries(TSDataType type, String text) throws Exception {
-    assertThat(LiteralValue.as(type, LiteralValue.ofText(text), "root.d.s"))
+    assertThat(LiteralValue.as(type, new Literal.Untyped(text), "root.d.s", ZoneOffset.UTC))
         .isInstanceOf(
             switch (type) {
               case BOOLEAN -> Boolean.class;
@@ -38,7 +39,8 @@ class LiteralValueTest {
     "TIMESTAMP,now"
   })
   void othersAreRefusedByName(TSDataType type, String text) {
-    assertThatThrownBy(() -> LiteralValue.as(type, LiteralValue.ofText(text), "root.d.s"))
+    assertThatThrownBy(
+            () -> LiteralValue.as(type, new Literal.Untyped(text), "root.d.s", ZoneOffset.UTC))
         .isInstanceOf(StatusException.class)
         .hasMessageContaining("registered " + type + " of root.d.s");
   }
@@ -46,9 +48,9 @@ class LiteralValueTest {
   @Test
   void datesAreTakenAsWritten() throws Exception {
     Literal day = new Literal.Time(0, "2024-05-01");
-    assertThat(LiteralValue.as(TSDataType.DATE, day, "p")).isEqualTo(20_240_501);
-    assertThat(LiteralValue.as(TSDataType.INT64, day, "p")).isEqualTo(0L);
-    assertThat(LiteralValue.as(TSDataType.TEXT, new Literal.Text("ü"), "p"))
+    assertThat(LiteralValue.as(TSDataType.DATE, day, "p", ZoneOffset.UTC)).isEqualTo(20_240_501);
+    assertThat(LiteralValue.as(TSDataType.INT64, day, "p", ZoneOffset.UTC)).isEqualTo(0L);
+    assertThat(LiteralValue.as(TSDataType.TEXT, new Literal.Text("ü"), "p", ZoneOffset.UTC))
         .isEqualTo(new Binary("ü", StandardCharsets.UTF_8));
   }
 }

@@ -5,10 +5,10 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.operator.DeviceRows;
 import io.sluice.datanode.query.plan.AggregateCalls;
+import io.sluice.datanode.query.plan.QueryContext;
 import io.sluice.datanode.query.plan.RowsPlan;
 import io.sluice.datanode.query.plan.RowsWanted;
 import io.sluice.datanode.query.plan.SelectedSeries;
-import io.sluice.datanode.query.user.UserFunctions;
 import io.sluice.datanode.result.ResultColumn;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.sql.expression.Expression;
@@ -16,7 +16,6 @@ import io.sluice.sql.expression.ExpressionText;
 import io.sluice.sql.statement.Select;
 import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.RowBlocks;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -35,8 +34,7 @@ import org.apache.tsfile.enums.TSDataType;
 final class ByDevice {
   private final Select select;
   private final SelectedSeries series;
-  private final ZoneId zone;
-  private final UserFunctions functions;
+  private final QueryContext context;
   private final Aliases aliases;
   private final Expansion measurements = new Expansion(this::measurements);
 
@@ -53,11 +51,10 @@ final class ByDevice {
    */
   private record Column(String name, Expression value) {}
 
-  ByDevice(Select select, SelectedSeries series, ZoneId zone, UserFunctions functions) {
+  ByDevice(Select select, SelectedSeries series, QueryContext context) {
     this.select = select;
     this.series = series;
-    this.zone = zone;
-    this.functions = functions;
+    this.context = context;
     this.aliases = new Aliases(select);
   }
 
@@ -89,9 +86,9 @@ final class ByDevice {
     boolean ascending = RowsPlan.madeAscending(places.keySet());
     DeviceOrder order = new DeviceOrder(aliases.orderBy(), measurements, places, ascending);
     List<Expression> values = List.copyOf(places.keySet());
-    DevicePlans plans =
-        new DevicePlans(select, series, columnSeries, zone, functions, values, having());
+    DevicePlans plans = new DevicePlans(select, series, columnSeries, context, values, having());
     List<String> devices = new ArrayList<>(plans.withAny(devices()));
+    plans.requireGroupedSeries(devices);
     List<TSDataType> types = plans.types(devices);
     if (order.devicesDescending()) {
       Collections.reverse(devices);
@@ -116,9 +113,11 @@ final class ByDevice {
               RowsPlan plan = plans.of(device);
               plan.typed(types);
               RowBlocks own = plan.open(order.timesDescending(), 0);
-              return RowOrder.filled(own, select.fill(), types, memory);
+              return RowOrder.filled(own, select.fill(), types, memory, context);
             });
-    rows = RowOrder.ordered(rows, select.rows(), all, order.keys(), shown, memory);
+    rows = context.profile().measure("Align by device", rows);
+    rows =
+        RowOrder.ordered(rows, select.rows(), all, order.keys(), shown, memory, context.profile());
     return new StatementResult.Rows(results, withTime, rows);
   }
 

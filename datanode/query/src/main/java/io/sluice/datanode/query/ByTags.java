@@ -6,10 +6,10 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.operator.RowsByTags;
 import io.sluice.datanode.query.operator.SortColumn;
 import io.sluice.datanode.query.plan.AggregateCalls;
+import io.sluice.datanode.query.plan.QueryContext;
 import io.sluice.datanode.query.plan.RowsPlan;
 import io.sluice.datanode.query.plan.RowsWanted;
 import io.sluice.datanode.query.plan.SelectedSeries;
-import io.sluice.datanode.query.user.UserFunctions;
 import io.sluice.datanode.result.ResultColumn;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.sql.expression.Expression;
@@ -18,7 +18,6 @@ import io.sluice.sql.statement.GroupBy;
 import io.sluice.sql.statement.Select;
 import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.RowBlocks;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -37,7 +36,7 @@ import org.apache.tsfile.enums.TSDataType;
 final class ByTags {
   private final Select select;
   private final SelectedSeries series;
-  private final ZoneId zone;
+  private final QueryContext context;
   private final List<String> tags;
   private final TagGroups groups;
 
@@ -47,10 +46,10 @@ final class ByTags {
    */
   private record Column(String name, Expression value) {}
 
-  ByTags(Select select, SelectedSeries series, ZoneId zone) {
+  ByTags(Select select, SelectedSeries series, QueryContext context) {
     this.select = select;
     this.series = series;
-    this.zone = zone;
+    this.context = context;
     this.tags = select.groupBy().tags();
     this.groups = new TagGroups(select, series);
   }
@@ -79,11 +78,18 @@ final class ByTags {
     RowsByTags byTags = new RowsByTags(plan.open(false, 0), all, types);
     RowBlocks rows =
         RowOrder.ordered(
-            byTags, select.rows(), byTags.types(), order(), byTags.types().size(), memory);
+            context.profile().measure("Split by tags", byTags),
+            select.rows(),
+            byTags.types(),
+            order(),
+            byTags.types().size(),
+            memory,
+            context.profile());
     return new StatementResult.Rows(results, withTime, rows);
   }
 
   private void check() throws StatusException {
+    Clauses.checkCountTime(select);
     if (select.byDevice()) {
       throw refusal("GROUP BY TAGS does not support align by device now.");
     }
@@ -164,8 +170,7 @@ final class ByTags {
     }
     TimeRange times = RowOrder.times(select);
     GroupBy.Rows windows = select.groupBy().rows();
-    RowsWanted wanted =
-        new RowsWanted(columns, calls, times, null, null, windows, null, zone, UserFunctions.NONE);
+    RowsWanted wanted = new RowsWanted(columns, calls, times, null, null, windows, null, context);
     return new RowsPlan(wanted, series.regions(), series::at);
   }
 

@@ -6,10 +6,10 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.operator.SortColumn;
 import io.sluice.datanode.query.plan.AggregateCalls;
+import io.sluice.datanode.query.plan.QueryContext;
 import io.sluice.datanode.query.plan.RowsPlan;
 import io.sluice.datanode.query.plan.RowsWanted;
 import io.sluice.datanode.query.plan.SelectedSeries;
-import io.sluice.datanode.query.user.UserFunctions;
 import io.sluice.datanode.result.ResultColumn;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.sql.expression.Expression;
@@ -19,7 +19,6 @@ import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.SortKey;
 import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.RowBlocks;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,8 +29,7 @@ import org.apache.tsfile.enums.TSDataType;
 final class ByTime {
   private final Select select;
   private final SelectedSeries series;
-  private final ZoneId zone;
-  private final UserFunctions functions;
+  private final QueryContext context;
   private final Aliases aliases;
   private final Expansion read = new Expansion(this::series);
 
@@ -49,11 +47,10 @@ final class ByTime {
    */
   private record Column(String name, Expression shown, List<Expression> read) {}
 
-  ByTime(Select select, SelectedSeries series, ZoneId zone, UserFunctions functions) {
+  ByTime(Select select, SelectedSeries series, QueryContext context) {
     this.select = select;
     this.series = series;
-    this.zone = zone;
-    this.functions = functions;
+    this.context = context;
     this.aliases = new Aliases(select);
     this.shown = shown(Levels.countsAll(select));
   }
@@ -108,7 +105,7 @@ final class ByTime {
     aliases.requireOwnNames(results, withTime);
     boolean asRead = keys.isEmpty() && select.fill() == null;
     RowBlocks rows = plan.open(inOrder && descending, asRead ? RowOrder.wanted(select.rows()) : 0);
-    rows = RowOrder.apply(rows, select, types, keys, shownColumns, memory);
+    rows = RowOrder.apply(rows, select, types, keys, shownColumns, memory, context);
     return new StatementResult.Rows(results, withTime, rows);
   }
 
@@ -190,7 +187,6 @@ final class ByTime {
         having,
         groups,
         groupedBy == null ? null : RowOrder.groupedBy(groupedBy, read),
-        zone,
-        functions);
+        context);
   }
 }

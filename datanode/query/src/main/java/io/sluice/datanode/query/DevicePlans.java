@@ -4,13 +4,13 @@ import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.plan.AggregateCalls;
+import io.sluice.datanode.query.plan.QueryContext;
 import io.sluice.datanode.query.plan.RowsPlan;
 import io.sluice.datanode.query.plan.RowsWanted;
 import io.sluice.datanode.query.plan.SelectedSeries;
-import io.sluice.datanode.query.user.UserFunctions;
 import io.sluice.sql.expression.Expression;
+import io.sluice.sql.expression.ExpressionText;
 import io.sluice.sql.statement.Select;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -29,8 +29,7 @@ final class DevicePlans {
   private final Select select;
   private final SelectedSeries series;
   private final Map<String, SelectedSeries.Found> columnSeries;
-  private final ZoneId zone;
-  private final UserFunctions functions;
+  private final QueryContext context;
   private final List<Expression> columns;
   private final Expression having;
   private final AggregateCalls calls = new AggregateCalls();
@@ -44,15 +43,13 @@ final class DevicePlans {
       Select select,
       SelectedSeries series,
       Map<String, SelectedSeries.Found> columnSeries,
-      ZoneId zone,
-      UserFunctions functions,
+      QueryContext context,
       List<Expression> columns,
       Expression having) {
     this.select = select;
     this.series = series;
     this.columnSeries = columnSeries;
-    this.zone = zone;
-    this.functions = functions;
+    this.context = context;
     this.columns = columns;
     this.having = having;
     columns.forEach(column -> calls.add(column, column));
@@ -73,8 +70,7 @@ final class DevicePlans {
             having,
             select.groupBy().rows(),
             groupedBy == null ? null : conditions.condition(groupedBy),
-            zone,
-            functions);
+            context);
     return new RowsPlan(wanted, series.regions(), name -> found(device, name));
   }
 
@@ -101,6 +97,22 @@ final class DevicePlans {
     return devices.stream()
         .filter(device -> names.stream().anyMatch(name -> found(device, name) != null))
         .toList();
+  }
+
+  /** Refuses a GROUP BY on series that none of the devices has. */
+  void requireGroupedSeries(List<String> devices) throws StatusException {
+    Expression groupedBy = Paths.value(select.groupBy().rows());
+    if (groupedBy == null) {
+      return;
+    }
+    for (String device : devices) {
+      if (!new Expansion(path -> ofDevice(device, path)).columns(groupedBy).isEmpty()) {
+        return;
+      }
+    }
+    throw new StatusException(
+        StatusCode.SEMANTIC_ERROR,
+        ExpressionText.of(groupedBy) + " in group by clause doesn't exist.");
   }
 
   private Set<String> names() {

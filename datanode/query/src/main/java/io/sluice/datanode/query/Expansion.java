@@ -1,6 +1,7 @@
 package io.sluice.datanode.query;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.query.aggregate.CountTime;
 import io.sluice.datanode.query.plan.SelectedSeries;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.expression.Literal;
@@ -69,6 +70,11 @@ final class Expansion {
     if (expression instanceof Expression.Path path) {
       List<Expression.Series> series = scope.series(path);
       return series.isEmpty() && orMissing ? List.of(MISSING) : List.copyOf(series);
+    }
+    if (CountTime.is(expression) && expression.parts().size() == 1) {
+      List<Expression> all =
+          combinations(expression.parts().get(0), scope, orMissing).stream().distinct().toList();
+      return all.isEmpty() ? List.of() : List.of(expression.with(all));
     }
     List<Expression> parts = expression.parts();
     if (parts.isEmpty()) {

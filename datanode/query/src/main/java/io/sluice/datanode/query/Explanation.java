@@ -7,6 +7,7 @@ import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.expression.ExpressionText;
+import io.sluice.sql.statement.CalendarDuration;
 import io.sluice.sql.statement.Fill;
 import io.sluice.sql.statement.GroupBy;
 import io.sluice.sql.statement.Select;
@@ -119,6 +120,11 @@ final class Explanation {
   private static String fill(Fill fill) {
     if (fill instanceof Fill.With constant) {
       return ExpressionText.of(new Expression.Constant(constant.value()));
+    }
+    if (fill instanceof Fill.Previous previous && previous.within() != null) {
+      CalendarDuration within = previous.within();
+      return "previous within %s%dms"
+          .formatted(within.months() == 0 ? "" : within.months() + "mo", within.millis());
     }
     return fill instanceof Fill.Linear ? "linear" : "previous";
   }

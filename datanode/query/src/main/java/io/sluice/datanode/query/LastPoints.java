@@ -6,7 +6,6 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.operator.FilteredRows;
 import io.sluice.datanode.query.operator.SortColumn;
-import io.sluice.datanode.query.plan.ExpressionCompiler;
 import io.sluice.datanode.query.plan.ScanPlan;
 import io.sluice.datanode.query.plan.SelectedSeries;
 import io.sluice.datanode.result.ResultTable;
@@ -67,13 +66,13 @@ final class LastPoints implements RowBlocks {
   /**
    * Rows in the order of {@code series}.
    *
-   * @param where without series; null for no condition
+   * @param condition on the time of a point; null for none
    */
   static StatementResult.Rows of(
-      ClusterRegions regions, List<SelectedSeries.Found> series, TimeRange times, Expression where)
-      throws StatusException {
-    ColumnExpression condition =
-        where == null ? null : new ExpressionCompiler(part -> null).clause("WHERE", where);
+      ClusterRegions regions,
+      List<SelectedSeries.Found> series,
+      TimeRange times,
+      ColumnExpression condition) {
     StatementResult.Rows empty = table().result();
     return new StatementResult.Rows(
         empty.columns(), true, new LastPoints(regions, series, times, condition));

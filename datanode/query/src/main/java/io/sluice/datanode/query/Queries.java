@@ -2,16 +2,23 @@ package io.sluice.datanode.query;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.NanoClock;
 import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.operator.SortColumn;
 import io.sluice.datanode.query.plan.ColumnOrder;
+import io.sluice.datanode.query.plan.ExpressionCompiler;
+import io.sluice.datanode.query.plan.QueryContext;
 import io.sluice.datanode.query.plan.ScanPlan;
 import io.sluice.datanode.query.plan.SelectedSeries;
+import io.sluice.datanode.query.profile.Analysis;
+import io.sluice.datanode.query.profile.Profile;
 import io.sluice.datanode.query.user.UserFunctions;
 import io.sluice.datanode.result.ResultColumn;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.sql.expression.Expression;
+import io.sluice.sql.statement.Explain;
 import io.sluice.sql.statement.Select;
 import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.RowBlocks;
@@ -26,8 +33,15 @@ public final class Queries {
   private final ClusterRegions regions;
   private final UserFunctions functions;
   private final ColumnOrder columnOrder;
+  private final Profile profile;
 
   public Queries(ClusterRegions regions, UserFunctions functions, ColumnOrder columnOrder) {
+    this(regions, functions, columnOrder, Profile.NONE);
+  }
+
+  private Queries(
+      ClusterRegions regions, UserFunctions functions, ColumnOrder columnOrder, Profile profile) {
+    this.profile = profile;
     this.regions = regions;
     this.functions = functions;
     this.columnOrder = columnOrder;
@@ -40,10 +54,11 @@ public final class Queries {
   public StatementResult.Rows select(Select select, ZoneId zone, QueryMemory.Share memory)
       throws StatusException {
     if (select.last()) {
-      return last(select, memory);
+      return last(select, zone, memory);
     }
     if (!select.groupBy().tags().isEmpty()) {
-      return new ByTags(select, SelectedSeries.of(regions, Paths.of(select), columnOrder), zone)
+      return new ByTags(
+              select, SelectedSeries.of(regions, Paths.of(select), columnOrder), context(zone))
           .rows(memory);
     }
     return selected(select, zone, memory).rows();
@@ -53,8 +68,17 @@ public final class Queries {
    * Describes how {@link #select} would answer. Refuses the queries that {@link #select} refuses
    * before their first row.
    */
-  public StatementResult.Rows explain(Select select, ZoneId zone, QueryMemory.Share memory)
+  public StatementResult.Rows explain(Explain explain, ZoneId zone, QueryMemory.Share memory)
       throws StatusException {
+    Select select = explain.query();
+    if (explain.analyze()) {
+      Analysis.Planner planner =
+          (measuredRegions, measured) ->
+              new Queries(measuredRegions, functions, columnOrder, measured)
+                  .select(select, zone, memory)
+                  .blocks();
+      return Analysis.of(planner, regions, explain.verbose(), NanoClock.SYSTEM);
+    }
     StatementResult.Rows rows = select(select, zone, memory);
     rows.blocks().close();
     SelectedSeries series = SelectedSeries.of(regions, Paths.of(select), columnOrder);
@@ -68,14 +92,18 @@ public final class Queries {
     SelectedSeries series = SelectedSeries.of(regions, Paths.of(select), columnOrder);
     if (!select.byDevice()) {
       return new SelectedRows(
-          new ByTime(select, series, zone, functions).rows(memory), List.of(), series);
+          new ByTime(select, series, context(zone)).rows(memory), List.of(), series);
     }
-    ByDevice query = new ByDevice(select, series, zone, functions);
+    ByDevice query = new ByDevice(select, series, context(zone));
     StatementResult.Rows rows = query.rows(memory);
     return new SelectedRows(rows, query.shownDevices(), series);
   }
 
-  private StatementResult.Rows last(Select select, QueryMemory.Share memory)
+  private QueryContext context(ZoneId zone) {
+    return new QueryContext(zone, functions, profile);
+  }
+
+  private StatementResult.Rows last(Select select, ZoneId zone, QueryMemory.Share memory)
       throws StatusException {
     List<PathPattern> patterns = new ArrayList<>();
     for (Select.Column column : select.columns()) {
@@ -87,11 +115,21 @@ public final class Queries {
     boolean bySeries = !keys.isEmpty() && keys.get(0).column() == LastPoints.SERIES;
     TimeRange times = select.times();
     boolean descending = bySeries && keys.get(0).descending();
-    StatementResult.Rows rows = last(patterns, times, select.where(), descending, memory);
+    ColumnExpression where =
+        select.where() == null
+            ? null
+            : new ExpressionCompiler(part -> null, zone).clause("WHERE", select.where());
+    StatementResult.Rows rows = last(patterns, times, where, descending, memory);
     List<TSDataType> types = rows.columns().stream().map(ResultColumn::type).toList();
     RowBlocks ordered =
         RowOrder.ordered(
-            rows.blocks(), select.rows(), types, bySeries ? List.of() : keys, types.size(), memory);
+            profile.measure("Last points", rows.blocks()),
+            select.rows(),
+            types,
+            bySeries ? List.of() : keys,
+            types.size(),
+            memory,
+            profile);
     return new StatementResult.Rows(rows.columns(), rows.withTime(), ordered);
   }
 
@@ -126,7 +164,7 @@ public final class Queries {
   private StatementResult.Rows last(
       List<PathPattern> patterns,
       TimeRange times,
-      Expression where,
+      ColumnExpression where,
       boolean descending,
       QueryMemory.Share memory)
       throws StatusException {

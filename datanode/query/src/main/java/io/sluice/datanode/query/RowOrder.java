@@ -10,7 +10,10 @@ import io.sluice.datanode.query.operator.PreviousFilled;
 import io.sluice.datanode.query.operator.ProjectedRows;
 import io.sluice.datanode.query.operator.SortColumn;
 import io.sluice.datanode.query.operator.SortedRows;
+import io.sluice.datanode.query.operator.TimeBound;
 import io.sluice.datanode.query.plan.Constants;
+import io.sluice.datanode.query.plan.QueryContext;
+import io.sluice.datanode.query.profile.Profile;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.expression.ExpressionText;
@@ -46,10 +49,11 @@ final class RowOrder {
       List<TSDataType> types,
       List<SortColumn> keys,
       int shown,
-      QueryMemory.Share memory)
+      QueryMemory.Share memory,
+      QueryContext context)
       throws StatusException {
-    RowBlocks filled = filled(rows, select.fill(), types, memory);
-    return ordered(filled, select.rows(), types, keys, shown, memory);
+    RowBlocks filled = filled(rows, select.fill(), types, memory, context);
+    return ordered(filled, select.rows(), types, keys, shown, memory, context.profile());
   }
 
   /** The same without FILL. */
@@ -59,40 +63,52 @@ final class RowOrder {
       List<TSDataType> types,
       List<SortColumn> keys,
       int shown,
-      QueryMemory.Share memory) {
+      QueryMemory.Share memory,
+      Profile profile) {
     RowBlocks ordered = rows;
     if (!keys.isEmpty()) {
-      ordered = new SortedRows(ordered, types, keys, wanted(slice), memory.kept());
+      ordered =
+          profile.measure(
+              "Sort", new SortedRows(ordered, types, keys, wanted(slice), memory.kept()));
     }
     if (shown < types.size()) {
       List<ColumnExpression> columns = new ArrayList<>();
       for (int i = 0; i < shown; i++) {
         columns.add(new InputColumn(i, types.get(i)));
       }
-      ordered = new ProjectedRows(ordered, columns);
+      ordered = profile.measure("Remove sort keys", new ProjectedRows(ordered, columns));
     }
-    return sliced(ordered, slice);
+    return sliced(ordered, slice, profile);
   }
 
   static RowBlocks filled(
-      RowBlocks rows, Fill fill, List<TSDataType> types, QueryMemory.Share memory)
+      RowBlocks rows,
+      Fill fill,
+      List<TSDataType> types,
+      QueryMemory.Share memory,
+      QueryContext context)
       throws StatusException {
-    if (fill instanceof Fill.Previous) {
-      return new PreviousFilled(rows, types, null);
+    Profile profile = context.profile();
+    if (fill instanceof Fill.Previous previous) {
+      TimeBound bound =
+          previous.within() == null ? null : new TimeBound(previous.within(), context.zone());
+      return profile.measure("Fill (previous)", new PreviousFilled(rows, types, null, bound));
     } else if (fill instanceof Fill.Linear) {
-      return new LinearFilled(rows, types, memory.kept());
+      return profile.measure("Fill (linear)", new LinearFilled(rows, types, memory.kept()));
     } else if (fill instanceof Fill.With constant) {
       Column[] values = new Column[types.size()];
       for (int i = 0; i < values.length; i++) {
-        values[i] = Constants.filling(constant.value(), types.get(i));
+        values[i] = Constants.filling(constant.value(), types.get(i), context.zone());
       }
-      return new PreviousFilled(rows, types, values);
+      return profile.measure("Fill (constant)", new PreviousFilled(rows, types, values, null));
     }
     return rows;
   }
 
-  static RowBlocks sliced(RowBlocks rows, Slice slice) {
-    return slice.equals(Slice.ALL) ? rows : new SlicedRows(rows, slice.limit(), slice.offset());
+  private static RowBlocks sliced(RowBlocks rows, Slice slice, Profile profile) {
+    return slice.equals(Slice.ALL)
+        ? rows
+        : profile.measure("Limit", new SlicedRows(rows, slice.limit(), slice.offset()));
   }
 
   /** How many rows are read before LIMIT and OFFSET end them; 0 for all. */

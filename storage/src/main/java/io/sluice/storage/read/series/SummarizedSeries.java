@@ -16,6 +16,7 @@ public final class SummarizedSeries {
   private final Panes panes;
   private final boolean withValues;
   private final boolean withExtremes;
+  private final boolean withSum;
 
   /**
    * What comes next: the statistics of points that need not be read, or else {@link #points}; both
@@ -43,6 +44,7 @@ public final class SummarizedSeries {
     this.type = type;
     this.panes = panes;
     this.withValues = !statistics.stream().allMatch(Statistic::ofTimes);
+    this.withSum = statistics.contains(Statistic.SUM);
     this.withExtremes =
         statistics.contains(Statistic.LEAST) || statistics.contains(Statistic.GREATEST);
     advance();
@@ -130,6 +132,7 @@ public final class SummarizedSeries {
 
   private boolean known(ToldPoints next) {
     return next.times().last() <= panes.lastMs(next.times().first())
-        && (!withValues || Summary.complete(type, next));
+        && (!withValues || Summary.complete(type, next))
+        && (!withSum || Summary.exactSum(type, next));
   }
 }

@@ -17,6 +17,7 @@ public final class Summary {
   private long firstMs;
   private long lastMs;
   private double sum;
+  private final IntegerSum integerSum = new IntegerSum();
   private long first;
   private long last;
 
@@ -47,6 +48,16 @@ public final class Summary {
     };
   }
 
+  /** Whether the sum in statistics is exact. Files store the sum of INT64 values as a double. */
+  static boolean exactSum(TSDataType type, ToldPoints told) {
+    if (type != TSDataType.INT64) {
+      return true;
+    }
+    double least = ((Long) told.statistics().getMinValue()).doubleValue();
+    double greatest = ((Long) told.statistics().getMaxValue()).doubleValue();
+    return Math.max(-least, greatest) * told.count() < 0x1p53;
+  }
+
   /** Takes in points whose statistics are {@link #complete}, if values count. */
   void add(ToldPoints told) {
     if (withValues) {
@@ -59,11 +70,11 @@ public final class Summary {
     boolean earliest = count == 0;
     switch (type) {
       case INT32, DATE -> {
-        sum += chunk.getSumLongValue();
+        integerSum.add(chunk.getSumLongValue());
         addValues(earliest, chunk, value -> ((Integer) value).longValue());
       }
       case INT64, TIMESTAMP -> {
-        sum += chunk.getSumDoubleValue();
+        integerSum.add((long) chunk.getSumDoubleValue());
         addValues(earliest, chunk, value -> (Long) value);
       }
       case FLOAT, DOUBLE -> {
@@ -143,7 +154,7 @@ public final class Summary {
   }
 
   private void add(long value) {
-    sum += value;
+    integerSum.add(value);
     least = Math.min(least, value);
     greatest = Math.max(greatest, value);
   }
@@ -171,7 +182,7 @@ public final class Summary {
       case COUNT -> column.writeLong(count);
       case FIRST_MS -> column.writeLong(firstMs);
       case LAST_MS -> column.writeLong(lastMs);
-      case SUM -> column.writeDouble(sum);
+      case SUM -> column.writeDouble(sum + integerSum.toDouble());
       case FIRST -> writeValue(first, column);
       case LAST -> writeValue(last, column);
       case LEAST -> writeValue(least > greatest ? ordered(Double.NaN) : least, column);

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 
@@ -86,10 +85,8 @@ final class SenderFilter {
       throw invalid("LIKE and REGEXP need a text column, and " + column.name() + " is not one");
     }
     try {
-      Pattern pattern =
-          matches.regexp() ? Pattern.compile(matches.pattern()) : TextMatch.like(matches.pattern());
-      return row ->
-          column.value().apply(row) instanceof String text && pattern.matcher(text).find() == truth;
+      Predicate<String> pattern = TextMatch.compile(matches.pattern(), matches.regexp());
+      return row -> column.value().apply(row) instanceof String text && pattern.test(text) == truth;
     } catch (PatternSyntaxException e) {
       throw invalid("the regular expression is malformed: " + e.getDescription());
     }

@@ -152,4 +152,19 @@ class RestApiTest extends HttpFixture {
     assertThat(query("select s from root.db.d"))
         .contains("[\"0xcafe\",\"0xcafe\",\"0x\",\"0x307879\"]");
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "BLOB, '\"0xff01\"'",
+    "DATE, '\"2024-02-29\"'",
+    "TIMESTAMP, 9007199254740993",
+    "STRING, '\"7\"'"
+  })
+  void computedColumnsAreWrittenLikeTheirSeries(String type, String json) throws Exception {
+    assertThat(insert(type, "[1]", "[" + json + "]")).isEqualTo(SUCCESS);
+
+    for (String column : List.of("s", "mode(s)", "case when time > 0 then s end")) {
+      assertThat(query("select " + column + " from root.db.d")).contains("[[" + json + "]]");
+    }
+  }
 }

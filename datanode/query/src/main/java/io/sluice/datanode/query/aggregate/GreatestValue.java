@@ -1,6 +1,7 @@
 package io.sluice.datanode.query.aggregate;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.query.expression.Order;
 import java.util.List;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.block.column.ColumnBuilder;
@@ -39,11 +40,13 @@ final class GreatestValue implements Accumulator {
   }
 
   private static Aggregation of(
-      List<TSDataType> types, Attributes attributes, boolean moments, Rank rank)
+      List<TSDataType> types, Attributes attributes, boolean anyOrdered, Rank rank)
       throws StatusException {
     Arguments.require(1, types, attributes);
     TSDataType type = types.get(0);
-    if (!moments || type != TSDataType.TIMESTAMP && type != TSDataType.DATE) {
+    boolean ordered =
+        type == TSDataType.TIMESTAMP || type == TSDataType.DATE || type == TSDataType.STRING;
+    if (!anyOrdered || !ordered) {
       Sum.requireNumber(types, attributes);
     }
     return new Aggregation(type, () -> new GreatestValue(type, rank));
@@ -55,12 +58,18 @@ final class GreatestValue implements Accumulator {
 
   /** The order by value. NaN never replaces a number, and any number replaces NaN. */
   private static Rank greater(TSDataType type) {
+    if (type == TSDataType.STRING) {
+      return (a, i, b, j) -> Order.TEXT.of(a, i, b, j) > 0;
+    }
     return fraction(type)
         ? (a, i, b, j) -> a.getDouble(i) > b.getDouble(j) || gives(a.getDouble(i), b.getDouble(j))
         : (a, i, b, j) -> a.getLong(i) > b.getLong(j);
   }
 
   private static Rank less(TSDataType type) {
+    if (type == TSDataType.STRING) {
+      return (a, i, b, j) -> Order.TEXT.of(a, i, b, j) < 0;
+    }
     return fraction(type)
         ? (a, i, b, j) -> a.getDouble(i) < b.getDouble(j) || gives(a.getDouble(i), b.getDouble(j))
         : (a, i, b, j) -> a.getLong(i) < b.getLong(j);

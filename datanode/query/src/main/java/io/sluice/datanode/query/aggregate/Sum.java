@@ -3,6 +3,7 @@ package io.sluice.datanode.query.aggregate;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.expression.Order;
+import io.sluice.storage.read.series.IntegerSum;
 import java.util.List;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.block.column.ColumnBuilder;
@@ -12,6 +13,7 @@ import org.apache.tsfile.enums.TSDataType;
 final class Sum implements Accumulator {
   private final boolean average;
   private double sum;
+  private final IntegerSum integers = new IntegerSum();
   private long count;
 
   private Sum(boolean average) {
@@ -42,17 +44,25 @@ final class Sum implements Accumulator {
   @Override
   public void add(Column times, Column[] arguments, int from, int to) {
     Column values = arguments[0];
+    // GROUP BY LEVEL may combine series of different types.
+    boolean whole = Order.integer(values.getDataType());
     for (int row = from; row < to; row++) {
-      if (!values.isNull(row)) {
-        sum += values.getDouble(row);
-        count++;
+      if (values.isNull(row)) {
+        continue;
       }
+      if (whole) {
+        integers.add(values.getLong(row));
+      } else {
+        sum += values.getDouble(row);
+      }
+      count++;
     }
   }
 
   @Override
   public void merge(Accumulator other) {
     sum += ((Sum) other).sum;
+    integers.add(((Sum) other).integers);
     count += ((Sum) other).count;
   }
 
@@ -61,7 +71,8 @@ final class Sum implements Accumulator {
     if (count == 0) {
       results.appendNull();
     } else {
-      results.writeDouble(average ? sum / count : sum);
+      double total = sum + integers.toDouble();
+      results.writeDouble(average ? total / count : total);
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.sluice.datanode.query.aggregate;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.query.expression.Order;
 import java.util.List;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.block.column.ColumnBuilder;
@@ -15,6 +16,10 @@ final class Variance implements Accumulator {
   private final boolean sample;
   private final boolean root;
   private long count;
+
+  /** Subtracted from all values, so that large integers keep their last digits. */
+  private long origin;
+
   private double mean;
 
   /** Of the squared distances from the mean. */
@@ -40,9 +45,16 @@ final class Variance implements Accumulator {
   @Override
   public void add(Column times, Column[] arguments, int from, int to) {
     Column values = arguments[0];
+    boolean whole = Order.integer(values.getDataType());
     for (int row = from; row < to; row++) {
       if (!values.isNull(row)) {
-        double value = values.getDouble(row);
+        if (whole && count == 0 && values.getLong(row) != (int) values.getLong(row)) {
+          origin = values.getLong(row);
+        }
+        double value =
+            whole
+                ? Order.difference(values.getLong(row), origin)
+                : values.getDouble(row) - (double) origin;
         double distance = value - mean;
         count++;
         mean += distance / count;
@@ -60,12 +72,13 @@ final class Variance implements Accumulator {
     if (count == 0) {
       // As it is: the formula below would round, and overflow where the mean is large.
       count = that.count;
+      origin = that.origin;
       mean = that.mean;
       sum = that.sum;
       return;
     }
     long both = count + that.count;
-    double distance = that.mean - mean;
+    double distance = Order.difference(that.origin, origin) + (that.mean - mean);
     sum += that.sum + distance * distance * count / both * that.count;
     mean += distance * that.count / both;
     count = both;

@@ -17,10 +17,8 @@ public record Arithmetic(ColumnExpression left, ArithmeticOperator operator, Col
 
   @Override
   public Column evaluate(TsBlock rows) throws StatusException {
-    if (Integers.canHold(this)) {
-      Integers result = Integers.of(this, rows);
-      return new DoubleColumn(
-          rows.getPositionCount(), Nulls.orNone(result.missing()), result.doubles());
+    if (holdsIntegers()) {
+      return exactly(rows).toColumn();
     }
     Column a = left.evaluate(rows);
     Column b = right.evaluate(rows);
@@ -32,6 +30,16 @@ public record Arithmetic(ColumnExpression left, ArithmeticOperator operator, Col
       }
     }
     return new DoubleColumn(values.length, Nulls.orNone(missing), values);
+  }
+
+  @Override
+  public boolean holdsIntegers() {
+    return left.holdsIntegers() || right.holdsIntegers();
+  }
+
+  @Override
+  public ExactNumbers exactly(TsBlock rows) throws StatusException {
+    return left.exactly(rows).apply(this, right.exactly(rows));
   }
 
   double of(double a, double b) {

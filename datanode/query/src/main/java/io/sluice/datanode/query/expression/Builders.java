@@ -1,8 +1,10 @@
 package io.sluice.datanode.query.expression;
 
 import java.util.List;
+import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.block.column.ColumnBuilder;
 import org.apache.tsfile.enums.TSDataType;
+import org.apache.tsfile.read.common.block.TsBlock;
 import org.apache.tsfile.read.common.block.TsBlockBuilder;
 
 /**
@@ -26,5 +28,17 @@ public final class Builders {
       case STRING, BLOB, UNKNOWN -> TSDataType.TEXT;
       default -> type;
     };
+  }
+
+  /** Copies the rows of a block at ascending positions. */
+  public static TsBlock rowsAt(TsBlock block, int[] positions) {
+    Column[] columns = block.getValueColumns().clone();
+    for (int i = 0; i < columns.length; i++) {
+      columns[i] = columns[i].copyPositions(positions, 0, positions.length);
+    }
+    return new TsBlock(
+        positions.length,
+        block.getTimeColumn().copyPositions(positions, 0, positions.length),
+        columns);
   }
 }

@@ -2,6 +2,7 @@ package io.sluice.datanode.query.expression;
 
 import io.sluice.common.status.StatusException;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.block.column.ColumnBuilder;
 import org.apache.tsfile.enums.TSDataType;
@@ -10,44 +11,81 @@ import org.apache.tsfile.read.common.block.TsBlock;
 /**
  * CASE: the result of the first condition that is true.
  *
- * @param type BOOLEAN, TEXT or DOUBLE, as all results can be
- * @param otherwise the result when no condition is true
+ * @param type that of all results; DOUBLE for numbers
+ * @param results one for each condition, and then the result when no condition is true
+ * @param lazy whether a result is computed only for the rows that choose it
  */
 public record Choice(
     TSDataType type,
     List<ColumnExpression> conditions,
     List<ColumnExpression> results,
-    ColumnExpression otherwise)
+    boolean lazy)
     implements ColumnExpression {
   @Override
   public Column evaluate(TsBlock rows) throws StatusException {
-    Column[] tests = ColumnExpression.evaluate(conditions, rows);
-    Column[] values = ColumnExpression.evaluate(results, rows);
-    Column rest = otherwise.evaluate(rows);
-    int count = rows.getPositionCount();
-    ColumnBuilder chosen = Builders.column(count, type);
-    for (int row = 0; row < count; row++) {
-      Column value = rest;
-      for (int i = 0; i < tests.length; i++) {
-        if (!tests[i].isNull(row) && tests[i].getBoolean(row)) {
-          value = values[i];
-          break;
-        }
+    if (type == TSDataType.DOUBLE) {
+      return exactly(rows).toColumn();
+    }
+    int[] branches = branches(rows);
+    Column[] values = new Column[results.size()];
+    for (int i = 0; i < values.length; i++) {
+      values[i] = results.get(i).evaluate(input(rows, branches, i));
+    }
+    int[] taken = new int[values.length];
+    ColumnBuilder chosen = Builders.column(branches.length, type);
+    for (int row = 0; row < branches.length; row++) {
+      Column value = values[branches[row]];
+      int position = lazy ? taken[branches[row]]++ : row;
+      if (value.isNull(position)) {
+        chosen.appendNull();
+      } else {
+        chosen.write(value, position);
       }
-      write(value, row, chosen);
     }
     return chosen.build();
   }
 
-  private void write(Column value, int row, ColumnBuilder chosen) {
-    if (value.isNull(row)) {
-      chosen.appendNull();
-    } else if (type == TSDataType.DOUBLE) {
-      chosen.writeDouble(value.getDouble(row));
-    } else if (type == TSDataType.BOOLEAN) {
-      chosen.writeBoolean(value.getBoolean(row));
-    } else {
-      chosen.writeBinary(value.getBinary(row));
+  @Override
+  public boolean holdsIntegers() {
+    return results.stream().anyMatch(ColumnExpression::holdsIntegers);
+  }
+
+  @Override
+  public ExactNumbers exactly(TsBlock rows) throws StatusException {
+    int[] branches = branches(rows);
+    ExactNumbers chosen = new ExactNumbers(branches.length);
+    for (int i = 0; i < results.size(); i++) {
+      ExactNumbers values = results.get(i).exactly(input(rows, branches, i));
+      int taken = 0;
+      for (int row = 0; row < branches.length; row++) {
+        if (branches[row] == i) {
+          chosen.copy(row, values, lazy ? taken++ : row);
+        }
+      }
     }
+    return chosen;
+  }
+
+  /** For each row, the index of its result. */
+  private int[] branches(TsBlock rows) throws StatusException {
+    Column[] tests = ColumnExpression.evaluate(conditions, rows);
+    int[] branches = new int[rows.getPositionCount()];
+    for (int row = 0; row < branches.length; row++) {
+      int i = 0;
+      while (i < tests.length && (tests[i].isNull(row) || !tests[i].getBoolean(row))) {
+        i++;
+      }
+      branches[row] = i;
+    }
+    return branches;
+  }
+
+  /** The rows for which a result is computed. */
+  private TsBlock input(TsBlock rows, int[] branches, int branch) {
+    return lazy
+        ? Builders.rowsAt(
+            rows,
+            IntStream.range(0, branches.length).filter(row -> branches[row] == branch).toArray())
+        : rows;
   }
 }

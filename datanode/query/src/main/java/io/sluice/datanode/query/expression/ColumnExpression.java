@@ -21,6 +21,16 @@ public interface ColumnExpression {
    */
   Column evaluate(TsBlock rows) throws StatusException;
 
+  /** Whether values may be integers that a DOUBLE would round, now or in further arithmetic. */
+  default boolean holdsIntegers() {
+    return Order.integer(type());
+  }
+
+  /** Like {@link #evaluate}, for a number, but without rounding integers to DOUBLE. */
+  default ExactNumbers exactly(TsBlock rows) throws StatusException {
+    return ExactNumbers.of(evaluate(rows), type(), rows.getPositionCount());
+  }
+
   /** Evaluates several expressions. */
   static Column[] evaluate(List<ColumnExpression> expressions, TsBlock rows)
       throws StatusException {

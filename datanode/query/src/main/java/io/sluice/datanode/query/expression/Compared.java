@@ -22,7 +22,7 @@ public record Compared(
 
   @Override
   public Column evaluate(TsBlock rows) throws StatusException {
-    if (order == Order.FRACTION && Integers.canHold(left) && Integers.canHold(right)) {
+    if (order == Order.FRACTION && (left.holdsIntegers() || right.holdsIntegers())) {
       return compareIntegers(rows);
     }
     Column a = left.evaluate(rows);
@@ -36,12 +36,12 @@ public record Compared(
   }
 
   private Column compareIntegers(TsBlock rows) throws StatusException {
-    Integers a = Integers.of(left, rows);
-    Integers b = Integers.of(right, rows);
+    ExactNumbers a = left.exactly(rows);
+    ExactNumbers b = right.exactly(rows);
     boolean[] holds = new boolean[rows.getPositionCount()];
     boolean[] missing = new boolean[holds.length];
     for (int row = 0; row < holds.length; row++) {
-      missing[row] = a.missing()[row] || b.missing()[row];
+      missing[row] = a.isNull(row) || b.isNull(row);
       holds[row] = !missing[row] && a.holds(comparison, b, row);
     }
     return new BooleanColumn(holds.length, Nulls.orNone(missing), holds);

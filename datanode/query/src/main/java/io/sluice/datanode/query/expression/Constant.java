@@ -55,6 +55,21 @@ public record Constant(TSDataType type, Column value) implements ColumnExpressio
     return new Constant(TSDataType.DATE, new IntColumn(1, Optional.empty(), new int[] {day}));
   }
 
+  public static Constant ofBlob(byte[] bytes) {
+    return new Constant(
+        TSDataType.BLOB, new BinaryColumn(1, Optional.empty(), new Binary[] {new Binary(bytes)}));
+  }
+
+  public static Constant ofTimestamp(long timeMs) {
+    return new Constant(TSDataType.TIMESTAMP, of(timeMs).value());
+  }
+
+  /** False for small integers, so that {@code x * 2} on a DOUBLE series takes the faster path. */
+  @Override
+  public boolean holdsIntegers() {
+    return Order.integer(type) && !value.isNull(0) && value.getLong(0) != (int) value.getLong(0);
+  }
+
   @Override
   public Column evaluate(TsBlock rows) {
     return new RunLengthEncodedColumn(value, rows.getPositionCount());

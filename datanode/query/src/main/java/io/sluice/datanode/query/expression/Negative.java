@@ -23,13 +23,27 @@ public record Negative(ColumnExpression value) implements ColumnExpression {
         negative.appendNull();
         continue;
       }
-      switch (type()) {
-        case INT32 -> negative.writeInt(-column.getInt(row));
-        case INT64, TIMESTAMP -> negative.writeLong(-column.getLong(row));
-        case FLOAT -> negative.writeFloat(-column.getFloat(row));
-        default -> negative.writeDouble(-column.getDouble(row));
+      try {
+        switch (type()) {
+          case INT32 -> negative.writeInt(Math.negateExact(column.getInt(row)));
+          case INT64, TIMESTAMP -> negative.writeLong(Math.negateExact(column.getLong(row)));
+          case FLOAT -> negative.writeFloat(-column.getFloat(row));
+          default -> negative.writeDouble(-column.getDouble(row));
+        }
+      } catch (ArithmeticException e) {
+        throw Overflow.of("a negation", type(), e);
       }
     }
     return negative.build();
+  }
+
+  @Override
+  public boolean holdsIntegers() {
+    return value.holdsIntegers();
+  }
+
+  @Override
+  public ExactNumbers exactly(TsBlock rows) throws StatusException {
+    return value.exactly(rows).map(Math::negateExact, number -> -number);
   }
 }

@@ -11,6 +11,11 @@ public enum Order {
     public int of(Column a, int rowOfA, Column b, int rowOfB) {
       return Long.compare(a.getLong(rowOfA), b.getLong(rowOfB));
     }
+
+    @Override
+    public double difference(Column a, int rowOfA, Column b, int rowOfB) {
+      return difference(a.getLong(rowOfA), b.getLong(rowOfB));
+    }
   },
   FRACTION {
     /** NaN stands behind all numbers, and 0.0 is -0.0. */
@@ -42,6 +47,18 @@ public enum Order {
   /** Compares two values that are not missing, like a comparator. */
   public abstract int of(Column a, int rowOfA, Column b, int rowOfB);
 
+  /** Subtracts two numbers that are not missing. */
+  public double difference(Column a, int rowOfA, Column b, int rowOfB) {
+    return a.getDouble(rowOfA) - b.getDouble(rowOfB);
+  }
+
+  /** Subtracts two integers and rounds only the result. */
+  public static double difference(long a, long b) {
+    long difference = a - b;
+    boolean overflow = ((a ^ b) & (a ^ difference)) < 0;
+    return overflow ? (double) a - (double) b : (double) difference;
+  }
+
   boolean holds(Comparison comparison, Column a, Column b, int row) {
     return comparison.holds(of(a, row, b, row));
   }
@@ -62,6 +79,11 @@ public enum Order {
     };
   }
 
+  /** Whether values of the type are integers in arithmetic. */
+  public static boolean integer(TSDataType type) {
+    return type == TSDataType.INT32 || type == TSDataType.INT64 || type == TSDataType.TIMESTAMP;
+  }
+
   /** The order of values of one type. */
   public static Order within(TSDataType type) {
     return switch (type) {
@@ -74,13 +96,16 @@ public enum Order {
 
   /** Null when values of these types cannot be compared. */
   public static Order between(TSDataType a, TSDataType b) {
-    if (a == TSDataType.DATE || b == TSDataType.DATE || a == TSDataType.BLOB) {
-      return a == b && a == TSDataType.DATE ? WHOLE : null;
+    if (a == TSDataType.DATE
+        || b == TSDataType.DATE
+        || a == TSDataType.BLOB
+        || b == TSDataType.BLOB) {
+      return a == b ? within(a) : null;
     }
     Order one = within(a);
     Order other = within(b);
     if (one == other) {
-      return b == TSDataType.BLOB ? null : one;
+      return one;
     }
     boolean numbers = one != TRUTH && one != TEXT && other != TRUTH && other != TEXT;
     return numbers ? FRACTION : null;

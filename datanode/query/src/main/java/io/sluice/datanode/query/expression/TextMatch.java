@@ -2,33 +2,23 @@ package io.sluice.datanode.query.expression;
 
 import io.sluice.common.status.StatusException;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
 import org.apache.tsfile.read.common.block.column.BooleanColumn;
 
-/**
- * LIKE and REGEXP.
- *
- * @param pattern found anywhere in the text, if it does not say otherwise
- */
-public record TextMatch(ColumnExpression text, Pattern pattern) implements ColumnExpression {
-  /** {@code %} stands for any characters, {@code _} for one, a backslash for what follows it. */
-  public static Pattern like(String pattern) {
-    StringBuilder regexp = new StringBuilder("^");
-    for (int i = 0; i < pattern.length(); i++) {
-      char c = pattern.charAt(i);
-      if (c == '%') {
-        regexp.append(".*?");
-      } else if (c == '_') {
-        regexp.append('.');
-      } else {
-        boolean escaped = c == '\\' && i + 1 < pattern.length();
-        regexp.append(Pattern.quote(String.valueOf(escaped ? pattern.charAt(++i) : c)));
-      }
-    }
-    return Pattern.compile(regexp.append('$').toString(), Pattern.DOTALL);
+/** LIKE and REGEXP. */
+public record TextMatch(ColumnExpression text, Predicate<String> pattern)
+    implements ColumnExpression {
+  /**
+   * Compiles a pattern. LIKE matches the whole text, and REGEXP any part of it.
+   *
+   * @throws java.util.regex.PatternSyntaxException if a regular expression is malformed
+   */
+  public static Predicate<String> compile(String pattern, boolean regexp) {
+    return regexp ? Pattern.compile(pattern).asPredicate() : new LikePattern(pattern);
   }
 
   @Override
@@ -44,9 +34,7 @@ public record TextMatch(ColumnExpression text, Pattern pattern) implements Colum
     for (int row = 0; row < values.length; row++) {
       values[row] =
           !missing[row]
-              && pattern
-                  .matcher(column.getBinary(row).getStringValue(StandardCharsets.UTF_8))
-                  .find();
+              && pattern.test(column.getBinary(row).getStringValue(StandardCharsets.UTF_8));
     }
     return new BooleanColumn(values.length, Nulls.orNone(missing), values);
   }

@@ -30,7 +30,7 @@ final class Correspondence {
   /** For rows with a column for each series or expression. */
   List<Copy> byTime(List<ResultColumn> columns) throws StatusException {
     boolean namesVary = targets.stream().anyMatch(target -> Placeholders.in(target.measurements()));
-    if (devicesVary || namesVary) {
+    if (devicesVary) {
       requireSeries(columns);
     }
     if (namesVary) {
@@ -86,7 +86,6 @@ final class Correspondence {
       List<String> measurements = target.measurements();
       boolean namesVary = Placeholders.in(measurements);
       if (namesVary) {
-        requireSeries(columns);
         require(
             measurements.size() == 1,
             "a target with a measurement placeholder cannot have other measurements");
@@ -122,6 +121,16 @@ final class Correspondence {
     List<String> nodes =
         Placeholders.device(target.device(), source, device == null ? path : source);
     String alias = column.name().equals(column.unnamed()) ? null : column.name();
+    boolean aliased = alias != null && Placeholders.isSame(measurement);
+    if (aliased) {
+      require(
+          !alias.isEmpty()
+              && !alias.equalsIgnoreCase("time")
+              && !alias.equalsIgnoreCase("timestamp"),
+          "the alias '%s' cannot be a target measurement".formatted(alias));
+    } else if (Placeholders.in(List.of(measurement))) {
+      requireSeries(List.of(column));
+    }
     String name = Placeholders.measurement(measurement, path, alias);
     require(
         nodes.size() > 1 && nodes.get(0).equals("root"),

@@ -26,6 +26,10 @@ final class Placeholders {
     return nodes.stream().anyMatch(node -> node.equals(SAME) || node.contains(LEVEL_BEGINS));
   }
 
+  static boolean isSame(String node) {
+    return node.equals(SAME);
+  }
+
   /**
    * Patterns of all possible targets; the rest of a source's device may have any number of nodes.
    */

@@ -1,6 +1,7 @@
 package io.sluice.datanode.query.operator;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.query.expression.Builders;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.storage.read.RowBlocks;
 import java.util.Arrays;
@@ -24,7 +25,7 @@ public final class FilteredRows extends RowsOver {
         return block;
       }
       if (kept.length > 0) {
-        return of(block, kept);
+        return Builders.rowsAt(block, kept);
       }
     }
     return null;
@@ -39,14 +40,5 @@ public final class FilteredRows extends RowsOver {
       }
     }
     return count == rows ? kept : Arrays.copyOf(kept, count);
-  }
-
-  private static TsBlock of(TsBlock block, int[] kept) {
-    Column[] columns = block.getValueColumns().clone();
-    for (int i = 0; i < columns.length; i++) {
-      columns[i] = columns[i].copyPositions(kept, 0, kept.length);
-    }
-    return new TsBlock(
-        kept.length, block.getTimeColumn().copyPositions(kept, 0, kept.length), columns);
   }
 }

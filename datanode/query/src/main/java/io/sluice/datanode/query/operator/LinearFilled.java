@@ -2,12 +2,16 @@ package io.sluice.datanode.query.operator;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.expression.Builders;
+import io.sluice.datanode.query.expression.Dates;
 import io.sluice.datanode.query.expression.Order;
 import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.RowBlocks;
+import java.math.BigInteger;
+import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.ToLongFunction;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.block.column.ColumnBuilder;
 import org.apache.tsfile.enums.TSDataType;
@@ -27,7 +31,10 @@ public final class LinearFilled extends RowsOver {
 
   private boolean ended;
 
-  private record Point(long timeMs, double value) {}
+  /**
+   * @param value of one position
+   */
+  private record Point(long timeMs, Column value) {}
 
   /**
    * @param memory for the blocks that wait; closed with the rows
@@ -77,7 +84,7 @@ public final class LinearFilled extends RowsOver {
   }
 
   private static boolean interpolates(TSDataType type) {
-    return Order.numeric(type) || type == TSDataType.TIMESTAMP;
+    return Order.numeric(type) || type == TSDataType.TIMESTAMP || type == TSDataType.DATE;
   }
 
   /** The first value of a column behind the first waiting block; null when none is read yet. */
@@ -97,7 +104,7 @@ public final class LinearFilled extends RowsOver {
     Column values = block.getColumn(column);
     for (int row = fromRow; row < block.getPositionCount(); row++) {
       if (!values.isNull(row)) {
-        return new Point(block.getTimeByIndex(row), values.getDouble(row));
+        return new Point(block.getTimeByIndex(row), values.getRegionCopy(row, 1));
       }
     }
     return null;
@@ -123,7 +130,9 @@ public final class LinearFilled extends RowsOver {
       long timeMs = block.getTimeByIndex(row);
       if (!values.isNull(row)) {
         filled.write(values, row);
-        before[index] = new Point(timeMs, values.getDouble(row));
+        if (row == rows - 1 || values.isNull(row + 1)) {
+          before[index] = point(block, index, row);
+        }
         looked = false;
         continue;
       }
@@ -135,23 +144,38 @@ public final class LinearFilled extends RowsOver {
       if (before[index] == null || next == null) {
         filled.appendNull();
       } else {
-        write(between(before[index], next, timeMs), types.get(index), filled);
+        write(before[index], next, timeMs, types.get(index), filled);
       }
     }
     return filled.build();
   }
 
   private static double between(Point a, Point b, long timeMs) {
-    double part = ((double) timeMs - a.timeMs()) / ((double) b.timeMs() - a.timeMs());
-    return a.value() + (b.value() - a.value()) * part;
+    double part = Order.difference(timeMs, a.timeMs()) / Order.difference(b.timeMs(), a.timeMs());
+    return a.value().getDouble(0) + (b.value().getDouble(0) - a.value().getDouble(0)) * part;
   }
 
-  private static void write(double value, TSDataType type, ColumnBuilder column) {
+  /** Interpolates exactly, and truncates the result toward zero. */
+  private static long between(Point a, Point b, long timeMs, ToLongFunction<Column> value) {
+    BigInteger weightOfA = BigInteger.valueOf(b.timeMs()).subtract(BigInteger.valueOf(timeMs));
+    BigInteger weightOfB = BigInteger.valueOf(timeMs).subtract(BigInteger.valueOf(a.timeMs()));
+    return weightOfA
+        .multiply(BigInteger.valueOf(value.applyAsLong(a.value())))
+        .add(weightOfB.multiply(BigInteger.valueOf(value.applyAsLong(b.value()))))
+        .divide(weightOfA.add(weightOfB))
+        .longValue();
+  }
+
+  private static void write(Point a, Point b, long timeMs, TSDataType type, ColumnBuilder column) {
     switch (type) {
-      case INT32 -> column.writeInt((int) value);
-      case INT64, TIMESTAMP -> column.writeLong((long) value);
-      case FLOAT -> column.writeFloat((float) value);
-      default -> column.writeDouble(value);
+      case INT32 -> column.writeInt((int) between(a, b, timeMs, value -> value.getInt(0)));
+      case INT64, TIMESTAMP -> column.writeLong(between(a, b, timeMs, value -> value.getLong(0)));
+      case DATE -> {
+        long day = between(a, b, timeMs, value -> Dates.toDate(value.getInt(0)).toEpochDay());
+        column.writeInt(Dates.toValue(LocalDate.ofEpochDay(day)));
+      }
+      case FLOAT -> column.writeFloat((float) between(a, b, timeMs));
+      default -> column.writeDouble(between(a, b, timeMs));
     }
   }
 

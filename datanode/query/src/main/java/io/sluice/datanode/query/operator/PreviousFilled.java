@@ -24,13 +24,23 @@ public final class PreviousFilled extends RowsOver {
 
   private final boolean constant;
 
+  /** Null if a value is repeated at any distance. */
+  private final TimeBound bound;
+
+  /** For each column, the time of its previous value. */
+  private final long[] timesMs;
+
   /**
    * @param constants for each column the constant, as one position, or null to leave it as it is;
    *     null for FILL(PREVIOUS)
+   * @param bound null for none
    */
-  public PreviousFilled(RowBlocks rows, List<TSDataType> types, Column[] constants) {
+  public PreviousFilled(
+      RowBlocks rows, List<TSDataType> types, Column[] constants, TimeBound bound) {
     super(rows);
     this.types = types;
+    this.bound = bound;
+    this.timesMs = new long[types.size()];
     this.constant = constants != null;
     this.values = constant ? constants : new Column[types.size()];
   }
@@ -43,18 +53,23 @@ public final class PreviousFilled extends RowsOver {
     }
     Column[] columns = block.getValueColumns().clone();
     for (int i = 0; i < columns.length; i++) {
-      columns[i] = fill(i, columns[i], block.getPositionCount());
+      columns[i] = fill(i, block);
     }
     return new TsBlock(block.getPositionCount(), block.getTimeColumn(), columns);
   }
 
-  private Column fill(int index, Column column, int rows) {
+  private Column fill(int index, TsBlock block) {
+    Column column = block.getColumn(index);
+    int rows = block.getPositionCount();
     ColumnBuilder built = Builders.column(rows, types.get(index));
     int last = -1;
     for (int row = 0; row < rows; row++) {
       if (!column.isNull(row)) {
         built.write(column, row);
         last = row;
+        timesMs[index] = block.getTimeByIndex(row);
+      } else if (bound != null && !bound.covers(timesMs[index], block.getTimeByIndex(row))) {
+        built.appendNull();
       } else if (last >= 0 && !constant) {
         built.write(column, last);
       } else if (values[index] != null) {

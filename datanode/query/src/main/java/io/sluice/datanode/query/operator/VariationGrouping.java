@@ -53,6 +53,6 @@ public final class VariationGrouping implements Grouping {
     }
     return delta == 0
         ? order.of(values, row, first, 0) == 0
-        : Math.abs(values.getDouble(row) - first.getDouble(0)) <= delta;
+        : Math.abs(order.difference(values, row, first, 0)) <= delta;
   }
 }

@@ -4,6 +4,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.aggregate.AggregateFunctions;
 import io.sluice.datanode.query.aggregate.Aggregation;
+import io.sluice.datanode.query.aggregate.CountTime;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.expression.Constant;
 import io.sluice.datanode.query.expression.InputColumn;
@@ -57,7 +58,8 @@ final class AggregatePlan implements RowSource {
     ExpressionCompiler arguments = scans.scan().compiler();
     for (Map.Entry<Expression, Set<Expression.Call>> one : wanted.calls().inputs().entrySet()) {
       Aggregation aggregation = null;
-      for (Expression.Call call : one.getValue()) {
+      for (Expression.Call given : one.getValue()) {
+        Expression.Call call = CountTime.is(given) ? ofExistingSeries(given) : given;
         Aggregation of = scans.has(call) ? aggregation(call, arguments) : null;
         if (of != null) {
           requireSame(aggregation, of, one.getKey());
@@ -75,6 +77,14 @@ final class AggregatePlan implements RowSource {
     }
   }
 
+  /** With ALIGN BY DEVICE, a device may have only some of the measurements that are counted. */
+  private Expression.Call ofExistingSeries(Expression.Call call) {
+    List<Expression> existing = call.arguments().stream().filter(scans::has).toList();
+    return existing.isEmpty()
+        ? call
+        : new Expression.Call(call.name(), existing, call.attributes());
+  }
+
   private static void requireSame(Aggregation before, Aggregation next, Expression shown)
       throws StatusException {
     if (before != null && before.type() != next.type()) {
@@ -86,7 +96,7 @@ final class AggregatePlan implements RowSource {
   }
 
   /** Binds a call to its types; null when an argument never has a value. */
-  private static Aggregation aggregation(Expression.Call call, ExpressionCompiler compiler)
+  private Aggregation aggregation(Expression.Call call, ExpressionCompiler compiler)
       throws StatusException {
     if (call.arguments().stream().anyMatch(AggregateCalls::in)) {
       throw new StatusException(
@@ -99,7 +109,8 @@ final class AggregatePlan implements RowSource {
     }
     return types.contains(TSDataType.UNKNOWN)
         ? null
-        : AggregateFunctions.named(call.name()).of(types, Constants.attributes(call));
+        : AggregateFunctions.named(call.name())
+            .of(types, Constants.attributes(call, wanted.zone()));
   }
 
   private static List<ColumnExpression> arguments(Expression.Call call, ExpressionCompiler compiler)
@@ -122,17 +133,23 @@ final class AggregatePlan implements RowSource {
                 "Raw data and aggregation hybrid query is not supported.");
           }
           return results.get(expression);
-        });
+        },
+        wanted.zone());
   }
 
   @Override
   public RowBlocks open(boolean descending, long limitRows) throws StatusException {
     if (wanted.groups() == null) {
-      return whole();
+      return wanted.profile().measure("Aggregate", whole());
     }
     RowBlocks summarized =
         wanted.groups() instanceof GroupBy.Windows windows ? summarized(windows) : null;
-    return summarized == null ? grouped() : new SupportedRows(summarized, this::grouped);
+    String by = wanted.groups() instanceof GroupBy.Windows ? "time windows" : "consecutive rows";
+    return wanted
+        .profile()
+        .measure(
+            "Aggregate (" + by + ")",
+            summarized == null ? grouped() : new SupportedRows(summarized, this::grouped));
   }
 
   /** The answer from regions' summaries; null when some aggregate needs points. */

@@ -4,8 +4,8 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.aggregate.Attributes;
 import io.sluice.datanode.query.expression.Builders;
-import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.expression.Constant;
+import io.sluice.datanode.query.expression.Dates;
 import io.sluice.datanode.query.expression.Order;
 import io.sluice.sql.expression.Attribute;
 import io.sluice.sql.expression.Expression;
@@ -13,7 +13,7 @@ import io.sluice.sql.expression.ExpressionText;
 import io.sluice.sql.expression.Literal;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
-import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +28,7 @@ import org.apache.tsfile.utils.Binary;
 
 /** Converts constants to the types that their context requires. */
 public final class Constants {
-  private static final int ISO_DATE_CHARS = 10;
+
   private static final Pattern DATE = Pattern.compile("\\d{4}[-/.]\\d{2}[-/.]\\d{2}");
   private static final Pattern NUMBER =
       Pattern.compile("[+-]?\\d+(?<fraction>(\\.\\d*)?([eE][+-]?\\d+)?)");
@@ -39,7 +39,7 @@ public final class Constants {
 
   private Constants() {}
 
-  static Constant of(Literal literal) throws StatusException {
+  static Constant of(Literal literal) {
     if (literal instanceof Literal.Bool bool) {
       return Constant.of(bool.value());
     } else if (literal instanceof Literal.Text text) {
@@ -48,11 +48,10 @@ public final class Constants {
       return Constant.of(time.epochMs());
     } else if (literal instanceof Literal.Number number) {
       return number(number);
-    } else if (literal instanceof Literal.Null) {
-      return Constant.missing();
+    } else if (literal instanceof Literal.Blob blob) {
+      return Constant.ofBlob(blob.bytes());
     }
-    throw new StatusException(
-        StatusCode.SEMANTIC_ERROR, "A BLOB literal cannot be used in an expression");
+    return Constant.missing();
   }
 
   private static Constant number(Literal.Number number) {
@@ -66,34 +65,11 @@ public final class Constants {
     return Constant.of(Double.parseDouble(number.text()));
   }
 
-  /**
-   * A constant that is compared with a value of another type: beside a DATE a text is a date, and
-   * beside a FLOAT a number is rounded to a FLOAT.
-   *
-   * @param compiled the operand without a conversion, which is returned if none is needed
-   */
-  static ColumnExpression beside(TSDataType other, Expression operand, ColumnExpression compiled)
-      throws StatusException {
-    if (!(operand instanceof Expression.Constant constant)) {
-      return compiled;
-    }
-    if (other == TSDataType.DATE && constant.value() instanceof Literal.Text text) {
-      return Constant.ofDate(day(text.value()));
-    }
-    if (other == TSDataType.DATE && constant.value() instanceof Literal.Time time) {
-      return Constant.ofDate(day(time.text()));
-    }
-    if (other == TSDataType.FLOAT && constant.value() instanceof Literal.Number number) {
-      double kept = Float.parseFloat(number.text());
-      return Double.isInfinite(kept) ? compiled : Constant.of(kept);
-    }
-    return compiled;
-  }
-
   /** A constant of IN, converted to a type: there {@code '1'} is a number, and {@code 1} a text. */
   static Expression option(Expression option, TSDataType type) throws StatusException {
     if (!(option instanceof Expression.Constant constant)
-        || constant.value() instanceof Literal.Null) {
+        || constant.value() instanceof Literal.Null
+        || constant.value() instanceof Literal.Blob) {
       return option;
     }
     if (type == TSDataType.TEXT || type == TSDataType.STRING) {
@@ -122,7 +98,8 @@ public final class Constants {
    * The constant of FILL for a column of that type, as one position; null when it does not fit the
    * type.
    */
-  public static Column filling(Literal literal, TSDataType type) throws StatusException {
+  public static Column filling(Literal literal, TSDataType type, ZoneId zone)
+      throws StatusException {
     Constant constant = of(literal);
     ColumnBuilder filling = Builders.column(1, type);
     Column value = constant.value();
@@ -130,6 +107,8 @@ public final class Constants {
     boolean number = whole || constant.type() == TSDataType.DOUBLE;
     if (constant.type() == TSDataType.UNKNOWN) {
       return null;
+    } else if (constant.type() == TSDataType.BLOB) {
+      return type == TSDataType.BLOB ? value : null;
     } else if (type == TSDataType.TEXT || type == TSDataType.STRING) {
       filling.writeBinary(new Binary(text(literal), StandardCharsets.UTF_8));
     } else if (type == TSDataType.BOOLEAN && constant.type() == TSDataType.BOOLEAN) {
@@ -138,10 +117,9 @@ public final class Constants {
       filling.writeDouble(value.getDouble(0));
     } else if (type == TSDataType.FLOAT && number) {
       filling.writeFloat((float) value.getDouble(0));
-    } else if (type == TSDataType.DATE && literal instanceof Literal.Time time) {
-      filling.writeInt(day(time.text()));
-    } else if (type == TSDataType.DATE && DATE.matcher(text(literal)).matches()) {
-      filling.writeInt(day(text(literal)));
+    } else if (type == TSDataType.DATE
+        && (literal instanceof Literal.Time || DATE.matcher(text(literal)).matches())) {
+      filling.writeInt(day(literal, zone));
     } else if ((type == TSDataType.INT64 || type == TSDataType.TIMESTAMP) && whole) {
       filling.writeLong(value.getLong(0));
     } else if (type == TSDataType.INT32 && whole && (int) value.getLong(0) == value.getLong(0)) {
@@ -152,12 +130,14 @@ public final class Constants {
     return filling.build();
   }
 
-  private static int day(String text) throws StatusException {
-    String trimmed = text.trim();
+  /** The DATE of a text or timestamp. A date is taken as it is written, whatever its offset. */
+  static int day(Literal literal, ZoneId zone) throws StatusException {
+    String text = literal instanceof Literal.Time time ? time.text() : text(literal);
+    if (literal instanceof Literal.Time time && !DATE.matcher(text).lookingAt()) {
+      return Dates.toValue(Dates.at(time.epochMs(), zone));
+    }
     try {
-      String day = trimmed.substring(0, Math.min(trimmed.length(), ISO_DATE_CHARS));
-      LocalDate date = LocalDate.parse(day.replace('/', '-').replace('.', '-'));
-      return date.getYear() * 10_000 + date.getMonthValue() * 100 + date.getDayOfMonth();
+      return Dates.toValue(Dates.parse(text));
     } catch (DateTimeException e) {
       throw new StatusException(
           StatusCode.SEMANTIC_ERROR, "'" + text + "' is not a valid DATE, such as 2024-01-31", e);
@@ -165,7 +145,7 @@ public final class Constants {
   }
 
   /** The attributes of a call: those given by name, and constants by their position from 1 on. */
-  static Attributes attributes(Expression.Call call) {
+  static Attributes attributes(Expression.Call call, ZoneId zone) {
     Map<String, String> byKey = new HashMap<>();
     for (Attribute attribute : call.attributes()) {
       byKey.put(attribute.name().toLowerCase(Locale.ROOT), attribute.value());
@@ -180,7 +160,7 @@ public final class Constants {
                 : ExpressionText.of(argument));
       }
     }
-    return new Attributes(call.name(), byKey);
+    return new Attributes(call.name(), byKey, zone);
   }
 
   /** The arguments of a call that are no attributes. */

@@ -3,7 +3,6 @@ package io.sluice.datanode.query.plan;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.expression.Arithmetic;
-import io.sluice.datanode.query.expression.Choice;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.expression.Compared;
 import io.sluice.datanode.query.expression.Constant;
@@ -19,15 +18,17 @@ import io.sluice.datanode.query.scalar.ScalarFunctions;
 import io.sluice.sql.expression.Comparison;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.expression.ExpressionText;
+import io.sluice.sql.expression.Literal;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.apache.tsfile.enums.TSDataType;
 
 /** Binds expressions to the columns of blocks and checks their types. */
 public final class ExpressionCompiler {
   private final Inputs inputs;
+  private final ZoneId zone;
 
   /** The expressions that are columns already: series of a scan, aggregates of groups. */
   @FunctionalInterface
@@ -36,7 +37,11 @@ public final class ExpressionCompiler {
     ColumnExpression of(Expression expression) throws StatusException;
   }
 
-  public ExpressionCompiler(Inputs inputs) {
+  /**
+   * @param zone in which dates without an offset are meant
+   */
+  public ExpressionCompiler(Inputs inputs, ZoneId zone) {
+    this.zone = zone;
     this.inputs = inputs;
   }
 
@@ -69,7 +74,7 @@ public final class ExpressionCompiler {
     ScalarFunction function = ScalarFunctions.named(call.name());
     List<ColumnExpression> arguments = each(Constants.columns(call));
     boolean missing = arguments.stream().anyMatch(one -> one.type() == TSDataType.UNKNOWN);
-    return missing ? Constant.missing() : function.of(arguments, Constants.attributes(call));
+    return missing ? Constant.missing() : function.of(arguments, Constants.attributes(call, zone));
   }
 
   private List<ColumnExpression> each(List<Expression> expressions) throws StatusException {
@@ -184,8 +189,8 @@ public final class ExpressionCompiler {
       throws StatusException {
     ColumnExpression a = compile(left);
     ColumnExpression b = compile(right);
-    a = Constants.beside(b.type(), left, a);
-    b = Constants.beside(a.type(), right, b);
+    a = ComparedConstants.beside(b, comparison.turned(), left, a, zone);
+    b = ComparedConstants.beside(a, comparison, right, b, zone);
     if (a.type() == TSDataType.UNKNOWN || b.type() == TSDataType.UNKNOWN) {
       return Constant.missing(TSDataType.BOOLEAN);
     }
@@ -208,9 +213,7 @@ public final class ExpressionCompiler {
       throw wrongType(matches.value(), text, "[TEXT]");
     }
     try {
-      Pattern pattern =
-          matches.regexp() ? Pattern.compile(matches.pattern()) : TextMatch.like(matches.pattern());
-      return new TextMatch(text, pattern);
+      return new TextMatch(text, TextMatch.compile(matches.pattern(), matches.regexp()));
     } catch (PatternSyntaxException e) {
       throw new StatusException(
           StatusCode.SEMANTIC_ERROR,
@@ -221,26 +224,14 @@ public final class ExpressionCompiler {
 
   private ColumnExpression choice(List<Expression> branches) throws StatusException {
     List<ColumnExpression> conditions = new ArrayList<>();
-    List<ColumnExpression> results = new ArrayList<>();
+    List<Expression> results = new ArrayList<>();
     for (int i = 0; i + 1 < branches.size(); i += 2) {
       conditions.add(condition(branches.get(i)));
-      results.add(compile(branches.get(i + 1)));
+      results.add(branches.get(i + 1));
     }
     boolean complete = branches.size() % 2 == 1;
-    ColumnExpression otherwise =
-        complete ? compile(branches.get(branches.size() - 1)) : Constant.missing();
-    List<ColumnExpression> all = new ArrayList<>(results);
-    all.add(otherwise);
-    TSDataType type = null;
-    for (ColumnExpression one : all) {
-      TSDataType kind = Order.numeric(one.type()) ? TSDataType.DOUBLE : one.type();
-      if (kind != TSDataType.UNKNOWN && type != null && type != kind) {
-        throw new StatusException(
-            StatusCode.SEMANTIC_ERROR,
-            "The results of CASE have the incompatible types %s and %s".formatted(type, kind));
-      }
-      type = kind == TSDataType.UNKNOWN ? type : kind;
-    }
-    return type == null ? Constant.missing() : new Choice(type, conditions, results, otherwise);
+    results.add(
+        complete ? branches.get(branches.size() - 1) : new Expression.Constant(new Literal.Null()));
+    return CaseResults.combine(conditions, results, each(results), zone);
   }
 }

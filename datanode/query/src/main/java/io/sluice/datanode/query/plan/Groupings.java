@@ -12,6 +12,7 @@ import io.sluice.datanode.query.operator.VariationGrouping;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.expression.ExpressionText;
 import io.sluice.sql.statement.GroupBy;
+import org.apache.tsfile.enums.TSDataType;
 
 /** Creates groupings of consecutive rows, bound to the columns that they need. */
 final class Groupings {
@@ -32,11 +33,14 @@ final class Groupings {
     }
     GroupBy.Variation variation = (GroupBy.Variation) rows;
     ColumnExpression compiled = compiler.compile(value);
-    if (variation.delta() != 0 && !Order.numeric(compiled.type())) {
+    TSDataType type = compiled.type();
+    boolean subtracts =
+        Order.numeric(type) || type == TSDataType.TIMESTAMP || type == TSDataType.UNKNOWN;
+    if (variation.delta() != 0 && !subtracts) {
       throw new StatusException(
           StatusCode.SEMANTIC_ERROR,
           "GROUP BY VARIATION with a delta requires a numeric expression, but %s is %s"
-              .formatted(ExpressionText.of(value), compiled.type()));
+              .formatted(ExpressionText.of(value), type));
     }
     return new VariationGrouping(compiled, variation.delta(), variation.ignoreNull());
   }

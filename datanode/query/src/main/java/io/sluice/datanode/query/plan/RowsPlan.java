@@ -9,6 +9,7 @@ import io.sluice.datanode.query.expression.Joined;
 import io.sluice.datanode.query.expression.Not;
 import io.sluice.datanode.query.operator.FilteredRows;
 import io.sluice.datanode.query.operator.ProjectedRows;
+import io.sluice.datanode.query.profile.Profile;
 import io.sluice.datanode.query.scalar.ScalarFunctions;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.sql.expression.Expression;
@@ -84,13 +85,19 @@ public final class RowsPlan {
    * @param limitRows how many will be asked for at most, 0 for all
    */
   public RowBlocks open(boolean descending, long limitRows) throws StatusException {
+    Profile profile = wanted.profile();
     if (wanted.aggregated()) {
       RowBlocks groups = source.open(false, 0);
-      return new ProjectedRows(having == null ? groups : new FilteredRows(groups, having), columns);
+      if (having != null) {
+        groups = profile.measure("Filter (HAVING)", new FilteredRows(groups, having));
+      }
+      return profile.measure("Project", new ProjectedRows(groups, columns));
     }
     boolean all = wanted.columns().stream().noneMatch(RowsPlan::leavesOutEmptyRows);
-    RowBlocks rows = new ProjectedRows(source.open(descending, all ? limitRows : 0), columns);
-    return all ? rows : new FilteredRows(rows, anyValue());
+    RowBlocks rows =
+        profile.measure(
+            "Project", new ProjectedRows(source.open(descending, all ? limitRows : 0), columns));
+    return all ? rows : profile.measure("Remove empty rows", new FilteredRows(rows, anyValue()));
   }
 
   /** Whether rows of such columns can only be made in ascending order. */

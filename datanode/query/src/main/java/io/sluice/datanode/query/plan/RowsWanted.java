@@ -1,7 +1,7 @@
 package io.sluice.datanode.query.plan;
 
 import io.sluice.common.time.TimeRange;
-import io.sluice.datanode.query.user.UserFunctions;
+import io.sluice.datanode.query.profile.Profile;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.statement.GroupBy;
 import java.time.ZoneId;
@@ -16,8 +16,6 @@ import java.util.List;
  * @param having null for no condition
  * @param groupedBy expression by which consecutive rows are grouped; null for none
  * @param groups how rows are grouped; null when all rows are one group, or rows are not grouped
- * @param zone whose months are meant
- * @param functions user-defined functions
  */
 public record RowsWanted(
     List<Expression> columns,
@@ -27,8 +25,7 @@ public record RowsWanted(
     Expression having,
     GroupBy.Rows groups,
     Expression groupedBy,
-    ZoneId zone,
-    UserFunctions functions) {
+    QueryContext context) {
   /** The name of the column with a group's last time, which SELECT may use. */
   public static final String END_TIME = "__endTime";
 
@@ -37,6 +34,14 @@ public record RowsWanted(
     return column instanceof Expression.Series one && !one.name().equals(END_TIME)
         ? one.name()
         : null;
+  }
+
+  ZoneId zone() {
+    return context.zone();
+  }
+
+  Profile profile() {
+    return context.profile();
   }
 
   boolean aggregated() {

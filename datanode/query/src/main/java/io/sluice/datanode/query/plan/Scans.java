@@ -5,6 +5,7 @@ import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.expression.Constant;
 import io.sluice.datanode.query.expression.InputColumn;
 import io.sluice.datanode.query.operator.FilteredRows;
+import io.sluice.datanode.query.profile.Profile;
 import io.sluice.datanode.query.user.UserFunctions;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.sql.expression.Expression;
@@ -25,11 +26,15 @@ final class Scans {
   }
 
   UserFunctions functions() {
-    return wanted.functions();
+    return wanted.context().functions();
   }
 
   ZoneId zone() {
     return wanted.zone();
+  }
+
+  Profile profile() {
+    return wanted.profile();
   }
 
   Scan scan() {
@@ -64,7 +69,7 @@ final class Scans {
   /** One scan, which reads the series of all expressions that its compiler has compiled. */
   final class Scan implements RowSource {
     private final ScanPlan plan = plan();
-    private final ExpressionCompiler compiler = new ExpressionCompiler(this::column);
+    private final ExpressionCompiler compiler = new ExpressionCompiler(this::column, zone());
 
     @Override
     public ExpressionCompiler compiler() {
@@ -85,10 +90,15 @@ final class Scans {
     @Override
     public RowBlocks open(boolean descending, long limitRows) throws StatusException {
       if (wanted.where() == null) {
-        return plan.open(wanted.times(), descending, limitRows);
+        return points(descending, limitRows);
       }
       ColumnExpression condition = compiler.clause("WHERE", wanted.where());
-      return new FilteredRows(plan.open(wanted.times(), descending, 0), condition);
+      return profile()
+          .measure("Filter (WHERE)", new FilteredRows(points(descending, 0), condition));
+    }
+
+    private RowBlocks points(boolean descending, long limitRows) throws StatusException {
+      return profile().measure("Scan points", plan.open(wanted.times(), descending, limitRows));
     }
   }
 }

@@ -44,7 +44,7 @@ final class SummaryPlan {
     SelectedSeries.Found found = scans.found(one);
     TSDataType type = found.series().spec().type();
     StatisticAggregate aggregate =
-        StatisticAggregate.of(call.name(), type, Constants.attributes(call));
+        StatisticAggregate.of(call.name(), type, Constants.attributes(call, scans.zone()));
     if (aggregate == null) {
       return false;
     }
@@ -69,7 +69,7 @@ final class SummaryPlan {
 
   /** A row for each pane that has points. */
   RowBlocks open(TimeRange times, Panes panes) throws StatusException {
-    return series.summarize(times, panes, statistics());
+    return scans.profile().measure("Scan statistics", series.summarize(times, panes, statistics()));
   }
 
   Groups groups() {

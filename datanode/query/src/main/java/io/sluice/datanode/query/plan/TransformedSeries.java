@@ -30,7 +30,7 @@ import org.apache.tsfile.enums.TSDataType;
 final class TransformedSeries implements RowSource {
   private final Scans scans;
   private final Scans.Scan scan;
-  private final ExpressionCompiler compiler = new ExpressionCompiler(this::column);
+  private final ExpressionCompiler compiler;
   private final Map<Expression, ColumnExpression> known = new HashMap<>();
 
   /** Types of all columns, in their order. */
@@ -44,11 +44,16 @@ final class TransformedSeries implements RowSource {
 
   /** The column of a function. */
   private record Made(
-      int place, RowSource source, List<ColumnExpression> series, RowTransform transform) {}
+      String name,
+      int place,
+      RowSource source,
+      List<ColumnExpression> series,
+      RowTransform transform) {}
 
   TransformedSeries(Scans scans) {
     this.scans = scans;
     this.scan = scans.scan();
+    this.compiler = new ExpressionCompiler(this::column, scans.zone());
   }
 
   /** Whether an expression has a function of series. */
@@ -109,7 +114,7 @@ final class TransformedSeries implements RowSource {
     }
     RowTransform transform = transform(call, given, series);
     readBeside(call);
-    made.add(new Made(types.size(), source, series, transform));
+    made.add(new Made(call.name(), types.size(), source, series, transform));
     return next(transform.type());
   }
 
@@ -119,7 +124,7 @@ final class TransformedSeries implements RowSource {
     List<TSDataType> types = series.stream().map(ColumnExpression::type).toList();
     RowFunction builtIn = SeriesFunctions.named(call.name());
     if (builtIn != null) {
-      return builtIn.of(types, Constants.attributes(call));
+      return builtIn.of(types, Constants.attributes(call, scans.zone()));
     }
     UDTF function =
         scans
@@ -167,12 +172,19 @@ final class TransformedSeries implements RowSource {
         RowBlocks rows = one.source().open(false, 0);
         inputs.add(
             new MergedRows.Input(
-                new TransformedRows(rows, one.series(), one.transform()), List.of(one.place())));
+                scans
+                    .profile()
+                    .measure(
+                        "Function " + one.name(),
+                        new TransformedRows(rows, one.series(), one.transform())),
+                List.of(one.place())));
       }
     } catch (StatusException | RuntimeException | Error e) {
       inputs.forEach(input -> input.rows().close());
       throw e;
     }
-    return new MergedRows(inputs, types, false, ReadOptions.DEFAULT);
+    return scans
+        .profile()
+        .measure("Merge by time", new MergedRows(inputs, types, false, ReadOptions.DEFAULT));
   }
 }

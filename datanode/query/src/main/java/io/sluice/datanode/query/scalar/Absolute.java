@@ -5,6 +5,8 @@ import io.sluice.datanode.query.aggregate.Arguments;
 import io.sluice.datanode.query.aggregate.Attributes;
 import io.sluice.datanode.query.expression.Builders;
 import io.sluice.datanode.query.expression.ColumnExpression;
+import io.sluice.datanode.query.expression.ExactNumbers;
+import io.sluice.datanode.query.expression.Overflow;
 import java.util.List;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.block.column.ColumnBuilder;
@@ -33,13 +35,27 @@ record Absolute(ColumnExpression number) implements ColumnExpression {
         absolute.appendNull();
         continue;
       }
-      switch (type()) {
-        case INT32 -> absolute.writeInt(Math.abs(column.getInt(row)));
-        case INT64 -> absolute.writeLong(Math.abs(column.getLong(row)));
-        case FLOAT -> absolute.writeFloat(Math.abs(column.getFloat(row)));
-        default -> absolute.writeDouble(Math.abs(column.getDouble(row)));
+      try {
+        switch (type()) {
+          case INT32 -> absolute.writeInt(Math.absExact(column.getInt(row)));
+          case INT64 -> absolute.writeLong(Math.absExact(column.getLong(row)));
+          case FLOAT -> absolute.writeFloat(Math.abs(column.getFloat(row)));
+          default -> absolute.writeDouble(Math.abs(column.getDouble(row)));
+        }
+      } catch (ArithmeticException e) {
+        throw Overflow.of("abs", type(), e);
       }
     }
     return absolute.build();
+  }
+
+  @Override
+  public boolean holdsIntegers() {
+    return number.holdsIntegers();
+  }
+
+  @Override
+  public ExactNumbers exactly(TsBlock rows) throws StatusException {
+    return number.exactly(rows).map(Math::absExact, Math::abs);
   }
 }

@@ -6,7 +6,14 @@ import io.sluice.datanode.query.aggregate.Arguments;
 import io.sluice.datanode.query.aggregate.Attributes;
 import io.sluice.datanode.query.expression.Builders;
 import io.sluice.datanode.query.expression.ColumnExpression;
+import io.sluice.datanode.query.expression.Dates;
+import io.sluice.datanode.query.expression.ExactNumbers;
+import io.sluice.sql.time.TimeContext;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -17,7 +24,12 @@ import org.apache.tsfile.read.common.block.TsBlock;
 import org.apache.tsfile.utils.Binary;
 
 /** {@code CAST(x AS type)}. A value that does not fit the type ends the query with an error. */
-record Cast(ColumnExpression value, TSDataType type) implements ColumnExpression {
+record Cast(ColumnExpression value, TSDataType type, ZoneId zone) implements ColumnExpression {
+  /** The range of years that clients can read. */
+  private static final int YEAR_MIN = 1000;
+
+  private static final int YEAR_MAX = 9999;
+
   static ColumnExpression of(List<ColumnExpression> arguments, Attributes attributes)
       throws StatusException {
     Arguments.require(1, arguments, attributes);
@@ -30,23 +42,33 @@ record Cast(ColumnExpression value, TSDataType type) implements ColumnExpression
           case "DOUBLE" -> TSDataType.DOUBLE;
           case "BOOLEAN" -> TSDataType.BOOLEAN;
           case "TEXT" -> TSDataType.TEXT;
+          case "STRING" -> TSDataType.STRING;
+          case "BLOB" -> TSDataType.BLOB;
+          case "DATE" -> TSDataType.DATE;
+          case "TIMESTAMP" -> TSDataType.TIMESTAMP;
           default -> throw attributes.refusal("knows no type " + name);
         };
-    return new Cast(arguments.get(0), type);
+    return new Cast(arguments.get(0), type, attributes.zone());
   }
 
   @Override
   public Column evaluate(TsBlock rows) throws StatusException {
-    Column column = value.evaluate(rows);
+    boolean toLong = type == TSDataType.INT64 || type == TSDataType.TIMESTAMP;
+    ExactNumbers numbers = toLong && value.type() == TSDataType.DOUBLE ? value.exactly(rows) : null;
+    Column column = numbers == null ? value.evaluate(rows) : numbers.toColumn();
     ColumnBuilder cast = Builders.column(rows.getPositionCount(), type);
     for (int row = 0; row < rows.getPositionCount(); row++) {
       if (column.isNull(row)) {
         cast.appendNull();
         continue;
       }
+      if (numbers != null && numbers.isLong(row)) {
+        cast.writeLong(numbers.getLong(row));
+        continue;
+      }
       try {
         write(column, row, cast);
-      } catch (NumberFormatException | ArithmeticException e) {
+      } catch (NumberFormatException | ArithmeticException | DateTimeException e) {
         throw new StatusException(
             StatusCode.EXECUTE_ERROR, "%s is not a valid %s".formatted(text(column, row), type), e);
       }
@@ -56,7 +78,10 @@ record Cast(ColumnExpression value, TSDataType type) implements ColumnExpression
 
   private void write(Column column, int row, ColumnBuilder cast) {
     switch (type) {
-      case TEXT -> cast.writeBinary(new Binary(text(column, row), StandardCharsets.UTF_8));
+      case TEXT, STRING -> cast.writeBinary(new Binary(text(column, row), StandardCharsets.UTF_8));
+      case BLOB -> cast.writeBinary(new Binary(bytes(column, row)));
+      case DATE -> cast.writeInt(date(column, row));
+      case TIMESTAMP -> cast.writeLong(timestamp(column, row));
       case BOOLEAN -> cast.writeBoolean(truth(column, row));
       case INT32 -> cast.writeInt(Math.toIntExact(whole(column, row)));
       case INT64 -> cast.writeLong(whole(column, row));
@@ -75,6 +100,43 @@ record Cast(ColumnExpression value, TSDataType type) implements ColumnExpression
       case DATE -> TSDataType.getDateStringValue(column.getInt(row));
       case BLOB -> "0x" + HexFormat.of().formatHex(column.getBinary(row).getValues());
       default -> column.getBinary(row).getStringValue(StandardCharsets.UTF_8);
+    };
+  }
+
+  /** Numbers become their big-endian bytes, as in IoTDB. */
+  private byte[] bytes(Column column, int row) {
+    return switch (value.type()) {
+      case BOOLEAN -> new byte[] {(byte) (column.getBoolean(row) ? 1 : 0)};
+      case INT32, DATE -> ByteBuffer.allocate(Integer.BYTES).putInt(column.getInt(row)).array();
+      case INT64, TIMESTAMP -> ByteBuffer.allocate(Long.BYTES).putLong(column.getLong(row)).array();
+      case FLOAT -> ByteBuffer.allocate(Float.BYTES).putFloat(column.getFloat(row)).array();
+      case DOUBLE -> ByteBuffer.allocate(Double.BYTES).putDouble(column.getDouble(row)).array();
+      default -> column.getBinary(row).getValues();
+    };
+  }
+
+  private int date(Column column, int row) {
+    LocalDate date =
+        switch (value.type()) {
+          case TIMESTAMP -> Dates.at(column.getLong(row), zone);
+          case TEXT, STRING, BLOB -> Dates.parse(text(column, row));
+          default -> {
+            int digits = Math.toIntExact(whole(column, row));
+            yield LocalDate.of(digits / 10_000, digits / 100 % 100, digits % 100);
+          }
+        };
+    if (date.getYear() < YEAR_MIN || date.getYear() > YEAR_MAX) {
+      throw new DateTimeException("year out of range");
+    }
+    return Dates.toValue(date);
+  }
+
+  private long timestamp(Column column, int row) {
+    return switch (value.type()) {
+      case DATE -> Dates.toDate(column.getInt(row)).atStartOfDay(zone).toInstant().toEpochMilli();
+      case TEXT, STRING ->
+          new TimeContext(zone, 0).date(text(column, row)).orElseGet(() -> whole(column, row));
+      default -> whole(column, row);
     };
   }
 

@@ -5,6 +5,8 @@ import io.sluice.datanode.query.aggregate.Arguments;
 import io.sluice.datanode.query.aggregate.Attributes;
 import io.sluice.datanode.query.expression.Builders;
 import io.sluice.datanode.query.expression.ColumnExpression;
+import io.sluice.datanode.query.expression.Order;
+import io.sluice.datanode.query.expression.Overflow;
 import java.util.List;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.block.column.ColumnBuilder;
@@ -82,7 +84,11 @@ final class Difference implements ColumnExpression {
       if (before == null) {
         differences.appendNull();
       } else {
-        write(column, row, timeMs - beforeMs, differences);
+        try {
+          write(column, row, timeMs - beforeMs, differences);
+        } catch (ArithmeticException e) {
+          throw Overflow.of("a difference", type, e);
+        }
       }
       before = column.getRegion(row, 1);
       beforeMs = timeMs;
@@ -95,16 +101,16 @@ final class Difference implements ColumnExpression {
     if (kind == Kind.TIME) {
       differences.writeLong(passedMs);
     } else if (type == TSDataType.INT32) {
-      int difference = column.getInt(row) - before.getInt(0);
-      differences.writeInt(absolute ? Math.abs(difference) : difference);
+      int difference = Math.subtractExact(column.getInt(row), before.getInt(0));
+      differences.writeInt(absolute ? Math.absExact(difference) : difference);
     } else if (type == TSDataType.INT64) {
-      long difference = column.getLong(row) - before.getLong(0);
-      differences.writeLong(absolute ? Math.abs(difference) : difference);
+      long difference = Math.subtractExact(column.getLong(row), before.getLong(0));
+      differences.writeLong(absolute ? Math.absExact(difference) : difference);
     } else if (type == TSDataType.FLOAT) {
       float difference = column.getFloat(row) - before.getFloat(0);
       differences.writeFloat(absolute ? Math.abs(difference) : difference);
     } else {
-      double difference = column.getDouble(row) - before.getDouble(0);
+      double difference = Order.within(value.type()).difference(column, row, before, 0);
       double result = kind == Kind.RATE ? difference / passedMs : difference;
       differences.writeDouble(absolute ? Math.abs(result) : result);
     }

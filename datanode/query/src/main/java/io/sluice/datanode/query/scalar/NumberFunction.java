@@ -2,10 +2,8 @@ package io.sluice.datanode.query.scalar;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.aggregate.Arguments;
-import io.sluice.datanode.query.aggregate.Attributes;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.expression.Nulls;
-import java.util.List;
 import java.util.function.DoubleUnaryOperator;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.enums.TSDataType;
@@ -20,15 +18,6 @@ record NumberFunction(ColumnExpression number, DoubleUnaryOperator function)
       Arguments.requireNumber(arguments, attributes);
       return new NumberFunction(arguments.get(0), function);
     };
-  }
-
-  /** {@code round(x, places)}; half goes to the even neighbour. */
-  static ColumnExpression rounded(List<ColumnExpression> arguments, Attributes attributes)
-      throws StatusException {
-    Arguments.requireNumber(arguments, attributes);
-    double places = attributes.number("places", attributes.number(Attributes.SECOND, 0));
-    double unit = Math.pow(10, places);
-    return new NumberFunction(arguments.get(0), value -> Math.rint(value * unit) / unit);
   }
 
   @Override

@@ -37,8 +37,15 @@ record Repeated(List<ColumnExpression> arguments, TSDataType type, Column value)
           case "DOUBLE" -> TSDataType.DOUBLE;
           case "BOOLEAN" -> TSDataType.BOOLEAN;
           case "TEXT" -> TSDataType.TEXT;
+          case "STRING" -> TSDataType.STRING;
+          case "BLOB" -> TSDataType.BLOB;
+          case "DATE" -> TSDataType.DATE;
+          case "TIMESTAMP" -> TSDataType.TIMESTAMP;
           default -> throw attributes.refusal("the given value type is not supported.");
         };
+    if (type == TSDataType.DATE || type == TSDataType.TIMESTAMP) {
+      return new Cast(of(arguments, attributes, TSDataType.TEXT, value), type, attributes.zone());
+    }
     return of(arguments, attributes, type, value);
   }
 

@@ -37,13 +37,13 @@ public final class ScalarFunctions {
     BY_NAME.put("degrees", NumberFunction.of(Math::toDegrees));
     BY_NAME.put("radians", NumberFunction.of(Math::toRadians));
     BY_NAME.put("sign", NumberFunction.of(Math::signum));
-    BY_NAME.put("ceil", NumberFunction.of(Math::ceil));
-    BY_NAME.put("floor", NumberFunction.of(Math::floor));
+    BY_NAME.put("ceil", Rounding.of(Math::ceil));
+    BY_NAME.put("floor", Rounding.of(Math::floor));
     BY_NAME.put("exp", NumberFunction.of(Math::exp));
     BY_NAME.put("ln", NumberFunction.of(Math::log));
     BY_NAME.put("log10", NumberFunction.of(Math::log10));
     BY_NAME.put("sqrt", NumberFunction.of(Math::sqrt));
-    BY_NAME.put("round", NumberFunction::rounded);
+    BY_NAME.put("round", Rounding::toPlaces);
     BY_NAME.put("const", Repeated::given);
     BY_NAME.put("pi", Repeated.of(Math.PI));
     BY_NAME.put("e", Repeated.of(Math.E));
@@ -105,6 +105,11 @@ public final class ScalarFunctions {
               + " aggregates");
     }
     throw unknown(name);
+  }
+
+  /** Whether the result of a function may depend on other rows than its own. */
+  public static boolean needsOtherRows(String name) {
+    return name.equalsIgnoreCase("diff") || leavesOutEmptyRows(name);
   }
 
   /** Whether a function makes a value of each row. */

@@ -29,10 +29,7 @@ record BucketAggregate(TSDataType type, Result result) implements Buckets.Sample
       case "max" -> aggregate("max_value", type, attributes);
       case "extreme" -> aggregate("extreme", type, attributes);
       case "sum" -> new BucketAggregate(type, (bucket, value) -> sum(type, bucket, value));
-      case "variance" ->
-          new BucketAggregate(
-              TSDataType.DOUBLE,
-              (bucket, value) -> value.writeDouble(variance(bucket.getColumn(0))));
+      case "variance" -> aggregate("var_pop", type, attributes);
       default ->
           throw attributes.refusal(
               "Illegal aggregation method. Aggregation type should be avg, min, max, sum, extreme,"
@@ -78,20 +75,6 @@ record BucketAggregate(TSDataType type, Result result) implements Buckets.Sample
           "The sum of a bucket does not fit into " + type + ". CAST the series to a wider type.",
           e);
     }
-  }
-
-  private static double variance(Column values) {
-    int count = values.getPositionCount();
-    double average = 0;
-    for (int i = 0; i < count; i++) {
-      average += values.getDouble(i) / count;
-    }
-    double squares = 0;
-    for (int i = 0; i < count; i++) {
-      double off = values.getDouble(i) - average;
-      squares += off * off;
-    }
-    return squares / count;
   }
 
   @Override

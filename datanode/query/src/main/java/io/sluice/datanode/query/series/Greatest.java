@@ -48,8 +48,8 @@ final class Greatest implements SeriesTransform {
 
   static SeriesFunction of(boolean least) {
     return (type, attributes) -> {
-      if (!Order.numeric(type) && type != TSDataType.TEXT && type != TSDataType.STRING) {
-        throw attributes.refusal("takes numbers and TEXT, not " + type);
+      if (type == TSDataType.BOOLEAN || type == TSDataType.BLOB) {
+        throw attributes.refusal("takes numbers, texts, DATE and TIMESTAMP, not " + type);
       }
       return new Greatest(type, count(attributes), least);
     };

@@ -2,10 +2,12 @@ package io.sluice.datanode.query.series;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.aggregate.Attributes;
+import io.sluice.datanode.query.expression.Order;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.stream.IntStream;
+import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
 
@@ -95,10 +97,12 @@ record Outliers(int count, Scores scores) implements PickedPoints.Picker {
   public int[] positions(TsBlock bucket) {
     double[] times = new double[bucket.getPositionCount()];
     double[] values = new double[times.length];
+    Column column = bucket.getColumn(0);
+    boolean large = column.getDataType() == TSDataType.INT64;
     for (int i = 0; i < times.length; i++) {
-      // Relative to the bucket's first time, so that doubles are exact.
+      // Relative to the bucket's first point, so that doubles are exact.
       times[i] = bucket.getTimeByIndex(i) - bucket.getTimeByIndex(0);
-      values[i] = bucket.getColumn(0).getDouble(i);
+      values[i] = large ? Order.WHOLE.difference(column, i, column, 0) : column.getDouble(i);
     }
     double[] found = scores.of(times, values);
     return IntStream.range(0, found.length)

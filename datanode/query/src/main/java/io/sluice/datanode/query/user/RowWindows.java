@@ -1,5 +1,6 @@
 package io.sluice.datanode.query.user;
 
+import io.sluice.datanode.query.expression.Order;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.iotdb.udf.api.customizer.strategy.AccessStrategy;
@@ -65,6 +66,9 @@ abstract class RowWindows {
   }
 
   private static boolean same(Object first, Object value, double delta) {
+    if (first instanceof Long a && value instanceof Long b) {
+      return Math.abs(Order.difference(b, a)) <= delta;
+    }
     return first instanceof Number a && value instanceof Number b
         ? Math.abs(b.doubleValue() - a.doubleValue()) <= delta
         : first == null ? value == null : first.equals(value);

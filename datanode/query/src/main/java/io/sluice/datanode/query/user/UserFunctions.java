@@ -7,7 +7,6 @@ import org.apache.iotdb.udf.api.UDTF;
 /** Finds functions of users. Thread-safe. */
 @FunctionalInterface
 public interface UserFunctions {
-  UserFunctions NONE = name -> Optional.empty();
 
   /**
    * A new instance for one column of one query; empty when no function has that name.
