@@ -132,6 +132,13 @@ struct FeatureLevelInfo {
   2: required list<NodeFeatureLevel> olderNodes
 }
 
+/** The limits of a database; the largest i64 stands for no limit. In a request, 0 keeps the current limit. */
+struct SpaceQuotaInfo {
+  1: required i64 devices
+  2: required i64 series
+  3: required i64 diskBytes
+}
+
 /** What every DataNode caches: where everything is, and who may log in. Any change raises version. */
 struct Catalog {
   1: required i64 version
@@ -153,6 +160,8 @@ struct Catalog {
   11: optional list<RoleInfo> roles
   /** Classes of users' functions by name in upper case; absent: none. */
   15: optional map<string, string> functions
+  /** By database, since 0.3.0; absent: none. */
+  21: optional map<string, SpaceQuotaInfo> quotas
   /** Only in the answer to a registration, since 0.3.0. Heartbeats keep it current. */
   16: optional FeatureLevelInfo features
 }
@@ -177,6 +186,7 @@ struct CatalogChange {
   12: optional list<TemplateInfo> templates
   13: optional list<TemplatePathInfo> templatePaths
   14: optional map<string, string> functions
+  21: optional map<string, SpaceQuotaInfo> quotas
 }
 
 /** At most one of catalog and change is there; neither when the caller's version is the current one. */
@@ -651,6 +661,9 @@ service ConfigNodeService {
   Status createFunction(1: string name, 2: string className)
   Status dropFunction(1: string name)
 
+  /** Answered once every DataNode that is up knows the quota. Since 0.3.0. */
+  Status setSpaceQuota(1: list<string> databases, 2: SpaceQuotaInfo change)
+
   /** A run is due at boundaryMs, and whole intervals before and after it. */
   Status createContinuousQuery(1: ContinuousQueryInfo query, 2: i64 boundaryMs)
   Status dropContinuousQuery(1: string name)
@@ -974,6 +987,13 @@ struct RegionCorruptFilesResp {
   2: optional list<CorruptFileInfo> files
 }
 
+struct RegionUsageResp {
+  1: required Status status
+  2: optional i64 devices
+  3: optional i64 series
+  4: optional i64 diskBytes
+}
+
 /** Rows of one source for a corrupt file, staged at the region's leader. */
 struct RegionMendReq {
   1: required string region      // UUID
@@ -1186,6 +1206,8 @@ service DataNodeService {
   RegionCorruptFilesResp regionRotten(1: string regionUuid, 2: string clusterId)
   /** Answered by the region's leader. */
   RegionMendResp mendRegion(1: RegionMendReq req)
+  /** Answered by the region's leader. Since 0.3.0. */
+  RegionUsageResp regionUsage(1: string regionUuid)
   ReceivedPipesResp receivedPipes()
   /** How much the schemas on this node may still grow; negative if they exceed its limit. Since 0.3.0. */
   i64 schemaBytesFree()

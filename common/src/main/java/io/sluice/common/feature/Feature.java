@@ -20,6 +20,7 @@ public enum Feature {
   HEARTBEAT_INTERVALS(3, "the sink attribute heartbeat_interval_seconds"),
   SET_CONFIGURATION(3, "SET CONFIGURATION and SHOW CONFIGURATION"),
   FETCH(3, "FETCH PIPE"),
+  SPACE_QUOTAS(3, "space quotas"),
   SINK_MOVES(3, "changes of a pipe sink's host or port"),
   STREAMED_ROWS(3, "streamed rows and the sink attribute linger_ms"),
   REPLICATED_PROPERTIES(3, "tags, attributes and aliases in pipes"),

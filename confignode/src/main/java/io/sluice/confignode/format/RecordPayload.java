@@ -3,6 +3,7 @@ package io.sluice.confignode.format;
 import io.sluice.confignode.core.metadata.Identity;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.Region;
+import io.sluice.confignode.core.metadata.SpaceQuota;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -29,6 +30,7 @@ final class RecordPayload {
   private static final int REGION_IN_SHARED_LOG_SET = 27;
   private static final int FUNCTION_SET = 47;
   private static final int FUNCTION_GONE = 48;
+  private static final int SPACE_QUOTA_SET = 80;
 
   private RecordPayload() {}
 
@@ -107,6 +109,8 @@ final class RecordPayload {
       return FUNCTION_SET;
     } else if (record instanceof MetadataRecord.FunctionGone) {
       return FUNCTION_GONE;
+    } else if (record instanceof MetadataRecord.SpaceQuotaSet) {
+      return SPACE_QUOTA_SET;
     } else if (record instanceof MetadataRecord.SenderSet) {
       return SenderPayload.SENDER_SET;
     } else if (record instanceof MetadataRecord.SenderGone) {
@@ -197,6 +201,11 @@ final class RecordPayload {
       FieldBytes.writeText(out, set.className());
     } else if (record instanceof MetadataRecord.FunctionGone gone) {
       FieldBytes.writeText(out, gone.name());
+    } else if (record instanceof MetadataRecord.SpaceQuotaSet set) {
+      FieldBytes.writeText(out, set.database());
+      out.writeLong(set.quota().devices());
+      out.writeLong(set.quota().series());
+      out.writeLong(set.quota().diskBytes());
     } else if (record instanceof MetadataRecord.SenderSet set) {
       SenderPayload.write(out, set.sender());
     } else if (record instanceof MetadataRecord.SenderGone gone) {
@@ -251,6 +260,9 @@ final class RecordPayload {
       case FUNCTION_SET ->
           new MetadataRecord.FunctionSet(FieldBytes.readText(in), FieldBytes.readText(in));
       case FUNCTION_GONE -> new MetadataRecord.FunctionGone(FieldBytes.readText(in));
+      case SPACE_QUOTA_SET ->
+          new MetadataRecord.SpaceQuotaSet(
+              FieldBytes.readText(in), new SpaceQuota(in.readLong(), in.readLong(), in.readLong()));
       case SenderPayload.SENDER_SET -> new MetadataRecord.SenderSet(SenderPayload.read(in));
       case SenderPayload.SENDER_GONE -> new MetadataRecord.SenderGone(FieldBytes.readText(in));
       case DATABASE_GONE -> new MetadataRecord.DatabaseGone(FieldBytes.readText(in));

@@ -25,6 +25,7 @@ import io.sluice.common.rpc.SendersReport;
 import io.sluice.common.rpc.SendersReportResp;
 import io.sluice.common.rpc.SendersResp;
 import io.sluice.common.rpc.SetConfigurationReq;
+import io.sluice.common.rpc.SpaceQuotaInfo;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.rpc.TemplateInfo;
 import io.sluice.common.rpc.VariablesResp;
@@ -39,6 +40,7 @@ import io.sluice.confignode.core.command.PipeRequest;
 import io.sluice.confignode.core.command.PipeSinkCommand;
 import io.sluice.confignode.core.command.RegionCommand;
 import io.sluice.confignode.core.command.RemovalCommand;
+import io.sluice.confignode.core.command.SetSpaceQuota;
 import io.sluice.confignode.core.command.TemplateCommand;
 import io.sluice.confignode.core.metadata.Database;
 import io.sluice.confignode.core.metadata.SinkOptions;
@@ -235,6 +237,13 @@ public final class ConfigNodeHandler extends RightsCalls {
   @Override
   public Status dropFunction(String name) {
     return knownToAll(new FunctionCommand.DropFunction(name));
+  }
+
+  @Override
+  public Status setSpaceQuota(List<String> databases, SpaceQuotaInfo change) {
+    return knownToAll(
+        new SetSpaceQuota(
+            databases, change.getDevices(), change.getSeries(), change.getDiskBytes()));
   }
 
   private Status knownToAll(Command command) {

@@ -7,6 +7,7 @@ import io.sluice.common.rpc.DataNodeLocation;
 import io.sluice.common.rpc.DatabaseInfo;
 import io.sluice.common.rpc.PartingRegion;
 import io.sluice.common.rpc.RegionInfo;
+import io.sluice.common.rpc.SpaceQuotaInfo;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.Database;
 import io.sluice.confignode.core.metadata.Identity;
@@ -14,7 +15,9 @@ import io.sluice.confignode.core.metadata.PendingDrop;
 import io.sluice.confignode.core.metadata.Region;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** What DataNodes cache of an image, whole or as the change of an earlier one. */
 public final class CatalogConverter {
@@ -26,6 +29,7 @@ public final class CatalogConverter {
         .setRegions(regions(image, image.databases().liveRegions()))
         .setUsers(UserConverter.users(image))
         .setRoles(UserConverter.roles(image))
+        .setQuotas(quotas(image))
         .setPartings(pendingDrops(image))
         .setTemplates(TemplateConverter.templates(image))
         .setTemplatePaths(TemplateConverter.paths(image))
@@ -85,6 +89,9 @@ public final class CatalogConverter {
     if (!before.nodes().configNodes().equals(image.nodes().configNodes())) {
       change.setConfigNodes(ImageConverter.configNodes(image));
     }
+    if (!before.quotas().equals(image.quotas())) {
+      change.setQuotas(quotas(image));
+    }
     if (!before.users().equals(image.users())) {
       change.setUsers(UserConverter.users(image)).setRoles(UserConverter.roles(image));
     }
@@ -96,6 +103,18 @@ public final class CatalogConverter {
     if (!before.functions().equals(image.functions())) {
       change.setFunctions(image.functions());
     }
+  }
+
+  private static Map<String, SpaceQuotaInfo> quotas(ClusterImage image) {
+    Map<String, SpaceQuotaInfo> quotas = new HashMap<>();
+    image
+        .quotas()
+        .forEach(
+            (database, quota) ->
+                quotas.put(
+                    database,
+                    new SpaceQuotaInfo(quota.devices(), quota.series(), quota.diskBytes())));
+    return quotas;
   }
 
   private static List<DataNodeLocation> dataNodes(ClusterImage image) {

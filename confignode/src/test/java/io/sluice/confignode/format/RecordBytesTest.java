@@ -29,6 +29,7 @@ import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.core.metadata.RegionChange;
 import io.sluice.confignode.core.metadata.Sender;
 import io.sluice.confignode.core.metadata.SinkOptions;
+import io.sluice.confignode.core.metadata.SpaceQuota;
 import io.sluice.confignode.core.metadata.StaleReplica;
 import io.sluice.confignode.core.metadata.Template;
 import io.sluice.confignode.core.metadata.TemplatePath;
@@ -280,6 +281,10 @@ class RecordBytesTest {
           new MetadataRecord.FunctionSet("SUMME", "org.example.Sum"),
           new MetadataRecord.FunctionGone("OLD"));
 
+  private static final List<MetadataRecord> QUOTAS =
+      List.of(
+          new MetadataRecord.SpaceQuotaSet("root.a", new SpaceQuota(3, Long.MAX_VALUE, 1L << 40)));
+
   private static SecretBytes secret(int length, int value) {
     byte[] bytes = new byte[length];
     Arrays.fill(bytes, (byte) value);
@@ -329,6 +334,7 @@ class RecordBytesTest {
                 TEMPLATES,
                 CONTINUOUS_QUERIES,
                 FUNCTIONS,
+                QUOTAS,
                 SENDERS,
                 List.of(new MetadataRecord.FeatureLevelSet(3)))
             .flatMap(List::stream)
@@ -360,6 +366,14 @@ class RecordBytesTest {
     byte[] stored = HexFormat.of().parseHex(golden("membership-v1.hex").replace("\n", ""));
     assertThat(Proposal.fromBytes(ByteBuffer.wrap(stored), "entry")).isEqualTo(proposal);
     ClusterImage image = ClusterImage.EMPTY.replay(RECORDS).replay(MEMBERSHIP);
+    assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
+  }
+
+  @Test
+  void recordsOfQuotasAreTheGoldenBytes() throws IOException {
+    Proposal proposal = new Proposal(ID, 5, 80, QUOTAS);
+    assertThat(hex(proposal.toBytes())).isEqualTo(golden("quotas-v1.hex"));
+    ClusterImage image = ClusterImage.EMPTY.replay(RECORDS).replay(QUOTAS);
     assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
   }
 

@@ -7,6 +7,7 @@ import io.sluice.datanode.catalog.Expiry;
 import io.sluice.datanode.internal.client.ThriftPeers;
 import io.sluice.datanode.membership.ClockWatch;
 import io.sluice.datanode.membership.ClusterMembership;
+import io.sluice.datanode.quota.SpaceQuotas;
 import io.sluice.datanode.replication.RegionHost;
 import io.sluice.datanode.replication.replica.FileTools;
 import io.sluice.datanode.routing.CatalogRegions;
@@ -107,6 +108,9 @@ final class RegionServices {
             routes::to,
             expiry,
             resources.add(new ParallelCalls()));
+    SpaceQuotas quotas = resources.add(new SpaceQuotas(all));
+    host.limitSpaceTo(quotas);
+    quotas.start();
   }
 
   /**

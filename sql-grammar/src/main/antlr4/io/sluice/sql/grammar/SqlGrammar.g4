@@ -16,6 +16,8 @@ statement
   | ALTER (DATABASE | STORAGE GROUP) path WITH attribute (COMMA? attribute)*              # alterDatabase
   | (DELETE | DROP) (DATABASE | STORAGE GROUP) path (COMMA path)*
       ({"FORCE".equalsIgnoreCase(getCurrentToken().getText())}? force=ID)?                # dropDatabases
+  | SET SPACE QUOTA attribute (COMMA attribute)* ON path (COMMA path)*                    # setSpaceQuota
+  | SHOW SPACE QUOTA (path (COMMA path)*)?                                                # showSpaceQuota
   | SHOW (DATABASES | STORAGE GROUP) DETAILS? path? limits                                # showDatabases
   | COUNT (DATABASES | STORAGE GROUP) path?                                               # countDatabases
   | SET TTL TO path (INT | DURATION)                                                      # setTtl
@@ -231,7 +233,7 @@ keyword
   | NULL | NULLS | OF | OFFSET | ON | OR | ORDER | PASSWORD | PATHS | PIPE | PIPES | PIPESERVER | PIPESINK | PIPESINKS
   | PIPESINKTYPE | POLICY | PRIVILEGES | PROCESSLIST | QUARANTINE | QUERIES | QUERY | RANGE | REGEXP | REGION | REGIONS
   | REMOVE | RENAME | REPAIR | RESAMPLE | RETRY | REVOKE | ROLE | SCHEMA | SCRUB | SELECT | SENDER | SENDERS
-  | SET | SHOW | SLIMIT
+  | QUOTA | SET | SHOW | SLIMIT | SPACE
   | SOFFSET | START | STATEFUL | STATELESS | STOP | STORAGE | SYSTEM | TAGS | TASK | TASKS | TEMPLATE | TEMPLATES
   | THEN | TIMEOUT | TIMESERIES | TIME_ZONE | TO | TRIGGER | TRIGGERS | TRUE | TTL | UNSET | UPSERT | URLS | USER
   | ANALYZE | ESCAPE | VERBOSE

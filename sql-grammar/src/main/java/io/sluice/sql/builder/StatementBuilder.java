@@ -64,6 +64,16 @@ public final class StatementBuilder extends ClusterBuilder {
   }
 
   @Override
+  public Statement visitSetSpaceQuota(SqlGrammar.SetSpaceQuotaContext context) {
+    return QuotaBuilder.set(context);
+  }
+
+  @Override
+  public Statement visitShowSpaceQuota(SqlGrammar.ShowSpaceQuotaContext context) {
+    return QuotaBuilder.show(context);
+  }
+
+  @Override
   public Statement visitShowDatabases(SqlGrammar.ShowDatabasesContext context) {
     return new DatabaseStatement.Show(
         Words.patternOrEverything(context.path()),

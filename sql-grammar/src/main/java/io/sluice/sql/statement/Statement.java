@@ -18,6 +18,7 @@ public sealed interface Statement
         PipeSinkStatement,
         PipeStatement,
         QueryStatement,
+        QuotaStatement,
         RightsStatement,
         SenderStatement,
         TaskStatement,

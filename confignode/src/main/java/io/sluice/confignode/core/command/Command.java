@@ -22,6 +22,7 @@ public sealed interface Command
         RemovalCommand,
         RightsCommand,
         SaveSenders,
+        SetSpaceQuota,
         TemplateCommand,
         UserCommand {
   /**

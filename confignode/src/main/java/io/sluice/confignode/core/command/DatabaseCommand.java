@@ -248,7 +248,8 @@ public sealed interface DatabaseCommand extends Command {
     return new StatusException(StatusCode.ILLEGAL_PARAMETER, "TTL must be more than 0 ms");
   }
 
-  private static void checkName(String name) throws StatusException {
+  /** Rejects a name that no database can have. */
+  static void checkName(String name) throws StatusException {
     List<String> nodes = nodesOf(name);
     boolean legal =
         name.length() <= NAME_CHARS_MAX

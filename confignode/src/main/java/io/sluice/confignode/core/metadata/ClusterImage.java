@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param continuousQueries by name
  * @param functions classes of users' functions by name in upper case
  * @param senders the pipes of other clusters that send to this one, by {@link Sender#key}
+ * @param quotas by the name of a database, which need not exist
  * @param featureLevel the cluster feature level, which never falls
  * @param catalogVersion rises with every change of what DataNodes cache: nodes, databases, regions,
  *     users, templates
@@ -30,6 +31,7 @@ public record ClusterImage(
     PersistentMap<String, ContinuousQuery> continuousQueries,
     PersistentMap<String, String> functions,
     PersistentMap<String, Sender> senders,
+    PersistentMap<String, SpaceQuota> quotas,
     int featureLevel,
     long catalogVersion,
     long revision) {
@@ -42,6 +44,7 @@ public record ClusterImage(
           PipesImage.EMPTY,
           UsersImage.EMPTY,
           TemplatesImage.EMPTY,
+          PersistentMap.empty(),
           PersistentMap.empty(),
           PersistentMap.empty(),
           PersistentMap.empty(),
@@ -101,6 +104,7 @@ public record ClusterImage(
     templates.paths().values().forEach(p -> records.add(new MetadataRecord.TemplatePathSet(p)));
     functions.forEach((name, type) -> records.add(new MetadataRecord.FunctionSet(name, type)));
     continuousQueries.values().forEach(q -> records.add(new MetadataRecord.ContinuousQuerySet(q)));
+    quotas.forEach((name, quota) -> records.add(new MetadataRecord.SpaceQuotaSet(name, quota)));
     senders.values().forEach(s -> records.add(new MetadataRecord.SenderSet(s)));
     records.add(
         new MetadataRecord.CountersSet(
@@ -181,6 +185,13 @@ public record ClusterImage(
     return next.image();
   }
 
+  ClusterImage withQuotas(PersistentMap<String, SpaceQuota> changed) {
+    Draft next = new Draft();
+    next.quotas = changed;
+    next.catalogVersion++;
+    return next.image();
+  }
+
   ClusterImage withFeatureLevel(int level) {
     Draft next = new Draft();
     next.featureLevel = Math.max(featureLevel, level);
@@ -201,6 +212,7 @@ public record ClusterImage(
         ClusterImage.this.continuousQueries;
     private PersistentMap<String, String> functions = ClusterImage.this.functions;
     private PersistentMap<String, Sender> senders = ClusterImage.this.senders;
+    private PersistentMap<String, SpaceQuota> quotas = ClusterImage.this.quotas;
     private int featureLevel = ClusterImage.this.featureLevel;
     private long catalogVersion = ClusterImage.this.catalogVersion;
     private long revision = ClusterImage.this.revision;
@@ -216,6 +228,7 @@ public record ClusterImage(
           continuousQueries,
           functions,
           senders,
+          quotas,
           featureLevel,
           catalogVersion,
           revision);

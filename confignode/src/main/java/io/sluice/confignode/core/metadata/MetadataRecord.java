@@ -219,6 +219,7 @@ public sealed interface MetadataRecord {
           image.continuousQueries(),
           image.functions(),
           image.senders(),
+          image.quotas(),
           image.featureLevel(),
           catalogVersion,
           revision);
@@ -293,6 +294,17 @@ public sealed interface MetadataRecord {
     @Override
     public ClusterImage replayOn(ClusterImage image) {
       return image.withFunctions(image.functions().with(name, className));
+    }
+  }
+
+  /** The limits of a database have changed. A quota without any limit is removed. */
+  record SpaceQuotaSet(String database, SpaceQuota quota) implements MetadataRecord {
+    @Override
+    public ClusterImage replayOn(ClusterImage image) {
+      return image.withQuotas(
+          quota.equals(SpaceQuota.UNLIMITED)
+              ? image.quotas().without(database)
+              : image.quotas().with(database, quota));
     }
   }
 

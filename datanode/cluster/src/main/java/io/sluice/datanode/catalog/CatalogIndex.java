@@ -113,6 +113,7 @@ public final class CatalogIndex {
             List.copyOf(regions.values()));
     return next.setUsers(change.isSetUsers() ? change.getUsers() : before.getUsers())
         .setRoles(change.isSetRoles() ? change.getRoles() : before.getRoles())
+        .setQuotas(change.isSetQuotas() ? change.getQuotas() : before.getQuotas())
         .setPartings(change.isSetPartings() ? change.getPartings() : before.getPartings())
         .setTemplates(change.isSetTemplates() ? change.getTemplates() : before.getTemplates())
         .setTemplatePaths(

@@ -31,6 +31,7 @@ import io.sluice.common.rpc.SendersReport;
 import io.sluice.common.rpc.SendersReportResp;
 import io.sluice.common.rpc.SendersResp;
 import io.sluice.common.rpc.SetConfigurationReq;
+import io.sluice.common.rpc.SpaceQuotaInfo;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.rpc.TemplateInfo;
 import io.sluice.common.rpc.UserInfo;
@@ -407,6 +408,11 @@ public class FakeConfigNode implements ConfigNodeService.Iface {
 
   @Override
   public ContinuousQueriesResp getContinuousQueries() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Status setSpaceQuota(List<String> databases, SpaceQuotaInfo change) {
     throw new UnsupportedOperationException();
   }
 

@@ -16,6 +16,7 @@ import io.sluice.sql.statement.LoadFiles;
 import io.sluice.sql.statement.PipeSinkStatement;
 import io.sluice.sql.statement.PipeStatement;
 import io.sluice.sql.statement.QueryStatement;
+import io.sluice.sql.statement.QuotaStatement;
 import io.sluice.sql.statement.RightsStatement;
 import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.SelectInto;
@@ -79,6 +80,8 @@ public final class StatementNeeds {
           Map.entry(QueryStatement.Show.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(QueryStatement.Kill.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(QueryStatement.KillAll.class, Need.of(Privilege.MAINTAIN)),
+          Map.entry(QuotaStatement.Set.class, Need.of(Privilege.MAINTAIN)),
+          Map.entry(QuotaStatement.Show.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(TaskStatement.VerifyPipe.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(TaskStatement.RepairPipe.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(TaskStatement.FetchPipe.class, Need.of(Privilege.MAINTAIN)),

@@ -29,6 +29,7 @@ import io.sluice.datanode.statement.pipe.ReceivedPipes;
 import io.sluice.datanode.statement.pipe.SinkMove;
 import io.sluice.datanode.statement.running.QueryStatements;
 import io.sluice.datanode.statement.running.RunningQueries;
+import io.sluice.datanode.statement.schema.QuotaStatements;
 import io.sluice.datanode.statement.sender.SenderStatements;
 import io.sluice.datanode.task.BackgroundTasks;
 import io.sluice.datanode.task.TaskTable;
@@ -50,6 +51,7 @@ import io.sluice.sql.statement.LoadFiles;
 import io.sluice.sql.statement.PipeSinkStatement;
 import io.sluice.sql.statement.PipeStatement;
 import io.sluice.sql.statement.QueryStatement;
+import io.sluice.sql.statement.QuotaStatement;
 import io.sluice.sql.statement.RightsStatement;
 import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.SelectInto;
@@ -81,6 +83,7 @@ public final class StatementExecutor {
   private final PipeStatements pipes;
   private final SenderStatements senders;
   private final UserStatements users;
+  private final QuotaStatements quotas;
   private final RightsStatements roles;
   private final ContinuousQueryStatements continuousQueries;
   private final FileLoads loads;
@@ -190,6 +193,7 @@ public final class StatementExecutor {
             new PipeVerification(sent, ports.verifier()),
             new PipeFetch(sent, ports.history()),
             ports.scrub());
+    this.quotas = new QuotaStatements(ports.regions(), ports.configNode());
     this.openQueries = new QueryStatements(ports.running());
     this.users = new UserStatements(ports.configNode(), ports.regions());
     this.roles = new RightsStatements(ports.configNode(), ports.regions());
@@ -240,6 +244,9 @@ public final class StatementExecutor {
     }
     if (statement instanceof DatabaseStatement database) {
       return view.databases().execute(database);
+    }
+    if (statement instanceof QuotaStatement quota) {
+      return quotas.execute(quota);
     }
     if (statement instanceof TtlStatement ttl) {
       return view.ttls().execute(ttl);

@@ -78,6 +78,8 @@ class StatementNeedsTest {
           "SHOW QUERIES | MAINTAIN",
           "KILL QUERY 1 | MAINTAIN",
           "KILL ALL QUERIES | MAINTAIN",
+          "SET SPACE QUOTA devices=1 ON root.a | MAINTAIN",
+          "SHOW SPACE QUOTA | MAINTAIN",
           "VERIFY PIPE p | MAINTAIN",
           "REPAIR PIPE p | MAINTAIN",
           "FETCH PIPE p WHERE time > 0 | MAINTAIN",

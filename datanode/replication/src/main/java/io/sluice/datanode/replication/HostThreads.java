@@ -11,6 +11,7 @@ import io.sluice.datanode.replication.replica.Proposals;
 import io.sluice.datanode.replication.replica.ReplicaContext;
 import io.sluice.datanode.replication.replica.SchemaAdmission;
 import io.sluice.datanode.replication.replica.SealPace;
+import io.sluice.datanode.replication.replica.SpaceLimits;
 import io.sluice.storage.region.compact.FileExpiry;
 import io.sluice.storage.region.compact.PipeFloors;
 import io.sluice.storage.region.replica.PeerReplicas;
@@ -86,6 +87,7 @@ final class HostThreads implements AutoCloseable {
       FileTools files,
       PipeFloors floors,
       FileExpiry expiry,
+      Supplier<SpaceLimits> quotas,
       Supplier<ClusterFeatures> features) {
     return new ReplicaContext(
         chores,
@@ -95,6 +97,7 @@ final class HostThreads implements AutoCloseable {
         limits,
         new SchemaAdmission(limits.memtables().schema(), peers, copies, clock),
         sealPace,
+        quotas,
         peers,
         corrupt,
         new Compaction.Tools(files, floors, expiry, corrupt, mergers, clock),

@@ -11,6 +11,7 @@ import io.sluice.datanode.replication.replica.Proposals;
 import io.sluice.datanode.replication.replica.RegionReplica;
 import io.sluice.datanode.replication.replica.RegionStores;
 import io.sluice.datanode.replication.replica.ReplicaContext;
+import io.sluice.datanode.replication.replica.SpaceLimits;
 import io.sluice.datanode.replication.scrub.FileRepair;
 import io.sluice.datanode.replication.scrub.ScrubFigures;
 import io.sluice.datanode.replication.scrub.ScrubThread;
@@ -62,6 +63,7 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
   private FolderLock lock;
   private volatile PipeFloors floors = PipeFloors.UNKNOWN;
   private volatile FileExpiry expiry = FileExpiry.NEVER;
+  private volatile SpaceLimits quotas = SpaceLimits.NONE;
   private volatile Supplier<ClusterFeatures> features = () -> ClusterFeatures.ALL;
   private volatile boolean closed;
 
@@ -86,6 +88,7 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
             files,
             new CurrentFloors(),
             database -> expiry.firstTimeMs(database),
+            () -> quotas,
             () -> features.get());
     ReplicaOpener opener =
         new ReplicaOpener(
@@ -200,6 +203,11 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
   /** From now on files go, where they are led here, when all of their points have expired. */
   public void expireBy(FileExpiry times) {
     expiry = times;
+  }
+
+  /** Rejects entries that exceed the quota of their database. */
+  public void limitSpaceTo(SpaceLimits databases) {
+    quotas = databases;
   }
 
   /** Rejects entries that need a feature which the cluster lacks. Call before the first write. */

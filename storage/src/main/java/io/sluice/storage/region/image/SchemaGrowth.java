@@ -18,6 +18,8 @@ public final class SchemaGrowth {
 
   private long heapBytes;
   private int deviceSeriesMax;
+  private int devices;
+  private int series;
 
   private SchemaGrowth(RegionImage image) {
     this.image = image;
@@ -53,6 +55,16 @@ public final class SchemaGrowth {
     return heapBytes;
   }
 
+  /** Returns the number of new devices. */
+  public int devices() {
+    return devices;
+  }
+
+  /** Returns the number of new series. */
+  public int series() {
+    return series;
+  }
+
   /** Returns how many series the largest of the growing devices will have. */
   public int deviceSeriesMax() {
     return deviceSeriesMax;
@@ -79,11 +91,13 @@ public final class SchemaGrowth {
     Set<String> names = added.computeIfAbsent(path, first -> new HashSet<>());
     if (device == null && names.isEmpty()) {
       heapBytes += HeapSizes.ofDevice(path);
+      devices++;
     }
     if (!names.add(name)) {
       return false;
     }
     heapBytes += HeapSizes.ofSeries(name);
+    series++;
     int existing = device == null ? 0 : device.specs().size();
     deviceSeriesMax = Math.max(deviceSeriesMax, existing + names.size());
     return true;

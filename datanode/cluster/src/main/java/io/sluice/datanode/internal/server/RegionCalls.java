@@ -20,6 +20,7 @@ import io.sluice.common.rpc.RegionQuarantineReq;
 import io.sluice.common.rpc.RegionQuarantineResp;
 import io.sluice.common.rpc.RegionSyncStateReq;
 import io.sluice.common.rpc.RegionSyncStateResp;
+import io.sluice.common.rpc.RegionUsageResp;
 import io.sluice.common.rpc.ScanReq;
 import io.sluice.common.rpc.ScanResp;
 import io.sluice.common.rpc.SeriesQuery;
@@ -46,6 +47,7 @@ import io.sluice.datanode.request.ScanMessages;
 import io.sluice.datanode.request.SeriesRequest;
 import io.sluice.datanode.request.SummaryRequest;
 import io.sluice.datanode.request.SyncStateRequest;
+import io.sluice.datanode.request.UsageRequest;
 import io.sluice.datanode.routing.ElsewhereException;
 import io.sluice.datanode.routing.LocalRegionCall;
 import io.sluice.datanode.routing.RegionCall;
@@ -216,6 +218,14 @@ abstract class RegionCalls implements DataNodeService.Iface, AutoCloseable {
         "Digest",
         () -> DigestRequest.toWire(ask(req.getRegion(), DigestRequest.of(req))),
         RegionDigestResp::new);
+  }
+
+  @Override
+  public RegionUsageResp regionUsage(String regionUuid) {
+    return answer(
+        "Usage",
+        () -> UsageRequest.toWire(ask(regionUuid, new UsageRequest())),
+        RegionUsageResp::new);
   }
 
   @Override

@@ -45,6 +45,7 @@ public final class Proposals {
   private final LogWriter writer;
   private final Limits limits;
   private final SchemaAdmission schema;
+  private final Supplier<SpaceLimits> quotas;
   private final StagedFileReplication spread;
   private final Supplier<RegionStore> store;
   private final Supplier<ClusterFeatures> features;
@@ -75,6 +76,7 @@ public final class Proposals {
       LogWriter writer,
       Limits limits,
       SchemaAdmission schema,
+      Supplier<SpaceLimits> quotas,
       StagedFileReplication spread,
       Supplier<RegionStore> store,
       Supplier<ClusterFeatures> features) {
@@ -84,6 +86,7 @@ public final class Proposals {
     this.writer = writer;
     this.limits = limits;
     this.schema = schema;
+    this.quotas = quotas;
     this.spread = spread;
     this.store = store;
     this.features = features;
@@ -133,6 +136,7 @@ public final class Proposals {
   private CompletableFuture<ApplyResult> proposeGrowing(
       LogEntry entry, WriteId write, SchemaGrowth growth)
       throws StatusException, IOException, InterruptedException {
+    quotas.get().checkGrowth(database(), growth);
     schema.reserve(growth, log.others());
     try {
       return proposeAdmitted(entry, write)
@@ -174,6 +178,12 @@ public final class Proposals {
       return notHere();
     }
     boolean points = RegionStore.Insert.is(entry);
+    if (points || entry instanceof LogEntry.LoadPoints) {
+      Optional<String> full = quotas.get().diskRefusal(database());
+      if (full.isPresent()) {
+        return new Unavailable(StatusCode.READ_ONLY, full.get());
+      }
+    }
     if (points && !store.get().awaitFlusher(options.writeWaitMs())) {
       return new Unavailable(
           StatusCode.WRITE_REJECTED,
@@ -187,6 +197,10 @@ public final class Proposals {
               + " bytes): try again later");
     }
     return null;
+  }
+
+  private String database() {
+    return store.get().identity().database();
   }
 
   private long memtableBytes() {

@@ -84,6 +84,7 @@ public final class RegionReplica implements LocalRegion {
             writer,
             shared.limits(),
             shared.schema(),
+            shared.quotas(),
             new StagedFileReplication(id, shared.peers(), shared.copies()),
             this::store,
             shared.features());

@@ -26,6 +26,7 @@ public record ReplicaContext(
     Proposals.Limits limits,
     SchemaAdmission schema,
     SealPace sealPace,
+    Supplier<SpaceLimits> quotas,
     PeerReplicas peers,
     CorruptFileRegister corrupt,
     Compaction.Tools merging,
