@@ -66,7 +66,8 @@ public final class PasswordAuthenticator implements Authenticator {
     String credentials = header.substring(space + 1).strip();
     try {
       return switch (header.substring(0, Math.max(0, space)).toLowerCase(Locale.ROOT)) {
-        case "basic" -> new String(Base64.getDecoder().decode(credentials), UTF_8);
+        // IoTDB's clients may omit the scheme.
+        case "basic", "" -> new String(Base64.getDecoder().decode(credentials), UTF_8);
         // Netty decodes each byte of a header as one character.
         case "token", "bearer" -> new String(credentials.getBytes(ISO_8859_1), UTF_8);
         default -> throw malformed();

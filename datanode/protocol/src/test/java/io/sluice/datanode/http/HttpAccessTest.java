@@ -21,6 +21,7 @@ class HttpAccessTest extends HttpFixture {
   void acceptsEveryFormOfCredentialsAndFollowsChangesOfTheUser() throws Exception {
     nonQuery("create user ann 'a:b;c'");
     assertThat(write(basic("ann", "a:b;c"))).isEqualTo(204);
+    assertThat(write(basic("ann", "a:b;c").replace("Basic ", ""))).isEqualTo(204);
     assertThat(write("Token ann:a:b;c")).isEqualTo(204);
     assertThat(write("Bearer ann:a:b;c")).isEqualTo(204);
     assertThat(send("POST", "/write?db=db&u=ann&p=a%3Ab;c", LINE).statusCode()).isEqualTo(204);

@@ -11,8 +11,11 @@ import io.sluice.datanode.session.Tablet;
 import io.sluice.datanode.session.TypedRow;
 import io.sluice.datanode.write.WriteOutcome;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.StringJoiner;
+import java.util.function.Consumer;
 import org.apache.tsfile.enums.TSDataType;
 
 /** The endpoints insertTablet and insertRecords. */
@@ -61,10 +64,10 @@ final class Inserts {
 
   private static boolean aligned(JsonNode body, ApiVersion version) throws StatusException {
     JsonNode aligned = body.path(version.field("is_aligned"));
-    if (!aligned.isBoolean() && !JsonFields.absent(aligned)) {
+    if (!JsonFields.absent(aligned) && !aligned.asText().matches("true|false")) {
       throw JsonFields.invalid(version.field("is_aligned"), "true or false");
     }
-    return aligned.booleanValue();
+    return aligned.asBoolean();
   }
 
   static WriteOutcome records(Request request, ApiVersion version)
@@ -78,7 +81,20 @@ final class Inserts {
       writer.reportMalformed(e);
       throw e;
     }
-    return summary(writer.writeRows(records.timestamps().size(), records::row));
+    Map<Integer, StatusException> invalidValues = new HashMap<>();
+    List<WriteOutcome> outcomes =
+        new ArrayList<>(
+            writer.writeRows(
+                records.timestamps().size(),
+                index -> records.row(index, error -> invalidValues.putIfAbsent(index, error))));
+    invalidValues.forEach(
+        (index, error) -> {
+          if (outcomes.get(index).done()) {
+            writer.reportMalformed(error);
+            outcomes.set(index, WriteOutcome.refused(error));
+          }
+        });
+    return summary(outcomes);
   }
 
   /** The arrays of an insertRecords request, which have one element for each record. */
@@ -106,14 +122,20 @@ final class Inserts {
       return JsonFields.array(body.path(field), field, count);
     }
 
-    TypedRow row(int index) throws StatusException {
+    /** Leaves out the values that are not of their declared type, and reports each of them. */
+    TypedRow row(int index, Consumer<StatusException> invalidValue) throws StatusException {
       List<String> names = JsonFields.texts(measurements.get(index), "with its measurements");
       List<TSDataType> declared =
           JsonValues.types(types.get(index), "with its types", names.size());
       JsonNode given = JsonFields.array(values.get(index), "with its values", names.size());
       List<Object> converted = new ArrayList<>(names.size());
       for (int i = 0; i < names.size(); i++) {
-        converted.add(JsonValues.convert(given.get(i), declared.get(i), names.get(i)));
+        try {
+          converted.add(JsonValues.convert(given.get(i), declared.get(i), names.get(i)));
+        } catch (StatusException e) {
+          invalidValue.accept(e);
+          converted.add(null);
+        }
       }
       return new TypedRow(
           JsonFields.text(devices.get(index), "with its device"),

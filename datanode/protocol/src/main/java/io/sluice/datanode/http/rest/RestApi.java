@@ -46,6 +46,7 @@ public final class RestApi {
       routes.add(post(grafana + "/variable", Grafana::variable));
       routes.add(post(grafana + "/node", Grafana::node));
     }
+    routes.add(post("/rest/v2/fastLastQuery", this::lastPoints));
     return routes;
   }
 
@@ -79,6 +80,16 @@ public final class RestApi {
         ? QueryResult.read(request, cursor, limit.asInt(defaultRowLimit))
             .toResponse(version, Statements.isSelect(sql))
         : success(((Result.Done) result).note());
+  }
+
+  /** Returns the last point of each series below a path, which is given as an array of nodes. */
+  private Response lastPoints(Request request) throws HttpException, StatusException {
+    List<String> nodes = JsonFields.texts(Json.parse(request).path("prefix_paths"), "prefix_paths");
+    if (nodes.isEmpty()) {
+      throw JsonFields.invalid("prefix_paths", "an array of the nodes of a path");
+    }
+    Cursor cursor = Statements.lastPoints(request.session(), String.join(".", nodes) + ".**");
+    return QueryResult.read(request, cursor, defaultRowLimit).toResponse(ApiVersion.V2, true);
   }
 
   private static Response nonQuery(Request request) throws HttpException, StatusException {

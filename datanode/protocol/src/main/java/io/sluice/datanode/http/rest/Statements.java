@@ -5,6 +5,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.datanode.session.Cursor;
 import io.sluice.datanode.session.Result;
 import io.sluice.datanode.session.Session;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -36,6 +37,11 @@ final class Statements {
       throw misdirected(session, sql, "The statement is not a query. Send it to nonQuery.");
     }
     return (Cursor) session.execute(sql, QUERY_TIMEOUT_MS);
+  }
+
+  /** Returns the last point of each series that the pattern matches. */
+  static Cursor lastPoints(Session session, String pattern) throws StatusException {
+    return (Cursor) session.selectLast(List.of(pattern), Long.MIN_VALUE, QUERY_TIMEOUT_MS);
   }
 
   /** Executes a statement that is not a query. */

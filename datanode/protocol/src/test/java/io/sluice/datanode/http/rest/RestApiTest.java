@@ -128,6 +128,30 @@ class RestApiTest extends HttpFixture {
   }
 
   @Test
+  void theValidValuesOfARecordAreWritten() throws Exception {
+    String records =
+        """
+        {"devices":["root.db.d"],"timestamps":[2],"measurements_list":[["s","t"]],
+         "data_types_list":[["INT64","INT64"]],"values_list":[[7,false]],"is_aligned":"true"}""";
+
+    assertThat(post("/rest/v2/insertRecords", records).body())
+        .startsWith("{\"code\":507")
+        .contains("measurement t");
+    assertThat(query("select * from root.db.d")).endsWith("\"timestamps\":[2],\"values\":[[7]]}");
+    assertThat(query("show devices")).contains("[\"true\"]");
+  }
+
+  @Test
+  void returnsTheLastPointsBelowAPath() throws Exception {
+    insert("INT64", "[1, 2]", "[5, 6]");
+
+    assertThat(post("/rest/v2/fastLastQuery", "{\"prefix_paths\":[\"root\",\"db\"]}").body())
+        .endsWith("\"timestamps\":[2],\"values\":[[\"root.db.d.s\"],[\"6\"],[\"INT64\"]]}");
+    assertThat(post("/rest/v2/fastLastQuery", "{\"prefix_paths\":[]}").body())
+        .startsWith("{\"code\":303");
+  }
+
+  @Test
   void datesAreReadInTheZoneOfTheHeader() throws Exception {
     byte[] insert = sql("insert into root.db.d(time, s) values (1970-01-01T02:00:00, 1)");
     send("POST", "/rest/v2/nonQuery", insert, "Authorization", ROOT, "Time-Zone", "+01:00");
