@@ -33,9 +33,7 @@ public final class UnsupportedStatements {
               "(CREATE|DROP|LOAD|UNLOAD) MODEL|SHOW (LOADED )?MODELS|SHOW AI_DEVICES"
                   + "|CALL INFERENCE|REMOVE AINODE",
               "there are no AINodes"),
-          missing(
-              "(SET|SHOW) (SPACE|THROTTLE) QUOTA",
-              "there are no quotas. The configuration limits the memory of each node"),
+          missing("(SET|SHOW) THROTTLE QUOTA", "only SET SPACE QUOTA is available"),
           missing(
               "(CREATE|START|STOP|DROP) SERVICE|SHOW SERVICES",
               "use enable_rest_service and enable_mqtt_service in the configuration"),
