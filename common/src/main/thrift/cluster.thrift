@@ -603,6 +603,10 @@ struct PrivilegesReq {
   3: required set<string> privileges
   /** Patterns, at least one. */
   4: required list<string> paths
+  /** The statement is GRANT ... ON ... TO or REVOKE ... ON ... FROM. Needs feature level 3. */
+  5: optional bool modern
+  /** Only with modern. */
+  6: optional bool grantOption
 }
 
 /** A SELECT INTO that runs again and again. */

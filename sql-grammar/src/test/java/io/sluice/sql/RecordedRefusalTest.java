@@ -134,8 +134,6 @@ class RecordedRefusalTest {
           """
           create pipe a with sink ('sink'='iotdb-thrift-sink')  | 1:14 missing TO at 'with'. In Sluice, a pipe requires a PIPESINK
           CREATE PIPE a\tWITH SOURCE () WITH SINK ()            | 1:14 missing TO at 'WITH'. In Sluice, a pipe requires a PIPESINK
-          grant read_data, write_data on root.** to user ann    | 1:15 mismatched input ','
-          grant all on root.** to role r                        | 1:10 missing TO at 'on'. In Sluice, use the form GRANT USER
           """)
   void whoComesFromALaterReleaseIsToldHowItIsWrittenHere(String sql, String expected) {
     assertThat(refusal(sql)).hasMessageStartingWith(PREFIX + expected);

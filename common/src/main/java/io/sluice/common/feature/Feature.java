@@ -25,6 +25,7 @@ public enum Feature {
   STREAMED_ROWS(3, "streamed rows and the sink attribute linger_ms"),
   REPLICATED_PROPERTIES(3, "tags, attributes and aliases in pipes"),
   SOURCE_HISTORIES(3, "the users and the former senders of pipe sources"),
+  MODERN_PRIVILEGES(3, "GRANT ... ON ... TO and REVOKE ... ON ... FROM"),
   PIPE_SCOPES(3, "pipes with a selection, a prefix or SyncProperties");
 
   private final int level;

@@ -6,6 +6,8 @@ import static io.sluice.common.rights.Privilege.INSERT_TIMESERIES;
 import static io.sluice.common.rights.Privilege.READ_TIMESERIES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +23,21 @@ class GrantsTest {
   }
 
   @Test
+  void namesCarryTheGrantOption() {
+    Grants grants =
+        Grants.NONE
+            .with("root.a", Set.of(READ_TIMESERIES))
+            .withGrantable("root.a", Set.of(Privilege.WRITE_DATA));
+    List<String> names = new ArrayList<>(grants.names("root.a"));
+    names.add("OF_A_NEWER_RELEASE");
+    List<String> unknown = new ArrayList<>();
+    assertThat(Grants.NONE.withNames("root.a", names, unknown::add)).isEqualTo(grants);
+    assertThat(unknown).containsExactly("OF_A_NEWER_RELEASE");
+  }
+
+  @Test
   void usersOfEarlierReleasesManageNoUsers() {
+    assertThat(Grants.OF_EARLIER_USERS.on(Grants.EVERYWHERE)).noneMatch(Privilege::modern);
     assertThat(Grants.OF_EARLIER_USERS.on(Grants.EVERYWHERE))
         .contains(READ_TIMESERIES, DELETE_DATABASE, Privilege.MAINTAIN, Privilege.LIST_USER)
         .doesNotContain(CREATE_USER, Privilege.GRANT_USER_PRIVILEGE, Privilege.CREATE_ROLE);

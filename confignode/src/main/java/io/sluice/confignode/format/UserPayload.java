@@ -3,16 +3,14 @@ package io.sluice.confignode.format;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.credential.Verifier;
 import io.sluice.common.rights.Grants;
-import io.sluice.common.rights.Privilege;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.User;
 import io.sluice.confignode.core.metadata.UserRights;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
-import java.util.EnumSet;
-import java.util.Map;
-import java.util.Set;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.TreeSet;
 
 /** The fields of the records about users and roles: types 30, 31 and 33 to 35. */
@@ -60,26 +58,21 @@ final class UserPayload {
 
   static void write(DataOutput out, Grants grants) throws IOException {
     out.writeInt(grants.byPath().size());
-    for (Map.Entry<String, Set<Privilege>> granted : grants.byPath().entrySet()) {
-      FieldBytes.writeText(out, granted.getKey());
-      FieldBytes.writeTexts(out, granted.getValue().stream().map(Privilege::name).toList());
+    for (String path : grants.byPath().keySet()) {
+      FieldBytes.writeText(out, path);
+      FieldBytes.writeTexts(out, grants.names(path));
     }
   }
 
   private static Grants readGrants(DataInput in) throws IOException {
     int count = FieldBytes.readCount(in, FieldBytes.LIST_ENTRIES_MAX);
     Grants grants = Grants.NONE;
+    List<String> unknown = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      String path = FieldBytes.readText(in);
-      Set<Privilege> privileges = EnumSet.noneOf(Privilege.class);
-      for (String name : FieldBytes.readTexts(in)) {
-        privileges.add(
-            Privilege.named(name)
-                .orElseThrow(
-                    () ->
-                        new NewerFormatException("privilege " + name + " is of a newer release")));
-      }
-      grants = grants.with(path, privileges);
+      grants = grants.withNames(FieldBytes.readText(in), FieldBytes.readTexts(in), unknown::add);
+    }
+    if (!unknown.isEmpty()) {
+      throw new NewerFormatException("privilege " + unknown.get(0) + " is of a newer release");
     }
     return grants;
   }

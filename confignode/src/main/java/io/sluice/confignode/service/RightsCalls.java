@@ -79,12 +79,18 @@ abstract class RightsCalls implements ConfigNodeService.Iface {
 
   @Override
   public Status grantPrivileges(PrivilegesReq req) {
-    return withPrivileges(req, RightsCommand.GrantPrivileges::new);
+    return withPrivileges(
+        req,
+        req.isModern()
+            ? (holder, privileges, paths) ->
+                new RightsCommand.GrantOn(holder, privileges, paths, req.isGrantOption())
+            : RightsCommand.GrantPrivileges::new);
   }
 
   @Override
   public Status revokePrivileges(PrivilegesReq req) {
-    return withPrivileges(req, RightsCommand.RevokePrivileges::new);
+    return withPrivileges(
+        req, req.isModern() ? RightsCommand.RevokeOn::new : RightsCommand.RevokePrivileges::new);
   }
 
   private Status withPrivileges(PrivilegesReq req, UserConverter.PrivilegesChange change) {

@@ -19,7 +19,6 @@ import java.nio.ByteBuffer;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Users and roles in the words of {@code cluster.thrift}. */
 public final class UserConverter {
@@ -57,12 +56,8 @@ public final class UserConverter {
   }
 
   private static List<PathGrant> grants(Grants grants) {
-    return grants.byPath().entrySet().stream()
-        .map(
-            granted ->
-                new PathGrant(
-                    granted.getKey(),
-                    granted.getValue().stream().map(Privilege::name).collect(Collectors.toSet())))
+    return grants.byPath().keySet().stream()
+        .map(path -> new PathGrant(path, Set.copyOf(grants.names(path))))
         .toList();
   }
 

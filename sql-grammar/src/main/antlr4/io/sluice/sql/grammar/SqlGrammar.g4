@@ -174,6 +174,8 @@ rights
   | REVOKE ROLE? role=identifier FROM userName                                    # revokeRole
   | GRANT holder PRIVILEGES privileges (ON path (COMMA path)*)?               # grantPrivileges
   | REVOKE holder PRIVILEGES privileges (ON path (COMMA path)*)?              # revokePrivileges
+  | GRANT privileges ON path (COMMA path)* TO holder (WITH GRANT OPTION)?     # grantOn
+  | REVOKE privileges ON path (COMMA path)* FROM holder                       # revokeOn
   | LIST (ROLE | ALL? ROLE OF USER userName)                                  # listRoles
   | LIST ALL? USER OF ROLE role=identifier                                    # listUsersOfRole
   | LIST PRIVILEGES OF? holder (ON path (COMMA path)*)?                       # listPrivileges
@@ -230,7 +232,7 @@ keyword
   | DELETE | DESC | DETACHED | DETAILS | DEVICE | DEVICES | DISABLE | DISCARD | DROP | ELSE | END | EVERY | EXISTS | EXPLAIN
   | EXTEND | FALSE | FETCH | FILL | FLUSH | FROM | FULL | FUNCTION | FUNCTIONS | GRANT | GROUP | HAVING | IF | IN | INSERT | INTO
   | IS | KILL | LAST | LATEST | LEVEL | LIKE | LIMIT | LIST | LOAD | LOCAL | MERGE | MIGRATE | NAN | NODES | NOT | NOW
-  | NULL | NULLS | OF | OFFSET | ON | OR | ORDER | PASSWORD | PATHS | PIPE | PIPES | PIPESERVER | PIPESINK | PIPESINKS
+  | NULL | NULLS | OF | OFFSET | ON | OPTION | OR | ORDER | PASSWORD | PATHS | PIPE | PIPES | PIPESERVER | PIPESINK | PIPESINKS
   | PIPESINKTYPE | POLICY | PRIVILEGES | PROCESSLIST | QUARANTINE | QUERIES | QUERY | RANGE | REGEXP | REGION | REGIONS
   | REMOVE | RENAME | REPAIR | RESAMPLE | RETRY | REVOKE | ROLE | SCHEMA | SCRUB | SELECT | SENDER | SENDERS
   | QUOTA | SET | SHOW | SLIMIT | SPACE

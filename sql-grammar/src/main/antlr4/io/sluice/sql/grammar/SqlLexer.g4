@@ -93,6 +93,7 @@ NULLS         : 'NULLS' ;
 OF            : 'OF' ;
 OFFSET        : 'OFFSET' ;
 ON            : 'ON' ;
+OPTION        : 'OPTION' ;
 OR            : 'OR' ;
 ORDER         : 'ORDER' ;
 PASSWORD      : 'PASSWORD' ;

@@ -29,6 +29,15 @@ final class RightsBuilder {
           holder(revoke.holder()),
           privileges(revoke.privileges()),
           patternsOrEverything(revoke.path()));
+    } else if (context instanceof SqlGrammar.GrantOnContext grant) {
+      return new RightsStatement.GrantOn(
+          holder(grant.holder()),
+          privileges(grant.privileges()),
+          Words.patterns(grant.path()),
+          grant.OPTION() != null);
+    } else if (context instanceof SqlGrammar.RevokeOnContext revoke) {
+      return new RightsStatement.RevokeOn(
+          holder(revoke.holder()), privileges(revoke.privileges()), Words.patterns(revoke.path()));
     } else if (context instanceof SqlGrammar.ListRolesContext list) {
       return new RightsStatement.ListRoles(
           list.userName() == null ? null : Words.name(list.userName()));

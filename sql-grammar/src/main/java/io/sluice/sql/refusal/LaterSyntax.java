@@ -13,12 +13,7 @@ public final class LaterSyntax {
           begin(
               "create pipe (if not exists )?\\S+ with (source|extractor|processor|sink|connector)"),
           "In Sluice, a pipe requires a PIPESINK. Example: CREATE PIPESINK s AS IoTDB"
-              + " (host='cloud.example.com', port=6667); CREATE PIPE p TO s; START PIPE p",
-          // Only the first "on" is tried: no later one fits better, and there may be thousands.
-          begin("(grant|revoke) (?>[a-z_, ]+? on) .* (to|from) (user|role)"),
-          "In Sluice, use the form GRANT USER u PRIVILEGES READ_TIMESERIES ON"
-              + " root.a.**, or the same with REVOKE or ROLE. See docs/security.md for the"
-              + " privileges.");
+              + " (host='cloud.example.com', port=6667); CREATE PIPE p TO s; START PIPE p");
 
   private LaterSyntax() {}
 

@@ -26,6 +26,15 @@ public sealed interface RightsStatement extends Statement {
   record Revoke(Holder holder, List<String> privileges, List<List<String>> patterns)
       implements RightsStatement {}
 
+  /** GRANT privilege, ... ON pattern, ... TO USER or ROLE name [WITH GRANT OPTION]. */
+  record GrantOn(
+      Holder holder, List<String> privileges, List<List<String>> patterns, boolean grantOption)
+      implements RightsStatement {}
+
+  /** REVOKE privilege, ... ON pattern, ... FROM USER or ROLE name. */
+  record RevokeOn(Holder holder, List<String> privileges, List<List<String>> patterns)
+      implements RightsStatement {}
+
   /** GRANT role TO user. */
   record GrantRole(String role, String user) implements RightsStatement {}
 

@@ -112,7 +112,7 @@ public sealed interface RightsCommand extends Command {
         requirePattern(path);
         Set<Privilege> had = grants.on(path);
         boolean all = privileges.equals(Privilege.ALL);
-        if (all && had.equals(privileges)) {
+        if (all && had.containsAll(privileges)) {
           throw new StatusException(
               StatusCode.HAS_PRIVILEGE, "%s already has ALL on %s".formatted(holder, path));
         }
@@ -155,7 +155,52 @@ public sealed interface RightsCommand extends Command {
                 "%s does not have %s on %s".formatted(holder, privilege, path));
           }
         }
-        grants = grants.without(path, privileges);
+        grants = grants.without(path, all ? had : privileges);
+      }
+      return holder.set(image, grants);
+    }
+  }
+
+  /** GRANT ... ON ... TO, which also accepts privileges that the holder has already. */
+  record GrantOn(Holder holder, Set<Privilege> privileges, List<String> paths, boolean grantOption)
+      implements RightsCommand {
+    @Override
+    public Optional<Feature> requiredFeature() {
+      return Optional.of(Feature.MODERN_PRIVILEGES);
+    }
+
+    @Override
+    public List<MetadataRecord> decide(ClusterImage image, long nowMs) throws StatusException {
+      Grants grants = holder.grants(image, "administrator already has all privileges");
+      for (String path : paths) {
+        requirePattern(path);
+        grants =
+            grantOption ? grants.withGrantable(path, privileges) : grants.with(path, privileges);
+        requireRoom(grants.byPath().size(), PATHS_MAX, "path patterns of one user or role");
+      }
+      return holder.set(image, grants);
+    }
+  }
+
+  /** REVOKE ... ON ... FROM, which removes the privileges from all patterns within the paths. */
+  record RevokeOn(Holder holder, Set<Privilege> privileges, List<String> paths)
+      implements RightsCommand {
+    @Override
+    public Optional<Feature> requiredFeature() {
+      return Optional.of(Feature.MODERN_PRIVILEGES);
+    }
+
+    @Override
+    public List<MetadataRecord> decide(ClusterImage image, long nowMs) throws StatusException {
+      Grants grants = holder.grants(image, "administrator must have all privileges");
+      for (String path : paths) {
+        requirePattern(path);
+        PathPattern revoked = PathPattern.parse(path);
+        for (String granted : List.copyOf(grants.byPath().keySet())) {
+          if (revoked.includes(PathPattern.parse(granted))) {
+            grants = grants.without(granted, privileges);
+          }
+        }
       }
       return holder.set(image, grants);
     }

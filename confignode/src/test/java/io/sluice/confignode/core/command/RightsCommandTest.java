@@ -92,6 +92,26 @@ class RightsCommandTest {
     assertThat(again.users().rightsOf("ann").roles()).isEmpty();
   }
 
+  @Test
+  void aModernGrantIsRevokedExactlyAndFromAllNarrowerPatterns() {
+    Set<Privilege> data = Set.of(Privilege.READ_DATA);
+    List<String> paths = List.of("root.a.**", "root.a.d.s");
+    ClusterImage granted =
+        after(
+            USERS,
+            new RightsCommand.GrantOn(ANN, data, paths, true),
+            new RightsCommand.GrantOn(ANN, data, paths, false),
+            new RightsCommand.RevokeOn(ANN, data, List.of("root.a.e.**")));
+    assertThat(own(granted, ANN).names("root.a.**"))
+        .containsExactly("READ_TIMESERIES", "READ_DATA WITH GRANT OPTION");
+
+    ClusterImage revoked =
+        after(granted, new RightsCommand.RevokeOn(ANN, data, List.of("root.**")));
+    assertThat(own(revoked, ANN)).isEqualTo(own(USERS, ANN));
+    assertThat(own(after(granted, new RevokePrivileges(ANN, Privilege.ALL, paths)), ANN))
+        .isEqualTo(Grants.NONE);
+  }
+
   private static Command wish(String what) {
     List<String> a = List.of("root.a.**");
     return switch (what) {

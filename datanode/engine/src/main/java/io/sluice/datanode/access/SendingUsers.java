@@ -2,9 +2,9 @@ package io.sluice.datanode.access;
 
 import io.sluice.common.credential.Verifier;
 import io.sluice.common.path.PathPattern;
-import io.sluice.common.rights.Privilege;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.rights.CatalogRights;
+import io.sluice.datanode.rights.Operation;
 import io.sluice.datanode.rights.Rights;
 import io.sluice.sync.receiver.port.DeviceSeries;
 import io.sluice.sync.receiver.port.SenderUsers;
@@ -15,6 +15,7 @@ import java.util.Optional;
 /** Authenticates senders of other clusters as users of this cluster. Thread-safe. */
 public final class SendingUsers implements SenderUsers {
   private final Users users;
+  private final CatalogCache catalog;
   private final CatalogRights rights;
   private volatile boolean required;
 
@@ -23,6 +24,7 @@ public final class SendingUsers implements SenderUsers {
    */
   public SendingUsers(Users users, CatalogCache catalog, boolean required) {
     this.users = users;
+    this.catalog = catalog;
     this.rights = new CatalogRights(catalog::catalog);
     this.required = required;
   }
@@ -49,12 +51,13 @@ public final class SendingUsers implements SenderUsers {
 
   @Override
   public Optional<String> lacks(String user, String database, Act act) {
-    Privilege privilege = privilegeFor(act);
+    Rights granted = rights.of(user);
     try {
       PathPattern all = PathPattern.parse(database + ".**");
-      return rights.of(user).reach(privilege, all)
-          ? Optional.empty()
-          : Optional.of(missing(privilege, all));
+      return operationsOf(act).stream()
+          .filter(operation -> !granted.reach(operation, all))
+          .findFirst()
+          .map(operation -> missing(granted, operation, all));
     } catch (IllegalArgumentException e) {
       return Optional.of(e.getMessage());
     }
@@ -62,7 +65,6 @@ public final class SendingUsers implements SenderUsers {
 
   @Override
   public Optional<String> lacks(String user, DeviceSeries series, Act act) {
-    Privilege privilege = privilegeFor(act);
     Rights granted = rights.of(user);
     List<String> device;
     try {
@@ -70,14 +72,20 @@ public final class SendingUsers implements SenderUsers {
     } catch (IllegalArgumentException e) {
       return Optional.of(e.getMessage());
     }
-    if (granted.cover(privilege, path(device, "*"))) {
-      return Optional.empty();
+    List<Operation> needed = new ArrayList<>(operationsOf(act));
+    if (act == Act.WRITE && catalog.index().databaseOf(series.device()).isEmpty()) {
+      needed.add(Operation.AUTO_CREATE_DATABASE);
     }
-    return series.measurements().stream()
-        .map(measurement -> path(device, measurement))
-        .filter(path -> !granted.cover(privilege, path))
-        .findFirst()
-        .map(path -> missing(privilege, path));
+    return needed.stream()
+        .filter(operation -> !granted.cover(operation, path(device, "*")))
+        .flatMap(
+            operation ->
+                series.measurements().stream()
+                    .map(measurement -> path(device, measurement))
+                    .filter(path -> !granted.cover(operation, path))
+                    .limit(1)
+                    .map(path -> missing(granted, operation, path)))
+        .findFirst();
   }
 
   /** Keeps the measurement as one node, so that dots in it cannot name another device. */
@@ -87,17 +95,18 @@ public final class SendingUsers implements SenderUsers {
     return PathPattern.of(nodes);
   }
 
-  private static Privilege privilegeFor(Act act) {
+  /** A pipe may create a series with any write, and drop one with any deletion. */
+  private static List<Operation> operationsOf(Act act) {
     return switch (act) {
-      case WRITE -> Privilege.INSERT_TIMESERIES;
-      case DELETE -> Privilege.DELETE_TIMESERIES;
-      case COMPARE -> Privilege.READ_TIMESERIES;
+      case WRITE -> List.of(Operation.WRITE_POINTS, Operation.AUTO_CREATE_SERIES);
+      case DELETE -> List.of(Operation.DELETE_POINTS, Operation.DROP_SERIES);
+      case COMPARE -> List.of(Operation.READ_POINTS);
     };
   }
 
-  private static String missing(Privilege privilege, PathPattern path) {
-    return "it lacks privilege %s on %s. Grant the privilege at the receiver."
-        .formatted(privilege, path);
+  private static String missing(Rights granted, Operation operation, PathPattern path) {
+    return "it lacks privilege %s. Grant the privilege at the receiver."
+        .formatted(granted.remedy(operation, path));
   }
 
   @Override

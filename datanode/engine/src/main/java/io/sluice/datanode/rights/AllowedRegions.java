@@ -1,7 +1,7 @@
 package io.sluice.datanode.rights;
 
 import io.sluice.common.path.PathPattern;
-import io.sluice.common.rights.Privilege;
+import io.sluice.common.rights.Permission;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.DatabaseInfo;
 import io.sluice.common.status.StatusException;
@@ -16,7 +16,7 @@ import java.util.List;
  * The cluster as seen by a user with a privilege for some paths only: series on other paths are
  * invisible, and databases that cannot hold any visible series too. Thread-safe.
  */
-public record AllowedRegions(ClusterRegions regions, Rights rights, Privilege privilege)
+public record AllowedRegions(ClusterRegions regions, Rights rights, Permission privilege)
     implements ForwardingRegions {
   @Override
   public Catalog catalog() {

@@ -1,14 +1,12 @@
 package io.sluice.datanode.rights;
 
 import io.sluice.common.rights.Grants;
-import io.sluice.common.rights.Privilege;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.PathGrant;
 import io.sluice.common.rpc.RoleInfo;
 import io.sluice.common.rpc.UserInfo;
 import io.sluice.common.status.StatusException;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,7 +70,7 @@ public final class CatalogRights {
         grants.add(grants(role.getGrants()));
       }
     }
-    Rights made = Rights.of(grants);
+    Rights made = Rights.of(grants, info.get().isSetRoles() ? info.get().getRoles() : Set.of());
     now.rights().put(account, made);
     return Optional.of(made);
   }
@@ -99,9 +97,7 @@ public final class CatalogRights {
   public static Grants grants(List<PathGrant> granted) {
     Grants grants = Grants.NONE;
     for (PathGrant one : granted) {
-      Set<Privilege> privileges = EnumSet.noneOf(Privilege.class);
-      one.getPrivileges().forEach(name -> Privilege.named(name).ifPresent(privileges::add));
-      grants = grants.with(one.getPath(), privileges);
+      grants = grants.withNames(one.getPath(), one.getPrivileges(), unknown -> {});
     }
     return grants;
   }

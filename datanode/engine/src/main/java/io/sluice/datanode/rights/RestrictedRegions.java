@@ -1,6 +1,7 @@
 package io.sluice.datanode.rights;
 
 import io.sluice.common.feature.Feature;
+import io.sluice.common.rights.Permission;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.routing.ClusterRegions;
@@ -15,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * The cluster for a user who may change only some series of a device. The user's entries tell the
  * region's leader which series an alias may stand for, because an alias can be created after {@link
- * AliasResolver} has looked for it. Thread-safe.
+ * SchemaLookup} has looked for it. Thread-safe.
  */
 public record RestrictedRegions(ClusterRegions regions, Rights rights)
     implements ForwardingRegions {
@@ -49,11 +50,13 @@ public record RestrictedRegions(ClusterRegions regions, Rights rights)
   }
 
   /** Returns empty for an entry that does not resolve aliases. */
-  private static Optional<Privilege> privilegeFor(LogEntry entry) {
+  private static Optional<Permission> privilegeFor(LogEntry entry) {
     if (entry instanceof LogEntry.InsertRows || entry instanceof LogEntry.InsertTablet) {
-      return Optional.of(Privilege.INSERT_TIMESERIES);
-    } else if (entry instanceof LogEntry.DeleteData || entry instanceof LogEntry.DeleteSeries) {
-      return Optional.of(Privilege.DELETE_TIMESERIES);
+      return Optional.of(Operation.WRITE_POINTS);
+    } else if (entry instanceof LogEntry.DeleteData) {
+      return Optional.of(Operation.DELETE_POINTS);
+    } else if (entry instanceof LogEntry.DeleteSeries) {
+      return Optional.of(Operation.DROP_SERIES);
     }
     return entry instanceof LogEntry.AlterSeries
         ? Optional.of(Privilege.ALTER_TIMESERIES)

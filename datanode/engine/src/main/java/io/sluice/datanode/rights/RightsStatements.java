@@ -1,5 +1,6 @@
 package io.sluice.datanode.rights;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rights.Grants;
 import io.sluice.common.rights.Privilege;
@@ -17,7 +18,12 @@ import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.sql.statement.RightsStatement;
 import io.sluice.sql.statement.RightsStatement.Holder;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -26,6 +32,14 @@ import java.util.stream.Collectors;
 public final class RightsStatements {
   private static final String ALL = "ALL";
   private static final String ROOT = "root";
+
+  /** The privileges of IoTDB 1.2 that allow a part of what a later path privilege allows. */
+  private static final Map<Privilege, Set<Privilege>> PREDECESSORS =
+      Map.of(
+          Privilege.READ_DATA, Set.of(Privilege.READ_TIMESERIES),
+          Privilege.READ_SCHEMA, Set.of(Privilege.READ_TIMESERIES),
+          Privilege.WRITE_DATA, Set.of(Privilege.INSERT_TIMESERIES, Privilege.DELETE_TIMESERIES),
+          Privilege.WRITE_SCHEMA, Set.of(Privilege.INSERT_TIMESERIES, Privilege.DELETE_TIMESERIES));
 
   private final ConfigNodeClient configNode;
   private final ClusterRegions regions;
@@ -51,11 +65,42 @@ public final class RightsStatements {
     }
     RemoteFailure.check(configNode.call(change(statement)));
     regions.refresh();
-    return new StatementResult.Done();
+    return statement instanceof RightsStatement.RevokeOn revoke
+        ? new StatementResult.Done(remaining(revoke))
+        : new StatementResult.Done();
   }
 
-  private static ConfigNodeClient.Call<Status> change(RightsStatement statement)
-      throws StatusException {
+  /**
+   * Warns of a grant that still allows what a REVOKE was meant to forbid; empty if there is none.
+   */
+  private String remaining(RightsStatement.RevokeOn revoke) throws StatusException {
+    Set<Privilege> equivalent = EnumSet.noneOf(Privilege.class);
+    for (Privilege revoked : PrivilegeNames.revoked(revoke.privileges(), revoke.patterns())) {
+      equivalent.addAll(revoked.grantedBy());
+      equivalent.addAll(PREDECESSORS.getOrDefault(revoked, Set.of()));
+      Privilege.ALL.stream()
+          .filter(old -> old.grantedBy().contains(revoked))
+          .forEach(equivalent::add);
+    }
+    Holder holder = revoke.holder();
+    Grants grants =
+        holder.ofRole()
+            ? CatalogRights.grants(role(regions.catalog(), holder.name()).getGrants())
+            : CatalogRights.own(user(regions.catalog(), holder.name()));
+    for (String path : grants.byPath().keySet()) {
+      List<Privilege> left = grants.on(path).stream().filter(equivalent::contains).toList();
+      if (!left.isEmpty()
+          && revoke.patterns().stream()
+              .map(PathPattern::of)
+              .anyMatch(PathPattern.parse(path)::overlaps)) {
+        return "%s still has %s on %s. Revoke that too if the access should end."
+            .formatted(holder.name(), left, path);
+      }
+    }
+    return "";
+  }
+
+  private ConfigNodeClient.Call<Status> change(RightsStatement statement) throws StatusException {
     if (statement instanceof RightsStatement.CreateRole create) {
       return node -> node.createRole(create.name());
     } else if (statement instanceof RightsStatement.DropRole drop) {
@@ -67,10 +112,28 @@ public final class RightsStatements {
     } else if (statement instanceof RightsStatement.Grant grant) {
       PrivilegesReq request = request(grant.holder(), grant.privileges(), grant.patterns());
       return node -> node.grantPrivileges(request);
+    } else if (statement instanceof RightsStatement.GrantOn grant) {
+      Set<Privilege> privileges = PrivilegeNames.granted(grant.privileges(), grant.patterns());
+      PrivilegesReq request = modernRequest(grant.holder(), privileges, grant.patterns());
+      return node -> node.grantPrivileges(request.setGrantOption(grant.grantOption()));
+    } else if (statement instanceof RightsStatement.RevokeOn revoke) {
+      Set<Privilege> privileges = PrivilegeNames.revoked(revoke.privileges(), revoke.patterns());
+      PrivilegesReq request = modernRequest(revoke.holder(), privileges, revoke.patterns());
+      return node -> node.revokePrivileges(request);
     }
     RightsStatement.Revoke revoke = (RightsStatement.Revoke) statement;
     PrivilegesReq request = request(revoke.holder(), revoke.privileges(), revoke.patterns());
     return node -> node.revokePrivileges(request);
+  }
+
+  private PrivilegesReq modernRequest(
+      Holder holder, Set<Privilege> privileges, List<List<String>> patterns)
+      throws StatusException {
+    // An older ConfigNode would take the request for the other form of the statement.
+    regions.features().require(Feature.MODERN_PRIVILEGES);
+    Set<String> names = privileges.stream().map(Privilege::name).collect(Collectors.toSet());
+    List<String> paths = patterns.stream().map(nodes -> String.join(".", nodes)).toList();
+    return new PrivilegesReq(holder.name(), holder.ofRole(), names, paths).setModern(true);
   }
 
   private static PrivilegesReq request(
@@ -102,11 +165,16 @@ public final class RightsStatements {
 
   private static Privilege privilege(String name) throws StatusException {
     return Privilege.named(name)
+        .filter(Privilege.ALL::contains)
         .orElseThrow(
             () ->
                 new StatusException(
                     StatusCode.SQL_PARSE_ERROR,
-                    "No such privilege " + name + "; there are " + Privilege.ALL));
+                    "No such privilege "
+                        + name
+                        + "; there are "
+                        + Privilege.ALL
+                        + ". For READ_DATA and the other privileges of IoTDB 1.3 and later, use GRANT ... ON ... TO USER or ROLE."));
   }
 
   /** The catalog after a refresh, since another node may have changed it just now. */
@@ -172,18 +240,26 @@ public final class RightsStatements {
    * @param asked only grants that overlap one of these patterns; empty for all
    */
   private static List<String> lines(Grants grants, List<PathPattern> asked) {
-    return grants.byPath().entrySet().stream()
-        .filter(
-            granted -> {
-              PathPattern pattern = PathPattern.parse(granted.getKey());
-              return asked.isEmpty() || asked.stream().anyMatch(pattern::overlaps);
-            })
-        .map(
-            granted ->
-                granted.getValue().stream()
-                    .map(Privilege::name)
-                    .collect(Collectors.joining(" ", granted.getKey() + " : ", "")))
-        .toList();
+    List<String> lines = new ArrayList<>();
+    for (String path : grants.byPath().keySet()) {
+      if (asked.isEmpty() || asked.stream().anyMatch(PathPattern.parse(path)::overlaps)) {
+        Set<Privilege> grantable = grants.grantableOn(path);
+        line(path, grants.on(path).stream().filter(one -> !grantable.contains(one)).toList(), "")
+            .ifPresent(lines::add);
+        line(path, grantable, Grants.GRANT_OPTION).ifPresent(lines::add);
+      }
+    }
+    return lines;
+  }
+
+  private static Optional<String> line(
+      String path, Collection<Privilege> privileges, String suffix) {
+    return privileges.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            privileges.stream()
+                .map(Privilege::name)
+                .collect(Collectors.joining(" ", path + " : ", suffix)));
   }
 
   private static UserInfo user(Catalog catalog, String name) throws StatusException {

@@ -60,14 +60,15 @@ public final class StatementNeeds {
           Map.entry(ClusterStatement.ShowAvailableUrls.class, Need.NOTHING),
           // The client library sends it by itself, for every user.
           Map.entry(ClusterStatement.ShowDataNodes.class, Need.NOTHING),
-          Map.entry(ClusterStatement.ShowCluster.class, Need.of(Privilege.READ_TIMESERIES)),
-          Map.entry(ClusterStatement.ShowClusterId.class, Need.of(Privilege.READ_TIMESERIES)),
-          Map.entry(ClusterStatement.ShowConfigNodes.class, Need.of(Privilege.READ_TIMESERIES)),
-          Map.entry(ClusterStatement.ShowVariables.class, Need.of(Privilege.READ_TIMESERIES)),
-          Map.entry(ClusterStatement.ShowRegions.class, Need.of(Privilege.READ_TIMESERIES)),
+          Map.entry(ClusterStatement.ShowCluster.class, Need.of(Operation.SHOW_CLUSTER)),
+          Map.entry(ClusterStatement.ShowClusterId.class, Need.of(Operation.SHOW_CLUSTER)),
+          Map.entry(ClusterStatement.ShowConfigNodes.class, Need.of(Operation.SHOW_CLUSTER)),
+          Map.entry(ClusterStatement.ShowVariables.class, Need.of(Operation.SHOW_CLUSTER)),
+          Map.entry(ClusterStatement.ShowRegions.class, Need.of(Operation.SHOW_CLUSTER)),
           Map.entry(ClusterStatement.Flush.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(ClusterStatement.ClearCache.class, Need.of(Privilege.MAINTAIN)),
-          Map.entry(ClusterStatement.LoadConfiguration.class, Need.of(Privilege.MAINTAIN)),
+          Map.entry(
+              ClusterStatement.LoadConfiguration.class, Need.of(Operation.LOAD_CONFIGURATION)),
           Map.entry(ClusterStatement.ExtendRegions.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(ClusterStatement.RemoveRegions.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(ClusterStatement.MigrateRegions.class, Need.of(Privilege.MAINTAIN)),
@@ -76,7 +77,10 @@ public final class StatementNeeds {
           // It reads and deletes files of the server.
           Map.entry(
               LoadFiles.class,
-              Need.of(Privilege.INSERT_TIMESERIES).and(Need.of(Privilege.MAINTAIN))),
+              Need.of(Operation.WRITE_POINTS)
+                  .and(Need.of(Operation.AUTO_CREATE_SERIES))
+                  .and(Need.of(Operation.AUTO_CREATE_DATABASE))
+                  .and(Need.of(Privilege.MAINTAIN))),
           Map.entry(QueryStatement.Show.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(QueryStatement.Kill.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(QueryStatement.KillAll.class, Need.of(Privilege.MAINTAIN)),
@@ -111,18 +115,17 @@ public final class StatementNeeds {
           Map.entry(SenderStatement.Show.class, Need.of(Privilege.SHOW_PIPES)),
           Map.entry(SenderStatement.Drop.class, Need.of(Privilege.DROP_PIPE)),
           Map.entry(TemplateStatement.Create.class, Need.of(Privilege.UPDATE_TEMPLATE)),
-          Map.entry(TemplateStatement.Extend.class, Need.of(Privilege.UPDATE_TEMPLATE)),
+          Map.entry(TemplateStatement.Extend.class, Need.of(Operation.ALTER_TEMPLATE)),
           Map.entry(TemplateStatement.Drop.class, Need.of(Privilege.UPDATE_TEMPLATE)),
-          Map.entry(TemplateStatement.ShowAll.class, Need.of(Privilege.READ_TEMPLATE)),
-          Map.entry(TemplateStatement.ShowNodes.class, Need.of(Privilege.READ_TEMPLATE)),
+          Map.entry(TemplateStatement.ShowAll.class, Need.anywhere(Operation.LIST_TEMPLATES)),
+          Map.entry(TemplateStatement.ShowNodes.class, Need.anywhere(Operation.LIST_TEMPLATES)),
           Map.entry(
-              TemplateStatement.ShowPaths.class, Need.of(Privilege.READ_TEMPLATE_APPLICATION)),
+              TemplateStatement.ShowPaths.class, Need.anywhere(Operation.LIST_TEMPLATE_PATHS)),
           Map.entry(
-              TemplateStatement.ShowDevices.class, Need.of(Privilege.READ_TEMPLATE_APPLICATION)),
+              TemplateStatement.ShowDevices.class, Need.anywhere(Operation.LIST_TEMPLATE_DEVICES)),
           Map.entry(UserStatement.Create.class, Need.of(Privilege.CREATE_USER)),
           Map.entry(UserStatement.Drop.class, Need.of(Privilege.DELETE_USER)),
           Map.entry(UserStatement.ListAll.class, Need.of(Privilege.LIST_USER)),
-          Map.entry(RightsStatement.ListRoles.class, Need.of(Privilege.LIST_ROLE)),
           Map.entry(RightsStatement.ListUsers.class, Need.of(Privilege.LIST_USER)),
           Map.entry(RightsStatement.CreateRole.class, Need.of(Privilege.CREATE_ROLE)),
           Map.entry(RightsStatement.DropRole.class, Need.of(Privilege.DELETE_ROLE)),
@@ -144,19 +147,18 @@ public final class StatementNeeds {
               .anyMatch(ConfigurationChange::controlsAccess);
       return access ? Need.ROOT : Need.of(Privilege.MAINTAIN);
     } else if (statement instanceof Insert insert) {
-      return Need.on(
-          Privilege.INSERT_TIMESERIES, () -> series(insert.device(), insert.measurements()));
+      return Need.writing(() -> series(insert.device(), insert.measurements()));
     } else if (statement instanceof Select select) {
       return Need.reading(() -> Paths.of(select));
     } else if (statement instanceof Explain explain) {
       return Need.reading(() -> Paths.of(explain.query()));
     } else if (statement instanceof SelectInto into) {
       return Need.reading(() -> Paths.of(into.query()))
-          .and(Need.on(Privilege.INSERT_TIMESERIES, () -> IntoQueries.targets(into)));
+          .and(Need.writing(() -> IntoQueries.targets(into)));
     } else if (statement instanceof ContinuousQueryStatement.Create create) {
       return of(create.query(), user).and(Need.of(Privilege.CREATE_CONTINUOUS_QUERY));
     } else if (statement instanceof DeleteData delete) {
-      return Need.on(Privilege.DELETE_TIMESERIES, () -> patterns(delete.patterns()));
+      return Need.on(Operation.DELETE_POINTS, () -> patterns(delete.patterns()));
     } else if (statement instanceof SeriesStatement series) {
       return of(series);
     } else if (statement instanceof TemplateStatement template) {
@@ -168,15 +170,14 @@ public final class StatementNeeds {
     } else if (statement instanceof UserStatement.SetPassword set) {
       return ofPassword(set.name(), user);
     } else if (statement instanceof RightsStatement rights) {
-      return of(rights);
+      return RightsNeeds.of(rights, user);
     }
     return Need.ROOT;
   }
 
   private static Need of(SeriesStatement statement) {
     if (statement instanceof SeriesStatement.Create create) {
-      return Need.on(
-          Privilege.CREATE_TIMESERIES,
+      return Need.creatingSeries(
           () ->
               series(
                   create.device(),
@@ -184,32 +185,36 @@ public final class StatementNeeds {
     } else if (statement instanceof SeriesStatement.Alter alter) {
       return Need.on(Privilege.ALTER_TIMESERIES, () -> patterns(List.of(alter.path())));
     } else if (statement instanceof SeriesStatement.Drop drop) {
-      return Need.on(Privilege.DELETE_TIMESERIES, () -> patterns(drop.patterns()));
+      return Need.on(Operation.DROP_SERIES, () -> patterns(drop.patterns()));
     } else if (statement instanceof SeriesStatement.Show show) {
-      return Need.reading(() -> patterns(List.of(show.pattern())));
+      return listing(patterns(List.of(show.pattern())));
     } else if (statement instanceof SeriesStatement.Count count) {
-      return Need.reading(() -> patterns(List.of(count.pattern())));
+      return listing(patterns(List.of(count.pattern())));
     } else if (statement instanceof SeriesStatement.CountNodes count) {
-      return Need.readingBelow(PathPattern.of(count.pattern()));
+      return Need.seeingBelow(Operation.LIST_SERIES, List.of(count.pattern()));
     } else if (statement instanceof SeriesStatement.ShowChildren show) {
-      return Need.readingBelow(PathPattern.of(show.pattern()));
+      return Need.seeingBelow(Operation.LIST_SERIES, List.of(show.pattern()));
     } else if (statement instanceof SeriesStatement.ShowDevices show) {
-      return Need.reading(() -> series(show.pattern(), List.of("*")));
+      return listing(series(show.pattern(), List.of("*")));
     } else if (statement instanceof SeriesStatement.CountDevices count) {
-      return Need.reading(() -> series(count.pattern(), List.of("*")));
+      return listing(series(count.pattern(), List.of("*")));
     }
     return Need.ROOT;
   }
 
+  private static Need listing(List<PathPattern> series) {
+    return Need.seeing(List.of(Operation.LIST_SERIES), () -> series);
+  }
+
   private static Need of(TemplateStatement statement) {
     if (statement instanceof TemplateStatement.Set set) {
-      return Need.on(Privilege.APPLY_TEMPLATE, () -> patterns(List.of(set.path())));
+      return Need.on(Operation.SET_TEMPLATE, () -> patterns(List.of(set.path())));
     } else if (statement instanceof TemplateStatement.Unset unset) {
-      return Need.on(Privilege.APPLY_TEMPLATE, () -> patterns(List.of(unset.path())));
+      return Need.on(Operation.SET_TEMPLATE, () -> patterns(List.of(unset.path())));
     } else if (statement instanceof TemplateStatement.Use use) {
-      return Need.on(Privilege.APPLY_TEMPLATE, () -> patterns(List.of(use.device())));
+      return Need.applyingTemplates(patterns(List.of(use.device())));
     } else if (statement instanceof TemplateStatement.Deactivate deactivate) {
-      return Need.on(Privilege.APPLY_TEMPLATE, () -> patterns(deactivate.patterns()));
+      return Need.applyingTemplates(patterns(deactivate.patterns()));
     }
     return Need.ROOT;
   }
@@ -222,24 +227,36 @@ public final class StatementNeeds {
     } else if (statement instanceof DatabaseStatement.Drop drop) {
       return Need.on(Privilege.DELETE_DATABASE, () -> patterns(drop.patterns()));
     } else if (statement instanceof DatabaseStatement.Show show) {
-      return Need.readingBelow(PathPattern.of(show.pattern()));
+      return Need.seeingBelow(Operation.LIST_DATABASES, List.of(show.pattern()));
     } else if (statement instanceof DatabaseStatement.Count count) {
-      return Need.readingBelow(PathPattern.of(count.pattern()));
+      return Need.seeingBelow(Operation.LIST_DATABASES, List.of(count.pattern()));
     }
     return Need.ROOT;
   }
 
   private static Need of(TtlStatement statement) {
     if (statement instanceof TtlStatement.Set set) {
-      return Need.on(Privilege.CREATE_DATABASE, () -> patterns(List.of(set.pattern())));
+      return changingTtl(PathPattern.of(set.pattern()));
     } else if (statement instanceof TtlStatement.Unset unset) {
-      return Need.on(Privilege.CREATE_DATABASE, () -> patterns(List.of(unset.pattern())));
+      return changingTtl(PathPattern.of(unset.pattern()));
     } else if (statement instanceof TtlStatement.Show show) {
-      return show.patterns().stream()
-          .map(nodes -> Need.readingBelow(PathPattern.of(nodes)))
-          .reduce(Need.NOTHING, Need::and);
+      return Need.seeingBelow(Operation.LIST_DATABASES, show.patterns());
     }
     return Need.ROOT;
+  }
+
+  /** Needs CREATE_DATABASE for the databases concerned, or WRITE_SCHEMA for the series. */
+  private static Need changingTtl(PathPattern pattern) {
+    Need.Check ofDatabases =
+        (rights, schema) -> {
+          Need.Paths databases =
+              () -> List.of(schema.databaseOf(pattern).map(PathPattern::parse).orElse(pattern));
+          Need.on(Privilege.CREATE_DATABASE, databases).check(rights, schema);
+        };
+    PathPattern series =
+        pattern.lastNode().equals("**") ? pattern : PathPattern.parse(pattern + ".**");
+    return new Need(Privilege.CREATE_DATABASE, ofDatabases)
+        .orModern(Need.on(Privilege.WRITE_SCHEMA, () -> List.of(series)));
   }
 
   /** Setting root's password needs root itself. */
@@ -248,23 +265,6 @@ public final class StatementNeeds {
       return Need.NOTHING;
     }
     return name.equals(ROOT) ? Need.ROOT : Need.of(Privilege.MODIFY_PASSWORD);
-  }
-
-  private static Need of(RightsStatement statement) {
-    if (statement instanceof RightsStatement.Grant grant) {
-      return Need.of(
-          grant.holder().ofRole()
-              ? Privilege.GRANT_ROLE_PRIVILEGE
-              : Privilege.GRANT_USER_PRIVILEGE);
-    } else if (statement instanceof RightsStatement.Revoke revoke) {
-      return Need.of(
-          revoke.holder().ofRole()
-              ? Privilege.REVOKE_ROLE_PRIVILEGE
-              : Privilege.REVOKE_USER_PRIVILEGE);
-    } else if (statement instanceof RightsStatement.ListPrivileges list) {
-      return Need.of(list.holder().ofRole() ? Privilege.LIST_ROLE : Privilege.LIST_USER);
-    }
-    return Need.ROOT;
   }
 
   private static List<PathPattern> patterns(List<List<String>> patterns) {

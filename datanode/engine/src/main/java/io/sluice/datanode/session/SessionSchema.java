@@ -1,12 +1,14 @@
 package io.sluice.datanode.session;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.rights.Permission;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.rights.Need;
+import io.sluice.datanode.rights.Operation;
 import io.sluice.datanode.rights.StatementNeeds;
 import io.sluice.datanode.statement.UserView;
 import io.sluice.datanode.statement.schema.LegalPath;
@@ -43,16 +45,16 @@ public final class SessionSchema {
   public WriteOutcome createSeries(List<SeriesInfo> series) throws StatusException {
     Need.Paths paths =
         () -> series.stream().map(one -> PathPattern.parse(one.key().path())).toList();
-    return authorizer
-        .authorize(Need.on(Privilege.CREATE_TIMESERIES, paths))
-        .schema()
-        .createSeries(series);
+    return authorizer.authorize(Need.creatingSeries(paths)).schema().createSeries(series);
   }
 
   /** Returns the series that match a pattern and that the user may read, ordered by path. */
   public List<SeriesInfo> findSeries(String path) throws StatusException {
     PathPattern pattern = LegalPath.pattern(path);
-    return authorizer.authorize(Need.reading(() -> List.of(pattern))).schema().find(pattern);
+    return authorizer
+        .authorize(Need.seeing(List.of(Operation.LIST_SERIES), () -> List.of(pattern)))
+        .schema()
+        .find(pattern);
   }
 
   /**
@@ -62,7 +64,7 @@ public final class SessionSchema {
    */
   public List<WriteOutcome> deleteSeries(List<String> paths) throws StatusException {
     List<PathPattern> patterns = distinctPatterns(paths);
-    SchemaStatements schema = authorize(Privilege.DELETE_TIMESERIES, patterns).schema();
+    SchemaStatements schema = authorize(Operation.DROP_SERIES, patterns).schema();
     List<WriteOutcome> outcomes = new ArrayList<>();
     for (PathPattern pattern : patterns) {
       try {
@@ -80,7 +82,7 @@ public final class SessionSchema {
   /** Deletes the points of the matching series in a time range. */
   public void deleteData(List<String> paths, TimeRange times) throws StatusException {
     List<PathPattern> patterns = distinctPatterns(paths);
-    authorize(Privilege.DELETE_TIMESERIES, patterns).schema().deleteData(patterns, times);
+    authorize(Operation.DELETE_POINTS, patterns).schema().deleteData(patterns, times);
   }
 
   /** Creates a database with the default settings. */
@@ -105,7 +107,7 @@ public final class SessionSchema {
 
   /** Adds series to a template and to the devices that use it. */
   public void extendTemplate(String name, List<SeriesSpec> series) throws StatusException {
-    templates(Need.of(Privilege.UPDATE_TEMPLATE)).extend(name, series);
+    templates(Need.of(Operation.ALTER_TEMPLATE)).extend(name, series);
   }
 
   /** Drops a template that is not set on any path. */
@@ -129,8 +131,7 @@ public final class SessionSchema {
     for (String device : devicePaths) {
       devices.add(LegalPath.of(device));
     }
-    authorize(Privilege.APPLY_TEMPLATE, devices.stream().map(PathPattern::parse).toList())
-        .templates()
+    templates(Need.applyingTemplates(devices.stream().map(PathPattern::parse).toList()))
         .use(devices);
   }
 
@@ -163,7 +164,7 @@ public final class SessionSchema {
     return authorizer.authorize(need).templates();
   }
 
-  private UserView authorize(Privilege privilege, List<PathPattern> patterns)
+  private UserView authorize(Permission privilege, List<PathPattern> patterns)
       throws StatusException {
     return authorizer.authorize(Need.on(privilege, () -> patterns));
   }

@@ -208,12 +208,11 @@ public final class SessionWriter {
         List.copyOf(series), key -> new Target(key.device(), Stream.of(key.measurement())));
   }
 
-  /** Checks INSERT_TIMESERIES. Paths are built only if the user may not write everywhere. */
+  /** Checks the privileges. Paths are built only if the user may not write everywhere. */
   private <V> PointWriter authorize(List<V> writes, Function<V, Target> target)
       throws StatusException {
     Need need =
-        Need.on(
-            Privilege.INSERT_TIMESERIES,
+        Need.writing(
             () -> patterns(writes.stream().map(target).map(one -> one.device() + ".*")),
             () -> patterns(writes.stream().map(target).flatMap(Target::paths)));
     return authorizer.authorize(need).writer();

@@ -1,5 +1,7 @@
 package io.sluice.datanode.statement;
 
+import io.sluice.common.path.PathPattern;
+import io.sluice.common.rights.Permission;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.membership.ConfigNodeClient;
@@ -8,12 +10,12 @@ import io.sluice.datanode.query.into.IntoQueries;
 import io.sluice.datanode.query.plan.ColumnOrder;
 import io.sluice.datanode.query.user.UserFunctions;
 import io.sluice.datanode.rights.Account;
-import io.sluice.datanode.rights.AliasResolver;
 import io.sluice.datanode.rights.AllowedRegions;
 import io.sluice.datanode.rights.CatalogRights;
 import io.sluice.datanode.rights.Need;
 import io.sluice.datanode.rights.RestrictedRegions;
 import io.sluice.datanode.rights.Rights;
+import io.sluice.datanode.rights.SchemaLookup;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.statement.running.QueryLimit;
 import io.sluice.datanode.statement.running.TimedRegions;
@@ -22,6 +24,7 @@ import io.sluice.datanode.statement.schema.SchemaStatements;
 import io.sluice.datanode.statement.schema.SeriesDefinitions;
 import io.sluice.datanode.statement.schema.TtlStatements;
 import io.sluice.datanode.template.TemplateDevices;
+import io.sluice.datanode.template.TemplateLists;
 import io.sluice.datanode.template.TemplateStatements;
 import io.sluice.datanode.template.Templates;
 import io.sluice.datanode.write.PointWriter;
@@ -37,7 +40,7 @@ public final class UserViews {
   private final QueryLimit limit;
   private final Shared shared;
   private final CatalogRights rights;
-  private final AliasResolver aliases;
+  private final SchemaLookup schema;
   private final UserView everything;
 
   /** The services that do not depend on the user. */
@@ -57,8 +60,8 @@ public final class UserViews {
     this.limit = limit;
     this.shared = shared;
     this.rights = new CatalogRights(regions::catalog);
-    this.aliases = new AliasResolver(regions);
-    this.everything = view(regions, shared.writer());
+    this.schema = new SchemaLookup(regions);
+    this.everything = view(regions, shared.writer(), shared.templates());
   }
 
   /**
@@ -66,21 +69,30 @@ public final class UserViews {
    */
   public UserView allowed(Account account, Need need) throws StatusException {
     Rights own = rights.of(account);
-    need.check(own, aliases);
-    boolean seesAll = own.everywhere(need.privilege());
+    need.check(own, schema);
+    boolean seesAll = need.visibility().stream().allMatch(own::everywhere);
     if (seesAll && own.everywhere(Privilege.INSERT_TIMESERIES)) {
       return everything;
     }
     TemplateDevices.ExtensionCheck check =
         (template, measurement, created) ->
-            Need.extendingTemplate(template, measurement, created).check(own, aliases);
+            Need.extendingTemplate(template, measurement, created).check(own, schema);
     ClusterRegions changed = RestrictedRegions.of(regions, own);
+    ClusterRegions seen = changed;
+    for (Permission permission : need.visibility()) {
+      seen = own.everywhere(permission) ? seen : new AllowedRegions(seen, own, permission);
+    }
+    TemplateLists lists =
+        new TemplateLists(
+            seen,
+            shared.known(),
+            path -> own.reachBelow(need.visibility().get(0), PathPattern.parse(path)),
+            own.everywhere(Privilege.READ_TEMPLATE));
     return view(
-        seesAll ? changed : new AllowedRegions(changed, own, need.privilege()),
-        shared.writer().restrictedBy(changed, check));
+        seen, shared.writer().restrictedBy(changed, check), shared.templates().listing(lists));
   }
 
-  private UserView view(ClusterRegions seen, PointWriter writer) {
+  private UserView view(ClusterRegions seen, PointWriter writer, TemplateStatements templates) {
     ClusterRegions timed = new TimedRegions(seen, limit);
     Queries queries = new Queries(timed, shared.functions(), shared.columnOrder());
     return new UserView(
@@ -88,7 +100,7 @@ public final class UserViews {
         queries,
         new IntoQueries(queries, timed, new CopiedPoints(writer)),
         new SchemaStatements(seen, shared.types(), shared.definitions(), shared.known()),
-        shared.templates(),
+        templates,
         new DatabaseStatements(seen, configNode, shared.types()),
         new TtlStatements(seen, configNode));
   }

@@ -7,7 +7,6 @@ import io.sluice.common.status.StatusException;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.query.plan.SelectedSeries;
-import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
@@ -33,6 +32,7 @@ public final class TemplateStatements {
   private final Templates templates;
   private final TemplateDevices devices;
   private final Definitions definitions;
+  private final TemplateLists lists;
 
   /** Converts the definition of a series in a statement. */
   public interface Definitions {
@@ -48,6 +48,23 @@ public final class TemplateStatements {
       Templates templates,
       TemplateDevices devices,
       Definitions definitions) {
+    this(
+        regions,
+        configNode,
+        templates,
+        devices,
+        definitions,
+        new TemplateLists(regions, templates, path -> true, true));
+  }
+
+  private TemplateStatements(
+      ClusterRegions regions,
+      ConfigNodeClient configNode,
+      Templates templates,
+      TemplateDevices devices,
+      Definitions definitions,
+      TemplateLists lists) {
+    this.lists = lists;
     this.regions = regions;
     this.configNode = configNode;
     this.templates = templates;
@@ -55,15 +72,20 @@ public final class TemplateStatements {
     this.definitions = definitions;
   }
 
+  /** Returns the same statements, except that SHOW takes its results from {@code visible}. */
+  public TemplateStatements listing(TemplateLists visible) {
+    return new TemplateStatements(regions, configNode, templates, devices, definitions, visible);
+  }
+
   public StatementResult execute(TemplateStatement statement) throws StatusException {
     if (statement instanceof TemplateStatement.ShowAll) {
-      return names();
+      return lists.names();
     } else if (statement instanceof TemplateStatement.ShowNodes show) {
-      return series(show.name());
+      return lists.series(show.name());
     } else if (statement instanceof TemplateStatement.ShowPaths show) {
-      return paths(show.name());
+      return lists.paths(show.name());
     } else if (statement instanceof TemplateStatement.ShowDevices show) {
-      return devices(show);
+      return lists.devices(show);
     } else if (statement instanceof TemplateStatement.Create create) {
       create(create);
     } else if (statement instanceof TemplateStatement.Extend extend) {
@@ -140,17 +162,13 @@ public final class TemplateStatements {
                 .formatted(one.measurement()));
       }
     }
-    names.retainAll(known(name).series().keySet());
+    names.retainAll(lists.known(name).series().keySet());
     devices.extend(name, series);
     if (!names.isEmpty()) {
       throw new StatusException(
           StatusCode.MEASUREMENT_IN_TEMPLATE,
           "Measurement %s already exist in schema template %s".formatted(names, name));
     }
-  }
-
-  private DeviceTemplate known(String name) throws StatusException {
-    return templates.latest().named(name).orElseThrow(() -> TemplateDevices.unknown(name));
   }
 
   // ---- where they are set
@@ -226,7 +244,7 @@ public final class TemplateStatements {
           "Schema Template %s is not set on any prefix path of %s"
               .formatted(statement.name() == null ? "*" : statement.name(), patterns));
     }
-    List<PathPattern> series = seriesOf(below);
+    List<PathPattern> series = TemplateLists.seriesOf(below);
     Map<UUID, RegionAccess> found = new LinkedHashMap<>();
     SelectedSeries.matching(regions, series)
         .forEach(one -> found.put(one.region().id(), one.region()));
@@ -247,56 +265,5 @@ public final class TemplateStatements {
     for (ApplyResult result : results) {
       TemplateDevices.check(result);
     }
-  }
-
-  private static List<PathPattern> seriesOf(Set<PathPattern> devices) {
-    return devices.stream().map(device -> PathPattern.parse(device + ".*")).toList();
-  }
-
-  // ---- lists
-
-  private StatementResult.Rows names() throws StatusException {
-    ResultTable table = new ResultTable().text("TemplateName");
-    templates.latest().all().forEach(template -> table.row(template.name()));
-    return table.result();
-  }
-
-  private StatementResult.Rows series(String name) throws StatusException {
-    ResultTable table = new ResultTable().text("ChildNodes", "DataType", "Encoding", "Compression");
-    for (SeriesSpec spec : known(name).series().values()) {
-      table.row(
-          spec.measurement(),
-          spec.type().name(),
-          spec.encoding().name(),
-          spec.compression().name());
-    }
-    return table.result();
-  }
-
-  private StatementResult.Rows paths(String name) throws StatusException {
-    if (name != null) {
-      known(name);
-    }
-    ResultTable table = new ResultTable().text("Paths");
-    templates.latest().usesOf(name).forEach(use -> table.row(use.path()));
-    return table.result();
-  }
-
-  private StatementResult.Rows devices(TemplateStatement.ShowDevices show) throws StatusException {
-    PathPattern there = PathPattern.of(show.pattern());
-    PathPattern further = PathPattern.parse(there + ".**");
-    Set<PathPattern> below = new LinkedHashSet<>();
-    for (Use use : templates.latest().usesOf(show.name())) {
-      below.addAll(PathsBelow.of(there, use.path()));
-      below.addAll(PathsBelow.of(further, use.path()));
-    }
-    ResultTable table = new ResultTable().text("Paths");
-    if (!below.isEmpty()) {
-      SelectedSeries.matching(regions, seriesOf(below)).stream()
-          .map(one -> one.series().device())
-          .distinct()
-          .forEach(table::row);
-    }
-    return table.result();
   }
 }

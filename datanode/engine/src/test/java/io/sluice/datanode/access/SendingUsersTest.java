@@ -68,6 +68,24 @@ class SendingUsersTest {
   }
 
   @Test
+  void aSenderWithModernPrivilegesNeedsThoseForAllThatAPipeMayCreate() throws Exception {
+    cluster.grant("edge", "root.plant.**", Privilege.WRITE_DATA);
+    assertThat(lacksToWrite("root.plant.d", "s").orElseThrow())
+        .contains("WRITE_SCHEMA on root.plant.d.s");
+    assertThat(users().lacks("edge", "root.plant", Act.DELETE)).isPresent();
+    assertThat(users().lacks("edge", "root.plant", Act.COMPARE)).isEmpty();
+
+    cluster.grant("edge", "root.plant.**", Privilege.WRITE_SCHEMA);
+    assertThat(lacksToWrite("root.plant.d", "s").orElseThrow()).contains("MANAGE_DATABASE");
+
+    cluster
+        .executor()
+        .execute("CREATE DATABASE root.plant", new StatementContext("root", ZoneOffset.UTC));
+    assertThat(lacksToWrite("root.plant.d", "s")).isEmpty();
+    assertThat(users().lacks("edge", "root.plant", Act.DELETE)).isEmpty();
+  }
+
+  @Test
   void whoCouldSendBeforeThereWerePrivilegesGoesOn() {
     ByteBuffer none = ByteBuffer.allocate(0);
     cluster.users.add(new UserInfo("old", none, 1, none, none));

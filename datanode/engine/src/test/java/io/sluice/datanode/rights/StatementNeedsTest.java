@@ -16,6 +16,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StatementNeedsTest {
   /** A statement of each kind, and what a user without privileges is told to get. */
@@ -132,13 +134,15 @@ class StatementNeedsTest {
           "GRANT ROLE r PRIVILEGES ALL | GRANT_ROLE_PRIVILEGE",
           "REVOKE USER ann PRIVILEGES ALL | REVOKE_USER_PRIVILEGE",
           "REVOKE ROLE r PRIVILEGES ALL | REVOKE_ROLE_PRIVILEGE",
+          "GRANT READ_DATA ON root.a.** TO USER bob | SECURITY, or READ_DATA on root.a.** WITH GRANT OPTION",
+          "REVOKE SYSTEM ON root.** FROM ROLE r | SECURITY, or SYSTEM on root.** WITH GRANT OPTION",
           "LIST ROLE | LIST_ROLE",
           "LIST USER OF ROLE r | LIST_USER",
           "LIST PRIVILEGES USER ann | LIST_USER",
           "LIST PRIVILEGES ROLE r | LIST_ROLE");
 
   private static final Rights ALL_PRIVILEGES =
-      Rights.of(List.of(Grants.NONE.with(Grants.EVERYWHERE, Privilege.ALL)));
+      Rights.of(List.of(Grants.NONE.with(Grants.EVERYWHERE, Privilege.ALL)), Set.of());
 
   private static Need need(String sql) throws SqlException {
     return StatementNeeds.of(SqlParser.parse(sql, ZoneOffset.UTC, 0), "ann");
@@ -148,7 +152,7 @@ class StatementNeedsTest {
     StatusException refusal =
         catchThrowableOfType(
             StatusException.class,
-            () -> need(sql).check(rights, new AliasResolver(new FakeCluster())));
+            () -> need(sql).check(rights, new SchemaLookup(new FakeCluster())));
     if (refusal == null) {
       return "-";
     }
@@ -164,6 +168,37 @@ class StatementNeedsTest {
       assertThat(refusal(parts[0], Rights.NONE)).as(line).isEqualTo(wanted);
       assertThat(refusal(parts[0], ALL_PRIVILEGES)).as(line).isEqualTo("-");
       assertThat(refusal(parts[0], Rights.OF_ROOT)).as(line).isEqualTo("-");
+    }
+  }
+
+  /** The sweep fails for a privilege that allows one statement more, or one less, than IoTDB's. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ':',
+      textBlock =
+          """
+      READ_DATA       : (EXPLAIN )?(ANALYZE )?SELECT s FROM.*
+      WRITE_DATA      : (EXPLAIN )?(ANALYZE )?SELECT s FROM.*|DELETE FROM.*
+      READ_SCHEMA     : (SHOW|COUNT) (DATABASES|TIMESERIES|NODES|CHILD|DEVICES|ALL TTL|SCHEMA TEMPLATES|PATHS).*
+      MANAGE_DATABASE : \\w+ DATABASES?\\b.*|.* TTL.*
+      MANAGE_USER     : (CREATE|DROP|ALTER|LIST) USER.*
+      MANAGE_ROLE     : (CREATE|DROP|LIST) ROLE.*|(GRANT|REVOKE) r .*|LIST PRIVILEGES ROLE r
+      SECURITY        : (CREATE|DROP|ALTER) (USER|ROLE).*|(GRANT|REVOKE|LIST) .*
+      USE_UDF         : (CREATE|DROP) FUNCTION.*
+      USE_CQ          : DROP CQ q|SHOW CONTINUOUS QUERIES
+      USE_PIPE        : (DROP|SHOW|START|STOP|RETRY) (CREATE )?(PIPE|SENDER).*
+      EXTEND_TEMPLATE : ALTER SCHEMA TEMPLATE.*
+      USE_TRIGGER     : none
+      """)
+  void aModernPrivilegeAllowsExactlyItsStatements(Privilege privilege, String statements) {
+    Rights rights =
+        Rights.of(List.of(Grants.NONE.with(Grants.EVERYWHERE, Set.of(privilege))), Set.of());
+    String allowed = statements + "|LIST PRIVILEGES USER ann";
+    for (String line : NEEDS) {
+      String sql = line.substring(0, line.indexOf(" | "));
+      assertThat(refusal(sql, rights).equals("-"))
+          .as(sql)
+          .isEqualTo(line.endsWith("| -") || sql.matches(allowed));
     }
   }
 
@@ -208,12 +243,13 @@ class StatementNeedsTest {
   /** The promise to users that are older than privileges. */
   @Test
   void earlierUsersMayDoAllButManageUsers() {
-    Rights earlier = Rights.of(List.of(Grants.OF_EARLIER_USERS));
+    Rights earlier = Rights.of(List.of(Grants.OF_EARLIER_USERS), Set.of());
     Set<Privilege> missing = EnumSet.allOf(Privilege.class);
     missing.removeAll(Grants.OF_EARLIER_USERS.on(Grants.EVERYWHERE));
     for (String line : NEEDS) {
       String[] parts = line.split(" \\| ");
-      boolean managing = missing.stream().anyMatch(one -> one.name().equals(parts[1]));
+      boolean managing =
+          missing.stream().anyMatch(one -> one.name().equals(parts[1].split(",", 2)[0]));
       assertThat(refusal(parts[0], earlier).equals("-")).as(line).isEqualTo(!managing);
     }
     assertThat(refusal("CREATE USER bob 'x'", earlier)).contains("CREATE_USER");
@@ -224,7 +260,8 @@ class StatementNeedsTest {
         List.of(
             Grants.NONE
                 .with(path, Set.of(Privilege.INSERT_TIMESERIES))
-                .with("root.a.**", Set.of(Privilege.READ_TIMESERIES))));
+                .with("root.a.**", Set.of(Privilege.READ_TIMESERIES))),
+        Set.of());
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.sluice.datanode.query.plan.SelectedSeries;
 import io.sluice.datanode.request.SeriesRequest;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
+import io.sluice.datanode.template.Templates;
 import io.sluice.storage.point.SeriesInfo;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,28 +16,77 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Finds the series that paths name by an alias. A region resolves aliases when it applies a change,
- * so the privilege for a path as written does not show that its series may be changed. Nothing is
- * cached. Thread-safe.
+ * Answers the questions about the schema on which a privilege check depends. It sees all series,
+ * whatever the user may read. Nothing is cached. Thread-safe.
  */
-public final class AliasResolver {
+public final class SchemaLookup {
   /** Devices in one request to a region. */
   private static final int DEVICES_PER_REQUEST = 100;
 
   private final ClusterRegions regions;
+  private final Templates templates;
 
-  /** Creates a resolver that sees all series of {@code regions}, whatever the user may read. */
-  public AliasResolver(ClusterRegions regions) {
+  public SchemaLookup(ClusterRegions regions) {
     this.regions = regions;
+    this.templates = new Templates(regions);
   }
 
-  /** Returns the real paths of the series that the patterns name by an alias, by alias path. */
-  Map<String, PathPattern> resolve(List<PathPattern> patterns) throws StatusException {
+  /** Returns the existing database that contains everything that the pattern matches. */
+  Optional<String> databaseOf(PathPattern pattern) {
+    return knownDatabaseOf(pattern)
+        .or(
+            () -> {
+              regions.refreshIfReachable();
+              return knownDatabaseOf(pattern);
+            });
+  }
+
+  private Optional<String> knownDatabaseOf(PathPattern pattern) {
+    String fixed = String.join(".", pattern.fixedNodes()) + ".";
+    return regions.databasesOf(List.of(pattern)).stream()
+        .filter(database -> fixed.startsWith(database + "."))
+        .findFirst();
+  }
+
+  boolean hasTemplate(PathPattern series) {
+    return templates.now().of(series.toString()).isPresent();
+  }
+
+  /** Returns the first path that is neither a series nor an alias. A wildcard counts as such. */
+  Optional<PathPattern> firstMissing(List<PathPattern> paths) throws StatusException {
+    Set<String> devices = new LinkedHashSet<>();
+    for (PathPattern path : paths) {
+      if (path.hasWildcard() || path.nodes().size() <= 2) {
+        return Optional.of(path);
+      }
+      devices.add(deviceOf(path));
+    }
+    Set<String> existing = new HashSet<>();
+    for (SeriesInfo series : seriesOf(devices)) {
+      existing.add(series.key().path());
+      if (series.properties().alias() != null) {
+        existing.add(series.device() + "." + series.properties().alias());
+      }
+    }
+    return paths.stream().filter(path -> !existing.contains(path.toString())).findFirst();
+  }
+
+  private static String deviceOf(PathPattern series) {
+    return String.join(".", series.nodes().subList(0, series.nodes().size() - 1));
+  }
+
+  /**
+   * Returns the real paths of the series that the patterns name by an alias, by alias path. A
+   * region resolves aliases when it applies a change, so the privilege for a path as written does
+   * not show that its series may be changed.
+   */
+  Map<String, PathPattern> resolveAliases(List<PathPattern> patterns) throws StatusException {
     Map<String, PathPattern> targets = new TreeMap<>();
     List<PathPattern> wildcards = patterns.stream().filter(PathPattern::hasWildcard).toList();
     if (!wildcards.isEmpty()) {
@@ -49,10 +99,9 @@ public final class AliasResolver {
     Set<String> paths = new HashSet<>();
     Set<String> devices = new LinkedHashSet<>();
     for (PathPattern pattern : patterns) {
-      List<String> nodes = pattern.nodes();
-      if (!pattern.hasWildcard() && nodes.size() > 2) {
+      if (!pattern.hasWildcard() && pattern.nodes().size() > 2) {
         paths.add(pattern.toString());
-        devices.add(String.join(".", nodes.subList(0, nodes.size() - 1)));
+        devices.add(deviceOf(pattern));
       }
     }
     for (SeriesInfo series : seriesOf(devices)) {
