@@ -164,6 +164,8 @@ struct Catalog {
   21: optional map<string, SpaceQuotaInfo> quotas
   /** Only in the answer to a registration, since 0.3.0. Heartbeats keep it current. */
   16: optional FeatureLevelInfo features
+  /** TTLs by device, or by a path that ends in .**; 0: points never expire. Absent: none. */
+  20: optional map<string, i64> ttlRules
 }
 
 /** What is to be done to a catalog so that it is a later one. A whole list that is absent stays as it is. */
@@ -186,6 +188,7 @@ struct CatalogChange {
   12: optional list<TemplateInfo> templates
   13: optional list<TemplatePathInfo> templatePaths
   14: optional map<string, string> functions
+  20: optional map<string, i64> ttlRules
   21: optional map<string, SpaceQuotaInfo> quotas
 }
 
@@ -648,7 +651,7 @@ service ConfigNodeService {
   Status createDatabase(1: CreateDatabaseReq req)
   /** With force: also if an unreachable DataNode may still accept writes to them. */
   Status deleteDatabases(1: list<string> names, 2: bool force)
-  /** Of the databases that match, at least one; 0: points never expire. */
+  /** Of the databases that match; 0 unsets it. From feature level 3 on also of devices, and 2^63-1 is INF. */
   Status setTtl(1: string pattern, 2: i64 ttlMs)
 
   // These are answered once every DataNode that is up has the new catalog.

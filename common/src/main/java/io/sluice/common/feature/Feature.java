@@ -26,6 +26,7 @@ public enum Feature {
   REPLICATED_PROPERTIES(3, "tags, attributes and aliases in pipes"),
   SOURCE_HISTORIES(3, "the users and the former senders of pipe sources"),
   MODERN_PRIVILEGES(3, "GRANT ... ON ... TO and REVOKE ... ON ... FROM"),
+  TTL_RULES(3, "a TTL on a device or a path pattern"),
   PIPE_SCOPES(3, "pipes with a selection, a prefix or SyncProperties");
 
   private final int level;

@@ -27,6 +27,8 @@ final class RecordPayload {
   private static final int PROCEDURE_GONE = 13;
   private static final int COUNTERS_SET = 14;
   private static final int DATABASE_TTL_SET = 15;
+  private static final int TTL_RULE_SET = 70;
+  private static final int TTL_RULE_GONE = 71;
   private static final int REGION_IN_SHARED_LOG_SET = 27;
   private static final int FUNCTION_SET = 47;
   private static final int FUNCTION_GONE = 48;
@@ -47,6 +49,10 @@ final class RecordPayload {
       return DATABASE_SET;
     } else if (record instanceof MetadataRecord.DatabaseTtlSet) {
       return DATABASE_TTL_SET;
+    } else if (record instanceof MetadataRecord.TtlRuleSet) {
+      return TTL_RULE_SET;
+    } else if (record instanceof MetadataRecord.TtlRuleGone) {
+      return TTL_RULE_GONE;
     } else if (record instanceof MetadataRecord.DatabaseGone) {
       return DATABASE_GONE;
     } else if (record instanceof MetadataRecord.RegionSet set) {
@@ -143,6 +149,11 @@ final class RecordPayload {
     } else if (record instanceof MetadataRecord.DatabaseTtlSet set) {
       FieldBytes.writeText(out, set.database());
       out.writeLong(set.ttlMs());
+    } else if (record instanceof MetadataRecord.TtlRuleSet set) {
+      FieldBytes.writeText(out, set.path());
+      out.writeLong(set.ttlMs());
+    } else if (record instanceof MetadataRecord.TtlRuleGone gone) {
+      FieldBytes.writeText(out, gone.path());
     } else if (record instanceof MetadataRecord.DatabaseGone gone) {
       FieldBytes.writeText(out, gone.name());
     } else if (record instanceof MetadataRecord.RegionSet set) {
@@ -255,6 +266,8 @@ final class RecordPayload {
       case CONFIG_NODE_SET -> new MetadataRecord.ConfigNodeSet(FieldBytes.readConfigNode(in));
       case DATA_NODE_SET -> new MetadataRecord.DataNodeSet(FieldBytes.readDataNode(in));
       case DATABASE_SET -> new MetadataRecord.DatabaseSet(FieldBytes.readDatabase(in));
+      case TTL_RULE_SET -> new MetadataRecord.TtlRuleSet(FieldBytes.readText(in), in.readLong());
+      case TTL_RULE_GONE -> new MetadataRecord.TtlRuleGone(FieldBytes.readText(in));
       case DATABASE_TTL_SET ->
           new MetadataRecord.DatabaseTtlSet(FieldBytes.readText(in), in.readLong());
       case FUNCTION_SET ->

@@ -27,6 +27,7 @@ public final class CatalogConverter {
     return nodes(image)
         .setDatabases(databases(image.databases().databases().values()))
         .setRegions(regions(image, image.databases().liveRegions()))
+        .setTtlRules(image.databases().ttlRules())
         .setUsers(UserConverter.users(image))
         .setRoles(UserConverter.roles(image))
         .setQuotas(quotas(image))
@@ -91,6 +92,9 @@ public final class CatalogConverter {
     }
     if (!before.quotas().equals(image.quotas())) {
       change.setQuotas(quotas(image));
+    }
+    if (!before.databases().ttlRules().equals(image.databases().ttlRules())) {
+      change.setTtlRules(image.databases().ttlRules());
     }
     if (!before.users().equals(image.users())) {
       change.setUsers(UserConverter.users(image)).setRoles(UserConverter.roles(image));

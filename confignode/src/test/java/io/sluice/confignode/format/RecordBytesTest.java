@@ -202,6 +202,11 @@ class RecordBytesTest {
                   new TreeSet<>())),
           new MetadataRecord.RoleGone("reader"));
 
+  private static final List<MetadataRecord> TTL_RULES =
+      List.of(
+          new MetadataRecord.TtlRuleSet("root.a.**", 1_000),
+          new MetadataRecord.TtlRuleGone("root.a.d"));
+
   private static final List<MetadataRecord> TTLS =
       List.of(
           new MetadataRecord.DatabaseTtlSet("root.温度", 86_400_000),
@@ -330,6 +335,7 @@ class RecordBytesTest {
                 USERS,
                 RIGHTS,
                 TTLS,
+                TTL_RULES,
                 PARTINGS,
                 TEMPLATES,
                 CONTINUOUS_QUERIES,
@@ -506,6 +512,17 @@ class RecordBytesTest {
             new Linger(10_000));
     var sink = new PipeSink("s", "IoTDB", "::1", 6667, 1, options);
     Proposal proposal = new Proposal(ID, 5, 39, List.of(new MetadataRecord.PipeSinkSet(sink)));
+    assertThat(Proposal.fromBytes(ByteBuffer.wrap(proposal.toBytes()), "entry"))
+        .isEqualTo(proposal);
+  }
+
+  @Test
+  void ttlRulesHaveTheDocumentedFields() throws IOException {
+    Proposal proposal = new Proposal(ID, 5, 38, TTL_RULES);
+    assertThat(HexFormat.of().formatHex(proposal.toBytes()))
+        .contains(
+            "4601" + "00000009726f6f742e612e2a2a" + "00000000000003e8",
+            "4701" + "00000008726f6f742e612e64");
     assertThat(Proposal.fromBytes(ByteBuffer.wrap(proposal.toBytes()), "entry"))
         .isEqualTo(proposal);
   }

@@ -54,6 +54,8 @@ class BackupIT {
         insert("idle", 1),
         insert("kept", 1),
         "SET TTL TO root.idle 9000000000000",
+        "SET TTL TO root.idle.x.** 5000",
+        "GRANT READ_DATA ON root.idle.** TO USER operator WITH GRANT OPTION",
         "CREATE PIPESINK cloud AS IoTDB (ip='127.0.0.1', port=" + cloud.port("dn_rpc_port") + ")",
         "CREATE PIPE p TO cloud WITH SyncDelOp=true",
         "START PIPE p");
@@ -90,6 +92,9 @@ class BackupIT {
     try (Sql sql = Sql.at(edge)) {
       assertThat(sql.table("SHOW SCHEMA TEMPLATES").rows()).containsExactly(List.of("oven"));
       assertThat(sql.table("SHOW TTL ON root.idle").only("TTL")).isEqualTo("9000000000000");
+      assertThat(sql.table("SHOW TTL ON root.idle.**").only("TTL")).isEqualTo("5000");
+      assertThat(sql.table("LIST PRIVILEGES OF USER operator").rows())
+          .anyMatch(row -> row.contains("root.idle.** : READ_DATA WITH GRANT OPTION"));
     }
     eventually(() -> assertThat(regionsOnDisk(edge)).isLessThanOrEqualTo(databases(edge)));
     awaitDelivery(edge);

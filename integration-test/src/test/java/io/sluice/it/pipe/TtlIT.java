@@ -1,6 +1,7 @@
 package io.sluice.it.pipe;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.time.WallClock;
@@ -9,6 +10,7 @@ import io.sluice.it.TestClusters;
 import io.sluice.tools.local.LocalCluster;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
@@ -84,6 +86,49 @@ class TtlIT {
 
       sender.run("UNSET TTL TO root.ttl");
       assertThat(sender.table("SHOW TTL ON root.ttl").only("TTL")).isNull();
+    }
+  }
+
+  /** It runs at the cloud, whose databases have one region, so that all devices share a scan. */
+  @Test
+  void eachDeviceExpiresByTheMostSpecificRule() throws Exception {
+    try (Sql sql = Sql.at(cloud.clientPort(0))) {
+      long nowMs = WallClock.SYSTEM.nowMs();
+      for (String device : List.of("day", "kept", "sub.hour")) {
+        sql.run(
+            "INSERT INTO root.mixed.%s(time, s) VALUES (%d, 1), (%d, 2)"
+                .formatted(device, nowMs - 48 * HOUR_MS, nowMs - 2 * HOUR_MS));
+      }
+      sql.run(
+          "FLUSH",
+          "SET TTL TO root.mixed.kept INF",
+          "SET TTL FOR root.mixed.sub.** 1h",
+          "SET TTL TO root.mixed.** 1d");
+
+      assertThat(sql.table("SELECT count(s) FROM root.mixed.** ALIGN BY DEVICE").rows())
+          .containsExactly(
+              List.of("root.mixed.day", "1"),
+              List.of("root.mixed.kept", "2"),
+              List.of("root.mixed.sub.hour", "0"));
+      assertThat(sql.table("SELECT count(s) FROM root.mixed.** GROUP BY LEVEL=1").rows())
+          .containsExactly(List.of("3"));
+      assertThat(sql.table("SELECT day.s, kept.s, sub.hour.s FROM root.mixed").rows())
+          .containsExactly(
+              Arrays.asList(Long.toString(nowMs - 48 * HOUR_MS), null, "1.0", null),
+              Arrays.asList(Long.toString(nowMs - 2 * HOUR_MS), "2.0", "2.0", null));
+      assertThat(sql.table("SELECT LAST s FROM root.mixed.**").rows()).hasSize(2);
+      Sql.Table active = sql.table("SHOW DEVICES root.mixed.** WHERE time > 0");
+      assertThat(active.rows())
+          .extracting(row -> active.value(row, "TTL(ms)"))
+          .containsExactly("86400000", "INF");
+      assertThat(sql.table("SHOW TTL ON root.mixed.sub.**").rows())
+          .containsExactly(List.of("root.mixed.sub.**", "3600000"));
+      assertThatThrownBy(() -> sql.run("INSERT INTO root.mixed.day(time, s) VALUES (1, 1)"))
+          .hasMessageContaining("607");
+      sql.run(
+          "INSERT INTO root.mixed.kept(time, s) VALUES (1, 1)", "UNSET TTL FROM root.mixed.sub.**");
+      assertThat(sql.table("SELECT s FROM root.mixed.sub.hour").rows()).hasSize(1);
+      sql.run("DROP DATABASE root.mixed");
     }
   }
 

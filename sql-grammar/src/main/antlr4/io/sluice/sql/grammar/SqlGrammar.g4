@@ -20,20 +20,22 @@ statement
   | SHOW SPACE QUOTA (path (COMMA path)*)?                                                # showSpaceQuota
   | SHOW (DATABASES | STORAGE GROUP) DETAILS? path? limits                                # showDatabases
   | COUNT (DATABASES | STORAGE GROUP) path?                                               # countDatabases
-  | SET TTL TO path (INT | DURATION)                                                      # setTtl
-  | UNSET TTL (TO | FROM) path                                                            # unsetTtl
+  | SET TTL (TO | FOR) path (INT | DURATION | INF)                                        # setTtl
+  | UNSET TTL (TO | FROM | FOR) path                                                      # unsetTtl
   | SHOW (ALL TTL | TTL ON path (COMMA path)*)                                            # showTtl
   | CREATE TIMESERIES path alias? definition tagging*                                     # createTimeseries
   | CREATE ALIGNED TIMESERIES path LPAREN alignedColumn (COMMA alignedColumn)* RPAREN     # createAlignedTimeseries
   | (DELETE | DROP) TIMESERIES path (COMMA path)*                                         # dropTimeseries
   | ALTER TIMESERIES path alteration                                                      # alterTimeseries
-  | SHOW LATEST? TIMESERIES path? (WHERE seriesFilter)?
+  | SHOW LATEST? TIMESERIES path? (WHERE seriesFilter)? (WHERE condition)?
       (ORDER BY TIMESERIES (ASC | DESC)?)? limits                                         # showTimeseries
-  | COUNT TIMESERIES path? (WHERE seriesFilter)? (GROUP BY LEVEL EQ INT)?                 # countTimeseries
+  | COUNT TIMESERIES path? (WHERE seriesFilter)? (WHERE condition)?
+      (GROUP BY LEVEL EQ INT)?                                                            # countTimeseries
   | COUNT NODES path LEVEL EQ INT                                                         # countNodes
   | SHOW CHILD (PATHS | NODES) path?                                                      # showChildren
-  | SHOW DEVICES path? (WITH (DATABASE | STORAGE GROUP))? limits                          # showDevices
-  | COUNT DEVICES path?                                                                   # countDevices
+  | SHOW DEVICES path? (WITH (DATABASE | STORAGE GROUP))?
+      (WHERE deviceFilter)? (WHERE condition)? limits                                     # showDevices
+  | COUNT DEVICES path? (WHERE deviceFilter)? (WHERE condition)?                          # countDevices
   | templateStatement                                                                     # aboutTemplates
   | DELETE FROM path (COMMA path)* (WHERE condition)?                                     # deleteData
   | INSERT INTO path insertColumns ALIGNED? VALUES insertRows                             # insert
@@ -143,6 +145,7 @@ seriesFilter
   | TAGS LPAREN attributeKey RPAREN (EQ | CONTAINS) attributeValue            # tagFilter
   | attributeKey (EQ | CONTAINS) attributeValue                               # propertyFilter
   ;
+deviceFilter  : DEVICE CONTAINS STRING | TEMPLATE ((EQ | NE) STRING | IS NOT? NULL) ;
 alignedColumn : identifier alias? definition tagging* ;
 limits        : (LIMIT limit=INT (OFFSET offset=INT)? | OFFSET offset=INT (LIMIT limit=INT)?)? ;
 
@@ -230,7 +233,7 @@ keyword
   | BOUNDARY | BY | CACHE | CASE | CHILD | CLEAR | CLUSTER | CLUSTERID | CONFIGNODE | CONFIGNODES | CONFIGURATION
   | CONTAINS | CONTINUOUS | COUNT | CQ | CQS | CREATE | DATA | DATABASE | DATABASES | DATANODE | DATANODES | DEACTIVATE
   | DELETE | DESC | DETACHED | DETAILS | DEVICE | DEVICES | DISABLE | DISCARD | DROP | ELSE | END | EVERY | EXISTS | EXPLAIN
-  | EXTEND | FALSE | FETCH | FILL | FLUSH | FROM | FULL | FUNCTION | FUNCTIONS | GRANT | GROUP | HAVING | IF | IN | INSERT | INTO
+  | EXTEND | FALSE | FETCH | FILL | FLUSH | FOR | FROM | FULL | FUNCTION | FUNCTIONS | GRANT | GROUP | HAVING | IF | IN | INF | INSERT | INTO
   | IS | KILL | LAST | LATEST | LEVEL | LIKE | LIMIT | LIST | LOAD | LOCAL | MERGE | MIGRATE | NAN | NODES | NOT | NOW
   | NULL | NULLS | OF | OFFSET | ON | OPTION | OR | ORDER | PASSWORD | PATHS | PIPE | PIPES | PIPESERVER | PIPESINK | PIPESINKS
   | PIPESINKTYPE | POLICY | PRIVILEGES | PROCESSLIST | QUARANTINE | QUERIES | QUERY | RANGE | REGEXP | REGION | REGIONS

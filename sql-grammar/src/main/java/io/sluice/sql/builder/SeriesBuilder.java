@@ -5,6 +5,7 @@ import io.sluice.sql.grammar.SqlGrammar;
 import io.sluice.sql.refusal.ParseRefusal;
 import io.sluice.sql.statement.SeriesStatement;
 import io.sluice.sql.statement.SeriesStatement.Definition;
+import io.sluice.sql.time.TimeContext;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,7 +35,7 @@ final class SeriesBuilder {
   }
 
   static SeriesStatement.Show show(
-      SqlGrammar.ShowTimeseriesContext context, long limit, long offset) {
+      SqlGrammar.ShowTimeseriesContext context, long limit, long offset, TimeContext moment) {
     SeriesStatement.Order order = SeriesStatement.Order.BY_DEVICE;
     if (context.LATEST() != null && context.ORDER() != null) {
       throw ParseRefusal.semantic("SHOW LATEST TIMESERIES has an order of its own");
@@ -48,16 +49,44 @@ final class SeriesBuilder {
     }
     return new SeriesStatement.Show(
         Words.patternOrEverything(context.path()),
-        filter(context.seriesFilter()),
+        active(filter(context.seriesFilter()), context.condition(), moment),
         order,
         limit,
         offset);
   }
 
-  static SeriesStatement.Count count(SqlGrammar.CountTimeseriesContext context) {
+  static SeriesStatement.Count count(
+      SqlGrammar.CountTimeseriesContext context, TimeContext moment) {
     int level = context.INT() == null ? -1 : NodeNumbers.one(context.INT().getSymbol());
     return new SeriesStatement.Count(
-        Words.patternOrEverything(context.path()), filter(context.seriesFilter()), level);
+        Words.patternOrEverything(context.path()),
+        active(filter(context.seriesFilter()), context.condition(), moment),
+        level);
+  }
+
+  /** Returns the filter of SHOW DEVICES or COUNT DEVICES; null for none. */
+  static SeriesStatement.Filter deviceFilter(
+      SqlGrammar.DeviceFilterContext context,
+      SqlGrammar.ConditionContext times,
+      TimeContext moment) {
+    if (context == null) {
+      return active(null, times, moment);
+    }
+    String text = context.STRING() == null ? null : Words.unquoted(context.STRING().getText());
+    SeriesStatement.Filter filter =
+        context.DEVICE() != null
+            ? new SeriesStatement.Filter.Device(text)
+            : new SeriesStatement.Filter.Template(
+                text, context.NE() != null || context.NOT() != null);
+    return active(filter, times, moment);
+  }
+
+  private static SeriesStatement.Filter active(
+      SeriesStatement.Filter also, SqlGrammar.ConditionContext times, TimeContext moment) {
+    return times == null
+        ? also
+        : new SeriesStatement.Filter.Active(
+            TimeCondition.ranges(new ExpressionBuilder(moment).of(times)), also);
   }
 
   private static SeriesStatement.Filter filter(SqlGrammar.SeriesFilterContext context) {

@@ -88,6 +88,9 @@ public final class StatementBuilder extends ClusterBuilder {
 
   @Override
   public Statement visitSetTtl(SqlGrammar.SetTtlContext context) {
+    if (context.INF() != null) {
+      return new TtlStatement.Set(Words.pattern(context.path()), Long.MAX_VALUE);
+    }
     String amount =
         context.INT() != null ? context.INT().getText() + "ms" : context.DURATION().getText();
     long ttlMs = DurationText.shift(0, false, amount, moment.zone());
@@ -128,7 +131,7 @@ public final class StatementBuilder extends ClusterBuilder {
   @Override
   public Statement visitShowTimeseries(SqlGrammar.ShowTimeseriesContext context) {
     return SeriesBuilder.show(
-        context, Limits.limit(context.limits()), Limits.offset(context.limits()));
+        context, Limits.limit(context.limits()), Limits.offset(context.limits()), moment);
   }
 
   @Override
@@ -138,7 +141,7 @@ public final class StatementBuilder extends ClusterBuilder {
 
   @Override
   public Statement visitCountTimeseries(SqlGrammar.CountTimeseriesContext context) {
-    return SeriesBuilder.count(context);
+    return SeriesBuilder.count(context, moment);
   }
 
   @Override
@@ -159,13 +162,16 @@ public final class StatementBuilder extends ClusterBuilder {
     return new SeriesStatement.ShowDevices(
         Words.patternOrEverything(context.path()),
         context.WITH() != null,
+        SeriesBuilder.deviceFilter(context.deviceFilter(), context.condition(), moment),
         Limits.limit(context.limits()),
         Limits.offset(context.limits()));
   }
 
   @Override
   public Statement visitCountDevices(SqlGrammar.CountDevicesContext context) {
-    return new SeriesStatement.CountDevices(Words.patternOrEverything(context.path()));
+    return new SeriesStatement.CountDevices(
+        Words.patternOrEverything(context.path()),
+        SeriesBuilder.deviceFilter(context.deviceFilter(), context.condition(), moment));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.sluice.sql.statement;
 
+import io.sluice.common.time.TimeRange;
 import java.util.List;
 import java.util.Map;
 
@@ -77,6 +78,23 @@ public sealed interface SeriesStatement extends Statement {
 
     /** The data type's upper-case name. */
     record Type(String name) implements Filter {}
+
+    /** A part of the device's path, in any case. */
+    record Device(String part) implements Filter {}
+
+    /**
+     * The device's template. A comparison with a name is false for a device without a template.
+     *
+     * @param name null for IS [NOT] NULL
+     */
+    record Template(String name, boolean negated) implements Filter {}
+
+    /**
+     * Series with a point in one of the ranges, which are ascending and disjoint.
+     *
+     * @param also null for no other condition
+     */
+    record Active(List<TimeRange> times, Filter also) implements Filter {}
   }
 
   /** In what order SHOW TIMESERIES shows. */
@@ -118,12 +136,13 @@ public sealed interface SeriesStatement extends Statement {
   record ShowChildren(List<String> pattern, boolean paths) implements SeriesStatement {}
 
   /**
-   * SHOW DEVICES [pattern] [WITH DATABASE] [LIMIT n] [OFFSET n]; the pattern matches devices. Limit
-   * 0 is no limit.
+   * SHOW DEVICES [pattern] [WITH DATABASE] [WHERE ...] [LIMIT n] [OFFSET n]; the pattern matches
+   * devices. Limit 0 is no limit.
    */
-  record ShowDevices(List<String> pattern, boolean withDatabase, long limit, long offset)
+  record ShowDevices(
+      List<String> pattern, boolean withDatabase, Filter filter, long limit, long offset)
       implements SeriesStatement {}
 
-  /** COUNT DEVICES [pattern]; the pattern matches devices. */
-  record CountDevices(List<String> pattern) implements SeriesStatement {}
+  /** COUNT DEVICES [pattern] [WHERE ...]; the pattern matches devices. */
+  record CountDevices(List<String> pattern, Filter filter) implements SeriesStatement {}
 }

@@ -4,10 +4,10 @@ import java.util.List;
 
 /** Statements about how long points are kept. */
 public sealed interface TtlStatement extends Statement {
-  /** SET TTL TO pattern of databases, ttl; more than 0 milliseconds. */
+  /** SET TTL TO pattern, ttl; more than 0 milliseconds, and Long.MAX_VALUE for INF. */
   record Set(List<String> pattern, long ttlMs) implements TtlStatement {}
 
-  /** UNSET TTL TO (or FROM) pattern of databases. */
+  /** UNSET TTL TO (or FROM) pattern. */
   record Unset(List<String> pattern) implements TtlStatement {}
 
   /** SHOW TTL ON pattern, ...; SHOW ALL TTL has the pattern {@code root.**}. */

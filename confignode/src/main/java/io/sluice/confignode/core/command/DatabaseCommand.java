@@ -134,9 +134,7 @@ public sealed interface DatabaseCommand extends Command {
           new MetadataRecord.DatabaseSet(
               new Database(
                   name, image.databases().nextGeneration(), replicationFactor, ids, nowMs)));
-      if (ttlMs != Database.NO_TTL) {
-        records.add(new MetadataRecord.DatabaseTtlSet(name, ttlMs));
-      }
+      records.addAll(TtlChanges.ofNewDatabase(image, name, ttlMs));
       return records;
     }
 
@@ -187,6 +185,9 @@ public sealed interface DatabaseCommand extends Command {
               StatusCode.PATH_NOT_EXIST, "Path [" + name + "] does not exist");
         }
         records.add(new MetadataRecord.DatabaseGone(name));
+        for (String rule : image.databases().ttlOf(database).rulePaths()) {
+          records.add(new MetadataRecord.TtlRuleGone(rule));
+        }
         for (int id : database.regionIds()) {
           records.addAll(PendingDropCommand.dropped(image, database, id, pipes));
         }
@@ -201,7 +202,7 @@ public sealed interface DatabaseCommand extends Command {
   }
 
   /**
-   * Of every database that matches, of which there must be one.
+   * SET TTL or UNSET TTL; see {@link TtlChanges}.
    *
    * @param ttlMs above 0, or {@link Database#NO_TTL}
    */
@@ -211,21 +212,7 @@ public sealed interface DatabaseCommand extends Command {
       if (ttlMs < 0) {
         throw illegalTtl();
       }
-      PathPattern databases = PathPattern.parse(pattern);
-      List<Database> matching =
-          image.databases().databases().values().stream()
-              .filter(database -> databases.matches(database.name()))
-              .toList();
-      if (matching.isEmpty()) {
-        throw new StatusException(
-            StatusCode.DATABASE_NOT_EXIST, "Path [" + pattern + "] does not exist");
-      }
-      return matching.stream()
-          .filter(database -> database.ttlMs() != ttlMs)
-          .map(
-              database ->
-                  (MetadataRecord) new MetadataRecord.DatabaseTtlSet(database.name(), ttlMs))
-          .toList();
+      return TtlChanges.of(image, PathPattern.parse(pattern), ttlMs);
     }
   }
 

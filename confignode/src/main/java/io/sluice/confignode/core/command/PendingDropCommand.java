@@ -51,7 +51,7 @@ public sealed interface PendingDropCommand extends Command {
     return List.of(
         new MetadataRecord.RegionSet(image.databases().regions().get(regionId).pendingDrop()),
         new MetadataRecord.RegionPendingDropSet(
-            new PendingDrop(regionId, pipes, database.ttlMs())));
+            new PendingDrop(regionId, pipes, image.databases().ttlOf(database).longestMs())));
   }
 
   private static List<MetadataRecord> draining(ClusterImage image, int regionId) {

@@ -83,6 +83,9 @@ public record ClusterImage(
         records.add(new MetadataRecord.DatabaseTtlSet(database.name(), database.ttlMs()));
       }
     }
+    databases
+        .ttlRules()
+        .forEach((path, ms) -> records.add(new MetadataRecord.TtlRuleSet(path, ms)));
     databases.regions().values().forEach(r -> records.add(new MetadataRecord.RegionSet(r)));
     databases.changes().values().forEach(c -> records.add(new MetadataRecord.RegionChangeSet(c)));
     databases

@@ -1,11 +1,16 @@
 package io.sluice.confignode.core.metadata;
 
 import io.sluice.common.collect.PersistentMap;
+import io.sluice.common.ttl.DatabaseTtl;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
  * Databases by name and regions by id, draining ones and shared logs too.
@@ -14,6 +19,7 @@ import java.util.TreeSet;
  * @param stale replicas that take part no more and are still to be deleted
  * @param pendingDrops what regions of dropped databases wait for, by region id
  * @param nextGeneration above every generation ever given
+ * @param ttlRules see {@link DatabaseTtl}
  */
 public record DatabasesImage(
     PersistentMap<String, Database> databases,
@@ -22,7 +28,8 @@ public record DatabasesImage(
     SortedSet<StaleReplica> stale,
     PersistentMap<Integer, PendingDrop> pendingDrops,
     int nextRegionId,
-    long nextGeneration) {
+    long nextGeneration,
+    NavigableMap<String, Long> ttlRules) {
   /** A shared log may have thousands of regions. */
   private static final int SHOWN_IDS_MAX = 10;
 
@@ -34,7 +41,8 @@ public record DatabasesImage(
           Collections.emptySortedSet(),
           PersistentMap.empty(),
           0,
-          1);
+          1,
+          Collections.emptyNavigableMap());
 
   /** Regions of databases that exist, by id. */
   public List<Region> liveRegions() {
@@ -96,6 +104,25 @@ public record DatabasesImage(
     return regions.values().stream().filter(r -> !r.unconfirmed().isEmpty()).toList();
   }
 
+  /** Returns the TTLs of a database's devices. */
+  public DatabaseTtl ttlOf(Database database) {
+    return new DatabaseTtl(database.name(), database.ttlMs(), ttlRules);
+  }
+
+  DatabasesImage withTtlRules(Consumer<Map<String, Long>> change) {
+    TreeMap<String, Long> changed = new TreeMap<>(ttlRules);
+    change.accept(changed);
+    return new DatabasesImage(
+        databases,
+        regions,
+        changes,
+        stale,
+        pendingDrops,
+        nextRegionId,
+        nextGeneration,
+        Collections.unmodifiableNavigableMap(changed));
+  }
+
   DatabasesImage with(Database database) {
     return new DatabasesImage(
         databases.with(database.name(), database),
@@ -104,7 +131,8 @@ public record DatabasesImage(
         stale,
         pendingDrops,
         nextRegionId,
-        Math.max(nextGeneration, database.generation() + 1));
+        Math.max(nextGeneration, database.generation() + 1),
+        ttlRules);
   }
 
   DatabasesImage without(String database) {
@@ -115,7 +143,8 @@ public record DatabasesImage(
         stale,
         pendingDrops,
         nextRegionId,
-        nextGeneration);
+        nextGeneration,
+        ttlRules);
   }
 
   /** The regions in a shared log have its replicas, so they change with it. */
@@ -136,7 +165,7 @@ public record DatabasesImage(
 
   private DatabasesImage withRegions(PersistentMap<Integer, Region> changed, int nextId) {
     return new DatabasesImage(
-        databases, changed, changes, stale, pendingDrops, nextId, nextGeneration);
+        databases, changed, changes, stale, pendingDrops, nextId, nextGeneration, ttlRules);
   }
 
   DatabasesImage withoutRegion(int id) {
@@ -145,7 +174,7 @@ public record DatabasesImage(
 
   DatabasesImage withCounters(int regionId, long generation) {
     return new DatabasesImage(
-        databases, regions, changes, stale, pendingDrops, regionId, generation);
+        databases, regions, changes, stale, pendingDrops, regionId, generation, ttlRules);
   }
 
   /**
@@ -170,7 +199,7 @@ public record DatabasesImage(
 
   private DatabasesImage withChanges(PersistentMap<Integer, RegionChange> changed) {
     return new DatabasesImage(
-        databases, regions, changed, stale, pendingDrops, nextRegionId, nextGeneration);
+        databases, regions, changed, stale, pendingDrops, nextRegionId, nextGeneration, ttlRules);
   }
 
   DatabasesImage with(PendingDrop pendingDrop) {
@@ -183,7 +212,7 @@ public record DatabasesImage(
 
   private DatabasesImage withPendingDrops(PersistentMap<Integer, PendingDrop> changed) {
     return new DatabasesImage(
-        databases, regions, changes, stale, changed, nextRegionId, nextGeneration);
+        databases, regions, changes, stale, changed, nextRegionId, nextGeneration, ttlRules);
   }
 
   DatabasesImage with(StaleReplica more) {
@@ -206,6 +235,7 @@ public record DatabasesImage(
         Collections.unmodifiableSortedSet(changed),
         pendingDrops,
         nextRegionId,
-        nextGeneration);
+        nextGeneration,
+        ttlRules);
   }
 }

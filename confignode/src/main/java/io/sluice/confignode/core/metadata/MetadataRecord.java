@@ -61,6 +61,21 @@ public sealed interface MetadataRecord {
     }
   }
 
+  /** The TTL of a device, or of the devices below a path that ends in {@code .**}. */
+  record TtlRuleSet(String path, long ttlMs) implements MetadataRecord {
+    @Override
+    public ClusterImage replayOn(ClusterImage image) {
+      return image.with(image.databases().withTtlRules(rules -> rules.put(path, ttlMs)));
+    }
+  }
+
+  record TtlRuleGone(String path) implements MetadataRecord {
+    @Override
+    public ClusterImage replayOn(ClusterImage image) {
+      return image.with(image.databases().withTtlRules(rules -> rules.remove(path)));
+    }
+  }
+
   record DatabaseGone(String name) implements MetadataRecord {
     @Override
     public ClusterImage replayOn(ClusterImage image) {

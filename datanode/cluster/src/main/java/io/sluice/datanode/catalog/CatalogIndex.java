@@ -10,6 +10,7 @@ import io.sluice.common.rpc.DatabaseInfo;
 import io.sluice.common.rpc.PartingRegion;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.rpc.UserInfo;
+import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.storage.region.SharedLogPlace;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,8 +18,10 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 
@@ -34,6 +37,7 @@ public final class CatalogIndex {
   private final Map<Integer, DataNodeLocation> dataNodes = new HashMap<>();
   private final Map<String, UserInfo> users = new HashMap<>();
   private final Map<UUID, PartingRegion> pendingDrops = new HashMap<>();
+  private final NavigableMap<String, Long> ttlRules = new TreeMap<>();
 
   /**
    * @param regions in the order in which slots are assigned; empty when the catalog lacks one of
@@ -112,6 +116,7 @@ public final class CatalogIndex {
             databases.values().stream().map(Database::info).toList(),
             List.copyOf(regions.values()));
     return next.setUsers(change.isSetUsers() ? change.getUsers() : before.getUsers())
+        .setTtlRules(change.isSetTtlRules() ? change.getTtlRules() : before.getTtlRules())
         .setRoles(change.isSetRoles() ? change.getRoles() : before.getRoles())
         .setQuotas(change.isSetQuotas() ? change.getQuotas() : before.getQuotas())
         .setPartings(change.isSetPartings() ? change.getPartings() : before.getPartings())
@@ -122,6 +127,9 @@ public final class CatalogIndex {
   }
 
   private void indexWholeLists() {
+    if (catalog.isSetTtlRules()) {
+      ttlRules.putAll(catalog.getTtlRules());
+    }
     if (catalog.isSetUsers()) {
       catalog.getUsers().forEach(user -> users.put(user.getName(), user));
     }
@@ -199,10 +207,12 @@ public final class CatalogIndex {
     return Optional.ofNullable(databases.get(name)).filter(found -> !found.regions().isEmpty());
   }
 
-  /** The TTL of a database; 0 for none, and for an unknown database. */
-  long ttlMs(String database) {
+  /** The TTLs of a database's devices. Nothing expires in an unknown database. */
+  public DatabaseTtl ttl(String database) {
     Database found = databases.get(database);
-    return found == null ? 0 : found.info().getTtlMs();
+    return found == null
+        ? new DatabaseTtl(database, DatabaseTtl.FOREVER, Collections.emptyNavigableMap())
+        : new DatabaseTtl(database, found.info().getTtlMs(), ttlRules);
   }
 
   /** The TTL of a region whose database was dropped and that pipes have yet to ship. */

@@ -1,12 +1,12 @@
 package io.sluice.datanode.catalog;
 
-import io.sluice.common.rpc.DatabaseInfo;
 import io.sluice.common.time.TrustedTime;
+import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.storage.region.replica.LocalRegion;
 import java.util.function.Supplier;
 
 /**
- * Decides which points have expired: those older than their database's TTL, by this node's trusted
+ * Decides which points have expired: those older than their device's TTL, by this node's trusted
  * time. They are hidden from queries. If the TTL is raised or removed before their file is deleted,
  * they are visible again. Thread-safe.
  *
@@ -14,11 +14,11 @@ import java.util.function.Supplier;
  */
 public record Expiry(Supplier<CatalogIndex> catalog, TrustedTime time) {
   /**
-   * The first time stamp of a database that has not expired, by the trusted time; Long.MIN_VALUE if
-   * none has.
+   * The first time stamp that has not expired for every device of a database, by the trusted time;
+   * Long.MIN_VALUE if there is none.
    */
   public long firstTimeMs(String database) {
-    return firstTimeMs(catalog.get().ttlMs(database));
+    return firstTimeMs(ttl(database).longestMs());
   }
 
   /** The same for a region; for a dropped database, by its last TTL. */
@@ -28,18 +28,22 @@ public record Expiry(Supplier<CatalogIndex> catalog, TrustedTime time) {
         : firstTimeMs(catalog.get().ttlOfDroppedMs(region.id()));
   }
 
-  /**
-   * The first time stamp that queries show, for a database with a TTL. Hiding points loses nothing,
-   * so an untrusted clock may be used here.
-   */
-  public long firstShownMs(DatabaseInfo database) {
-    return time.shownMs() - database.getTtlMs();
+  /** The TTLs of a database's devices. */
+  public DatabaseTtl ttl(String database) {
+    return catalog.get().ttl(database);
   }
 
-  /** The first time stamp that queries show of a database; Long.MIN_VALUE if it has no TTL. */
-  public long firstShownMs(String database) {
-    long ttlMs = catalog.get().ttlMs(database);
-    return ttlMs == 0 ? Long.MIN_VALUE : time.shownMs() - ttlMs;
+  /**
+   * The first time stamp that queries show under a TTL; Long.MIN_VALUE without one. Hiding points
+   * loses nothing, so an untrusted clock may be used here.
+   */
+  public long firstShownMs(long ttlMs) {
+    return DatabaseTtl.firstTimeMs(ttlMs, time.shownMs());
+  }
+
+  /** The first time stamp that queries show of a device. */
+  public long firstShownMs(String database, String device) {
+    return firstShownMs(ttl(database).ofDevice(device));
   }
 
   private long firstTimeMs(long ttlMs) {

@@ -1,6 +1,10 @@
 package io.sluice.datanode.catalog;
 
+import io.sluice.common.time.TrustedTime;
+import io.sluice.common.ttl.DatabaseTtl;
+import io.sluice.storage.region.compact.DeviceExpiry;
 import io.sluice.storage.region.compact.FileExpiry;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
@@ -16,7 +20,22 @@ public record SureExpiry(Expiry expiry, LongSupplier confirmedMsAgo) implements 
 
   @Override
   public long firstTimeMs(String database) {
-    boolean sure = confirmedMsAgo.getAsLong() <= UNCONFIRMED_MS_MAX;
-    return sure ? expiry.firstTimeMs(database) : Long.MIN_VALUE;
+    return confirmed() ? expiry.firstTimeMs(database) : Long.MIN_VALUE;
+  }
+
+  @Override
+  public Optional<DeviceExpiry> byDevice(String database) {
+    DatabaseTtl ttl = expiry.ttl(database);
+    if (ttl.uniform() || !confirmed()) {
+      return Optional.empty();
+    }
+    long nowMs = expiry.time().trustedMs();
+    return nowMs == TrustedTime.UNKNOWN
+        ? Optional.empty()
+        : Optional.of(new DeviceExpiry(ttl, nowMs));
+  }
+
+  private boolean confirmed() {
+    return confirmedMsAgo.getAsLong() <= UNCONFIRMED_MS_MAX;
   }
 }

@@ -4,8 +4,10 @@ import io.sluice.common.rpc.DataNodeService;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusException;
 import io.sluice.storage.point.SeriesInfo;
+import io.sluice.storage.read.ScanRequest;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.thrift.TException;
 
 /**
@@ -29,8 +31,8 @@ public interface RegionRequest<T> {
     return false;
   }
 
-  /** The same request without rows before that time, which have expired. */
-  default RegionRequest<T> unexpired(long firstTimeMs) {
+  /** The same request without expired rows, which {@code unexpired} removes from a scan. */
+  default RegionRequest<T> unexpired(UnaryOperator<ScanRequest> unexpired) {
     return this;
   }
 

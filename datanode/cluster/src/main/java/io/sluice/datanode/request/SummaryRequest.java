@@ -7,6 +7,7 @@ import io.sluice.common.rpc.SummaryReq;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.result.BlockBytes;
+import io.sluice.storage.read.ScanRequest;
 import io.sluice.storage.read.SummaryScan;
 import io.sluice.storage.read.series.Panes;
 import io.sluice.storage.read.series.Statistic;
@@ -14,6 +15,7 @@ import io.sluice.storage.region.RegionView;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.apache.thrift.TApplicationException;
 import org.apache.thrift.TException;
 import org.apache.tsfile.read.common.block.TsBlock;
@@ -37,10 +39,10 @@ public record SummaryRequest(SummaryScan summaries) implements RegionRequest<TsB
   }
 
   @Override
-  public SummaryRequest unexpired(long firstTimeMs) {
+  public SummaryRequest unexpired(UnaryOperator<ScanRequest> unexpired) {
     return new SummaryRequest(
         new SummaryScan(
-            summaries.scan().from(firstTimeMs), summaries.panes(), summaries.statistics()));
+            unexpired.apply(summaries.scan()), summaries.panes(), summaries.statistics()));
   }
 
   @Override

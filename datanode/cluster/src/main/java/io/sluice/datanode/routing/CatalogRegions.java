@@ -7,6 +7,7 @@ import io.sluice.common.rpc.CreateDatabaseReq;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.catalog.CatalogFreshness;
 import io.sluice.datanode.catalog.CatalogIndex;
@@ -93,9 +94,10 @@ public final class CatalogRegions implements ClusterRegions {
 
   private RegionAccess unexpired(CatalogIndex.Database database, UUID region) {
     RegionAccess whole = access.apply(region);
-    return database.info().isSetTtlMs()
-        ? new UnexpiredRegion(whole, () -> expiry.firstShownMs(database.info()))
-        : whole;
+    DatabaseTtl ttl = expiry.ttl(database.info().getName());
+    return ttl.shortestMs() == DatabaseTtl.FOREVER
+        ? whole
+        : new UnexpiredRegion(whole, ttl, expiry);
   }
 
   @Override
@@ -109,8 +111,7 @@ public final class CatalogRegions implements ClusterRegions {
     return cache
         .index()
         .databaseOf(device)
-        .filter(database -> database.info().isSetTtlMs())
-        .map(database -> expiry.firstShownMs(database.info()))
+        .map(database -> expiry.firstShownMs(database.info().getName(), device))
         .orElse(Long.MIN_VALUE);
   }
 

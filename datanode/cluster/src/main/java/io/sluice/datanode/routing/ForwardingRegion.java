@@ -36,6 +36,11 @@ public interface ForwardingRegion extends RegionAccess {
   }
 
   @Override
+  default long ttlMs(String device) {
+    return region().ttlMs(device);
+  }
+
+  @Override
   default CompletableFuture<ApplyResult> flush() {
     return region().flush();
   }

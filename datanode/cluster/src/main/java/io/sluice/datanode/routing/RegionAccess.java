@@ -1,6 +1,7 @@
 package io.sluice.datanode.routing;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.datanode.request.RegionRequest;
 import io.sluice.datanode.request.StagedName;
 import io.sluice.storage.read.RowBlocks;
@@ -21,6 +22,11 @@ public interface RegionAccess {
   <T> T ask(RegionRequest<T> request) throws StatusException;
 
   RowBlocks scan(ScanRequest request) throws StatusException;
+
+  /** Returns the TTL that reads apply to a device. All series of one scan must have the same. */
+  default long ttlMs(String device) {
+    return DatabaseTtl.FOREVER;
+  }
 
   /**
    * Completes when all earlier writes are in durable files: Applied with the index of the last one.

@@ -73,7 +73,7 @@ class CatalogIndexTest {
     assertThat(after.place(uuid(1)).orElseThrow().replicas()).containsExactly(node(2, 20));
     assertThat(after.databaseOf("root.ab.d").orElseThrow().regions()).containsExactly(uuid(4));
     assertThat(after.databaseOf("root.b.d")).isEmpty();
-    assertThat(after.ttlMs("root.a")).isEqualTo(5);
+    assertThat(after.ttl("root.a").databaseMs()).isEqualTo(5);
     assertThat(after.hosted()).extracting(RegionInfo::getId).containsExactly(1, 4, 2);
     assertThat(before.place(uuid(1)).orElseThrow().replicas()).containsExactly(node(1, 10));
     assertThat(before.databaseOf("root.b.d")).isPresent();

@@ -38,7 +38,9 @@ class SureExpiryTest {
   void nothingGoesBeforeTheClockHasRunForAnHour() {
     pass(HOUR_MS - 1);
     assertThat(sure.firstTimeMs("root.x")).isEqualTo(Long.MIN_VALUE);
-    assertThat(expiry.firstShownMs(database)).as("hidden all the same").isEqualTo(wallMs - TTL_MS);
+    assertThat(expiry.firstShownMs("root.x", "root.x.d"))
+        .as("hidden all the same")
+        .isEqualTo(wallMs - TTL_MS);
     pass(1);
     assertThat(sure.firstTimeMs("root.x")).isEqualTo(wallMs - TTL_MS);
     assertThat(sure.firstTimeMs("root.y")).isEqualTo(Long.MIN_VALUE);

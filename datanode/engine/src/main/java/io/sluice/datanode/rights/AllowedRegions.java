@@ -10,7 +10,9 @@ import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.ForwardingRegion;
 import io.sluice.datanode.routing.ForwardingRegions;
 import io.sluice.datanode.routing.RegionAccess;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The cluster as seen by a user with a privilege for some paths only: series on other paths are
@@ -24,14 +26,21 @@ public record AllowedRegions(ClusterRegions regions, Rights rights, Permission p
     List<DatabaseInfo> databases =
         all.getDatabases().stream().filter(one -> reach(one.getName())).toList();
     return new Catalog(
-        all.getVersion(),
-        all.getClusterId(),
-        all.getClusterName(),
-        all.getSeriesSlotNum(),
-        all.getDataNodes(),
-        all.getConfigNodes(),
-        databases,
-        all.getRegions());
+            all.getVersion(),
+            all.getClusterId(),
+            all.getClusterName(),
+            all.getSeriesSlotNum(),
+            all.getDataNodes(),
+            all.getConfigNodes(),
+            databases,
+            all.getRegions())
+        .setTtlRules(visibleTtlRules(all));
+  }
+
+  private Map<String, Long> visibleTtlRules(Catalog all) {
+    Map<String, Long> rules = new HashMap<>(all.isSetTtlRules() ? all.getTtlRules() : Map.of());
+    rules.keySet().removeIf(path -> !reach(path));
+    return rules;
   }
 
   private boolean reach(String database) {

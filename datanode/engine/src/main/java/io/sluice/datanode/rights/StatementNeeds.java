@@ -187,23 +187,28 @@ public final class StatementNeeds {
     } else if (statement instanceof SeriesStatement.Drop drop) {
       return Need.on(Operation.DROP_SERIES, () -> patterns(drop.patterns()));
     } else if (statement instanceof SeriesStatement.Show show) {
-      return listing(patterns(List.of(show.pattern())));
+      return listing(patterns(List.of(show.pattern())), show.filter());
     } else if (statement instanceof SeriesStatement.Count count) {
-      return listing(patterns(List.of(count.pattern())));
+      return listing(patterns(List.of(count.pattern())), count.filter());
     } else if (statement instanceof SeriesStatement.CountNodes count) {
       return Need.seeingBelow(Operation.LIST_SERIES, List.of(count.pattern()));
     } else if (statement instanceof SeriesStatement.ShowChildren show) {
       return Need.seeingBelow(Operation.LIST_SERIES, List.of(show.pattern()));
     } else if (statement instanceof SeriesStatement.ShowDevices show) {
-      return listing(series(show.pattern(), List.of("*")));
+      return listing(series(show.pattern(), List.of("*")), show.filter());
     } else if (statement instanceof SeriesStatement.CountDevices count) {
-      return listing(series(count.pattern(), List.of("*")));
+      return listing(series(count.pattern(), List.of("*")), count.filter());
     }
     return Need.ROOT;
   }
 
-  private static Need listing(List<PathPattern> series) {
-    return Need.seeing(List.of(Operation.LIST_SERIES), () -> series);
+  /** A time condition reveals when a series has points. */
+  private static Need listing(List<PathPattern> series, SeriesStatement.Filter filter) {
+    return Need.seeing(
+        filter instanceof SeriesStatement.Filter.Active
+            ? List.of(Operation.LIST_SERIES, Operation.READ_POINTS)
+            : List.of(Operation.LIST_SERIES),
+        () -> series);
   }
 
   private static Need of(TemplateStatement statement) {

@@ -1,7 +1,6 @@
 package io.sluice.datanode.session;
 
 import io.sluice.common.path.PathPattern;
-import io.sluice.common.rights.Privilege;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.rights.Need;
 import io.sluice.datanode.write.PointWriter;

@@ -94,7 +94,7 @@ record WrittenTimes(ClusterRegions regions, boolean checked) {
   private static WriteOutcome warning(long expired, long rows, String device, long firstMs) {
     return new WriteOutcome(
         StatusCode.OUT_OF_TTL,
-        "%d of %d rows of %s are older than the TTL of the database, which shows rows from %d on"
+        "%d of %d rows of %s are older than its TTL, which shows rows from %d on"
             .formatted(expired, rows, device, firstMs),
         false);
   }

@@ -61,6 +61,14 @@ class ModernPrivilegesTest {
   }
 
   @Test
+  void aTimeConditionListsOnlySeriesWhosePointsMayBeRead() throws Exception {
+    cluster.grant("ann", "root.**", READ_SCHEMA);
+    lacks("SHOW DEVICES WHERE time > 0", "READ_DATA");
+    cluster.grant("ann", "root.a.**", READ_DATA);
+    assertThat(rows("SHOW DEVICES WHERE time > 0")).contains("root.a.d").doesNotContain("root.b");
+  }
+
+  @Test
   void aWriteCreatesNothingWithoutThePrivilegeForIt() throws Exception {
     cluster.grant("ann", "root.**", WRITE_DATA);
     as("ann", "INSERT INTO root.a.d(time, s) VALUES (2, 1)");

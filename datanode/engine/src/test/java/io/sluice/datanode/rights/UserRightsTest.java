@@ -86,7 +86,8 @@ class UserRightsTest {
     assertThat(ann("COUNT DATABASES")).isEqualTo("|count|\n|1|\n");
     assertThat(ann("SHOW ALL TTL")).isEqualTo("|Database|TTL|\n|root.a|null|\n");
     assertThat(ann("COUNT TIMESERIES")).isEqualTo("|count(timeseries)|\n|1|\n");
-    assertThat(ann("SHOW DEVICES")).isEqualTo("|Device|IsAligned|\n|root.a.d|false|\n");
+    assertThat(ann("SHOW DEVICES"))
+        .isEqualTo("|Device|IsAligned|Template|TTL(ms)|\n|root.a.d|false|null|INF|\n");
     assertThat(ann("SHOW CHILD PATHS root"))
         .isEqualTo("|ChildPaths|NodeTypes|\n|root.a|DATABASE|\n");
     assertThat(ann("COUNT NODES root.** LEVEL=1")).isEqualTo("|count(nodes)|\n|1|\n");

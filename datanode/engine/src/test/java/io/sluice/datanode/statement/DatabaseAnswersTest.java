@@ -2,6 +2,9 @@ package io.sluice.datanode.statement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.feature.ClusterFeatures;
+import io.sluice.common.feature.Feature;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,11 +17,11 @@ class DatabaseAnswersTest extends ExecutedStatements {
     assertThat(ask("SHOW TIMESERIES"))
         .isEqualTo(
             """
-            |        Timeseries|Alias|    Database|DataType|Encoding|Compression|Tags|Attributes|Deadband|DeadbandParameters|
-            |root.vehicle.d0.s0| null|root.vehicle|   INT32|     RLE|     SNAPPY|null|      null|    null|              null|
-            |root.vehicle.d0.s1| null|root.vehicle|    TEXT|   PLAIN|     SNAPPY|null|      null|    null|              null|
-            |root.vehicle.d1.s2| null|root.vehicle|   FLOAT|     RLE|     SNAPPY|null|      null|    null|              null|
-            |root.vehicle.d1.s3| null|root.vehicle| BOOLEAN|   PLAIN|     SNAPPY|null|      null|    null|              null|
+            |        Timeseries|Alias|    Database|DataType|Encoding|Compression|Tags|Attributes|Deadband|DeadbandParameters|ViewType|
+            |root.vehicle.d0.s0| null|root.vehicle|   INT32|     RLE|     SNAPPY|null|      null|    null|              null|    BASE|
+            |root.vehicle.d0.s1| null|root.vehicle|    TEXT|   PLAIN|     SNAPPY|null|      null|    null|              null|    BASE|
+            |root.vehicle.d1.s2| null|root.vehicle|   FLOAT|     RLE|     SNAPPY|null|      null|    null|              null|    BASE|
+            |root.vehicle.d1.s3| null|root.vehicle| BOOLEAN|   PLAIN|     SNAPPY|null|      null|    null|              null|    BASE|
             """);
     assertThat(ask("COUNT TIMESERIES")).isEqualTo("|count(timeseries)|\n|                4|\n");
     assertThat(ask("COUNT TIMESERIES root.nosuch.**"))
@@ -27,9 +30,9 @@ class DatabaseAnswersTest extends ExecutedStatements {
     assertThat(ask("SHOW DEVICES"))
         .isEqualTo(
             """
-            |         Device|IsAligned|
-            |root.vehicle.d0|    false|
-            |root.vehicle.d1|    false|
+            |         Device|IsAligned|Template|TTL(ms)|
+            |root.vehicle.d0|    false|    null|    INF|
+            |root.vehicle.d1|    false|    null|    INF|
             """);
     assertThat(ask("SHOW DATABASES"))
         .isEqualTo(
@@ -64,9 +67,7 @@ class DatabaseAnswersTest extends ExecutedStatements {
       value = {
         "CREATE DATABASE root.x WITH TTL=0|701: TTL=0 is not a positive integer",
         "CREATE DATABASE root.x WITH TTL=1d|701: TTL=1d is not a positive integer",
-        "CREATE DATABASE root.x WITH DATA_REGION_GROUP_NUM=2"
-            + "|300: DATA_REGION_GROUP_NUM is not supported: a database gets one region for each"
-            + " DataNode",
+        "CREATE DATABASE root.x WITH DATA_REGION_GROUP_NUM=0|701: DATA_REGION_GROUP_NUM=0 is not a positive integer",
         "ALTER DATABASE root.a WITH TTL=1, DATA_REPLICATION_FACTOR=3"
             + "|300: DATA_REPLICATION_FACTOR of a database cannot be altered, only its TTL",
         "ALTER DATABASE root.nosuch WITH TTL=1|500: Path [root.nosuch] does not exist"
@@ -75,6 +76,23 @@ class DatabaseAnswersTest extends ExecutedStatements {
     run("CREATE DATABASE root.a");
     refused(sql, answer);
     assertThat(ask("SHOW ALL TTL").replace(" ", "")).isEqualTo("|Database|TTL|\n|root.a|null|\n");
+  }
+
+  @Test
+  void attributesOfLaterVersionsAreAccepted() throws Exception {
+    run(
+        "CREATE DATABASE root.a WITH TTL=5, TIME_PARTITION_INTERVAL=2592000000, DATA_REGION_GROUP_NUM=2",
+        "ALTER DATABASE root.a WITH SCHEMA_REGION_GROUP_NUM=3");
+    assertThat(ask("SHOW ALL TTL").replace(" ", "")).isEqualTo("|Database|TTL|\n|root.a|5|\n");
+  }
+
+  @Test
+  void aTtlOfADeviceNeedsAnUpgradedCluster() throws Exception {
+    run("CREATE DATABASE root.a WITH TTL=5");
+    cluster.features = new ClusterFeatures(2, List.of());
+    refused("SET TTL TO root.a.d 5", "300: " + cluster.features.rejection(Feature.TTL_RULES));
+    run("SET TTL TO root.a INF");
+    assertThat(ask("SHOW ALL TTL")).contains("null");
   }
 
   @Test

@@ -87,7 +87,7 @@ class TemplateStatementsTest {
             "root.fleet.trucks.a.speed INT32 PLAIN LZ4");
     assertThat(ask("show devices"))
         .as("aligned as the template, whatever the statement says")
-        .containsExactly("root.fleet.cars|true", "root.fleet.trucks.a|false");
+        .containsExactly("root.fleet.cars|true|car|INF", "root.fleet.trucks.a|false|truck|INF");
     assertThat(ask("select speed from root.fleet.trucks.a"))
         .containsExactly("1970-01-01T00:00:00.001Z|80");
     assertThat(ask("show paths using schema template truck"))

@@ -27,7 +27,7 @@ public record ExpiredFiles(LocalRegions regions, FileExpiry expiry)
       return 0; // The TTL under this name belongs to another database.
     }
     LogEntry.Expire now =
-        new LogEntry.Expire(expiry.firstTimeMs(region.database()), region.durableIndex());
+        new LogEntry.Expire(expiry.firstTimeMs(region.database(), image), region.durableIndex());
     return ExpiryPlan.expired(image, now).stream()
         .filter(file -> file.end() > afterIndex)
         .mapToLong(SealedFile::lengthBytes)

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
-import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 
 /**
  * Confirms differences, since writes go on during a comparison: reads the rows here, waits until
@@ -92,9 +92,9 @@ final class Confirmation {
   /**
    * Does the remaining reads. Call it once the pipe has shipped what the first read found.
    *
-   * @param firstShownMs the current TTL cutoff here; rows that expire meanwhile do not count
+   * @param firstShownMs a device's current TTL cutoff here; rows that expire meanwhile do not count
    */
-  List<RowDifference> confirmed(LongSupplier firstShownMs) throws StatusException {
+  List<RowDifference> confirmed(ToLongFunction<String> firstShownMs) throws StatusException {
     DifferenceRuns runs = new DifferenceRuns(Integer.MAX_VALUE);
     for (Look look : looks) {
       if (look.rows() == null) {
@@ -111,7 +111,7 @@ final class Confirmation {
     return unsettled.all();
   }
 
-  private void rows(Look look, DifferenceRuns runs, LongSupplier firstShownMs)
+  private void rows(Look look, DifferenceRuns runs, ToLongFunction<String> firstShownMs)
       throws StatusException {
     DigestPart part = look.part();
     Map<Long, Long> theirs = rows(look.span(), times -> there.rows(part, times));
@@ -120,7 +120,7 @@ final class Confirmation {
     times.addAll(theirs.keySet());
     runs.begin(part, look.span());
     unsettled.begin(part, look.span());
-    for (long time : times.tailSet(firstShownMs.getAsLong())) {
+    for (long time : times.tailSet(firstShownMs.applyAsLong(part.device()))) {
       Long before = look.rows().get(time);
       RowDigest our = row(time, ours.get(time));
       RowDigest their = row(time, theirs.get(time));

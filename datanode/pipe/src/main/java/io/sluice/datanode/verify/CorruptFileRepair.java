@@ -72,10 +72,11 @@ public final class CorruptFileRepair {
         TimeRange times =
             file.times()
                 .intersect(new TimeRange(firstTimeMs, pipe.scope().selection().times().last()));
+        long completeFromMs = verifier.completeFromMs(pipe.scope().startTimeMs(), database);
         Repaired repaired =
             times.empty()
-                ? receiver.repair(file, null, firstTimeMs)
-                : one(receiver, file, firstTimeMs, times, pipe, region, database);
+                ? receiver.repair(file, null, completeFromMs)
+                : one(receiver, file, completeFromMs, times, pipe, region, database);
         outcomes.add(new Outcome(file, receiver.named(), repaired));
       }
     }

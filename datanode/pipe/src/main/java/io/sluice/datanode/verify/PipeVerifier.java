@@ -87,9 +87,14 @@ public final class PipeVerifier {
     return new CorruptFileRepair(this, receivers, rows, force);
   }
 
-  /** The earliest time whose rows are sent and have not expired. */
+  /** The earliest time at which rows of some device are sent and have not expired. */
   long firstTimeMs(long startTimeMs, String database) {
-    return Math.max(startTimeMs, expiry.firstShownMs(database));
+    return Math.max(startTimeMs, expiry.firstShownMs(expiry.ttl(database).longestMs()));
+  }
+
+  /** The earliest time from which rows are sent and have not expired for any device. */
+  long completeFromMs(long startTimeMs, String database) {
+    return Math.max(startTimeMs, expiry.firstShownMs(expiry.ttl(database).shortestMs()));
   }
 
   /** Like {@link #verify}, limited to a time range. */
@@ -129,7 +134,6 @@ public final class PipeVerifier {
         if (firstTimeMs > times.last()) {
           break; // everything has expired
         }
-        TimeRange left = new TimeRange(firstTimeMs, times.last());
         RegionComparison comparison =
             new RegionComparison(
                 query -> region.ask(new DigestRequest(query)),
@@ -137,7 +141,12 @@ public final class PipeVerifier {
                 DIFFERENCES_MAX - differences.size(),
                 ROWS_ASKED_MAX);
         while (compared < parts.size() && clock.nowMs() < confirmAtMs) {
-          comparison.compare(parts.get(compared++), left);
+          DigestPart part = parts.get(compared++);
+          long firstShownMs = expiry.firstShownMs(database, part.device());
+          TimeRange left = new TimeRange(Math.max(firstTimeMs, firstShownMs), times.last());
+          if (!left.empty()) {
+            comparison.compare(part, left);
+          }
           pipe.task()
               .report(
                   "%,d of %,d parts of %s compared, %,d rows"
@@ -159,7 +168,8 @@ public final class PipeVerifier {
           differences.stream().allMatch(RowDifference::exact),
           receiver.corrupt().size(),
           unsettled,
-          expiry.firstShownMs(database));
+          completeFromMs(Long.MIN_VALUE, database),
+          !expiry.ttl(database).uniform());
     }
   }
 
@@ -178,7 +188,7 @@ public final class PipeVerifier {
       Confirmation confirmation =
           Confirmation.of(open, query -> region.ask(new DigestRequest(query)), receiver);
       progress.awaitShipped(region);
-      confirmed.addAll(confirmation.confirmed(() -> expiry.firstShownMs(database)));
+      confirmed.addAll(confirmation.confirmed(device -> expiry.firstShownMs(database, device)));
       open = confirmation.unsettled();
     }
     return new Outcome(confirmed, open);

@@ -18,6 +18,7 @@ import java.util.List;
  * @param unsettled runs of rows that differed, but kept changing here during the comparison
  * @param firstShownMs earlier rows have expired here and were not compared; Long.MIN_VALUE if the
  *     database has no TTL
+ * @param ttlVaries whether some devices have a longer TTL, and were compared from an earlier time
  */
 public record RegionReport(
     List<RowDifference> differences,
@@ -29,7 +30,8 @@ public record RegionReport(
     boolean exact,
     int corruptFiles,
     int unsettled,
-    long firstShownMs) {
+    long firstShownMs,
+    boolean ttlVaries) {
   public RegionReport {
     differences = List.copyOf(differences);
     leftOut = List.copyOf(leftOut);

@@ -335,6 +335,11 @@ public final class PipeNode extends LoopbackNode {
     start();
   }
 
+  /** Replaces the TTLs of devices. */
+  void setTtlRules(Map<String, Long> rules) throws Exception {
+    decide(now -> now.setTtlRules(rules));
+  }
+
   /** Points older than {@code ttlMs} are not to be seen; 0: all are. */
   void setTtl(String database, long ttlMs) throws Exception {
     decide(

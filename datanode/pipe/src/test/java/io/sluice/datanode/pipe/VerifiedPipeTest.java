@@ -275,6 +275,23 @@ class VerifiedPipeTest extends ConnectedClusters {
   }
 
   @Test
+  void eachDeviceIsComparedAsFarAsItsOwnTtlReaches() throws Exception {
+    edge.write(tablet("root.v.d", 0, 5, 1), "root.v.d");
+    edge.write(tablet("root.v.kept", 0, 5, 1), "root.v.kept");
+    run(1);
+    awaitEqual();
+
+    cloud.setTtl("root.v", 3_600_000);
+    edge.setTtl("root.v", 3_600_000);
+    edge.setTtlRules(Map.of("root.v.kept", 0L));
+    assertThat(differences(Long.MIN_VALUE))
+        .containsExactly("root.v.kept 0..4 missing 5, changed 0, extra 0");
+
+    cloud.setTtlRules(Map.of("root.v.kept", 0L));
+    assertThat(verify(Long.MIN_VALUE)).allMatch(RegionReport::equal);
+  }
+
+  @Test
   void regionWithQuarantinedSeriesIsNotEqual() throws Exception {
     cloud.write(row("root.v.d", "s0", 1, 1), "root.v.d");
     edge.write(tablet("root.v.d", 0, 5, 2), "root.v.d");

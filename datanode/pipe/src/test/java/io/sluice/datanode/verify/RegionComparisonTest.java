@@ -160,7 +160,7 @@ class RegionComparisonTest {
     Confirmation confirmation = Confirmation.of(found(), here, there);
     there.device("a").put(100L, 10L);
     here.device("a").put(200L, -2L);
-    assertThat(confirmation.confirmed(() -> Long.MIN_VALUE))
+    assertThat(confirmation.confirmed(device -> Long.MIN_VALUE))
         .containsExactly(one("a", 305, 0, 0, 1), one("a", 400, 0, 1, 0));
     assertThat(confirmation.unsettled()).containsExactly(one("a", 200, 0, 1, 0));
   }
@@ -172,7 +172,7 @@ class RegionComparisonTest {
     there.device("a").put(200L, -1L);
     here.brought.put("a", new TreeMap<>(Map.of(100L, 10L, 200L, 20L)));
 
-    assertThat(Confirmation.of(found(), here, there).confirmed(() -> Long.MIN_VALUE))
+    assertThat(Confirmation.of(found(), here, there).confirmed(device -> Long.MIN_VALUE))
         .containsExactly(one("a", 100, 1, 0, 0), one("a", 200, 0, 1, 0));
   }
 
@@ -181,7 +181,7 @@ class RegionComparisonTest {
     both("a", 100);
     there.device("a").headMap(30L).clear();
 
-    assertThat(Confirmation.of(found(), here, there).confirmed(() -> 20))
+    assertThat(Confirmation.of(found(), here, there).confirmed(device -> 20))
         .containsExactly(one("a", 20, 1, 0, 0));
   }
 
@@ -193,12 +193,12 @@ class RegionComparisonTest {
 
     Confirmation first = Confirmation.of(coarse, here, there);
     here.device("a").put(20_000L, 1L);
-    assertThat(first.confirmed(() -> Long.MIN_VALUE)).isEmpty();
+    assertThat(first.confirmed(device -> Long.MIN_VALUE)).isEmpty();
     Confirmation second = Confirmation.of(first.unsettled(), here, there);
     there.device("a").put(20_000L, 1L);
     here.device("a").put(20_010L, 1L);
 
-    assertThat(second.confirmed(() -> Long.MIN_VALUE)).containsExactly(one("a", 500, 0, 1, 0));
+    assertThat(second.confirmed(device -> Long.MIN_VALUE)).containsExactly(one("a", 500, 0, 1, 0));
     assertThat(second.unsettled()).isEmpty();
   }
 
@@ -211,7 +211,7 @@ class RegionComparisonTest {
     found.add(new RowDifference(part("b"), new TimeRange(0, Long.MAX_VALUE), 0, 1, 0, false));
     there.device("b").put(5L, 5L);
     List<RowDifference> confirmed =
-        Confirmation.of(found, here, there).confirmed(() -> Long.MIN_VALUE);
+        Confirmation.of(found, here, there).confirmed(device -> Long.MIN_VALUE);
     assertThat(confirmed).hasSize(2);
     assertThat(confirmed.get(0).missing()).isEqualTo(30_000);
     assertThat(confirmed.get(1).part()).isEqualTo(part("b"));

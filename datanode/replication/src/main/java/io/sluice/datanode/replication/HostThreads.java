@@ -86,7 +86,7 @@ final class HostThreads implements AutoCloseable {
       CorruptFileRegister corrupt,
       FileTools files,
       PipeFloors floors,
-      FileExpiry expiry,
+      Supplier<FileExpiry> expiry,
       Supplier<SpaceLimits> quotas,
       Supplier<ClusterFeatures> features) {
     return new ReplicaContext(

@@ -87,7 +87,7 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
             corrupt,
             files,
             new CurrentFloors(),
-            database -> expiry.firstTimeMs(database),
+            () -> expiry,
             () -> quotas,
             () -> features.get());
     ReplicaOpener opener =

@@ -25,12 +25,16 @@ public final class ExpiryPlan {
    */
   public static Optional<LogEntry.Expire> next(
       RegionImage durable, List<PipeFloor> floors, long settledIndex, long beforeMs) {
-    long last =
-        floors.stream()
-            .mapToLong(PipeFloor::deliveredTo)
-            .reduce(Math.min(settledIndex, durable.index()), Math::min);
-    LogEntry.Expire order = new LogEntry.Expire(beforeMs, last);
+    LogEntry.Expire order =
+        new LogEntry.Expire(beforeMs, lastUnneeded(durable, floors, settledIndex));
     return expired(durable, order).isEmpty() ? Optional.empty() : Optional.of(order);
+  }
+
+  /** The end of the newest file that every pipe has delivered and no replica can ask for. */
+  public static long lastUnneeded(RegionImage durable, List<PipeFloor> floors, long settledIndex) {
+    return floors.stream()
+        .mapToLong(PipeFloor::deliveredTo)
+        .reduce(Math.min(settledIndex, durable.index()), Math::min);
   }
 
   /** The files that a replica removes for an order. */

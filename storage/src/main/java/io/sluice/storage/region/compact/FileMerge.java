@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * How one replica executes a Compact entry: its files in the ranges are merged into one for each
@@ -22,9 +23,14 @@ import java.util.Map;
  * @param index log index of the order
  * @param inputs by ascending end
  * @param outputs what there is afterwards, one per route; points may be left for fewer
+ * @param expiredDevices whose points are left out
  */
 public record FileMerge(
-    long index, LogEntry.Compact order, List<SealedFile> inputs, List<Output> outputs) {
+    long index,
+    LogEntry.Compact order,
+    List<SealedFile> inputs,
+    List<Output> outputs,
+    Set<String> expiredDevices) {
   /** Files of one route that are merged at a time, since all of them are open. */
   private static final int ROUTE_INPUTS_MAX = 64;
 
@@ -67,7 +73,19 @@ public record FileMerge(
       byRoute.put(route, new Output(start, input.end(), route));
     }
     List<Output> outputs = List.copyOf(byRoute.values());
-    return inputs.size() == outputs.size() ? null : new FileMerge(index, order, inputs, outputs);
+    return inputs.size() == outputs.size()
+        ? null
+        : new FileMerge(index, order, inputs, outputs, Set.of());
+  }
+
+  /** The rewrite of one file without the points of some devices. */
+  public static FileMerge without(long index, SealedFile file, Set<String> devices) {
+    return new FileMerge(
+        index,
+        new LogEntry.Compact(file.end() - 1, file.end(), false),
+        List.of(file),
+        List.of(new Output(file.start(), file.end(), file.route())),
+        devices);
   }
 
   /** Number of the output that gets an input's points. */
@@ -86,6 +104,9 @@ public record FileMerge(
    * applied it in an earlier merge that this replica has missed.
    */
   public List<TimeRange> hidden(RegionImage image, SealedFile input, SeriesKey series) {
+    if (expiredDevices.contains(series.device())) {
+      return List.of(TimeRange.ALL);
+    }
     List<Hidden> deletions = image.hidden().get(series);
     if (deletions == null) {
       return List.of();

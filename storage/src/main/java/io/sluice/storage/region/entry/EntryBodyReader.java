@@ -35,6 +35,7 @@ final class EntryBodyReader {
   static final int FORGET_PIPE = 22;
   static final int COMPACT = 11;
   static final int EXPIRE = 12;
+  static final int EXPIRE_DEVICES = 66;
   static final int SEND_AGAIN = 24;
   static final int DROP_DATABASE = 26;
   static final int DROP_UNSENT = 28;
@@ -135,6 +136,9 @@ final class EntryBodyReader {
       case EXPIRE:
         long beforeMs = in.getLong();
         return new LogEntry.Expire(beforeMs, in.getLong());
+      case EXPIRE_DEVICES:
+        return new LogEntry.ExpireDevices(
+            new LogEntry.Expire(in.getLong(), in.getLong()), EntryFields.readPatterns(in));
       case DROP_DATABASE:
         return new LogEntry.DropDatabase();
       case DROP_UNSENT:

@@ -320,4 +320,21 @@ public sealed interface LogEntry {
    * they have expired. See {@code ExpiryPlan}.
    */
   record Expire(long beforeMs, long last) implements FileOrder {}
+
+  /**
+   * Rewrites the files that {@code files} would remove without the points of these devices, whose
+   * TTL is shorter than that of the others.
+   *
+   * @param devices paths without wildcards
+   */
+  record ExpireDevices(Expire files, List<PathPattern> devices) implements FileOrder {
+    public ExpireDevices {
+      devices = List.copyOf(devices);
+    }
+
+    @Override
+    public long last() {
+      return files.last();
+    }
+  }
 }

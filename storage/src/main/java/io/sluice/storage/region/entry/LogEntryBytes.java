@@ -265,6 +265,8 @@ public final class LogEntryBytes {
       return EntryBodyReader.SEND_AGAIN;
     } else if (entry instanceof Expire) {
       return EntryBodyReader.EXPIRE;
+    } else if (entry instanceof LogEntry.ExpireDevices) {
+      return EntryBodyReader.EXPIRE_DEVICES;
     } else if (entry instanceof DropDatabase) {
       return EntryBodyReader.DROP_DATABASE;
     } else if (entry instanceof LogEntry.DropUnsent) {
@@ -370,6 +372,10 @@ public final class LogEntryBytes {
     } else if (entry instanceof Expire expire) {
       out.writeLong(expire.beforeMs());
       out.writeLong(expire.last());
+    } else if (entry instanceof LogEntry.ExpireDevices expire) {
+      out.writeLong(expire.files().beforeMs());
+      out.writeLong(expire.last());
+      EntryFields.writePatterns(out, expire.devices());
     } else if (entry instanceof LogEntry.DropUnsent unsent) {
       UnsentDropFields.write(out, unsent.drop());
     }

@@ -1,5 +1,6 @@
 package io.sluice.storage.region.store;
 
+import io.sluice.common.path.PathPattern;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.compact.ExpiryPlan;
 import io.sluice.storage.region.compact.FileMerge;
@@ -15,8 +16,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Executes a region's file orders. Merged files are made durable beside the old ones, then replace
@@ -79,7 +83,10 @@ final class FileMerges {
       orders.done(order);
       return true;
     }
-    FileMerge merge = FileMerge.of(order.index(), (LogEntry.Compact) order.what(), durable);
+    FileMerge merge =
+        order.what() instanceof LogEntry.ExpireDevices expire
+            ? withoutDevices(order.index(), expire, durable)
+            : FileMerge.of(order.index(), (LogEntry.Compact) order.what(), durable);
     if (merge == null) {
       orders.done(order);
       return true;
@@ -98,6 +105,26 @@ final class FileMerges {
     List<Long> ends = merge.inputs().stream().map(SealedFile::end).toList();
     disk.swap(new Change.FilesMerged(ends, made), step);
     return true;
+  }
+
+  /**
+   * Returns the rewrite of the oldest file that still holds one of the devices, or null. An older
+   * file goes first, or its overwritten values would reappear if the TTL were raised.
+   */
+  private FileMerge withoutDevices(long index, LogEntry.ExpireDevices order, RegionImage durable)
+      throws IOException {
+    Set<String> devices =
+        order.devices().stream().map(PathPattern::toString).collect(Collectors.toSet());
+    for (SealedFile file : ExpiryPlan.expired(durable, order.files())) {
+      boolean rewritten = file.path().equals(folder.merged(file.end(), index));
+      // If a file cannot be read, the merge finds out why.
+      if (!rewritten
+          && FileDevices.of(file).map(held -> !Collections.disjoint(held, devices)).orElse(true)) {
+        new ExpiryMark(folder).cover(List.of(file));
+        return FileMerge.without(index, file, devices);
+      }
+    }
+    return null;
   }
 
   /** Removes files by the same steps as a merge without a result. */

@@ -234,6 +234,16 @@ class LogEntryBytesTest {
   }
 
   @Test
+  void expireDevicesHasTheDocumentedFields() throws Exception {
+    LogEntry entry =
+        new LogEntry.ExpireDevices(new Expire(7, 5), List.of(PathPattern.parse("root.d")));
+    byte[] bytes = LogEntryBytes.encode(entry);
+    assertThat(HexFormat.of().formatHex(bytes))
+        .contains("0000000000000007" + "0000000000000005" + "00000001" + "00000002");
+    assertThat(LogEntryBytes.decode(ByteBuffer.wrap(bytes))).isEqualTo(entry);
+  }
+
+  @Test
   void aTabletIsDecodedWithoutCopying() throws Exception {
     byte[] bytes = LogEntryBytes.encode(Writes.tablet("root.x.d", 0, 10, 2));
     InsertTablet tablet = (InsertTablet) LogEntryBytes.decode(ByteBuffer.wrap(bytes));

@@ -240,7 +240,8 @@ public final class PipeVerification {
     if (report.firstShownMs() != Long.MIN_VALUE) {
       text.append("; rows before ")
           .append(ShownTime.of(report.firstShownMs(), zone))
-          .append(" have expired here and were not compared");
+          .append(" have expired here and were not compared")
+          .append(report.ttlVaries() ? ", except on devices with a longer TTL" : "");
     }
     if (!report.exact()) {
       text.append("; so much differs that not all of it was compared row by row");

@@ -26,6 +26,10 @@ final class ClusterSeriesSearch {
    */
   static List<Found> matching(ClusterRegions regions, List<PathPattern> patterns, Filter filter)
       throws StatusException {
+    if (filter instanceof Filter.Active active) {
+      return ActiveSeries.among(
+          regions, matching(regions, patterns, active.also()), active.times());
+    }
     regions.refreshForRead(patterns);
     TagFilter wanted =
         filter instanceof Filter.Tag tag

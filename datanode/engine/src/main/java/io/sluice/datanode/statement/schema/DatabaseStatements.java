@@ -71,6 +71,7 @@ public final class DatabaseStatements {
   /** Creates a database; returns a warning or an empty text. */
   private String create(List<String> path, List<Attribute> attributes) throws StatusException {
     CreateDatabaseReq request = new CreateDatabaseReq(String.join(".", path), false);
+    String note = "";
     for (Attribute attribute : attributes) {
       switch (attribute.name().toUpperCase(Locale.ROOT)) {
         case "SCHEMA_REPLICATION_FACTOR" -> {
@@ -80,43 +81,56 @@ public final class DatabaseStatements {
           }
         }
         case "DATA_REPLICATION_FACTOR" -> request.setDataReplicationFactor(positive(attribute));
-        case "TIME_PARTITION_INTERVAL" -> positive(attribute);
-        case "TTL" -> request.setTtlMs(ttlMs(attribute));
-        case "SCHEMA_REGION_GROUP_NUM", "DATA_REGION_GROUP_NUM" ->
-            throw new StatusException(
-                StatusCode.UNSUPPORTED,
-                attribute.name()
-                    + " is not supported: a database gets one region for each DataNode");
+        case "TIME_PARTITION_INTERVAL" -> positiveLong(attribute);
+        case "TTL" -> request.setTtlMs(positiveLong(attribute));
+        case "SCHEMA_REGION_GROUP_NUM", "DATA_REGION_GROUP_NUM" -> note = ignored(attribute);
         default ->
             throw new StatusException(
                 StatusCode.UNSUPPORTED, "Unsupported database attribute: " + attribute.name());
       }
     }
-    return create(request);
+    return (create(request) + " " + note).strip();
+  }
+
+  /** Accepts a number of region groups, which is a hint for placement, and returns a warning. */
+  private static String ignored(Attribute groups) throws StatusException {
+    positive(groups);
+    return "The number of region groups was ignored: a database has one region for each DataNode.";
   }
 
   /** Changes all attributes or none. */
   private StatementResult alter(String database, List<Attribute> attributes)
       throws StatusException {
     long ttlMs = 0;
+    String note = "";
     for (Attribute attribute : attributes) {
-      if (!attribute.name().equalsIgnoreCase("TTL")) {
-        throw new StatusException(
-            StatusCode.UNSUPPORTED,
-            attribute.name() + " of a database cannot be altered, only its TTL");
+      switch (attribute.name().toUpperCase(Locale.ROOT)) {
+        case "TTL" -> ttlMs = positiveLong(attribute);
+        case "SCHEMA_REGION_GROUP_NUM", "DATA_REGION_GROUP_NUM" -> note = ignored(attribute);
+        default ->
+            throw new StatusException(
+                StatusCode.UNSUPPORTED,
+                attribute.name() + " of a database cannot be altered, only its TTL");
       }
-      ttlMs = ttlMs(attribute);
     }
-    setTtl(database, ttlMs);
     regions.refresh();
-    return new StatementResult.Done();
+    if (matching(PathPattern.parse(database)).isEmpty()) {
+      // The ConfigNode would take the path for a device.
+      throw new StatusException(
+          StatusCode.DATABASE_NOT_EXIST, "Path [" + database + "] does not exist");
+    }
+    if (ttlMs != 0) {
+      setTtl(database, ttlMs);
+      regions.refresh();
+    }
+    return new StatementResult.Done(note);
   }
 
   private void setTtl(String database, long ttlMs) throws StatusException {
     RemoteFailure.check(configNode.call(node -> node.setTtl(database, ttlMs)));
   }
 
-  private static long ttlMs(Attribute attribute) throws StatusException {
+  private static long positiveLong(Attribute attribute) throws StatusException {
     try {
       long ms = Long.parseLong(attribute.value());
       if (ms > 0) {

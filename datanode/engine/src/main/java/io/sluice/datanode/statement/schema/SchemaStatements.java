@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.apache.tsfile.enums.TSDataType;
@@ -36,6 +35,7 @@ public final class SchemaStatements {
   private final SeriesDefinitions definitions;
   private final TemplatedSeries templated;
   private final PathTree tree;
+  private final DeviceTable devices;
 
   public SchemaStatements(
       ClusterRegions regions,
@@ -47,6 +47,7 @@ public final class SchemaStatements {
     this.templated = new TemplatedSeries(templates);
     this.definitions = definitions;
     this.tree = new PathTree(regions);
+    this.devices = new DeviceTable(regions, templates);
   }
 
   public StatementResult execute(SeriesStatement statement) throws StatusException {
@@ -74,10 +75,9 @@ public final class SchemaStatements {
       return children(show);
     }
     if (statement instanceof SeriesStatement.ShowDevices show) {
-      return showDevices(show);
+      return devices.show(show);
     }
-    long devices = devices(((SeriesStatement.CountDevices) statement).pattern()).size();
-    return new ResultTable().columns(TSDataType.INT64, "count(devices)").row(devices).result();
+    return devices.count((SeriesStatement.CountDevices) statement);
   }
 
   private StatementResult count(SeriesStatement.Count count) throws StatusException {
@@ -106,25 +106,6 @@ public final class SchemaStatements {
         .sorted()
         .forEach(table::row);
     return table.result();
-  }
-
-  private StatementResult showDevices(SeriesStatement.ShowDevices show) throws StatusException {
-    ResultTable table = new ResultTable().text("Device");
-    if (show.withDatabase()) {
-      table.text("Database");
-    }
-    table.text("IsAligned");
-    devices(show.pattern())
-        .forEach(
-            (device, one) -> {
-              String aligned = Boolean.toString(one.series().aligned());
-              if (show.withDatabase()) {
-                table.row(device, one.database(), aligned);
-              } else {
-                table.row(device, aligned);
-              }
-            });
-    return table.slice(show.limit(), show.offset()).result();
   }
 
   private StatementResult alter(SeriesStatement.Alter alter) throws StatusException {
@@ -276,16 +257,5 @@ public final class SchemaStatements {
     for (WriteOutcome outcome : outcomes) {
       outcome.orThrow();
     }
-  }
-
-  /** One series of each device, by device. */
-  private TreeMap<String, ClusterSeriesSearch.Found> devices(List<String> pattern)
-      throws StatusException {
-    List<String> below = new ArrayList<>(pattern);
-    below.add("*");
-    TreeMap<String, ClusterSeriesSearch.Found> devices = new TreeMap<>();
-    ClusterSeriesSearch.matching(regions, List.of(PathPattern.of(below)), null)
-        .forEach(one -> devices.put(one.series().device(), one));
-    return devices;
   }
 }

@@ -41,7 +41,7 @@ final class SeriesTable {
     List<ClusterSeriesSearch.Found> shown = List.copyOf(all.subList(from, to));
     return new ResultTable()
         .text("Timeseries", "Alias", "Database", "DataType", "Encoding", "Compression")
-        .text("Tags", "Attributes", "Deadband", "DeadbandParameters")
+        .text("Tags", "Attributes", "Deadband", "DeadbandParameters", "ViewType")
         .rowsOf(shown, SeriesTable::row);
   }
 
@@ -95,7 +95,8 @@ final class SeriesTable {
       json(properties.tags()),
       json(properties.attributes()),
       deadband ? "SDT" : null,
-      deadband ? parameters(properties.deadband()) : null
+      deadband ? parameters(properties.deadband()) : null,
+      "BASE" // There are no views.
     };
   }
 

@@ -1,19 +1,23 @@
 package io.sluice.datanode.statement.schema;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.DatabaseInfo;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.sql.statement.TtlStatement;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import org.apache.tsfile.enums.TSDataType;
 
-/** Executes statements about the TTL of databases. Thread-safe. */
+/** Executes statements about the TTL of databases and devices. Thread-safe. */
 public final class TtlStatements {
   /** The value that UNSET TTL sends to a ConfigNode. */
   private static final long NO_TTL = 0;
@@ -40,19 +44,48 @@ public final class TtlStatements {
    * Returns when this node has the change too; other nodes learn of it with their next heartbeat.
    */
   private StatementResult change(List<String> pattern, long ttlMs) throws StatusException {
-    String databases = String.join(".", pattern);
-    RemoteFailure.check(configNode.call(leader -> leader.setTtl(databases, ttlMs)));
+    PathPattern path = PathPattern.of(pattern);
+    boolean rules = regions.features().supports(Feature.TTL_RULES);
+    regions.refreshIfReachable();
+    List<DatabaseInfo> matching = databases(List.of(path));
+    if (matching.isEmpty() && DatabaseTtl.isRule(path) && ttlMs != NO_TTL) {
+      regions.features().require(Feature.TTL_RULES);
+    }
+    long sentMs = ttlMs == DatabaseTtl.INF && !rules ? NO_TTL : ttlMs;
+    RemoteFailure.check(configNode.call(leader -> leader.setTtl(path.toString(), sentMs)));
     regions.refresh();
-    return new StatementResult.Done();
+    return new StatementResult.Done(
+        path.hasWildcard() && ttlMs != NO_TTL ? shortened(matching, ttlMs) : "");
+  }
+
+  /** Warns users of later IoTDB versions, in which a pattern leaves a database's TTL in force. */
+  private static String shortened(List<DatabaseInfo> before, long ttlMs) {
+    List<DatabaseInfo> longer = before.stream().filter(info -> info.getTtlMs() > ttlMs).toList();
+    return longer.isEmpty()
+        ? ""
+        : "This replaced the longer TTL of %d database(s), for example %d ms of %s."
+            .formatted(longer.size(), longer.get(0).getTtlMs(), longer.get(0).getName());
+  }
+
+  private List<DatabaseInfo> databases(List<PathPattern> patterns) {
+    return regions.catalog().getDatabases().stream()
+        .filter(info -> patterns.stream().anyMatch(pattern -> pattern.matches(info.getName())))
+        .toList();
   }
 
   private StatementResult show(List<PathPattern> patterns) {
     regions.refreshIfReachable();
+    Map<String, Long> ttls = new TreeMap<>();
+    databases(patterns).forEach(info -> ttls.put(info.getName(), info.getTtlMs()));
+    Map<String, Long> rules = Objects.requireNonNullElse(regions.catalog().getTtlRules(), Map.of());
+    rules.forEach(
+        (path, ttlMs) -> {
+          if (patterns.stream().anyMatch(pattern -> pattern.includes(PathPattern.parse(path)))) {
+            ttls.put(path, ttlMs);
+          }
+        });
     ResultTable table = new ResultTable().text("Database").columns(TSDataType.INT64, "TTL");
-    regions.catalog().getDatabases().stream()
-        .filter(info -> patterns.stream().anyMatch(pattern -> pattern.matches(info.getName())))
-        .sorted(Comparator.comparing(DatabaseInfo::getName))
-        .forEach(info -> table.row(info.getName(), info.isSetTtlMs() ? info.getTtlMs() : null));
+    ttls.forEach((path, ttlMs) -> table.row(path, ttlMs == DatabaseTtl.FOREVER ? null : ttlMs));
     return table.result();
   }
 }

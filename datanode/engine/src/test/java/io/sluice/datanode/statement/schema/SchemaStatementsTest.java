@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Statements about series and the levels of their paths. */
 class SchemaStatementsTest {
@@ -62,12 +64,12 @@ class SchemaStatementsTest {
     assertThat(ask("show timeseries root.plant.north.oven.*"))
         .isEqualTo(
             """
-            |             Timeseries|      Alias|        Database|DataType|Encoding|Compression|                         Tags|              Attributes|Deadband|DeadbandParameters|
-            |root.plant.north.oven.p|       null|root.plant.north|   FLOAT| GORILLA|     SNAPPY|               {"unit":"kPa"}|                    null|    null|              null|
-            |root.plant.north.oven.t|temperature|root.plant.north|   FLOAT| GORILLA|     SNAPPY|{"line":"a \\"3\\"","unit":"C"}|{"max":"400","min":"20"}|    null|              null|
+            |             Timeseries|      Alias|        Database|DataType|Encoding|Compression|                         Tags|              Attributes|Deadband|DeadbandParameters|ViewType|
+            |root.plant.north.oven.p|       null|root.plant.north|   FLOAT| GORILLA|     SNAPPY|               {"unit":"kPa"}|                    null|    null|              null|    BASE|
+            |root.plant.north.oven.t|temperature|root.plant.north|   FLOAT| GORILLA|     SNAPPY|{"line":"a \\"3\\"","unit":"C"}|{"max":"400","min":"20"}|    null|              null|    BASE|
             """);
     assertThat(ask("show timeseries root.plant.south.mill2.t"))
-        .endsWith("|null|      null|     SDT|{compdev=0.5, compmaxtime=9}|\n");
+        .endsWith("|null|      null|     SDT|{compdev=0.5, compmaxtime=9}|    BASE|\n");
   }
 
   @Test
@@ -163,9 +165,9 @@ class SchemaStatementsTest {
     assertThat(ask("show devices root.plant.south.* with database"))
         .isEqualTo(
             """
-            |                Device|        Database|IsAligned|
-            | root.plant.south.mill|root.plant.south|     true|
-            |root.plant.south.mill2|root.plant.south|    false|
+            |                Device|        Database|IsAligned|Template|TTL(ms)|
+            | root.plant.south.mill|root.plant.south|     true|    null|    INF|
+            |root.plant.south.mill2|root.plant.south|    false|    null|    INF|
             """);
   }
 
@@ -181,5 +183,44 @@ class SchemaStatementsTest {
         .isInstanceOfSatisfying(
             StatusException.class,
             e -> assertThat(e.code()).isEqualTo(StatusCode.DATABASE_NOT_EXIST));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '^',
+      textBlock =
+          """
+      device contains 'MILL'                         | mill mill2
+      template = 'kiln'                              | k
+      template != 'kiln'                             |
+      template != 'other'                            | k
+      template is not null                           | k
+      template is null                               | oven fan mill mill2
+      time > 5                                       | fan mill
+      time != 7                                      | oven fan
+      time < 6 or time >= 9                          | oven fan
+      not (time < 6 or time >= 9)                    | mill
+      time not between 5 and 7 and time in (5, 9)    | fan
+      time > 5 and time < 5                          |
+      device contains 'oven' where time > 5          | fan
+      """)
+  void devicesAreFiltered(String filter, String devices) throws Exception {
+    execute("create device template kiln (t float)");
+    execute("set device template kiln to root.plant.south.k");
+    execute("create timeseries using device template on root.plant.south.k");
+    List<String> shown = first("show devices where " + filter);
+    assertThat(shown.stream().map(path -> path.substring(path.lastIndexOf('.') + 1)))
+        .containsExactly(devices == null ? new String[0] : devices.split(" "));
+    assertThat(first("count devices where " + filter)).containsExactly("" + shown.size());
+  }
+
+  @Test
+  void seriesAreFilteredByTheTimesOfTheirPoints() throws Exception {
+    assertThat(first("show timeseries where time >= 5 order by timeseries desc limit 2"))
+        .containsExactly("root.plant.south.mill.on", "root.plant.north.oven.p");
+    assertThat(first("count timeseries where time = 9")).containsExactly("1");
+    assertThatThrownBy(() -> execute("show timeseries where time > 1 and p > 1"))
+        .hasMessageContaining("comparisons of time with constants");
   }
 }

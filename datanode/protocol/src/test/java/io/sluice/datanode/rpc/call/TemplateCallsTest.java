@@ -91,7 +91,9 @@ class TemplateCallsTest {
         .containsExactly("root.db.pumps.p1", "root.db.pumps.p2");
     assertThat(rows("show devices"))
         .containsExactly(
-            "[root.db.fans.f1, true]", "[root.db.pumps.p1, false]", "[root.db.pumps.p2, false]");
+            "[root.db.fans.f1, true, fan, INF]",
+            "[root.db.pumps.p1, false, pump, INF]",
+            "[root.db.pumps.p2, false, pump, INF]");
     assertThat(rows("select * from root.db.pumps.p2")).containsExactly("[null, 2.5]");
 
     assertThatThrownBy(() -> session.unsetSchemaTemplate("root.db.pumps", "pump"))

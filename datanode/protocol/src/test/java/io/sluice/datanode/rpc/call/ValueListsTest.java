@@ -144,7 +144,8 @@ class ValueListsTest {
     query("insert into root.db.d(time,s) values(1,true)", 1);
     TSExecuteStatementResp devices = query("show devices", 10);
     assertThat(devices.isIgnoreTimeStamp()).isTrue();
-    assertThat(rows(devices, devices.getQueryDataSet())).containsExactly("0 root.db.d false");
+    assertThat(rows(devices, devices.getQueryDataSet()))
+        .containsExactly("0 root.db.d false null INF");
     TSExecuteStatementResp none = query("select s from root.db.d where time > 5", 10);
     assertThat(rows(none, none.getQueryDataSet())).isEmpty();
   }

@@ -39,7 +39,7 @@ public final class ScanPlan {
 
   private final Map<SeriesKey, Integer> places = new LinkedHashMap<>();
   private final List<TSDataType> types = new ArrayList<>();
-  private final Map<UUID, Part> parts = new LinkedHashMap<>();
+  private final Map<PartKey, Part> parts = new LinkedHashMap<>();
   private final ClusterRegions regions;
 
   /**
@@ -58,7 +58,9 @@ public final class ScanPlan {
       places.put(key, place);
       types.add(found.series().spec().type());
       parts
-          .computeIfAbsent(found.region().id(), id -> new Part(found.region()))
+          .computeIfAbsent(
+              new PartKey(found.region().id(), found.region().ttlMs(key.device())),
+              id -> new Part(found.region()))
           .add(key, found.series().spec().type(), place);
     }
     return place;
@@ -172,6 +174,9 @@ public final class ScanPlan {
     }
     return merged(inputs, columns, false, this::readTogether);
   }
+
+  /** Series with different TTLs are read separately, because their time ranges differ. */
+  private record PartKey(UUID region, long ttlMs) {}
 
   /** The request to one region, with the answer's columns. */
   private static final class Part {

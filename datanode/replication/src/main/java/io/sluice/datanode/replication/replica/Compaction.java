@@ -6,6 +6,7 @@ import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.UnsentDrop;
 import io.sluice.storage.region.compact.CompactionPlan;
+import io.sluice.storage.region.compact.DeviceExpiryPlan;
 import io.sluice.storage.region.compact.Excess;
 import io.sluice.storage.region.compact.ExpiryPlan;
 import io.sluice.storage.region.compact.FileExpiry;
@@ -15,6 +16,7 @@ import io.sluice.storage.region.compact.UnsentDropPlan;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.scrub.CorruptFileRegister;
+import io.sluice.storage.region.store.FileDevices;
 import io.sluice.storage.region.store.RegionStore;
 import io.sluice.storage.tsfile.cut.ChunkCutter;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
@@ -50,6 +52,8 @@ public final class Compaction {
   private final Leader leader;
   private final Supplier<RegionStore> store;
   private final Tools tools;
+  private final DeviceExpiryPlan expiredDevices =
+      new DeviceExpiryPlan(file -> FileDevices.of(file).orElse(Set.of()));
 
   /** On one thread at most: the others are for other regions. */
   private final AtomicBoolean working = new AtomicBoolean();
@@ -75,7 +79,7 @@ public final class Compaction {
   public record Tools(
       FileTools files,
       PipeFloors floors,
-      FileExpiry expiry,
+      Supplier<FileExpiry> expiry,
       CorruptFileRegister corrupt,
       Executor executor,
       MonotonicClock clock) {}
@@ -128,7 +132,10 @@ public final class Compaction {
         return true;
       }
     }
-    return false;
+    return expiry(now.durable())
+        .byDevice(now.identity().database())
+        .filter(expiry -> !expiredDevices.candidates(now.durable(), expiry).isEmpty())
+        .isPresent();
   }
 
   /** The manifest has come further, or some time has passed. */
@@ -193,18 +200,40 @@ public final class Compaction {
   private Optional<? extends LogEntry.FileOrder> plan(
       RegionImage durable, List<PipeFloor> floors, long settledIndex, long firstTimeMs) {
     Optional<LogEntry.Expire> expire = ExpiryPlan.next(durable, floors, settledIndex, firstTimeMs);
-    return expire.isPresent() || tools.clock().nowMs() < mergesNotBeforeMs
-        ? expire
-        : CompactionPlan.next(
+    if (expire.isPresent() || tools.clock().nowMs() < mergesNotBeforeMs) {
+      return expire;
+    }
+    Optional<LogEntry.Compact> merge =
+        CompactionPlan.next(
             durable, floors, settledIndex, file -> tools.corrupt().holds(file.path()));
+    return merge.isPresent() ? merge : expireDevices(durable, floors, settledIndex);
+  }
+
+  /** A corrupt file cannot be rewritten, and newer files wait for it. */
+  private Optional<LogEntry.ExpireDevices> expireDevices(
+      RegionImage durable, List<PipeFloor> floors, long settledIndex) {
+    return expiry(durable)
+        .byDevice(store.get().identity().database())
+        .flatMap(
+            expiry -> {
+              long last =
+                  durable.files().stream()
+                      .filter(file -> tools.corrupt().holds(file.path()))
+                      .mapToLong(file -> file.end() - 1)
+                      .reduce(ExpiryPlan.lastUnneeded(durable, floors, settledIndex), Math::min);
+              return expiredDevices.next(durable, last, expiry);
+            });
   }
 
   /**
    * What is left of a dropped database goes as a whole; another one of its name has other times.
    */
   private long firstTimeMs(RegionImage durable, String database) {
-    FileExpiry expiry = durable.dropped() ? FileExpiry.NEVER : tools.expiry();
-    return expiry.firstTimeMs(database);
+    return expiry(durable).firstTimeMs(database, durable);
+  }
+
+  private FileExpiry expiry(RegionImage durable) {
+    return durable.dropped() ? FileExpiry.NEVER : tools.expiry().get();
   }
 
   /** Frees space by removing expired files or, if the operator has chosen that, the oldest ones. */

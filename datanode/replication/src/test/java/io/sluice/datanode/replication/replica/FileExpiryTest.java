@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.datanode.replication.RegionHost;
 import io.sluice.datanode.replication.RegionHostOptions;
 import io.sluice.storage.point.SeriesInfo;
@@ -14,6 +15,8 @@ import io.sluice.storage.region.NoPeers;
 import io.sluice.storage.region.RegionMember;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.StoredPoints;
+import io.sluice.storage.region.compact.DeviceExpiry;
+import io.sluice.storage.region.compact.FileExpiry;
 import io.sluice.storage.region.compact.PipeFloor;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.tsfile.merge.TsFileMerger;
@@ -23,8 +26,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -131,6 +136,43 @@ class FileExpiryTest {
       assertThat(rows.next().getTimeByIndex(0)).isEqualTo(100);
     }
     awaitFiles(0);
+  }
+
+  @Test
+  void aDeviceWithAShorterTtlIsRemovedFromDeliveredFiles() throws Exception {
+    for (long timeMs : List.of(100L, 200L, 900L)) {
+      region.propose(row("root.x.kept", "s", timeMs, timeMs)).get();
+      writeFile(timeMs);
+    }
+    long delivered = region.image().files().get(0).end();
+    host.mergeAsAllowedBy(
+        any -> Optional.of(List.of(new PipeFloor(0, 0, false, delivered, Set.of()))));
+    DatabaseTtl ttl =
+        new DatabaseTtl("root.x", 500, new TreeMap<>(Map.of("root.x.kept", DatabaseTtl.FOREVER)));
+    host.expireBy(
+        new FileExpiry() {
+          @Override
+          public long firstTimeMs(String database) {
+            return Long.MIN_VALUE;
+          }
+
+          @Override
+          public Optional<DeviceExpiry> byDevice(String database) {
+            return Optional.of(new DeviceExpiry(ttl, 1_000));
+          }
+        });
+    await().atMost(PATIENCE).until(() -> !points().contains("root.x.d.s 100"));
+    assertThat(points()).as("not delivered yet").contains("root.x.d.s 200");
+    assertThat(region.expiredBeforeMs()).isEqualTo(101);
+
+    host.mergeAsAllowedBy(any -> Optional.of(List.of()));
+    await().atMost(PATIENCE).until(() -> !points().contains("root.x.d.s 200"));
+    host.close();
+    open();
+    region = host.find(id).orElseThrow();
+    assertThat(points())
+        .containsExactlyInAnyOrder(
+            "root.x.d.s 900", "root.x.kept.s 100", "root.x.kept.s 200", "root.x.kept.s 900");
   }
 
   private Set<String> points() throws Exception {
