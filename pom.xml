@@ -33,7 +33,7 @@
     <ratis.version>3.3.0</ratis.version>
     <ratis.thirdparty.logging>1.0.8</ratis.thirdparty.logging>
     <libthrift.version>0.23.0</libthrift.version>
-    <iotdb-udf-api.version>1.2.2</iotdb-udf-api.version>
+    <iotdb-udf-api.version>2.0.1-beta</iotdb-udf-api.version>
     <iotdb-thrift.version>2.0.7</iotdb-thrift.version>
     <iotdb-client.version>2.0.7</iotdb-client.version>
     <iotdb-client.libthrift.version>0.14.1</iotdb-client.libthrift.version>

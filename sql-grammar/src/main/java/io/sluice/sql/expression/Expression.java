@@ -57,6 +57,22 @@ public sealed interface Expression {
     }
   }
 
+  /**
+   * A call of a user-defined aggregate function. The parser makes none: who knows the functions
+   * puts them in place of such calls.
+   */
+  record UserAggregate(Call call) implements Expression {
+    @Override
+    public List<Expression> parts() {
+      return call.arguments();
+    }
+
+    @Override
+    public Expression with(List<Expression> parts) {
+      return new UserAggregate(new Call(call.name(), parts, call.attributes()));
+    }
+  }
+
   /** {@code keep >= 3}: an argument of COUNT_IF that says which numbers of rows count. */
   record Keep(Comparison operator, long rows) implements Expression {}
 

@@ -34,6 +34,8 @@ public final class ExpressionText {
       return series.name();
     } else if (expression instanceof Expression.Call call) {
       return call(call);
+    } else if (expression instanceof Expression.UserAggregate aggregate) {
+      return plain(aggregate.call());
     } else if (expression instanceof Expression.Keep keep) {
       return "keep " + keep.operator().sign() + " " + keep.rows();
     } else if (expression instanceof Expression.Negative negative) {

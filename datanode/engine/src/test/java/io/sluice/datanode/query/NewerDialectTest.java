@@ -49,6 +49,7 @@ class NewerDialectTest {
           count(m) from root.p.* group by variation(m, 1) align by device => root.p.b,1 / root.p.b,1
           count(n), count(m) from root.p.* group by variation(m, 5) align by device => root.p.b,null,2
           count(m) from root.p.* group by count(none, 1) align by device => 701: none in group by clause doesn't exist.
+          sum(top_k(n, 'k'='1')), count(t) from root.p.a => 8.0,5
           top_k(n + m, 'k'='1') from root.p.* align by device =>
           sum(n) as total, count(n) as points into root.q.a(::) from root.p.a => sum(root.p.a.n),root.q.a.total,1 / count(root.p.a.n),root.q.a.points,1
           m + 1 as next into root.q.::(::) from root.p.* align by device => root.p.b,m + 1,root.q.b.next,2

@@ -11,6 +11,7 @@ import io.sluice.datanode.statement.StatementContext;
 import io.sluice.datanode.statement.StatementExecutor;
 import io.sluice.storage.read.RowBlocks;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.HexFormat;
@@ -25,8 +26,17 @@ import org.apache.tsfile.read.common.block.TsBlock;
  */
 final class QueriedCluster implements AutoCloseable {
   private final FakeCluster cluster = new FakeCluster();
-  private final StatementExecutor executor = cluster.executor();
+  private final StatementExecutor executor;
   ZoneId zone = ZoneOffset.UTC;
+
+  QueriedCluster() {
+    executor = cluster.executor();
+  }
+
+  QueriedCluster(Path functionJars) {
+    cluster.functionJars = functionJars;
+    executor = cluster.executor();
+  }
 
   StatementResult execute(String sql) throws StatusException {
     return executor.execute(sql, new StatementContext("root", zone));

@@ -179,7 +179,6 @@ class SeriesFunctionsTest {
         "const(x, 'value'='1e', 'type'='INT64') > java.lang.NumberFormatException",
         "in_range(n, 'upper'='1', 'lower'='2') > Upper can not be smaller than lower.",
         "top_k(count(n), 'k'='1') > processes a whole series",
-        "count(top_k(n, 'k'='1')) > processes a whole series",
         "jexl(n, 'expr'='2 * x') > Function jexl is not supported",
       })
   void whatAFunctionDoesNotTakeIsRefused(String columns, String text) {

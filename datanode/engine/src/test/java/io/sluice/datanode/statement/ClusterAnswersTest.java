@@ -67,8 +67,8 @@ class ClusterAnswersTest extends ExecutedStatements {
   void everyFunctionThatQueriesKnowIsShown() throws Exception {
     List<String> rows = ask("SHOW FUNCTIONS").lines().map(row -> row.replace(" ", "")).toList();
     assertThat(rows)
-        .startsWith("|FunctionName|FunctionType|ClassName(UDF)|")
-        .contains("|AVG|native||", "|SUBSTRING|built-inscalar||")
+        .startsWith("|FunctionName|FunctionType|ClassName(UDF)|State|")
+        .contains("|AVG|native||AVAILABLE|", "|SUBSTRING|built-inscalar||AVAILABLE|")
         .hasSize(1 + AggregateFunctions.all().size() + ScalarFunctions.all().size());
   }
 

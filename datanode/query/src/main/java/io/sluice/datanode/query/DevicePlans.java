@@ -147,6 +147,7 @@ final class DevicePlans {
       if (seen.add(own)) {
         RowsPlan plan = of(device);
         plan.checkWhere();
+        plan.discard();
         merge(types, plan.types());
       }
     }

@@ -11,6 +11,7 @@ import io.sluice.datanode.query.plan.ExpressionCompiler;
 import io.sluice.datanode.query.plan.QueryContext;
 import io.sluice.datanode.query.plan.ScanPlan;
 import io.sluice.datanode.query.plan.SelectedSeries;
+import io.sluice.datanode.query.plan.UserCalls;
 import io.sluice.datanode.query.profile.Analysis;
 import io.sluice.datanode.query.profile.Profile;
 import io.sluice.datanode.query.user.UserFunctions;
@@ -57,8 +58,8 @@ public final class Queries {
       return last(select, zone, memory);
     }
     if (!select.groupBy().tags().isEmpty()) {
-      return new ByTags(
-              select, SelectedSeries.of(regions, Paths.of(select), columnOrder), context(zone))
+      SelectedSeries series = SelectedSeries.of(regions, Paths.of(select), columnOrder);
+      return new ByTags(UserAggregates.marked(select, functions), series, context(zone))
           .rows(memory);
     }
     return selected(select, zone, memory).rows();
@@ -82,14 +83,16 @@ public final class Queries {
     StatementResult.Rows rows = select(select, zone, memory);
     rows.blocks().close();
     SelectedSeries series = SelectedSeries.of(regions, Paths.of(select), columnOrder);
-    return Explanation.of(select, series, rows.columns().size());
+    return Explanation.of(UserAggregates.marked(select, functions), series, rows.columns().size());
   }
 
   /** The rows of a SELECT without LAST, with their devices and series. */
-  public SelectedRows selected(Select select, ZoneId zone, QueryMemory.Share memory)
+  public SelectedRows selected(Select given, ZoneId zone, QueryMemory.Share memory)
       throws StatusException {
+    SelectedSeries series = SelectedSeries.of(regions, Paths.of(given), columnOrder);
+    // Finding the series has refreshed the catalog, which names the functions too.
+    Select select = UserAggregates.marked(given, functions);
     Clauses.check(select);
-    SelectedSeries series = SelectedSeries.of(regions, Paths.of(select), columnOrder);
     if (!select.byDevice()) {
       return new SelectedRows(
           new ByTime(select, series, context(zone)).rows(memory), List.of(), series);
@@ -115,15 +118,16 @@ public final class Queries {
     boolean bySeries = !keys.isEmpty() && keys.get(0).column() == LastPoints.SERIES;
     TimeRange times = select.times();
     boolean descending = bySeries && keys.get(0).descending();
+    UserCalls calls = new UserCalls(context(zone));
     ColumnExpression where =
         select.where() == null
             ? null
-            : new ExpressionCompiler(part -> null, zone).clause("WHERE", select.where());
+            : new ExpressionCompiler(part -> null, calls).clause("WHERE", select.where());
     StatementResult.Rows rows = last(patterns, times, where, descending, memory);
     List<TSDataType> types = rows.columns().stream().map(ResultColumn::type).toList();
     RowBlocks ordered =
         RowOrder.ordered(
-            profile.measure("Last points", rows.blocks()),
+            profile.measure("Last points", calls.closedWith(rows.blocks())),
             select.rows(),
             types,
             bySeries ? List.of() : keys,

@@ -18,6 +18,8 @@ import java.util.Locale;
  * created or dropped. Refusals have IoTDB's messages.
  */
 final class FunctionStatements {
+  private static final String AVAILABLE = "AVAILABLE";
+
   private final ConfigNodeClient configNode;
   private final CatalogFunctions functions;
 
@@ -79,14 +81,26 @@ final class FunctionStatements {
   }
 
   private StatementResult table() {
-    ResultTable table = new ResultTable().text("FunctionName", "FunctionType", "ClassName(UDF)");
+    ResultTable table =
+        new ResultTable().text("FunctionName", "FunctionType", "ClassName(UDF)", "State");
     for (String name : AggregateFunctions.all()) {
-      table.row(name.toUpperCase(Locale.ROOT), "native", "");
+      table.row(name.toUpperCase(Locale.ROOT), "native", "", AVAILABLE);
     }
     for (String name : ScalarFunctions.all()) {
-      table.row(name.toUpperCase(Locale.ROOT), "built-in scalar", "");
+      table.row(name.toUpperCase(Locale.ROOT), "built-in scalar", "", AVAILABLE);
     }
-    functions.all().forEach((name, type) -> table.row(name, "external UDTF", type));
+    functions.all().forEach((name, type) -> table.row(describe(name, type)));
     return table.result();
+  }
+
+  /** A function is unavailable if this DataNode cannot load its class. */
+  private Object[] describe(String name, String className) {
+    try {
+      return new Object[] {
+        name, functions.isAggregate(name) ? "external UDAF" : "external UDTF", className, AVAILABLE
+      };
+    } catch (StatusException notLoaded) {
+      return new Object[] {name, "external UDTF", className, "UNAVAILABLE"};
+    }
   }
 }

@@ -10,12 +10,9 @@ import io.sluice.datanode.statement.PrintedTable;
 import io.sluice.datanode.statement.StatementContext;
 import io.sluice.datanode.statement.StatementExecutor;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneOffset;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,15 +43,7 @@ class UserFunctionsTest {
   }
 
   private void pack(String jar, String... names) throws IOException {
-    try (var out = new JarOutputStream(Files.newOutputStream(folder.resolve(jar)))) {
-      for (String name : names) {
-        String entry = (SAMPLES + name).replace('.', '/') + ".class";
-        out.putNextEntry(new JarEntry(entry));
-        try (InputStream in = SampleFunctions.class.getResourceAsStream("/" + entry)) {
-          in.transferTo(out);
-        }
-      }
-    }
+    FunctionJar.write(folder.resolve(jar), SampleFunctions.class, names);
   }
 
   @BeforeEach

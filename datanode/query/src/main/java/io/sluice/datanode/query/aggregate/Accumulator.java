@@ -25,5 +25,5 @@ public interface Accumulator {
   }
 
   /** Appends the result for the rows so far, or null. */
-  void write(ColumnBuilder results);
+  void write(ColumnBuilder results) throws StatusException;
 }

@@ -21,7 +21,8 @@ public final class Builders {
     return new TsBlockBuilder(rows, List.of(stored(type))).getColumnBuilder(0);
   }
 
-  private static TSDataType stored(TSDataType type) {
+  /** The one of the six oldest types whose values have the same form. */
+  public static TSDataType stored(TSDataType type) {
     return switch (type) {
       case DATE -> TSDataType.INT32;
       case TIMESTAMP -> TSDataType.INT64;

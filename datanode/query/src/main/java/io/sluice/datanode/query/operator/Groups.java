@@ -54,7 +54,7 @@ public final class Groups {
     Accumulator[] group = new Accumulator[places[columns.size()]];
     for (int i = 0; i < columns.size(); i++) {
       for (int place = places[i]; place < places[i + 1]; place++) {
-        group[place] = columns.get(i).aggregation().accumulators().get();
+        group[place] = columns.get(i).aggregations().get(place - places[i]).accumulators().get();
       }
     }
     return group;

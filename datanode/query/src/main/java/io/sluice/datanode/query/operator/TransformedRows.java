@@ -47,9 +47,7 @@ public final class TransformedRows extends RowsOver {
     for (int i = 0; i < values.length; i++) {
       values[i] = series.get(i).evaluate(block);
     }
-    for (int row = 0; row < block.getPositionCount(); row++) {
-      transform.take(block.getTimeByIndex(row), values, row, made);
-    }
+    transform.takeAll(block.getTimeColumn(), values, block.getPositionCount(), made);
   }
 
   @Override

@@ -15,8 +15,9 @@ public final class AggregateCalls {
   private final Map<Expression, Set<Expression.Call>> inputs = new LinkedHashMap<>();
 
   public static boolean is(Expression expression) {
-    return expression instanceof Expression.Call call
-        && AggregateFunctions.named(call.name()) != null;
+    return expression instanceof Expression.UserAggregate
+        || (expression instanceof Expression.Call call
+            && AggregateFunctions.named(call.name()) != null);
   }
 
   public static boolean in(Expression expression) {
@@ -29,7 +30,9 @@ public final class AggregateCalls {
    */
   public void add(Expression shown, Expression read) {
     if (is(read)) {
-      inputs.computeIfAbsent(shown, absent -> new LinkedHashSet<>()).add((Expression.Call) read);
+      Expression.Call call =
+          read instanceof Expression.UserAggregate user ? user.call() : (Expression.Call) read;
+      inputs.computeIfAbsent(shown, absent -> new LinkedHashSet<>()).add(call);
       return;
     }
     for (int i = 0; i < read.parts().size(); i++) {

@@ -2,6 +2,7 @@ package io.sluice.datanode.query.plan;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.query.aggregate.AggregateFunction;
 import io.sluice.datanode.query.aggregate.AggregateFunctions;
 import io.sluice.datanode.query.aggregate.Aggregation;
 import io.sluice.datanode.query.aggregate.CountTime;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
 
 /** Groups of rows and the aggregates over them. */
@@ -55,7 +57,8 @@ final class AggregatePlan implements RowSource {
     if (grouped) {
       results.put(new Expression.Series(RowsWanted.END_TIME), new InputColumn(0, TSDataType.INT64));
     }
-    ExpressionCompiler arguments = scans.scan().compiler();
+    ExpressionCompiler arguments =
+        source(wanted.calls().inputs().values().stream().flatMap(Set::stream)).compiler();
     for (Map.Entry<Expression, Set<Expression.Call>> one : wanted.calls().inputs().entrySet()) {
       Aggregation aggregation = null;
       for (Expression.Call given : one.getValue()) {
@@ -107,10 +110,18 @@ final class AggregatePlan implements RowSource {
     for (ColumnExpression argument : arguments(call, compiler)) {
       types.add(argument.type());
     }
-    return types.contains(TSDataType.UNKNOWN)
-        ? null
-        : AggregateFunctions.named(call.name())
-            .of(types, Constants.attributes(call, wanted.zone()));
+    if (types.contains(TSDataType.UNKNOWN)) {
+      return null;
+    }
+    AggregateFunction builtIn = AggregateFunctions.named(call.name());
+    return builtIn == null
+        ? scans.userCalls().aggregation(call, types)
+        : builtIn.of(types, Constants.attributes(call, wanted.zone()));
+  }
+
+  /** The rows from which the arguments of these aggregates are computed. */
+  private RowSource source(Stream<Expression.Call> calls) {
+    return RowSource.of(calls.flatMap(call -> call.arguments().stream()).toList(), scans);
   }
 
   private static List<ColumnExpression> arguments(Expression.Call call, ExpressionCompiler compiler)
@@ -134,7 +145,7 @@ final class AggregatePlan implements RowSource {
           }
           return results.get(expression);
         },
-        wanted.zone());
+        scans.userCalls());
   }
 
   @Override
@@ -169,7 +180,7 @@ final class AggregatePlan implements RowSource {
   }
 
   private RowBlocks grouped() throws StatusException {
-    Scans.Scan scan = scans.scan();
+    RowSource scan = source(inputs.stream().map(Input::call));
     Groups groups = groups(inputs, scan.compiler());
     if (wanted.groups() instanceof GroupBy.Windows windows) {
       return new RowsByTime(scan.open(false, 0), groups, windows, wanted.zone());
@@ -236,7 +247,7 @@ final class AggregatePlan implements RowSource {
 
   private WholeGroup.Input part(List<Input> some, boolean descending, long limitRows)
       throws StatusException {
-    Scans.Scan scan = scans.scan();
+    RowSource scan = source(some.stream().map(Input::call));
     Groups groups = groups(some, scan.compiler());
     List<Integer> targets = some.stream().map(Input::target).distinct().toList();
     return new WholeGroup.Input(scan.open(descending, limitRows), groups, targets);

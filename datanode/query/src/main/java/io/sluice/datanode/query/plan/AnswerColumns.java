@@ -5,6 +5,7 @@ import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.operator.AggregatedColumn;
 import io.sluice.datanode.query.operator.Groups;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** Collects the inputs of an answer's aggregates; those of one aggregate are adjacent. */
@@ -19,9 +20,11 @@ final class AnswerColumns {
   void add(int target, Aggregation aggregation, List<List<ColumnExpression>> arguments) {
     if (target != this.target) {
       this.target = target;
-      columns.add(new AggregatedColumn(aggregation, new ArrayList<>()));
+      columns.add(new AggregatedColumn(new ArrayList<>(), new ArrayList<>()));
     }
-    columns.get(columns.size() - 1).inputs().addAll(arguments);
+    AggregatedColumn column = columns.get(columns.size() - 1);
+    column.aggregations().addAll(Collections.nCopies(arguments.size(), aggregation));
+    column.inputs().addAll(arguments);
   }
 
   Groups groups() {

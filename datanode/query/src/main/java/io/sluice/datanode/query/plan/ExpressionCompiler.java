@@ -28,6 +28,7 @@ import org.apache.tsfile.enums.TSDataType;
 /** Binds expressions to the columns of blocks and checks their types. */
 public final class ExpressionCompiler {
   private final Inputs inputs;
+  private final UserCalls userCalls;
   private final ZoneId zone;
 
   /** The expressions that are columns already: series of a scan, aggregates of groups. */
@@ -37,11 +38,9 @@ public final class ExpressionCompiler {
     ColumnExpression of(Expression expression) throws StatusException;
   }
 
-  /**
-   * @param zone in which dates without an offset are meant
-   */
-  public ExpressionCompiler(Inputs inputs, ZoneId zone) {
-    this.zone = zone;
+  public ExpressionCompiler(Inputs inputs, UserCalls userCalls) {
+    this.userCalls = userCalls;
+    this.zone = userCalls.zone();
     this.inputs = inputs;
   }
 
@@ -71,7 +70,11 @@ public final class ExpressionCompiler {
   /** Compiles a function. If an argument never has a value, the function has none either. */
   private ColumnExpression scalar(Expression.Call call) throws StatusException {
     // Before the arguments: of a mistyped name it would be said that they may not stand there.
-    ScalarFunction function = ScalarFunctions.named(call.name());
+    userCalls.requireKnown(call.name());
+    ScalarFunction function =
+        UserCalls.isBuiltIn(call.name())
+            ? ScalarFunctions.named(call.name())
+            : (values, attributes) -> userCalls.scalar(call, values);
     List<ColumnExpression> arguments = each(Constants.columns(call));
     boolean missing = arguments.stream().anyMatch(one -> one.type() == TSDataType.UNKNOWN);
     return missing ? Constant.missing() : function.of(arguments, Constants.attributes(call, zone));

@@ -85,6 +85,15 @@ public final class RowsPlan {
    * @param limitRows how many will be asked for at most, 0 for all
    */
   public RowBlocks open(boolean descending, long limitRows) throws StatusException {
+    return scans.userCalls().closedWith(rows(descending, limitRows));
+  }
+
+  /** Releases a plan that was needed only for its types. */
+  public void discard() {
+    scans.userCalls().destroy();
+  }
+
+  private RowBlocks rows(boolean descending, long limitRows) throws StatusException {
     Profile profile = wanted.profile();
     if (wanted.aggregated()) {
       RowBlocks groups = source.open(false, 0);

@@ -6,7 +6,6 @@ import io.sluice.datanode.query.expression.Constant;
 import io.sluice.datanode.query.expression.InputColumn;
 import io.sluice.datanode.query.operator.FilteredRows;
 import io.sluice.datanode.query.profile.Profile;
-import io.sluice.datanode.query.user.UserFunctions;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.sql.expression.Expression;
 import io.sluice.storage.read.RowBlocks;
@@ -16,17 +15,19 @@ import java.util.function.Function;
 /** Creates the scans of a query, each with the WHERE applied. */
 final class Scans {
   private final RowsWanted wanted;
+  private final UserCalls userCalls;
   private final ClusterRegions regions;
   private final Function<String, SelectedSeries.Found> series;
 
   Scans(RowsWanted wanted, ClusterRegions regions, Function<String, SelectedSeries.Found> series) {
     this.wanted = wanted;
+    this.userCalls = new UserCalls(wanted.context());
     this.regions = regions;
     this.series = series;
   }
 
-  UserFunctions functions() {
-    return wanted.context().functions();
+  UserCalls userCalls() {
+    return userCalls;
   }
 
   ZoneId zone() {
@@ -69,7 +70,7 @@ final class Scans {
   /** One scan, which reads the series of all expressions that its compiler has compiled. */
   final class Scan implements RowSource {
     private final ScanPlan plan = plan();
-    private final ExpressionCompiler compiler = new ExpressionCompiler(this::column, zone());
+    private final ExpressionCompiler compiler = new ExpressionCompiler(this::column, userCalls);
 
     @Override
     public ExpressionCompiler compiler() {

@@ -10,9 +10,7 @@ import io.sluice.datanode.query.scalar.ScalarFunctions;
 import io.sluice.datanode.query.series.RowFunction;
 import io.sluice.datanode.query.series.RowTransform;
 import io.sluice.datanode.query.series.SeriesFunctions;
-import io.sluice.datanode.query.user.UserTransform;
 import io.sluice.sql.expression.Expression;
-import io.sluice.sql.expression.ExpressionText;
 import io.sluice.storage.read.MergedRows;
 import io.sluice.storage.read.ReadOptions;
 import io.sluice.storage.read.RowBlocks;
@@ -20,7 +18,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.iotdb.udf.api.UDTF;
 import org.apache.tsfile.enums.TSDataType;
 
 /**
@@ -53,7 +50,7 @@ final class TransformedSeries implements RowSource {
   TransformedSeries(Scans scans) {
     this.scans = scans;
     this.scan = scans.scan();
-    this.compiler = new ExpressionCompiler(this::column, scans.zone());
+    this.compiler = new ExpressionCompiler(this::column, scans.userCalls());
   }
 
   /** Whether an expression has a function of series. */
@@ -106,41 +103,23 @@ final class TransformedSeries implements RowSource {
     }
     boolean missing = series.stream().anyMatch(one -> one.type() == TSDataType.UNKNOWN);
     if (missing) {
-      if (SeriesFunctions.named(call.name()) == null
-          && scans.functions().named(call.name()).isEmpty()) {
-        throw ScalarFunctions.unknown(call.name());
-      }
+      scans.userCalls().requireKnown(call.name());
       return Constant.missing();
     }
-    RowTransform transform = transform(call, given, series);
+    RowTransform transform = transform(call, series);
     readBeside(call);
     made.add(new Made(call.name(), types.size(), source, series, transform));
     return next(transform.type());
   }
 
-  private RowTransform transform(
-      Expression.Call call, List<Expression> given, List<ColumnExpression> series)
+  private RowTransform transform(Expression.Call call, List<ColumnExpression> series)
       throws StatusException {
     List<TSDataType> types = series.stream().map(ColumnExpression::type).toList();
     RowFunction builtIn = SeriesFunctions.named(call.name());
     if (builtIn != null) {
       return builtIn.of(types, Constants.attributes(call, scans.zone()));
     }
-    UDTF function =
-        scans
-            .functions()
-            .named(call.name())
-            .orElseThrow(() -> ScalarFunctions.unknown(call.name()));
-    Map<String, String> asWritten = new HashMap<>();
-    call.attributes().forEach(one -> asWritten.put(one.name(), one.value()));
-    return UserTransform.of(
-        call.name(),
-        function,
-        given.stream().map(ExpressionText::of).toList(),
-        types,
-        asWritten,
-        scans.zone(),
-        scans.functions().windowRows());
+    return scans.userCalls().transform(call, types);
   }
 
   /**

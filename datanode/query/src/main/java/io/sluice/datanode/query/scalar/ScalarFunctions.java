@@ -93,16 +93,10 @@ public final class ScalarFunctions {
       return function;
     }
     if (AggregateFunctions.named(name) != null) {
-      throw new StatusException(
-          StatusCode.SEMANTIC_ERROR,
-          "The aggregate " + name + " is allowed only in SELECT, HAVING and ORDER BY");
+      throw misplacedAggregate(name);
     }
     if (SeriesFunctions.named(name) != null) {
-      throw new StatusException(
-          StatusCode.SEMANTIC_ERROR,
-          name
-              + " processes a whole series and is allowed only in a SELECT clause without"
-              + " aggregates");
+      throw ofWholeSeries(name);
     }
     throw unknown(name);
   }
@@ -115,6 +109,19 @@ public final class ScalarFunctions {
   /** Whether a function makes a value of each row. */
   public static boolean ofRows(String name) {
     return BY_NAME.containsKey(name.toLowerCase(Locale.ROOT));
+  }
+
+  public static StatusException misplacedAggregate(String name) {
+    return new StatusException(
+        StatusCode.SEMANTIC_ERROR,
+        "The aggregate " + name + " is allowed only in SELECT, HAVING and ORDER BY");
+  }
+
+  public static StatusException ofWholeSeries(String name) {
+    return new StatusException(
+        StatusCode.SEMANTIC_ERROR,
+        name
+            + " processes a whole series. It is not allowed in WHERE or GROUP BY, and its arguments cannot be aggregates.");
   }
 
   public static StatusException unknown(String name) {

@@ -16,6 +16,14 @@ public interface RowTransform extends AutoCloseable {
    */
   void take(long timeMs, Column[] values, int row, NewPoints made) throws StatusException;
 
+  /** The next {@code count} rows. */
+  default void takeAll(Column times, Column[] values, int count, NewPoints made)
+      throws StatusException {
+    for (int row = 0; row < count; row++) {
+      take(times.getLong(row), values, row, made);
+    }
+  }
+
   /** There are no more rows. */
   default void end(NewPoints made) throws StatusException {}
 

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.apache.iotdb.udf.api.UDTF;
+import org.apache.iotdb.udf.api.UDAF;
 
 /** Finds user-defined functions: names in the catalog, classes in this node's jars. */
 public record CatalogFunctions(Supplier<Catalog> catalog, JarFolder jars, WindowRows windowRows)
@@ -18,8 +18,14 @@ public record CatalogFunctions(Supplier<Catalog> catalog, JarFolder jars, Window
   }
 
   @Override
-  public Optional<UDTF> named(String name) throws StatusException {
+  public Optional<Instance> named(String name) throws StatusException {
     String className = all().get(name.toUpperCase(Locale.ROOT));
     return className == null ? Optional.empty() : Optional.of(jars.instance(className));
+  }
+
+  @Override
+  public boolean isAggregate(String name) throws StatusException {
+    String className = all().get(name.toUpperCase(Locale.ROOT));
+    return className != null && UDAF.class.isAssignableFrom(jars.type(className));
   }
 }

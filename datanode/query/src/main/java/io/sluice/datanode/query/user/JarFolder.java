@@ -3,13 +3,18 @@ package io.sluice.datanode.query.user;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import java.io.IOException;
+import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.apache.iotdb.udf.api.UDAF;
+import org.apache.iotdb.udf.api.UDF;
 import org.apache.iotdb.udf.api.UDTF;
 
 /**
@@ -17,13 +22,25 @@ import org.apache.iotdb.udf.api.UDTF;
  * this folder: SQL can name classes but not upload them. Thread-safe.
  */
 public final class JarFolder {
+  /** Prefixes of the classes of this node that functions can see. */
+  private static final List<String> SHARED =
+      List.of(
+          "org.apache.iotdb.udf.api.",
+          "org.apache.tsfile.block.",
+          "org.apache.tsfile.enums.",
+          "org.apache.tsfile.read.common.block.",
+          "org.apache.tsfile.utils.",
+          "org.apache.tsfile.write.UnSupportedDataTypeException",
+          "org.slf4j.");
+
   private final Path folder;
-  private Loaded loaded = new Loaded(List.of(), null);
+  private Loaded loaded = new Loaded(List.of(), null, Map.of());
 
   /**
    * @param jars names, lengths and times; when the list changes, a new class loader is needed
+   * @param olderJars what {@link OlderApi} has found for the jars that were used
    */
-  private record Loaded(List<String> jars, ClassLoader loader) {}
+  private record Loaded(List<String> jars, ClassLoader loader, Map<Path, Boolean> olderJars) {}
 
   public JarFolder(Path folder) {
     this.folder = folder;
@@ -32,17 +49,44 @@ public final class JarFolder {
   /**
    * @throws StatusException when no jar has the class, or it is no function
    */
-  public UDTF instance(String className) throws StatusException {
+  public UserFunctions.Instance instance(String className) throws StatusException {
+    Class<? extends UDF> type = type(className);
     try {
-      return Class.forName(className, true, loader())
-          .asSubclass(UDTF.class)
-          .getDeclaredConstructor()
-          .newInstance();
-    } catch (ClassNotFoundException e) {
-      throw refused("no jar in %s on this DataNode contains the class %s", folder, className, e);
-    } catch (ReflectiveOperationException | ClassCastException | LinkageError | IOException e) {
+      return new UserFunctions.Instance(
+          type.getDeclaredConstructor().newInstance(), olderTypes(type));
+    } catch (ReflectiveOperationException | LinkageError | IOException | URISyntaxException e) {
       throw refused("%s cannot be used as a function: %s", className, e, e);
     }
+  }
+
+  /**
+   * Loads the class of a function without running any of its code.
+   *
+   * @throws StatusException when no jar has the class, or it is no function
+   */
+  Class<? extends UDF> type(String className) throws StatusException {
+    try {
+      Class<?> type = Class.forName(className, false, loaded().loader());
+      if (!UDTF.class.isAssignableFrom(type) && !UDAF.class.isAssignableFrom(type)) {
+        throw refused(
+            "%s cannot be used as a function: %s",
+            className, "it is neither a UDTF nor a UDAF", null);
+      }
+      return type.asSubclass(UDF.class);
+    } catch (ClassNotFoundException e) {
+      throw refused("no jar in %s on this DataNode contains the class %s", folder, className, e);
+    } catch (LinkageError | IOException e) {
+      throw refused("%s cannot be used as a function: %s", className, e, e);
+    }
+  }
+
+  private boolean olderTypes(Class<?> type) throws IOException, URISyntaxException {
+    Path jar = Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+    Map<Path, Boolean> known = loaded().olderJars();
+    if (!known.containsKey(jar)) {
+      known.put(jar, OlderApi.isUsedBy(jar));
+    }
+    return known.get(jar);
   }
 
   private static StatusException refused(String why, Object a, Object b, Throwable cause) {
@@ -50,7 +94,7 @@ public final class JarFolder {
         StatusCode.SEMANTIC_ERROR, "Failed to reflect UDF instance: " + why.formatted(a, b), cause);
   }
 
-  private synchronized ClassLoader loader() throws IOException {
+  private synchronized Loaded loaded() throws IOException {
     List<String> jars = new ArrayList<>();
     List<URL> urls = new ArrayList<>();
     if (Files.isDirectory(folder)) {
@@ -63,14 +107,18 @@ public final class JarFolder {
     }
     if (loaded.loader() == null || !jars.equals(loaded.jars())) {
       // The former loader stays open for queries that still use it.
-      loaded = new Loaded(jars, new URLClassLoader(urls.toArray(URL[]::new), new Shared()));
+      loaded =
+          new Loaded(
+              jars,
+              new URLClassLoader(urls.toArray(URL[]::new), new Shared()),
+              new ConcurrentHashMap<>());
     }
-    return loaded.loader();
+    return loaded;
   }
 
   /**
-   * Restricts the classes of this node that functions can see to the function interface and
-   * logging.
+   * Restricts the classes of this node that functions can see to the function interface, the
+   * columns that it passes, and logging.
    */
   private static final class Shared extends ClassLoader {
     Shared() {
@@ -79,7 +127,7 @@ public final class JarFolder {
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-      if (name.startsWith("org.apache.iotdb.udf.api.") || name.startsWith("org.slf4j.")) {
+      if (SHARED.stream().anyMatch(name::startsWith)) {
         return Class.forName(name, false, UDTF.class.getClassLoader());
       }
       throw new ClassNotFoundException(name);

@@ -1,9 +1,12 @@
 package io.sluice.datanode.query.user;
 
+import io.sluice.datanode.query.expression.Dates;
 import io.sluice.datanode.query.series.NewPoints;
 import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
 import org.apache.iotdb.udf.api.collector.PointCollector;
 import org.apache.iotdb.udf.api.type.Binary;
+import org.apache.tsfile.block.column.ColumnBuilder;
 import org.apache.tsfile.enums.TSDataType;
 
 /** Collects a function's points, which must be in order of time. */
@@ -35,21 +38,36 @@ final class MadePoints implements PointCollector {
     if (into.count() == WAITING_MAX) {
       throw new IllegalStateException("it makes more than " + WAITING_MAX + " points at a time");
     }
-    switch (type) {
-      case INT32 -> into.at(timeMs).writeInt((Integer) value);
-      case INT64 -> into.at(timeMs).writeLong((Long) value);
-      case FLOAT -> into.at(timeMs).writeFloat((Float) value);
-      case DOUBLE -> into.at(timeMs).writeDouble((Double) value);
-      case BOOLEAN -> into.at(timeMs).writeBoolean((Boolean) value);
-      default ->
-          into.at(timeMs)
-              .writeBinary(
-                  value instanceof String text
-                      ? new org.apache.tsfile.utils.Binary(text, StandardCharsets.UTF_8)
-                      : new org.apache.tsfile.utils.Binary(((Binary) value).getValues()));
-    }
+    write(value, type, into.at(timeMs));
     any = true;
     lastMs = timeMs;
+  }
+
+  /** Appends a value of a function, or null. */
+  static void write(Object value, TSDataType type, ColumnBuilder column) {
+    if (value == null) {
+      column.appendNull();
+      return;
+    }
+    switch (type) {
+      case INT32 -> column.writeInt((Integer) value);
+      case DATE ->
+          column.writeInt(value instanceof LocalDate date ? Dates.toValue(date) : (Integer) value);
+      case INT64, TIMESTAMP -> column.writeLong((Long) value);
+      case FLOAT -> column.writeFloat((Float) value);
+      case DOUBLE -> column.writeDouble((Double) value);
+      case BOOLEAN -> column.writeBoolean((Boolean) value);
+      default -> column.writeBinary(binary(value));
+    }
+  }
+
+  private static org.apache.tsfile.utils.Binary binary(Object value) {
+    if (value instanceof String text) {
+      return new org.apache.tsfile.utils.Binary(text, StandardCharsets.UTF_8);
+    }
+    return value instanceof Binary bytes
+        ? new org.apache.tsfile.utils.Binary(bytes.getValues())
+        : (org.apache.tsfile.utils.Binary) value;
   }
 
   @Override

@@ -22,12 +22,12 @@ record UserRow(long time, List<Type> types, Object[] values) implements Row {
 
   private static Object value(Type type, Column column, int row) {
     return switch (type) {
-      case INT32 -> column.getInt(row);
-      case INT64 -> column.getLong(row);
+      case INT32, DATE -> column.getInt(row);
+      case INT64, TIMESTAMP -> column.getLong(row);
       case FLOAT -> column.getFloat(row);
       case DOUBLE -> column.getDouble(row);
       case BOOLEAN -> column.getBoolean(row);
-      case TEXT -> new Binary(column.getBinary(row).getValues());
+      case TEXT, STRING, BLOB -> new Binary(column.getBinary(row).getValues());
     };
   }
 

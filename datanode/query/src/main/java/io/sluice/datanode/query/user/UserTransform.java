@@ -1,116 +1,57 @@
 package io.sluice.datanode.query.user;
 
-import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.query.expression.Builders;
 import io.sluice.datanode.query.series.NewPoints;
 import io.sluice.datanode.query.series.RowTransform;
 import java.time.ZoneId;
-import java.util.List;
-import java.util.Map;
 import org.apache.iotdb.udf.api.UDTF;
 import org.apache.iotdb.udf.api.customizer.config.UDTFConfigurations;
-import org.apache.iotdb.udf.api.customizer.parameter.UDFParameterValidator;
-import org.apache.iotdb.udf.api.customizer.parameter.UDFParameters;
+import org.apache.iotdb.udf.api.customizer.strategy.AccessStrategy;
 import org.apache.iotdb.udf.api.customizer.strategy.AccessStrategy.AccessStrategyType;
-import org.apache.iotdb.udf.api.type.Type;
 import org.apache.tsfile.block.column.Column;
+import org.apache.tsfile.block.column.ColumnBuilder;
 import org.apache.tsfile.enums.TSDataType;
+import org.apache.tsfile.read.common.block.column.TimeColumnBuilder;
 
-/**
- * Executes a user-defined function for one column of a query. Its exceptions become a {@link
- * StatusException}.
- */
+/** Executes a user-defined function of series for one column of a query. */
 public final class UserTransform implements RowTransform {
-  private final String name;
+  private final UserCall call;
   private final UDTF function;
-  private final List<Type> types;
-  private final AccessStrategyType access;
   private final TSDataType made;
 
-  /** Null for a function that takes rows one by one. */
+  /** Null unless the function maps each row to one value. */
+  private final UserMapping mapping;
+
+  /** Null unless the function takes windows. */
   private final RowWindows windows;
+
+  /** Whether the function takes its single rows a block at a time. */
+  private final boolean byColumns;
 
   private MadePoints points;
 
-  /** A call of the function's code. */
-  @FunctionalInterface
-  private interface Step {
-    void run() throws Exception;
-  }
-
-  private UserTransform(
-      String name,
-      UDTF function,
-      List<Type> types,
-      UDTFConfigurations configured,
-      WindowRows room) {
-    this.name = name;
-    this.function = function;
-    this.types = types;
-    this.access = configured.getAccessStrategy().getAccessStrategyType();
-    this.made = TSDataType.valueOf(configured.getOutputDataType().name());
-    boolean single =
-        access == AccessStrategyType.ROW_BY_ROW || access == AccessStrategyType.MAPPABLE_ROW_BY_ROW;
+  /**
+   * Starts the function.
+   *
+   * @param room for windows
+   * @throws StatusException when the function does not take its arguments
+   */
+  public UserTransform(UserCall call, ZoneId zone, WindowRows room) throws StatusException {
+    UDTFConfigurations configured = call.startTransform(zone);
+    AccessStrategy access = configured.getAccessStrategy();
+    boolean byRows = access.getAccessStrategyType() == AccessStrategyType.ROW_BY_ROW;
+    this.call = call;
+    this.function = (UDTF) call.function();
+    this.made = UserCall.resultType(configured);
+    this.mapping = UserMapping.of(call, configured);
+    this.byColumns =
+        byRows && call.overridesTransform(Column[].class, ColumnBuilder.class, ColumnBuilder.class);
     this.windows =
-        single
+        byRows || mapping != null
             ? null
             : RowWindows.of(
-                configured.getAccessStrategy(),
-                types,
-                room,
-                window -> function.transform(window, points));
-  }
-
-  /**
-   * @param arguments the series, as written in the query
-   * @param attributes with names as written in the query
-   * @param room for windows
-   * @throws StatusException when the function does not take them
-   */
-  public static UserTransform of(
-      String name,
-      UDTF function,
-      List<String> arguments,
-      List<TSDataType> columns,
-      Map<String, String> attributes,
-      ZoneId zone,
-      WindowRows room)
-      throws StatusException {
-    List<Type> types = columns.stream().map(UserTransform::type).toList();
-    UDFParameters parameters = new UDFParameters(arguments, types, attributes);
-    UDTFConfigurations configured = new UDTFConfigurations(zone);
-    run(
-        name,
-        () -> {
-          function.validate(new UDFParameterValidator(parameters));
-          function.beforeStart(parameters, configured);
-          configured.check();
-        });
-    return new UserTransform(name, function, types, configured, room);
-  }
-
-  private static Type type(TSDataType type) {
-    return switch (type) {
-      case DATE -> Type.INT32;
-      case TIMESTAMP -> Type.INT64;
-      case STRING, BLOB -> Type.TEXT;
-      default -> Type.valueOf(type.name());
-    };
-  }
-
-  /**
-   * Calls the function's code. Errors, such as an endless recursion, end the query but not the
-   * node.
-   */
-  private static void run(String name, Step step) throws StatusException {
-    try {
-      step.run();
-    } catch (StatusException e) {
-      throw e;
-    } catch (Exception | LinkageError | StackOverflowError | AssertionError e) {
-      throw new StatusException(
-          StatusCode.EXECUTE_ERROR, "Function %s failed: %s".formatted(name, e), e);
-    }
+                access, call.types(), room, window -> function.transform(window, points));
   }
 
   @Override
@@ -119,19 +60,45 @@ public final class UserTransform implements RowTransform {
   }
 
   @Override
+  public void takeAll(Column times, Column[] values, int count, NewPoints into)
+      throws StatusException {
+    if (mapping == null && !byColumns) {
+      RowTransform.super.takeAll(times, values, count, into);
+      return;
+    }
+    int[] rows = UserCall.rowsWithValues(values, 0, count);
+    use(into);
+    if (mapping != null) {
+      put(times.copyPositions(rows, 0, rows.length), mapping.map(times, values, rows));
+    } else if (rows.length > 0) {
+      ColumnBuilder newTimes = new TimeColumnBuilder(null, rows.length);
+      ColumnBuilder newValues = Builders.column(rows.length, made);
+      call.run(() -> function.transform(call.columns(times, values, rows), newTimes, newValues));
+      Column built = newTimes.build();
+      put(built, call.results(newValues, built.getPositionCount()));
+    }
+  }
+
+  private void put(Column times, Column values) throws StatusException {
+    call.run(
+        () -> {
+          for (int i = 0; i < values.getPositionCount(); i++) {
+            points.put(times.getLong(i), values.isNull(i) ? null : values.getObject(i));
+          }
+        });
+  }
+
+  @Override
   public void take(long timeMs, Column[] values, int row, NewPoints into) throws StatusException {
-    UserRow given = UserRow.of(timeMs, types, values, row);
+    UserRow given = UserRow.of(timeMs, call.types(), values, row);
     if (given.empty()) {
       return;
     }
     use(into);
-    run(
-        name,
+    call.run(
         () -> {
           if (windows != null) {
             windows.take(given);
-          } else if (access == AccessStrategyType.MAPPABLE_ROW_BY_ROW) {
-            points.put(timeMs, function.transform(given));
           } else {
             function.transform(given, points);
           }
@@ -147,8 +114,7 @@ public final class UserTransform implements RowTransform {
   @Override
   public void end(NewPoints into) throws StatusException {
     use(into);
-    run(
-        name,
+    call.run(
         () -> {
           if (windows != null) {
             windows.end();
@@ -162,6 +128,6 @@ public final class UserTransform implements RowTransform {
     if (windows != null) {
       windows.close();
     }
-    function.beforeDestroy();
+    call.destroy();
   }
 }

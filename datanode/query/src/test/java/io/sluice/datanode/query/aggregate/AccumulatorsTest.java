@@ -99,7 +99,7 @@ class AccumulatorsTest {
     return rows.build();
   }
 
-  private static Object result(Accumulator group, TSDataType type) {
+  private static Object result(Accumulator group, TSDataType type) throws Exception {
     TsBlockBuilder results = new TsBlockBuilder(1, List.of(type));
     group.write(results.getColumnBuilder(0));
     Column column = results.getColumnBuilder(0).build();
