@@ -60,6 +60,12 @@ final class RowTyping {
   private Object value(UntypedRow row, int column, SeriesSpec spec) throws StatusException {
     Literal literal = row.values().get(column);
     String path = row.device() + "." + row.measurements().get(column);
+    if (spec != null
+        && !spec.type().isBinary()
+        && literal instanceof Literal.Untyped sent
+        && sent.text().equalsIgnoreCase("null")) {
+      return null;
+    }
     if (!(literal instanceof Literal.Null)) {
       return LiteralValue.as(
           (spec == null ? inferred(row, column) : spec).type(), literal, path, row.zone());

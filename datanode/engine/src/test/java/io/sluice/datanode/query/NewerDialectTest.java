@@ -36,7 +36,7 @@ class NewerDialectTest {
           count_time(*) from root.p.* group by session(2ms) => 5 / 1
           count_time(*) from root.p.* order by count_time(*) align by device => root.p.b,2 / root.p.a,5
           count_time(*) from root.none =>
-          count_time(n) from root.p.a => 701: The parameter of count_time aggregate function can only be '*'.
+          count_time(n) from root.p.a => 701: The parameter of count_time aggregation can only be '*'.
           count_time(*) from root.p.* group by level = 1 => 701: count_time cannot be combined
           count_time(*) from root.p.* group by tags(k) => 701: count_time cannot be combined
           n, length(t) from root.p.a fill(previous, 2ms) => 1,3 / 1,3 / 1,1 / null,2 / 8,3

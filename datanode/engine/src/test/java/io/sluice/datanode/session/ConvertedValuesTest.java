@@ -11,6 +11,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.utils.Binary;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -73,5 +74,17 @@ class ConvertedValuesTest extends SessionFixture {
     assertThat(root.writer().writeRowsConverting(1, i -> row)).allMatch(WriteOutcome::done);
 
     assertThat(ask("select last * from root.db.d")).contains("0xff01|", " 7|");
+  }
+
+  @Test
+  void theStringNullIsNoPointUnlessTheSeriesHoldsText() throws StatusException {
+    execute(root, "create aligned timeseries root.db.d(n INT32, t TEXT)");
+    TextRow row = new TextRow("root.db.d", true, 1, List.of("n", "t"), List.of("null", "null"));
+
+    assertThat(root.writer().writeTextRows(1, i -> row)).allMatch(WriteOutcome::done);
+
+    assertThat(ask("select last * from root.db.d"))
+        .contains("root.db.d.t")
+        .doesNotContain("root.db.d.n");
   }
 }

@@ -57,7 +57,7 @@ final class Clauses {
       throws StatusException {
     if (CountTime.is(expression)) {
       if (!expression.parts().equals(List.of(new Expression.Path(List.of("*"))))) {
-        throw refusal("The parameter of count_time aggregate function can only be '*'.");
+        throw refusal("The parameter of count_time aggregation can only be '*'.");
       }
       if (!groupBy.levels().isEmpty() || !groupBy.tags().isEmpty()) {
         throw refusal("count_time cannot be combined with GROUP BY LEVEL or TAGS");

@@ -39,7 +39,8 @@ final class Variance implements Accumulator {
       throws StatusException {
     Arguments.require(1, types, attributes);
     Arguments.requireNumber(types.get(0), attributes);
-    return new Aggregation(TSDataType.DOUBLE, () -> new Variance(sample, root));
+    // Series differ in their means, so it loses fewer digits to take each alone and then join them.
+    return new Aggregation(TSDataType.DOUBLE, () -> new Variance(sample, root), true);
   }
 
   @Override
@@ -79,7 +80,7 @@ final class Variance implements Accumulator {
     }
     long both = count + that.count;
     double distance = Order.difference(that.origin, origin) + (that.mean - mean);
-    sum += that.sum + distance * distance * count / both * that.count;
+    sum = sum + that.sum + distance * distance * that.count * count / both;
     mean += distance * that.count / both;
     count = both;
   }

@@ -7,7 +7,6 @@ import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.apache.iotdb.udf.api.UDAF;
 import org.apache.iotdb.udf.api.UDF;
 import org.apache.iotdb.udf.api.UDTF;
@@ -115,9 +114,17 @@ public final class UserCall {
 
   /** Returns the rows from {@code from} to before {@code to} in which any argument has a value. */
   static int[] rowsWithValues(Column[] values, int from, int to) {
-    return IntStream.range(from, to)
-        .filter(row -> Arrays.stream(values).anyMatch(column -> !column.isNull(row)))
-        .toArray();
+    int[] rows = new int[to - from];
+    int count = 0;
+    for (int row = from; row < to; row++) {
+      for (Column column : values) {
+        if (!column.isNull(row)) {
+          rows[count++] = row;
+          break;
+        }
+      }
+    }
+    return Arrays.copyOf(rows, count);
   }
 
   /**
