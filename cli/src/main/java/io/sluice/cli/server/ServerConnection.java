@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.iotdb.common.rpc.thrift.TSStatus;
 import org.apache.iotdb.rpc.DeepCopyRpcTransportFactory;
 import org.apache.iotdb.rpc.IoTDBRpcDataSet;
@@ -145,7 +146,9 @@ public final class ServerConnection implements AutoCloseable {
           new TSExecuteStatementReq(sessionId, statement, statementId).setFetchSize(FETCH_ROWS);
       TSExecuteStatementResp response = client.executeStatementV2(request);
       requireSuccess(response.getStatus());
-      return response.isSetColumns() ? rows(statement, response, zone) : new Answer.Done();
+      return response.isSetColumns()
+          ? rows(statement, response, zone)
+          : new Answer.Done(Objects.toString(response.getStatus().getMessage(), ""));
     } catch (TException e) {
       throw new UnreachableException("the connection to " + address + " broke: " + reason(e), e);
     }

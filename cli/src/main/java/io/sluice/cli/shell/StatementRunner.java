@@ -17,6 +17,7 @@ import java.time.ZoneId;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 
 /**
  * Executes statements one after another and prints their answers. Connects when the first statement
@@ -24,6 +25,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * #interrupt()}.
  */
 public final class StatementRunner implements AutoCloseable {
+  /** The answer to a LOAD of files says which of them were skipped. */
+  private static final Pattern LOAD = Pattern.compile("(?i)\\s*LOAD\\s*['\"]");
+
   /** After how many rows a long table checks whether its reader is still there. */
   private static final int ROWS_BETWEEN_CHECKS = 1_000;
 
@@ -157,6 +161,11 @@ public final class StatementRunner implements AutoCloseable {
       }
     }
     messages.println("Msg: The statement is executed successfully.");
+    if (answer instanceof Answer.Done done
+        && !done.note().isEmpty()
+        && LOAD.matcher(statement).lookingAt()) {
+      messages.println(done.note());
+    }
     return Outcome.DONE;
   }
 

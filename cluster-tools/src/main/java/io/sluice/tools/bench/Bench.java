@@ -29,6 +29,7 @@ public final class Bench implements Callable<Integer> {
       Map.ofEntries(
           Map.entry(QueryBench.FLAG, QueryBench::new),
           Map.entry(TlsBench.FLAG, TlsBench::new),
+          Map.entry(LoadBench.FLAG, LoadBench::new),
           Map.entry(MqttBench.FLAG, MqttBench::new),
           Map.entry(SendersBench.FLAG, SendersBench::new),
           Map.entry(PrefixBench.FLAG, PrefixBench::new),
@@ -107,6 +108,11 @@ public final class Bench implements Callable<Integer> {
       names = TlsBench.FLAG,
       description = "compares uploads with TLS and without instead; with --help, its options")
   private boolean tls;
+
+  @CommandLine.Option(
+      names = LoadBench.FLAG,
+      description = "measures LOAD of an IoTDB data directory instead; with --help, its options")
+  private boolean load;
 
   @CommandLine.Option(
       names = MqttBench.FLAG,

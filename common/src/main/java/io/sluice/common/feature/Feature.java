@@ -21,6 +21,7 @@ public enum Feature {
   SET_CONFIGURATION(3, "SET CONFIGURATION and SHOW CONFIGURATION"),
   FETCH(3, "FETCH PIPE"),
   SPACE_QUOTAS(3, "space quotas"),
+  ATTACHED_FILES(3, "files that LOAD attaches to a region"),
   SINK_MOVES(3, "changes of a pipe sink's host or port"),
   STREAMED_ROWS(3, "streamed rows and the sink attribute linger_ms"),
   REPLICATED_PROPERTIES(3, "tags, attributes and aliases in pipes"),

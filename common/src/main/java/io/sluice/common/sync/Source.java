@@ -6,6 +6,12 @@ import java.util.UUID;
 public record Source(UUID clusterId, UUID regionId) {
   private static final UUID NO_REGION = new UUID(0, 0);
 
+  /**
+   * Stands for LOAD in this cluster. Its cluster ID is the one by which a region's schema names its
+   * own cluster.
+   */
+  public static final Source LOAD = new Source(new UUID(0, 1), new UUID(0, 1));
+
   /** Returns the source of all points that FETCH PIPE copies from a cluster. */
   public static Source ofFetch(UUID clusterId) {
     return new Source(clusterId, NO_REGION);

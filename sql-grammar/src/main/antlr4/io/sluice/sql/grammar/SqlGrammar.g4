@@ -48,7 +48,8 @@ statement
   | LOAD CONFIGURATION (MINUS identifier)? scope?                                         # loadConfiguration
   | SET CONFIGURATION setting (COMMA? setting)* (ON INT)?                                 # setConfiguration
   | SHOW ALL? CONFIGURATION (ON INT)?                                                     # showConfiguration
-  | LOAD STRING (attribute (COMMA? attribute)*)?                                          # loadFiles
+  | LOAD STRING (COMMA STRING)*
+      (attribute (COMMA? attribute)* | WITH LPAREN (attribute COMMA)* attribute? RPAREN)? # loadFiles
   | SCRUB (REGIONS | REGION INT (COMMA INT)*) scope? DETACHED?                            # scrub
   | SET TIME_ZONE EQ zone                                                                 # setTimeZone
   | SET SQL_DIALECT EQ identifier                                                         # setSqlDialect

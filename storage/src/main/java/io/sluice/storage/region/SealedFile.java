@@ -20,8 +20,11 @@ public record SealedFile(
     long start, long end, Path path, long lengthBytes, int crc32c, TimeRange times, Route route) {
   public static final Route UNKNOWN = Route.of(new UUID(0, 0));
 
-  /** Whether it came through a pipe. */
+  /** Ends the name of a file that a LoadFile entry brought. */
+  public static final String LOADED_SUFFIX = ".loaded.tsfile";
+
+  /** Whether it came through a pipe or from LOAD, so that replaying the log cannot recreate it. */
   public boolean loaded() {
-    return !route.isHere();
+    return !route.isHere() || (path != null && path.toString().endsWith(LOADED_SUFFIX));
   }
 }

@@ -68,6 +68,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Executes SQL. Thread-safe; a call returns when its result is final. */
@@ -87,6 +88,7 @@ public final class StatementExecutor {
   private final RightsStatements roles;
   private final ContinuousQueryStatements continuousQueries;
   private final FileLoads loads;
+  private final LoadStatements loadStatements;
 
   /**
    * The node's services that statements need.
@@ -120,6 +122,7 @@ public final class StatementExecutor {
    * @param timesChecked whether time stamps too large for milliseconds are refused
    * @param continuousEveryMsMin between two runs of a continuous query
    * @param ownFolders of this node, whose files LOAD must not read
+   * @param loadScratch directory for the temporary files of LOAD
    * @param functionJars folder of the classes of users' functions
    * @param columnOrder of the columns that a wildcard selects
    * @param version what SHOW VERSION prints
@@ -130,6 +133,7 @@ public final class StatementExecutor {
       boolean timesChecked,
       int continuousEveryMsMin,
       List<Path> ownFolders,
+      Path loadScratch,
       Path functionJars,
       ColumnOrder columnOrder,
       ServerVersion version) {
@@ -140,6 +144,7 @@ public final class StatementExecutor {
           true,
           1_000,
           List.of(),
+          Path.of(System.getProperty("java.io.tmpdir"), "sluice-load-" + UUID.randomUUID()),
           functionJars,
           ColumnOrder.IOTDB,
           ServerVersion.ofBuild());
@@ -158,6 +163,7 @@ public final class StatementExecutor {
                   Parameters.CN_SYSTEM_DIR)
               .map(settings::folder)
               .toList(),
+          settings.folder(Parameters.DN_SYNC_DIR).resolve("load"),
           settings.folder(Parameters.DN_FUNCTION_DIR),
           ColumnOrder.valueOf(
               settings.get(Parameters.WILDCARD_COLUMN_ORDER).toUpperCase(Locale.ROOT)),
@@ -199,7 +205,10 @@ public final class StatementExecutor {
     this.roles = new RightsStatements(ports.configNode(), ports.regions());
     this.continuousQueries =
         new ContinuousQueryStatements(ports.configNode(), options.continuousEveryMsMin());
-    this.loads = new FileLoads(ports.regions(), ports.configNode(), options.ownFolders());
+    this.loads =
+        new FileLoads(
+            ports.regions(), ports.configNode(), options.ownFolders(), options.loadScratch());
+    this.loadStatements = new LoadStatements(loads, ports.tasks());
   }
 
   /**
@@ -267,8 +276,7 @@ public final class StatementExecutor {
       return roles.execute(role);
     }
     if (statement instanceof LoadFiles load) {
-      loads.load(load, view.writer());
-      return new StatementResult.Done();
+      return loadStatements.execute(load, view.writer(), context.user());
     }
     if (statement instanceof ContinuousQueryStatement continuous) {
       return continuousQueries.execute(continuous, context, view);

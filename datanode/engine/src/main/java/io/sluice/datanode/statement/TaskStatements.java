@@ -112,7 +112,7 @@ final class TaskStatements {
     return table.result();
   }
 
-  private static TaskResult found(StatementResult.Rows rows) throws StatusException {
+  static TaskResult found(StatementResult.Rows rows) throws StatusException {
     List<TsBlock> blocks = new ArrayList<>();
     try (RowBlocks read = rows.blocks()) {
       for (TsBlock block = read.next(); block != null; block = read.next()) {

@@ -2,9 +2,11 @@ package io.sluice.datanode.write;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.datanode.template.TemplateDevices;
+import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.entry.LogEntry;
@@ -80,6 +82,29 @@ public final class PointWriter {
   /** Encodings and compression of series that a write creates. */
   public DefaultStorage storage() {
     return storage;
+  }
+
+  /** Rejects timestamps that are too large for milliseconds, as a write would. */
+  public void checkTimes(TimeRange range) throws StatusException {
+    if (!range.empty()) {
+      times.check(range.first(), range.last());
+    }
+  }
+
+  /** Extends and applies templates as a write to these series would. */
+  public void prepareTemplates(List<SeriesInfo> series) throws StatusException {
+    Map<String, List<SeriesSpec>> devices = new LinkedHashMap<>();
+    for (SeriesInfo one : series) {
+      devices.computeIfAbsent(one.device(), device -> new ArrayList<>()).add(one.spec());
+    }
+    Map<String, ApplyResult> refused =
+        templates.prepare(
+            List.copyOf(devices.keySet()),
+            device -> new TemplateDevices.Written(device, devices.get(device), () -> true),
+            extensionCheck);
+    for (ApplyResult refusal : refused.values()) {
+      WriteOutcome.of(refusal).orThrow();
+    }
   }
 
   /** Writes tablets; returns the outcomes in the same order. */

@@ -2,12 +2,16 @@ package io.sluice.datanode.statement;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.AppliedPosition;
+import io.sluice.common.sync.Source;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.request.QuarantineRequest;
 import io.sluice.datanode.request.QuarantinedRange;
 import io.sluice.datanode.request.RegionRequest;
 import io.sluice.datanode.request.SeriesRequest;
 import io.sluice.datanode.request.SummaryRequest;
+import io.sluice.datanode.request.SyncStateRequest;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
@@ -26,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -55,6 +60,8 @@ public final class FakeRegionAccess implements RegionAccess {
   private final UUID id = UUID.randomUUID();
   private final TreeMap<SeriesKey, SeriesInfo> schema = new TreeMap<>();
   private final TreeMap<SeriesKey, NavigableMap<Long, Object>> points = new TreeMap<>();
+  private final FakeStaging staging = new FakeStaging();
+  private AppliedPosition loaded;
   private ApplyResult nextResult;
 
   /** All requests for statistics. */
@@ -138,6 +145,8 @@ public final class FakeRegionAccess implements RegionAccess {
       } catch (MalformedTabletException e) {
         return new ApplyResult.Refused(StatusCode.ILLEGAL_PARAMETER, e.getMessage());
       }
+    } else if (entry instanceof LogEntry.LoadFile load) {
+      return load(load);
     } else if (entry instanceof LogEntry.CreateSeries create) {
       for (SeriesInfo series : create.series()) {
         if (schema.containsKey(series.key()) && !create.ifNotExists()) {
@@ -160,11 +169,29 @@ public final class FakeRegionAccess implements RegionAccess {
     return new ApplyResult.Applied(entries.size());
   }
 
+  private ApplyResult load(LogEntry.LoadFile load) {
+    if (!Objects.equals(loaded, load.expect())) {
+      return new ApplyResult.AppliedPositionMismatch(loaded);
+    }
+    for (SeriesInfo series : load.series()) {
+      ApplyResult refusal = refusal(series.device(), series.aligned(), List.of(series.spec()));
+      if (refusal != null) {
+        return refusal;
+      }
+    }
+    loaded = load.set();
+    load.series().forEach(series -> schema.putIfAbsent(series.key(), series));
+    staging.take(load.stagedName()).forEach((key, values) -> of(key).putAll(values));
+    return new ApplyResult.Applied(entries.size());
+  }
+
   private static Stream<SeriesKey> namedSeries(LogEntry entry) {
     if (entry instanceof LogEntry.InsertRows insert) {
       return insert.rows().stream().flatMap(row -> keys(row.device(), row.columns()));
     } else if (entry instanceof LogEntry.InsertTablet tablet) {
       return keys(tablet.device(), tablet.columns());
+    } else if (entry instanceof LogEntry.LoadFile load) {
+      return load.series().stream().map(SeriesInfo::key);
     }
     return entry instanceof LogEntry.CreateSeries create
         ? create.series().stream().map(SeriesInfo::key)
@@ -228,6 +255,8 @@ public final class FakeRegionAccess implements RegionAccess {
       return (T) summaries(wanted.summaries());
     } else if (request instanceof QuarantineRequest) {
       return (T) held;
+    } else if (request instanceof SyncStateRequest state && state.source().equals(Source.LOAD)) {
+      return (T) new SyncStateRequest.SyncState(loaded, null, null, null);
     }
     throw new UnsupportedOperationException("no statement asks " + request);
   }
@@ -271,8 +300,8 @@ public final class FakeRegionAccess implements RegionAccess {
   }
 
   @Override
-  public void stage(Path file, String stagedName) {
-    throw new UnsupportedOperationException("no statement stages a file");
+  public void stage(Path file, String stagedName) throws StatusException {
+    staging.stage(file, stagedName);
   }
 
   private final class Rows implements RowBlocks {

@@ -146,7 +146,7 @@ public sealed interface LogEntry {
 
     /** Returns how the points came here. */
     default Route route() {
-      return via().then(source().clusterId());
+      return source().equals(Source.LOAD) ? Route.HERE : via().then(source().clusterId());
     }
   }
 

@@ -28,7 +28,7 @@ final class SealedFileFields {
     out.writeLong(file.lengthBytes());
     out.writeInt(file.crc32c());
     EntryFields.writeRange(out, file.times());
-    out.writeBoolean(file.loaded());
+    out.writeBoolean(!file.route().isHere());
   }
 
   static SealedFile read(ByteBuffer in, Route known, Path files) {

@@ -85,7 +85,7 @@ public record RegionFolder(Path root) {
 
   /** The file that the LoadFile entry at {@code index} brought. */
   Path loaded(long index) {
-    return files().resolve(String.format("%020d.loaded.tsfile", index));
+    return files().resolve(String.format("%020d", index) + SealedFile.LOADED_SUFFIX);
   }
 
   /**

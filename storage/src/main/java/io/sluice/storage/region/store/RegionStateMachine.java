@@ -176,10 +176,11 @@ final class RegionStateMachine {
     }
     memory.replay(term, index, decision, decided, stagedNames);
     if (entry instanceof LogEntry.LoadFile load) {
-      if (decision.changesData()) {
+      if (!decision.changesData()) {
+        loaded.refused(load, decision.result());
+      } else if (!load.route().isHere()) {
         return brought(index, load, decision);
       }
-      loaded.refused(load, decision.result());
     } else if (entry instanceof LogEntry.FileOrder order) {
       orders.add(index, order);
     }

@@ -58,6 +58,13 @@ public record ChunkLayout(ChunkHeader header, long bodyOffset, List<Page> pages)
     pages = List.copyOf(pages);
   }
 
+  /** Returns the pages {@code [from, to)}; {@link #bodyOffset} is then the first one's header. */
+  public ChunkLayout slice(int from, int to) {
+    Page before = from == 0 ? null : pages.get(from - 1);
+    long offset = before == null ? bodyOffset : before.offset() + before.storedBytes();
+    return new ChunkLayout(header, offset, pages.subList(from, to));
+  }
+
   /** Reads the headers of a chunk and its pages. */
   public static ChunkLayout read(OpenTsFile file, ChunkFacts chunk) throws IOException {
     return new Parser(file, chunk.offset()).parse(chunk);

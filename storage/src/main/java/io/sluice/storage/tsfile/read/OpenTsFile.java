@@ -173,6 +173,13 @@ public final class OpenTsFile implements AutoCloseable {
     }
   }
 
+  /** Returns whether the file ends as a TsFile does, which it does not while it is written. */
+  public boolean isSealed() throws IOException {
+    int magicBytes = MAGIC.remaining();
+    return lengthBytes >= SMALLEST_BYTES
+        && read(lengthBytes - magicBytes, magicBytes).equals(MAGIC);
+  }
+
   byte version() throws IOException {
     return read(VERSION_OFFSET, 1).get();
   }
@@ -188,7 +195,7 @@ public final class OpenTsFile implements AutoCloseable {
     }
     int magicBytes = MAGIC.remaining();
     long tailOffset = lengthBytes - magicBytes;
-    if (!read(0, magicBytes).equals(MAGIC) || !read(tailOffset, magicBytes).equals(MAGIC)) {
+    if (!read(0, magicBytes).equals(MAGIC) || !isSealed()) {
       throw new CorruptFileException(path, "it does not begin and end as a TsFile does");
     }
     byte version = version();

@@ -59,6 +59,27 @@ public final class AlignedChunks {
     }
   }
 
+  /**
+   * Writes one column of a round whose time chunk is in the open chunk group already.
+   *
+   * @param pages the timestamps of each page of that time chunk
+   * @param column has at least one point, and only at those timestamps
+   */
+  public static void writeColumn(NewTsFile file, List<long[]> pages, SealedFileWriter.Column column)
+      throws IOException {
+    List<Integer> pageEnds = new ArrayList<>();
+    int end = 0;
+    for (long[] page : pages) {
+      end += page.length;
+      pageEnds.add(end);
+    }
+    AlignedRows rows = AlignedRows.of(pages.stream().flatMapToLong(Arrays::stream).toArray());
+    PointBatch points = column.points();
+    MeasurementSchema schema = SafeEncoding.schema(column.spec(), points, file.dialect());
+    writeColumn(file, rows, column, schema, 0, pageEnds);
+    file.count(points.times()[0], points.times()[points.count() - 1], points.count());
+  }
+
   private List<Integer> pagesOfRound(int[] sizes, int from, int end, int columns) {
     List<Integer> pageEnds = new ArrayList<>();
     int rowsMax =

@@ -14,6 +14,11 @@ final class AlignedRows {
     this.count = count;
   }
 
+  /** One row for each of these ascending timestamps. */
+  static AlignedRows of(long[] times) {
+    return new AlignedRows(times, times.length);
+  }
+
   /** One row for each time stamp that any of the columns has. */
   static AlignedRows of(List<SealedFileWriter.Column> columns) {
     AlignedRows rows = new AlignedRows(new long[0], 0);

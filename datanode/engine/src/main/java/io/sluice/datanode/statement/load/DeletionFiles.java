@@ -39,12 +39,20 @@ final class DeletionFiles {
   /** IoTDB 2 can share one file among TsFiles; only their {@code .resource} files say which. */
   private static final Pattern SHARED = Pattern.compile("\\d+-\\d+\\.mods2");
 
+  private static final String REWRITE_SUFFIX = ".settle";
   private static final Pattern INTEGER = Pattern.compile("-?\\d+");
   private static final String ABORTED = "aborted";
   private static final String DELETION = "DELETION";
 
-  /** The type of a binary record that deletes by path; the other type deletes from a table. */
+  // The types of binary records.
+  private static final byte TABLE_DELETION = 0;
   private static final byte TREE_DELETION = 1;
+
+  // The types of conditions in a deletion from a table.
+  private static final byte ANY_DEVICE = 0;
+  private static final byte ONE_DEVICE = 1;
+  private static final byte TAG_EQUALS = 2;
+  private static final byte CONJUNCTION = 3;
 
   /** Heap that parsed deletions take for each byte of their file. */
   private static final int HEAP_PER_BYTE = 16;
@@ -92,6 +100,9 @@ final class DeletionFiles {
     List<Deleted> all = new ArrayList<>();
     for (Path file : of(tsFile)) {
       String suffix = file.toString().substring(tsFile.toString().length());
+      if (isUnfinishedRewrite(file)) {
+        continue;
+      }
       if (Files.size(file) > heapBytesMax / HEAP_PER_BYTE) {
         throw unreadable(file, "it is too large for this node's heap");
       } else if (TEXT_SUFFIXES.contains(suffix)) {
@@ -103,6 +114,14 @@ final class DeletionFiles {
       }
     }
     return new Modifications(all);
+  }
+
+  /** IoTDB compacts a deletion file into a copy, and removes the original only afterwards. */
+  private static boolean isUnfinishedRewrite(Path file) {
+    String name = file.getFileName().toString();
+    return name.endsWith(REWRITE_SUFFIX)
+        && Files.exists(
+            file.resolveSibling(name.substring(0, name.length() - REWRITE_SUFFIX.length())));
   }
 
   private static List<Deleted> readText(Path file) throws StatusException, IOException {
@@ -145,22 +164,23 @@ final class DeletionFiles {
         new TimeRange(first, Long.parseLong(fields[end])));
   }
 
-  /** Each record has a type byte, the first and the last time, and a length-prefixed path. */
+  /** Each record has a type byte, the first and the last time, and what it deletes from. */
   private static List<Deleted> readBinary(Path file) throws StatusException, IOException {
     ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
     List<Deleted> all = new ArrayList<>();
     while (bytes.hasRemaining()) {
       int offset = bytes.position();
-      if (bytes.get() != TREE_DELETION) {
-        throw unreadable(file, "the record at offset " + offset + " is not a deletion by path");
+      byte type = bytes.get();
+      if (type != TREE_DELETION && type != TABLE_DELETION) {
+        throw unreadable(file, "the record at offset " + offset + " has an unknown type");
       }
       try {
         TimeRange times = new TimeRange(bytes.getLong(), bytes.getLong());
-        int length = ReadWriteForEncodingUtils.readVarInt(bytes);
-        ByteBuffer path = bytes.slice().limit(length);
-        bytes.position(bytes.position() + length);
-        String pattern = StandardCharsets.UTF_8.newDecoder().decode(path).toString();
-        all.add(Deleted.of(PathPattern.parse(pattern), Long.MAX_VALUE, times));
+        if (type == TABLE_DELETION) {
+          skipTablePredicate(bytes);
+        } else {
+          all.add(Deleted.of(PathPattern.parse(readString(bytes)), Long.MAX_VALUE, times));
+        }
       } catch (BufferUnderflowException
           | IllegalArgumentException
           | CharacterCodingException
@@ -169,6 +189,40 @@ final class DeletionFiles {
       }
     }
     return all;
+  }
+
+  /** Skips a table, a tree of conditions and a list of columns, which never match a path. */
+  private static void skipTablePredicate(ByteBuffer bytes) throws CharacterCodingException {
+    readString(bytes);
+    for (long conditions = 1; conditions > 0; conditions--) {
+      switch (bytes.get()) {
+        case ANY_DEVICE -> {}
+        case ONE_DEVICE -> skipStrings(bytes, ReadWriteForEncodingUtils.readUnsignedVarInt(bytes));
+        case TAG_EQUALS -> {
+          readString(bytes);
+          ReadWriteForEncodingUtils.readVarInt(bytes);
+        }
+        case CONJUNCTION -> conditions += ReadWriteForEncodingUtils.readVarInt(bytes);
+        default -> throw new IllegalArgumentException("an unknown condition");
+      }
+    }
+    skipStrings(bytes, ReadWriteForEncodingUtils.readVarInt(bytes));
+  }
+
+  private static void skipStrings(ByteBuffer bytes, int count) throws CharacterCodingException {
+    for (int i = 0; i < count; i++) {
+      readString(bytes);
+    }
+  }
+
+  /**
+   * Reads a length-prefixed string. The length -1 stands for a missing one, which is empty here.
+   */
+  private static String readString(ByteBuffer bytes) throws CharacterCodingException {
+    int length = ReadWriteForEncodingUtils.readVarInt(bytes);
+    ByteBuffer text = bytes.slice().limit(length == -1 ? 0 : length);
+    bytes.position(bytes.position() + text.limit());
+    return StandardCharsets.UTF_8.newDecoder().decode(text).toString();
   }
 
   private static StatusException unreadable(Path file, String reason) {

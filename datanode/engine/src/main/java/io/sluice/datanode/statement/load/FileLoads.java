@@ -1,5 +1,6 @@
 package io.sluice.datanode.statement.load;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.file.FileTrouble;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.CreateDatabaseReq;
@@ -9,19 +10,21 @@ import io.sluice.common.status.StatusException;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.routing.ClusterRegions;
+import io.sluice.datanode.statement.schema.LegalPath;
+import io.sluice.datanode.task.TaskProgress;
 import io.sluice.datanode.write.PointWriter;
 import io.sluice.sql.statement.LoadFiles;
+import io.sluice.sql.statement.LoadFiles.Conversion;
 import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.tsfile.read.CorruptFileException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Executes LOAD. Thread-safe. */
 public final class FileLoads {
@@ -31,45 +34,8 @@ public final class FileLoads {
   private final ClusterRegions regions;
   private final ConfigNodeClient configNode;
   private final List<Path> ownFolders;
+  private final FileAttachments attachments;
   private final LoadMemory memory;
-
-  /**
-   * @param ownFolders of this node, whose files must not be loaded and deleted
-   */
-  public FileLoads(ClusterRegions regions, ConfigNodeClient configNode, List<Path> ownFolders) {
-    this(regions, configNode, ownFolders, LoadMemory.ofHeap());
-  }
-
-  FileLoads(
-      ClusterRegions regions,
-      ConfigNodeClient configNode,
-      List<Path> ownFolders,
-      LoadMemory memory) {
-    this.memory = memory;
-    this.regions = regions;
-    this.configNode = configNode;
-    this.ownFolders = List.copyOf(ownFolders);
-  }
-
-  /**
-   * Loads files; all points are durable on return. Nothing is written if one of the files is no
-   * TsFile or does not fit the schema.
-   */
-  public void load(LoadFiles statement, PointWriter writer) throws StatusException {
-    List<Path> files = files(statement.path());
-    DeletionFiles deletions = new DeletionFiles(memory.bytesMax());
-    for (String device : check(files, deletions, statement.verified())) {
-      requireDatabase(device, database(device, statement.databaseLevel()));
-    }
-    LoadWriter points = new LoadWriter(writer, memory, !statement.verified());
-    for (Path path : files) {
-      load(path, deletions, points);
-      if (statement.deleted() && points.storedAllOf(path)) {
-        delete(path, deletions);
-      }
-    }
-    points.requireComplete();
-  }
 
   /** Authorizes the load of a received file. */
   @FunctionalInterface
@@ -79,120 +45,125 @@ public final class FileLoads {
   }
 
   /**
+   * @param ownFolders of this node, whose files must not be loaded and deleted
+   * @param scratch a directory for temporary files, which is emptied now
+   */
+  public FileLoads(
+      ClusterRegions regions, ConfigNodeClient configNode, List<Path> ownFolders, Path scratch) {
+    this(regions, configNode, ownFolders, scratch, LoadMemory.ofHeap());
+  }
+
+  FileLoads(
+      ClusterRegions regions,
+      ConfigNodeClient configNode,
+      List<Path> ownFolders,
+      Path scratch,
+      LoadMemory memory) {
+    this.memory = memory;
+    this.regions = regions;
+    this.configNode = configNode;
+    this.ownFolders = List.copyOf(ownFolders);
+    this.attachments = new FileAttachments(scratch);
+  }
+
+  /**
+   * Loads files; all points are durable on return. Nothing is written if one of the files is no
+   * TsFile or does not fit the schema.
+   *
+   * @return a summary for the operator
+   */
+  public String load(LoadFiles statement, PointWriter writer, TaskProgress task)
+      throws StatusException {
+    SourceFiles sources = SourceFiles.find(statement.paths(), ownFolders);
+    DeletionFiles deletions = new DeletionFiles(memory.bytesMax());
+    LoadCheck check = check(sources, deletions, statement.skipsTables(), task);
+    writer.checkTimes(check.times());
+    Set<String> differing =
+        check.types().compare(regions, statement.verified(), statement.conversion());
+    boolean installation = sources.belongToInstallation();
+    for (String device : check.types().devices()) {
+      requireDatabase(device, database(device, statement, installation, check));
+    }
+
+    List<Path> files = sources.files();
+    LoadProgress progress = new LoadProgress(task, files.size(), check.bytes());
+    LoadWriter points = new LoadWriter(regions, writer, memory, !statement.verified(), progress);
+    write(files, deletions, differing, points);
+    sources.requireUnchanged();
+
+    if (Objects.requireNonNullElse(statement.deleted(), !installation)) {
+      for (Path path : files) {
+        if (points.storedAllOf(path)) {
+          delete(path, deletions);
+        }
+      }
+    }
+    points.requireComplete();
+    return sources.summary(points.writtenPoints())
+        + (installation && statement.deleted() == null
+            ? " The files were kept, because they belong to an IoTDB installation."
+            : "");
+  }
+
+  /**
    * Loads a file that a sender has transferred. On return, all its points are durable, including
    * those that a TTL hides. The caller deletes the file.
    */
   public void loadReceived(Path tsFile, Guard guard) throws StatusException {
     DeletionFiles deletions = new DeletionFiles(memory.bytesMax());
-    LoadedTypes types = new LoadedTypes(memory.bytesMax());
-    Set<SeriesKey> series = new LinkedHashSet<>();
-    try {
-      ForeignFile.read(
-          tsFile,
-          deletions.read(tsFile),
-          memory.bytesMax(),
-          run -> {
-            memory.requireFits(run);
-            types.add(run.series(), tsFile);
-            series.add(run.series().key());
-          });
-    } catch (IOException e) {
-      throw unreadable(tsFile, "nothing is loaded", e);
-    }
-    PointWriter writer = guard.allow(series);
-    types.requireFit(regions);
-    load(tsFile, deletions, new LoadWriter(writer, memory, false));
+    LoadCheck check = new LoadCheck(deletions, memory);
+    check.add(tsFile);
+    PointWriter writer = guard.allow(check.types().series());
+    writer.checkTimes(check.times());
+    Set<String> differing = check.types().compare(regions, true, Conversion.ALIGNMENT_AND_TYPES);
+    LoadProgress progress = new LoadProgress(done -> {}, 1, check.bytes());
+    LoadWriter points = new LoadWriter(regions, writer, memory, false, progress);
+    write(List.of(tsFile), deletions, differing, points);
   }
 
-  /** Checks everything that the files' headers tell, and returns the devices that have points. */
-  private Set<String> check(List<Path> files, DeletionFiles deletions, boolean verified)
+  private LoadCheck check(
+      SourceFiles sources, DeletionFiles deletions, boolean skipsTables, TaskProgress task)
       throws StatusException {
-    Set<String> devices = new LinkedHashSet<>();
-    LoadedTypes types = new LoadedTypes(memory.bytesMax());
-    for (Path path : files) {
+    LoadCheck check = new LoadCheck(deletions, memory);
+    List<Path> files = sources.files();
+    for (int i = 0; i < files.size(); i++) {
+      task.report(String.format(Locale.ROOT, "Checking file %,d of %,d", i + 1, files.size()));
       try {
-        ForeignFile.read(
-            path,
-            deletions.read(path),
-            memory.bytesMax(),
-            run -> {
-              memory.requireFits(run);
-              devices.add(run.series().device());
-              if (verified) {
-                types.add(run.series(), path);
-              }
-            });
-      } catch (IOException e) {
-        throw unreadable(path, "nothing is loaded", e);
+        check.add(files.get(i));
+      } catch (StatusException e) {
+        if (e.code() != StatusCode.UNSUPPORTED) {
+          throw e;
+        }
+        if (!skipsTables) {
+          throw new StatusException(
+              e.code(),
+              e.getMessage() + ". To load the other files, add WITH ('skip-tables'='true').",
+              e);
+        }
+        sources.skip(files.get(i), SourceFiles.Skip.TABLES);
       }
     }
-    types.requireFit(regions);
-    return devices;
+    return check;
   }
 
-  /**
-   * The files in the order in which they were written, so that of two points at one time the later
-   * is kept.
-   */
-  private List<Path> files(String text) throws StatusException {
-    try {
-      Path given = Path.of(text);
-      // Also '' is one: what is loaded, and then deleted, must not depend on where the node was
-      // started.
-      if (!given.isAbsolute()) {
-        throw refused(
-            "LOAD requires an absolute path on the DataNode's machine, such as"
-                + " '/data/tsfiles', not '"
-                + text
-                + "'");
+  /** Returns the database to create if none holds the device. */
+  private static String database(
+      String device, LoadFiles statement, boolean installation, LoadCheck check)
+      throws StatusException {
+    String named = statement.database();
+    if (statement.databaseLevel() == null) {
+      if (named == null && installation) {
+        named = StoredFile.of(check.firstFileOf(device)).map(StoredFile::database).orElse(null);
       }
-      Path path = given.toRealPath();
-      for (Path own : ownFolders) {
-        Path folder = Files.exists(own) ? own.toRealPath() : own;
-        if (path.startsWith(folder) || folder.startsWith(path)) {
-          throw refused(
-              text
-                  + " overlaps a directory of this node itself. Copy the files to another"
-                  + " directory and load them from there.");
+      if (named != null && named.startsWith("root.")) {
+        String database = LegalPath.of(named);
+        if ((device + ".").startsWith(database + ".")) {
+          return database;
         }
       }
-      if (Files.isRegularFile(path)) {
-        return List.of(path);
-      }
-      try (Stream<Path> below = Files.walk(path)) {
-        List<Path> files =
-            below
-                .filter(file -> file.getFileName().toString().endsWith(".tsfile"))
-                .filter(Files::isRegularFile)
-                .sorted(new WrittenOrder())
-                .toList();
-        if (files.isEmpty()) {
-          throw refused("There are no TsFiles in " + text);
-        }
-        return files;
-      }
-    } catch (IOException | UncheckedIOException | InvalidPathException e) {
-      throw new StatusException(
-          StatusCode.SEMANTIC_ERROR,
-          "Can not find %s on this machine, notice that load can only handle files on this machine."
-              .formatted(text),
-          e);
     }
-  }
-
-  private static StatusException refused(String why) {
-    return new StatusException(StatusCode.SEMANTIC_ERROR, why);
-  }
-
-  private static StatusException unreadable(Path file, String then, IOException cause) {
-    return new StatusException(
-        StatusCode.EXECUTE_ERROR,
-        "%s cannot be read as a TsFile, %s: %s".formatted(file, then, FileTrouble.textOf(cause)),
-        cause);
-  }
-
-  private static String database(String device, int level) {
     List<String> nodes = PathPattern.split(device);
+    int level = Objects.requireNonNullElse(statement.databaseLevel(), 1);
     return String.join(".", nodes.subList(0, Math.min(level + 1, nodes.size())));
   }
 
@@ -205,21 +176,50 @@ public final class FileLoads {
     regions.refresh();
   }
 
-  private void load(Path path, DeletionFiles deletions, LoadWriter points) throws StatusException {
-    try {
-      ForeignFile.read(path, deletions.read(path), memory.bytesMax(), points::write);
-    } catch (IOException e) {
-      throw unreadable(
-          path,
-          "%d points were written before the error and are kept".formatted(points.writtenPoints()),
-          e);
-    } catch (StatusException e) {
-      throw new StatusException(
-          e.code(),
-          "LOAD stopped at %s: %s; %d points were written and are kept"
-              .formatted(path, e.getMessage(), points.writtenPoints()),
-          e);
+  /**
+   * The second pass.
+   *
+   * @param differing the devices that are written as rows, so that their points are converted
+   */
+  private void write(
+      List<Path> files, DeletionFiles deletions, Set<String> differing, LoadWriter points)
+      throws StatusException {
+    boolean attaches = regions.features().supports(Feature.ATTACHED_FILES);
+    for (Path path : files) {
+      try (RegionFiles copies = points.startFile(path, attachments)) {
+        ForeignFile.read(
+            path,
+            deletions.read(path),
+            memory.bytesMax(),
+            device -> {
+              if (attaches && !differing.contains(device.path())) {
+                points.copy(device, copies);
+              } else {
+                device.forEachRun(points::write);
+              }
+            });
+        copies.attachAll();
+      } catch (CorruptFileException e) {
+        throw new StatusException(
+            StatusCode.EXECUTE_ERROR,
+            "%s cannot be read as a TsFile, %d points were written before the error and are kept: %s"
+                .formatted(path, points.writtenPoints(), e.getMessage()),
+            e);
+      } catch (IOException e) {
+        throw stopped(StatusCode.EXECUTE_ERROR, path, FileTrouble.textOf(e), points, e);
+      } catch (StatusException e) {
+        throw stopped(e.code(), path, e.getMessage(), points, e);
+      }
     }
+  }
+
+  private static StatusException stopped(
+      int code, Path path, String reason, LoadWriter points, Exception cause) {
+    return new StatusException(
+        code,
+        "LOAD stopped at %s: %s; %d points were written and are kept"
+            .formatted(path, reason, points.writtenPoints()),
+        cause);
   }
 
   private static void delete(Path file, DeletionFiles deletions) throws StatusException {

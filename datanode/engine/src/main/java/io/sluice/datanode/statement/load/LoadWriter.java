@@ -2,11 +2,14 @@ package io.sluice.datanode.statement.load;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.write.PointWriter;
 import io.sluice.datanode.write.WriteOutcome;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.region.memtable.TabletSplit;
+import io.sluice.storage.tsfile.cut.ImportedFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -23,9 +26,11 @@ final class LoadWriter {
   private static final int TABLET_POINTS_MAX = 1 << 16;
   private static final int REASONS_SHOWN_MAX = 10;
 
+  private final ClusterRegions regions;
   private final PointWriter writer;
   private final LoadMemory memory;
   private final boolean skipsMismatches;
+  private final LoadProgress progress;
   private final Set<Path> incompleteFiles = new LinkedHashSet<>();
   private final Set<String> skipReasons = new LinkedHashSet<>();
   private long writtenPoints;
@@ -37,7 +42,14 @@ final class LoadWriter {
    *
    * @param skipsMismatches whether to continue after a series that does not fit the schema
    */
-  LoadWriter(PointWriter writer, LoadMemory memory, boolean skipsMismatches) {
+  LoadWriter(
+      ClusterRegions regions,
+      PointWriter writer,
+      LoadMemory memory,
+      boolean skipsMismatches,
+      LoadProgress progress) {
+    this.regions = regions;
+    this.progress = progress;
     this.writer = writer;
     this.memory = memory;
     this.skipsMismatches = skipsMismatches;
@@ -52,6 +64,35 @@ final class LoadWriter {
     return !incompleteFiles.contains(file);
   }
 
+  /** Begins a source file, and returns the files into which its devices can be copied. */
+  RegionFiles startFile(Path source, FileAttachments attachments)
+      throws StatusException, IOException {
+    progress.startFile(Files.size(source));
+    return new RegionFiles(attachments, writer, points -> writtenPoints += points);
+  }
+
+  /** Copies a device's pages, which must fit the schema as they are. */
+  void copy(ForeignDevice device, RegionFiles copies) throws StatusException, IOException {
+    DeviceSlices.forEach(
+        device,
+        (slice, largest) -> {
+          ImportedFile target = copies.fileFor(regions.regionForWriting(device.path()), slice);
+          ImportedFile.Points added;
+          memory.acquire(largest);
+          try {
+            added = target.add(slice);
+          } finally {
+            memory.release(largest);
+          }
+          if (added.firstTime() < regions.firstShownMs(device.path())) {
+            incompleteFiles.add(device.file().path());
+            expired = true;
+          }
+          progress.add(added.count());
+        });
+  }
+
+  /** Writes pages as rows, which are converted to the types and the alignment in the schema. */
   void write(PageRun run) throws StatusException, IOException {
     memory.acquire(run);
     try {
@@ -62,6 +103,7 @@ final class LoadWriter {
         WriteOutcome outcome =
             writer.writeTablet(TabletSplit.column(run.series(), points, from, to));
         count(outcome, to - from, run.file().path());
+        progress.add(to - from);
         from = to;
       }
     } finally {

@@ -5,90 +5,193 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.request.SeriesRequest;
 import io.sluice.datanode.routing.ClusterRegions;
+import io.sluice.datanode.template.DeviceTemplate;
+import io.sluice.datanode.template.TemplateIndex;
 import io.sluice.datanode.template.Templates;
+import io.sluice.sql.statement.LoadFiles.Conversion;
 import io.sluice.storage.point.SeriesInfo;
+import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.point.WiderType;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.tsfile.enums.TSDataType;
 
 /**
- * The types that the files of one LOAD give their series. They must agree with each other and with
- * the schema. Not thread-safe.
+ * The types and alignments that the files of one LOAD give their series, compared with each other
+ * and with the schema. Not thread-safe.
  */
 final class LoadedTypes {
   /** A map entry. Names and origins are shared among series. */
   private static final int SERIES_BYTES = 48;
 
   private final long seriesMax;
-  private final Map<String, Map<String, Origin>> devices = new HashMap<>();
+  private final Map<String, Map<String, Origin>> devices = new LinkedHashMap<>();
+
+  /** The origins of a series that differ from its first one. */
+  private final Map<SeriesKey, List<Origin>> variants = new HashMap<>();
+
   private final Map<Origin, Origin> origins = new HashMap<>();
   private long seriesCount;
 
-  /** The type of a series, and the first file that has it. */
-  private record Origin(TSDataType type, Path file) {}
+  /** The type and alignment of a series, and the first file that has them. */
+  private record Origin(TSDataType type, boolean aligned, Path file) {
+    boolean isLike(Origin other) {
+      return type == other.type && aligned == other.aligned;
+    }
+  }
+
+  /**
+   * What the cluster knows of a device.
+   *
+   * @param aligned null for a new device without a template
+   */
+  private record Existing(Boolean aligned, Map<String, TSDataType> types, Set<String> aliases) {}
 
   LoadedTypes(long heapBytesMax) {
     this.seriesMax = heapBytesMax / SERIES_BYTES;
   }
 
-  /** Records the type of a series, and rejects it if an earlier chunk had another one. */
+  /** Records the type and the alignment of a chunk. */
   void add(SeriesInfo series, Path file) throws StatusException {
-    Origin origin = origins.computeIfAbsent(new Origin(series.spec().type(), file), same -> same);
+    Origin origin =
+        origins.computeIfAbsent(
+            new Origin(series.spec().type(), series.aligned(), file), same -> same);
     Origin first =
         devices
             .computeIfAbsent(series.device(), device -> new HashMap<>())
             .putIfAbsent(series.spec().measurement().intern(), origin);
-    if (first != null) {
-      requireSame(series.key().path(), first.type(), "in " + first.file(), origin);
-    } else if (++seriesCount > seriesMax) {
+    if (first == null && ++seriesCount > seriesMax) {
       throw new StatusException(
           StatusCode.EXECUTE_ERROR,
           ("The files have more than %s series, too many to compare their types in memory; nothing"
-                  + " is loaded. Load fewer files at a time, or use VERIFY=false.")
+                  + " is loaded. Load fewer files at a time, or raise SLUICE_HEAP.")
               .formatted(seriesMax));
+    }
+    if (first != null && !first.isLike(origin)) {
+      List<Origin> others = variants.computeIfAbsent(series.key(), key -> new ArrayList<>());
+      if (others.stream().noneMatch(origin::isLike)) {
+        others.add(origin);
+      }
     }
   }
 
-  /** Rejects types that differ from those of existing series or of a device's template. */
-  void requireFit(ClusterRegions regions) throws StatusException {
-    Templates templates = new Templates(regions);
+  /** Returns the devices that have points. */
+  Set<String> devices() {
+    return devices.keySet();
+  }
+
+  /** Returns the series that have points. */
+  List<SeriesKey> series() {
+    List<SeriesKey> all = new ArrayList<>();
+    devices.forEach(
+        (device, series) -> series.keySet().forEach(name -> all.add(new SeriesKey(device, name))));
+    return all;
+  }
+
+  /**
+   * Returns the devices whose chunks cannot be copied, because a type or the alignment differs or a
+   * measurement is an alias.
+   *
+   * @param verified whether to reject a type that cannot be converted
+   */
+  Set<String> compare(ClusterRegions regions, boolean verified, Conversion conversion)
+      throws StatusException {
+    TemplateIndex templates = new Templates(regions).now();
+    Set<String> differing = new HashSet<>();
     for (Map.Entry<String, Map<String, Origin>> entry : devices.entrySet()) {
       String device = entry.getKey();
-      Map<String, TSDataType> existing = new HashMap<>();
-      templates
-          .now()
-          .of(device)
-          .ifPresent(
-              use ->
-                  use.template().series().forEach((name, spec) -> existing.put(name, spec.type())));
-      List<PathPattern> all = List.of(PathPattern.parse(device + ".*"));
-      if (!regions.databasesOf(all).isEmpty()) {
-        for (SeriesInfo known : regions.regionOf(device).ask(new SeriesRequest(all))) {
-          existing.put(known.spec().measurement(), known.spec().type());
-          if (known.properties().alias() != null) {
-            existing.put(known.properties().alias(), known.spec().type());
+      Existing existing = existing(regions, templates, device);
+      boolean aligned =
+          existing.aligned() != null
+              ? existing.aligned()
+              : entry.getValue().values().iterator().next().aligned();
+      for (Map.Entry<String, Origin> series : entry.getValue().entrySet()) {
+        SeriesKey key = new SeriesKey(device, series.getKey());
+        Origin first = series.getValue();
+        TSDataType here = existing.types().get(key.measurement());
+        TSDataType type = here == null ? first.type() : here;
+        List<Origin> all = new ArrayList<>(List.of(first));
+        all.addAll(variants.getOrDefault(key, List.of()));
+        for (Origin origin : all) {
+          if (origin.aligned() != aligned && conversion == Conversion.NONE) {
+            throw otherAlignment(device, origin);
+          }
+          if (verified) {
+            requireType(
+                key, type, here == null ? "in " + first.file() : "here", origin, conversion);
+          }
+          if (origin.type() != type
+              || origin.aligned() != aligned
+              || existing.aliases().contains(key.measurement())) {
+            differing.add(device);
           }
         }
       }
-      for (Map.Entry<String, Origin> series : entry.getValue().entrySet()) {
-        TSDataType type = existing.get(series.getKey());
-        if (type != null) {
-          requireSame(device + "." + series.getKey(), type, "here", series.getValue());
+    }
+    return differing;
+  }
+
+  private static Existing existing(ClusterRegions regions, TemplateIndex templates, String device)
+      throws StatusException {
+    Map<String, TSDataType> types = new HashMap<>();
+    Set<String> aliases = new HashSet<>();
+    Boolean aligned = null;
+    DeviceTemplate template = templates.of(device).map(TemplateIndex.Use::template).orElse(null);
+    if (template != null) {
+      aligned = template.aligned();
+      template.series().forEach((name, spec) -> types.put(name, spec.type()));
+    }
+    List<PathPattern> all = List.of(PathPattern.parse(device + ".*"));
+    if (!regions.databasesOf(all).isEmpty()) {
+      for (SeriesInfo known : regions.regionOf(device).ask(new SeriesRequest(all))) {
+        aligned = known.aligned();
+        types.put(known.spec().measurement(), known.spec().type());
+        if (known.properties().alias() != null) {
+          types.put(known.properties().alias(), known.spec().type());
+          aliases.add(known.properties().alias());
         }
       }
     }
+    return new Existing(aligned, types, aliases);
   }
 
-  private static void requireSame(String series, TSDataType type, String where, Origin other)
+  private static void requireType(
+      SeriesKey series, TSDataType type, String where, Origin other, Conversion conversion)
       throws StatusException {
-    if (type != other.type()) {
-      throw new StatusException(
-          StatusCode.SEMANTIC_ERROR,
-          ("%s is %s %s and %s in %s; nothing is loaded. Use VERIFY=false to load the"
-                  + " points whose types match.")
-              .formatted(series, type, where, other.type(), other.file()));
+    boolean converts = conversion == Conversion.ALIGNMENT_AND_TYPES;
+    if (type == other.type() || (converts && WiderType.takes(type, other.type()))) {
+      return;
     }
+    throw new StatusException(
+        StatusCode.SEMANTIC_ERROR,
+        "%s is %s %s and %s in %s; nothing is loaded. %s"
+            .formatted(
+                series.path(),
+                type,
+                where,
+                other.type(),
+                other.file(),
+                converts
+                    ? "convert-on-type-mismatch converts only to a wider type. Use"
+                        + " 'verify'='false' to load the points whose types match."
+                    : "Use VERIFY=false to load the points whose types match."));
+  }
+
+  private static StatusException otherAlignment(String device, Origin origin) {
+    return new StatusException(
+        StatusCode.ALIGNMENT_ERROR,
+        ("The device %s is %s in %s, but otherwise %s; nothing is loaded. Use"
+                + " 'convert-on-type-mismatch'='true' to load it anyway.")
+            .formatted(
+                device,
+                origin.aligned() ? "aligned" : "not aligned",
+                origin.file(),
+                origin.aligned() ? "not aligned" : "aligned"));
   }
 }

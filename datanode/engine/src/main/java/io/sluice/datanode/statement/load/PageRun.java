@@ -25,7 +25,7 @@ record PageRun(
     ChunkLayout times,
     DeletedRanges deleted) {
   /** A run ends once it needs this much heap. A single page may need more. */
-  private static final long TARGET_HEAP_BYTES = 4 << 20;
+  static final long TARGET_HEAP_BYTES = 4 << 20;
 
   /** A decoded timestamp and a value, in the page's arrays and in those of the run. */
   private static final int POINT_BYTES = 48;
@@ -48,25 +48,26 @@ record PageRun(
       heapBytes += pageBytes;
     }
     runs.add(slice(from, values.pages().size()));
-    runs.removeIf(run -> run.values.pages().stream().allMatch(this::isVoid));
+    runs.removeIf(PageRun::isVoid);
     return runs;
+  }
+
+  /** Returns whether all pages are empty or deleted. */
+  boolean isVoid() {
+    return values.pages().stream().allMatch(this::isVoid);
   }
 
   private boolean isVoid(ChunkLayout.Page page) {
     return page.points() == 0 || deleted.cover(new TimeRange(page.firstTime(), page.lastTime()));
   }
 
-  private PageRun slice(int from, int to) {
+  PageRun slice(int from, int to) {
     return new PageRun(
         file,
         series,
-        slice(values, from, to),
-        times == null ? null : slice(times, from, to),
+        values.slice(from, to),
+        times == null ? null : times.slice(from, to),
         deleted);
-  }
-
-  private static ChunkLayout slice(ChunkLayout chunk, int from, int to) {
-    return new ChunkLayout(chunk.header(), chunk.bodyOffset(), chunk.pages().subList(from, to));
   }
 
   /** Returns an estimate of the heap that {@link #decode} needs. */
@@ -74,7 +75,8 @@ record PageRun(
     return IntStream.range(0, values.pages().size()).mapToLong(this::heapBytes).sum();
   }
 
-  private long heapBytes(int number) {
+  /** Returns the part of {@link #heapBytes()} that one page needs. */
+  long heapBytes(int number) {
     ChunkLayout.Page page = values.pages().get(number);
     long bytes = decodedBytes(page) + (times == null ? 0 : decodedBytes(times.pages().get(number)));
     // Texts are copied out of the decompressed page.

@@ -9,7 +9,6 @@ import io.sluice.datanode.statement.FakeCluster;
 import io.sluice.datanode.statement.PrintedTable;
 import io.sluice.datanode.statement.StatementContext;
 import io.sluice.datanode.statement.StatementExecutor;
-import io.sluice.sql.statement.LoadFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -182,17 +181,18 @@ class FileLoadsTest {
     int texts = new String(bytes, StandardCharsets.ISO_8859_1).indexOf("t0");
     Arrays.fill(bytes, texts - 2, texts, (byte) 0xff);
     Files.write(file, bytes);
-    assertThatThrownBy(() -> load(file, ""))
-        .hasMessageContaining("9 points were written before the error and are kept");
+    assertThatThrownBy(() -> load(folder, ""))
+        .hasMessageContaining("18 points were written before the error and are kept");
     assertThat(file).exists();
   }
 
   /** Its own files are neither read by that way nor deleted. */
   @Test
   void foldersOfTheNodeAreRefused() {
-    FileLoads loads = new FileLoads(cluster, null, List.of(folder.resolve("below")));
+    FileLoads loads =
+        new FileLoads(cluster, null, List.of(folder.resolve("below")), folder.resolve("scratch"));
     for (Path path : List.of(folder, folder.resolve("below/20-1-0-0.tsfile"))) {
-      assertThatThrownBy(() -> loads.load(new LoadFiles(path.toString(), 1, true, true), null))
+      assertThatThrownBy(() -> loads.load(LoadFixture.statement(path), null, done -> {}))
           .hasMessageContaining("a directory of this node itself");
     }
   }

@@ -5,9 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.common.feature.ClusterFeatures;
+import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import io.sluice.sql.statement.LoadFiles;
+import io.sluice.datanode.statement.FakeRegionAccess;
+import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.entry.LogEntry;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -154,7 +157,8 @@ class LoadChecksTest {
       Files.write(path, bytes);
       List<PageRun> runs = new ArrayList<>();
       try {
-        ForeignFile.read(path, new Modifications(List.of()), 1 << 20, runs::add);
+        ForeignFile.read(
+            path, new Modifications(List.of()), 1 << 20, device -> device.forEachRun(runs::add));
         assertThat(runs).as("byte %s", offset).hasSize(2);
       } catch (IOException | StatusException e) {
         rejected++;
@@ -164,7 +168,8 @@ class LoadChecksTest {
   }
 
   @Test
-  void aLargeChunkIsDecodedAndWrittenInSmallParts() throws Exception {
+  void withOlderNodesALargeChunkIsWrittenAsSmallTablets() throws Exception {
+    node.cluster.features = new ClusterFeatures(FeatureLevels.OF_0_2_0, List.of());
     String text = "x".repeat(2_000);
     Path path =
         write(
@@ -177,6 +182,35 @@ class LoadChecksTest {
     List<LogEntry.InsertTablet> tablets = node.cluster.entries(LogEntry.InsertTablet.class);
     assertThat(tablets.stream().mapToInt(LogEntry.InsertTablet::rows).sum()).isEqualTo(15_000);
     assertThat(tablets).allMatch(tablet -> tablet.values().remaining() < 3 << 20);
+  }
+
+  @Test
+  void aLargeChunkIsAttachedInSmallParts() throws Exception {
+    Path path = write("a", texts("plain", TSEncoding.PLAIN, 10_000, "x".repeat(2_000)));
+
+    load(path, 8 << 20);
+
+    assertThat(node.cluster.entries(LogEntry.LoadFile.class)).hasSize(1);
+    assertThat(node.cluster.entries(LogEntry.InsertTablet.class)).isEmpty();
+    assertThat(node.points()).hasSize(10_000);
+    assertThat(directory.resolve("scratch")).isEmptyDirectory();
+  }
+
+  @Test
+  void attachesAgainIfAnotherNodeOrANewLeaderCameBetween() throws Exception {
+    node.execute("CREATE DATABASE root.db");
+    var region = (FakeRegionAccess) node.cluster.regionOf("root.db.d");
+
+    region.answerNext(new ApplyResult.AppliedPositionMismatch(null));
+    node.load(write("a", number("s", 1, 1)), "");
+    region.answerNext(new ApplyResult.Unavailable(StatusCode.INTERNAL_ERROR, "stage it again"));
+    node.load(write("b", number("s", 2, 2)), "");
+    region.answerNext(new ApplyResult.Refused(StatusCode.READ_ONLY, "the disk is full"));
+    Path refused = write("c", number("s", 3, 3));
+    assertThatThrownBy(() -> node.load(refused, "")).hasMessageContaining("the disk is full");
+
+    assertThat(node.points()).containsExactly("root.db.d.s|1|1", "root.db.d.s|2|2");
+    assertThat(refused).exists();
   }
 
   @Test
@@ -193,7 +227,12 @@ class LoadChecksTest {
 
   private void load(Path path, int memoryBytes) throws StatusException {
     node.execute("CREATE DATABASE root.db");
-    new FileLoads(node.cluster, null, List.of(), new LoadMemory(memoryBytes))
-        .load(new LoadFiles(path.toString(), 1, true, true), node.cluster.writer());
+    new FileLoads(
+            node.cluster,
+            null,
+            List.of(),
+            directory.resolve("scratch"),
+            new LoadMemory(memoryBytes))
+        .load(LoadFixture.statement(path), node.cluster.writer(), done -> {});
   }
 }

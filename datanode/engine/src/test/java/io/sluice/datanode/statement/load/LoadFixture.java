@@ -6,6 +6,7 @@ import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.statement.FakeCluster;
 import io.sluice.datanode.statement.StatementContext;
 import io.sluice.datanode.statement.StatementExecutor;
+import io.sluice.sql.statement.LoadFiles;
 import io.sluice.storage.read.RowBlocks;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,6 +29,19 @@ final class LoadFixture {
 
   void load(Path path, String options) throws StatusException {
     execute("LOAD '" + path + "' " + options);
+  }
+
+  /** Returns the statement {@code LOAD 'path'}. */
+  static LoadFiles statement(Path path) {
+    return new LoadFiles(
+        List.of(path.toString()),
+        null,
+        null,
+        true,
+        LoadFiles.Conversion.ALIGNMENT,
+        null,
+        false,
+        false);
   }
 
   /** Returns every stored point as {@code series|time|value}, sorted. */

@@ -37,6 +37,9 @@ public final class EntryFeatures {
     if (entry instanceof LogEntry.ExpireDevices) {
       return unless(Feature.TTL_RULES, cluster);
     }
+    if (entry instanceof LogEntry.LoadFile load && load.route().isHere()) {
+      return unless(Feature.ATTACHED_FILES, cluster);
+    }
     if (entry instanceof LogEntry.LoadRows) {
       return unless(Feature.STREAMED_ROWS, cluster);
     }
