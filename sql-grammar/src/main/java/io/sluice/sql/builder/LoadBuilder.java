@@ -26,6 +26,10 @@ final class LoadBuilder {
   static LoadFiles load(SqlGrammar.LoadFilesContext context) {
     LoadBuilder load = new LoadBuilder();
     List<Attribute> attributes = Words.attributes(context.attribute());
+    if (context.STRING().size() > 1) {
+      // These are data directories on separate disks, which may not look like an installation.
+      load.deleted = false;
+    }
     if (context.WITH() == null) {
       attributes.forEach(load::option);
     } else {

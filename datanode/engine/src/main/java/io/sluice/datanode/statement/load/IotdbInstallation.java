@@ -24,7 +24,14 @@ final class IotdbInstallation {
   /** Returns whether a data directory belongs to an IoTDB node rather than being a bare copy. */
   static boolean owns(Path dataDirectory) {
     return Files.exists(dataDirectory.resolve(".iotdb-lock"))
-        || Files.exists(dataDirectory.resolveSibling("system/system.properties"));
+        || Files.isDirectory(dataDirectory.resolve("load"))
+        || isBesideSystemDirectory(dataDirectory);
+  }
+
+  /** Older versions keep the file one level deeper. */
+  private static boolean isBesideSystemDirectory(Path directory) {
+    return Files.exists(directory.resolveSibling("system/system.properties"))
+        || Files.exists(directory.resolveSibling("system/schema/system.properties"));
   }
 
   /** Returns whether the TsFiles below a directory are not part of IoTDB's current data. */
@@ -32,7 +39,7 @@ final class IotdbInstallation {
     return INTERNAL.contains(String.valueOf(directory.getFileName()))
         && (Files.isDirectory(directory.resolveSibling(StoredFile.SEQUENCE))
             || Files.isDirectory(directory.resolveSibling(StoredFile.UNSEQUENCE))
-            || Files.exists(directory.resolveSibling("system/system.properties"))
+            || isBesideSystemDirectory(directory)
             || Files.isDirectory(directory.resolveSibling("data/datanode")));
   }
 

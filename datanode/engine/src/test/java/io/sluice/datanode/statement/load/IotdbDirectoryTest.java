@@ -86,6 +86,17 @@ class IotdbDirectoryTest {
         .contains("FINISHED", summary);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"data/.iotdb-lock", "data/load/any", "system/schema/system.properties"})
+  void recognizesTheDataDirectoriesOfOtherVersions(String sign) throws Exception {
+    Path file = point(otherDisk.resolve("data/" + SEQUENCE + "1-1-0-0.tsfile"), DEVICE, 1, 1);
+    text(otherDisk.resolve(sign), "");
+
+    load(otherDisk.resolve("data"), "");
+
+    assertThat(file).exists();
+  }
+
   @Test
   void deletesOnRequestButOnlyWhatItHasLoaded() throws Exception {
     Path snapshot =
