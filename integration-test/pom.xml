@@ -17,6 +17,7 @@
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode</artifactId></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-maintenance</artifactId></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-common</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode-protocol</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <!-- Processes on loopback for the tests: see io.sluice.tools.local. -->
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-cluster-tools</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>

@@ -372,4 +372,18 @@ class SenderTableTest {
     hear(own);
     assertThat(table.list().get(0).getPeer().getUser()).isEqualTo("renamed");
   }
+
+  /** IoTDB does not tell when its pipe was created. */
+  @Test
+  void anotherUserCannotTakeOverTheRowOfAnIotdbSenderEither() {
+    SenderContact own = heartbeat(1, "site1");
+    own.getPipe().setCreatedAtMs(0);
+    SenderContact stranger = own.deepCopy().setChannel("other");
+    stranger.getPeer().setUser("site2");
+    hear(own, stranger);
+    assertThat(table.list())
+        .singleElement()
+        .matches(row -> row.getPeer().getUser().equals("edge"))
+        .matches(row -> row.getPipe().getCreatedAtMs() != 0);
+  }
 }

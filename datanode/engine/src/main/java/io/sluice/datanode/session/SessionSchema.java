@@ -15,6 +15,7 @@ import io.sluice.datanode.statement.schema.LegalPath;
 import io.sluice.datanode.statement.schema.SchemaStatements;
 import io.sluice.datanode.template.TemplateStatements;
 import io.sluice.datanode.write.WriteOutcome;
+import io.sluice.sql.statement.SeriesStatement;
 import io.sluice.sql.statement.TemplateStatement;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesSpec;
@@ -46,6 +47,13 @@ public final class SessionSchema {
     Need.Paths paths =
         () -> series.stream().map(one -> PathPattern.parse(one.key().path())).toList();
     return authorizer.authorize(Need.creatingSeries(paths)).schema().createSeries(series);
+  }
+
+  /** Changes the alias, the tags or the attributes of a series. */
+  public void alterSeries(String path, SeriesStatement.Alteration alteration)
+      throws StatusException {
+    var alter = new SeriesStatement.Alter(PathPattern.split(LegalPath.of(path)), alteration);
+    authorizer.authorize(StatementNeeds.of(alter, user)).schema().execute(alter);
   }
 
   /** Returns the series that match a pattern and that the user may read, ordered by path. */

@@ -22,6 +22,7 @@ public final class IotdbSender implements AutoCloseable {
 
   private final ForeignSender receiver;
   private final Sessions sessions;
+  private final RequestMemory memory;
 
   /** Null unless the sender is admitted. */
   private volatile Session session;
@@ -31,7 +32,8 @@ public final class IotdbSender implements AutoCloseable {
    *
    * @param receiver null on a port that accepts no senders
    */
-  public IotdbSender(ForeignSender receiver, Sessions sessions) {
+  public IotdbSender(ForeignSender receiver, Sessions sessions, RequestMemory memory) {
+    this.memory = memory;
     this.receiver = receiver;
     this.sessions = sessions;
   }
@@ -85,6 +87,11 @@ public final class IotdbSender implements AutoCloseable {
   /** Returns the session of the admitted sender. */
   public Session session() {
     return session;
+  }
+
+  /** Returns the memory that the senders of this node share. */
+  public RequestMemory memory() {
+    return memory;
   }
 
   /** Returns the files that the admitted sender is transferring. */

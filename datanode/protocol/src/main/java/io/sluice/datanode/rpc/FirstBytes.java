@@ -107,7 +107,7 @@ final class FirstBytes extends ByteToMessageDecoder {
                       : (user, password, address, zone) -> {
                         throw connections.tlsRequired();
                       },
-                  new IotdbSender(foreign, connections.sessions()),
+                  new IotdbSender(foreign, connections.sessions(), connections.senders().memory()),
                   firstOfFrame == ClientConnection.COMPACT));
       ctx.pipeline().remove(this);
       return;

@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(600)
 @Tag("slow")
 class EveryCallTest {
-  private static final Set<String> CLOSING = Set.of("sendFile", "sendPipeData");
+  private static final Set<String> CLOSING = Set.of("sendFile", "sendPipeData", "pipeTransfer");
   private static final long SEED = 20_220_330;
 
   private final Random random = new Random(SEED);
@@ -73,7 +73,7 @@ class EveryCallTest {
           }
         }
       }
-      assertThat(called).isEqualTo(65);
+      assertThat(called).isEqualTo(64);
     }
     assertThat(codes).as("seed %d", SEED).contains(200, 300, 303, 509, 802).doesNotContain(305);
     assertThat(codes.contains(803)).isEqualTo(user.equals("ann"));

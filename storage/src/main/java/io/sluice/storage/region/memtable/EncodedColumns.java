@@ -1,10 +1,10 @@
 package io.sluice.storage.region.memtable;
 
 import io.sluice.storage.region.entry.LogEntry.InsertTablet;
+import io.sluice.storage.tsfile.read.Decompression;
 import io.sluice.storage.tsfile.read.EncodedValues;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import org.apache.tsfile.compress.IUnCompressor;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.file.metadata.enums.CompressionType;
 import org.apache.tsfile.file.metadata.enums.TSEncoding;
@@ -59,7 +59,7 @@ final class EncodedColumns {
     byte[] packed = new byte[in.remaining() - Integer.BYTES];
     in.get(packed);
     byte[] plain = new byte[length];
-    IUnCompressor.getUnCompressor(compression).uncompress(packed, 0, packed.length, plain, 0);
+    Decompression.into(plain, compression, packed);
     return ByteBuffer.wrap(plain);
   }
 

@@ -3,7 +3,6 @@ package io.sluice.storage.tsfile.read;
 import io.sluice.storage.point.PointBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import org.apache.tsfile.compress.IUnCompressor;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.file.header.ChunkHeader;
 import org.apache.tsfile.file.metadata.enums.CompressionType;
@@ -140,15 +139,8 @@ public final class PageDecoder {
     if (compression == CompressionType.UNCOMPRESSED) {
       return stored;
     }
-    IUnCompressor codec = IUnCompressor.getUnCompressor(compression);
-    byte[] bytes = stored.array();
-    // Snappy's native code does not check the size of the output buffer.
-    if (compression == CompressionType.SNAPPY
-        && codec.getUncompressedLength(bytes, 0, bytes.length) != page.plainBytes()) {
-      throw new IllegalStateException("it is not " + page.plainBytes() + " bytes long");
-    }
     byte[] plain = new byte[page.plainBytes()];
-    int length = codec.uncompress(bytes, 0, bytes.length, plain, 0);
+    int length = Decompression.into(plain, compression, stored.array());
     if (length != plain.length) {
       throw new IllegalStateException(length + " bytes of " + plain.length);
     }

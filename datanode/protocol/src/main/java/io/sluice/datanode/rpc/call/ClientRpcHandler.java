@@ -2,6 +2,7 @@ package io.sluice.datanode.rpc.call;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.iotdb.pipe.PipeTransfers;
 import io.sluice.datanode.rpc.call.QueryCalls.Form;
 import io.sluice.datanode.session.SessionSchema;
 import io.sluice.datanode.statement.schema.SeriesDefinitions;
@@ -77,6 +78,7 @@ final class ClientRpcHandler implements IClientRPCService.Iface {
   private final WriteCalls writes;
   private final SchemaCalls series;
   private final TemplateCalls templates;
+  private final PipeTransfers pipeTransfers;
   private final RefusedCalls foreignPipes;
 
   /**
@@ -95,6 +97,7 @@ final class ClientRpcHandler implements IClientRPCService.Iface {
     this.writes = new WriteCalls(session, definitions, waiting);
     this.series = new SchemaCalls(session, definitions);
     this.templates = new TemplateCalls(session, definitions);
+    this.pipeTransfers = new PipeTransfers(connection.sender(), definitions, connection::drop);
     this.foreignPipes = new RefusedCalls(connection);
   }
 
@@ -500,6 +503,6 @@ final class ClientRpcHandler implements IClientRPCService.Iface {
 
   @Override
   public TPipeTransferResp pipeTransfer(TPipeTransferReq req) {
-    return foreignPipes.pipeTransfer(req);
+    return pipeTransfers.answer(req);
   }
 }

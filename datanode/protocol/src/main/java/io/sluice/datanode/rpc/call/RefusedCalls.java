@@ -2,8 +2,6 @@ package io.sluice.datanode.rpc.call;
 
 import io.sluice.common.status.StatusCode;
 import org.apache.iotdb.common.rpc.thrift.TSStatus;
-import org.apache.iotdb.service.rpc.thrift.TPipeTransferReq;
-import org.apache.iotdb.service.rpc.thrift.TPipeTransferResp;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,10 +10,6 @@ import org.slf4j.LoggerFactory;
  * gets an answer on which the sender keeps it.
  */
 final class RefusedCalls {
-  private static final int PIPE_VERSION_ERROR = 1800;
-  private static final int PIPE_TYPE_ERROR = 1801;
-  private static final int PIPE_HANDSHAKE_ERROR = 1802;
-  private static final int PIPE_VERSION = 1;
   private static final String FOREIGN_PIPE =
       "This node accepts pipes only from a Sluice cluster, not from IoTDB";
 
@@ -42,20 +36,5 @@ final class RefusedCalls {
   TSStatus send() {
     connection.drop(FOREIGN_PIPE);
     return Answers.of(StatusCode.PIPESERVER_ERROR, FOREIGN_PIPE);
-  }
-
-  /**
-   * Both generations of handshakes get 1802: after 1801 a sender would try the older one. What
-   * comes without a handshake is of no type we take.
-   */
-  TPipeTransferResp pipeTransfer(TPipeTransferReq req) {
-    int code;
-    if (req.version != PIPE_VERSION) {
-      code = PIPE_VERSION_ERROR;
-    } else {
-      boolean handshake = req.type == 0 || req.type == 1 || req.type == 50 || req.type == 51;
-      code = handshake ? PIPE_HANDSHAKE_ERROR : PIPE_TYPE_ERROR;
-    }
-    return new TPipeTransferResp(Answers.of(code, FOREIGN_PIPE));
   }
 }

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import org.apache.iotdb.common.rpc.thrift.TAggregationType;
 import org.apache.iotdb.common.rpc.thrift.TSStatus;
-import org.apache.iotdb.service.rpc.thrift.TPipeTransferReq;
 import org.apache.iotdb.service.rpc.thrift.TSAggregationQueryReq;
 import org.apache.iotdb.service.rpc.thrift.TSCloseSessionReq;
 import org.apache.iotdb.service.rpc.thrift.TSCreateMultiTimeseriesReq;
@@ -198,33 +197,5 @@ class ClientCallsTest extends CalledServer {
     assertThat(client.calls.deleteTimeseries(session, List.of("root.db.d.a")).getCode())
         .isEqualTo(508);
     ok(client.calls.deleteStorageGroups(session, List.of("root.db")));
-  }
-
-  @Test
-  void pipesOfLaterReleasesOfIotdbAreRefusedSoThatTheyKeepTheirData() throws Exception {
-    for (int type : new int[] {0, 1, 50, 51}) {
-      assertThat(
-              client
-                  .calls
-                  .pipeTransfer(
-                      new TPipeTransferReq((byte) 1, (short) type, ByteBuffer.allocate(0)))
-                  .getStatus()
-                  .getCode())
-          .isEqualTo(1802);
-    }
-    assertThat(
-            client
-                .calls
-                .pipeTransfer(new TPipeTransferReq((byte) 1, (short) 4, ByteBuffer.allocate(9)))
-                .getStatus()
-                .getCode())
-        .isEqualTo(1801);
-    assertThat(
-            client
-                .calls
-                .pipeTransfer(new TPipeTransferReq((byte) 2, (short) 1, ByteBuffer.allocate(0)))
-                .getStatus()
-                .getCode())
-        .isEqualTo(1800);
   }
 }
