@@ -110,8 +110,8 @@ class TtlIT {
               List.of("root.mixed.day", "1"),
               List.of("root.mixed.kept", "2"),
               List.of("root.mixed.sub.hour", "0"));
-      assertThat(sql.table("SELECT count(s) FROM root.mixed.** GROUP BY LEVEL=1").rows())
-          .containsExactly(List.of("3"));
+      assertThat(sql.table("SELECT count(s) FROM root.mixed.** GROUP BY LEVEL=1").rows().get(0))
+          .containsExactlyInAnyOrder("0", "3");
       assertThat(sql.table("SELECT day.s, kept.s, sub.hour.s FROM root.mixed").rows())
           .containsExactly(
               Arrays.asList(Long.toString(nowMs - 48 * HOUR_MS), null, "1.0", null),

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** The privileges that a statement or a client call needs. Immutable. */
 public final class Need {
@@ -284,23 +285,28 @@ public final class Need {
 
   /** Needs to read the points of something that each pattern matches; the rest is invisible. */
   public static Need reading(Paths paths) {
-    return seeing(List.of(Operation.READ_POINTS), paths);
+    return seeing(Operation.READ_POINTS, paths);
   }
 
-  /** Needs the permissions for something that each pattern matches; the rest is invisible. */
-  public static Need seeing(List<Permission> permissions, Paths paths) {
+  /** Needs the permission for something that each pattern matches; the rest is invisible. */
+  public static Need seeing(Permission permission, Paths paths) {
     return new Need(
-        permissions,
+        permission,
         (rights, schema) -> {
-          for (Permission permission : permissions) {
-            for (PathPattern path :
-                rights.everywhere(permission) ? List.<PathPattern>of() : paths.get()) {
-              if (!rights.reach(permission, path)) {
-                throw missing(rights.remedy(permission, path));
-              }
+          if (rights.everywhere(permission)) {
+            return;
+          }
+          for (PathPattern path : paths.get()) {
+            if (!rights.reach(permission, path)) {
+              throw missing(rights.remedy(permission, path));
             }
           }
         });
+  }
+
+  /** Also hides the series for which the user lacks this permission. */
+  Need hidingWithout(Permission permission) {
+    return new Need(Stream.concat(visibility.stream(), Stream.of(permission)).toList(), check);
   }
 
   /** Needs the permission for something at or below the nodes that each pattern matches. */

@@ -204,11 +204,10 @@ public final class StatementNeeds {
 
   /** A time condition reveals when a series has points. */
   private static Need listing(List<PathPattern> series, SeriesStatement.Filter filter) {
-    return Need.seeing(
-        filter instanceof SeriesStatement.Filter.Active
-            ? List.of(Operation.LIST_SERIES, Operation.READ_POINTS)
-            : List.of(Operation.LIST_SERIES),
-        () -> series);
+    Need need = Need.seeing(Operation.LIST_SERIES, () -> series);
+    return filter instanceof SeriesStatement.Filter.Active
+        ? need.hidingWithout(Operation.READ_POINTS)
+        : need;
   }
 
   private static Need of(TemplateStatement statement) {

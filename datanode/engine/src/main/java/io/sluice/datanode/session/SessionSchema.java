@@ -60,7 +60,7 @@ public final class SessionSchema {
   public List<SeriesInfo> findSeries(String path) throws StatusException {
     PathPattern pattern = LegalPath.pattern(path);
     return authorizer
-        .authorize(Need.seeing(List.of(Operation.LIST_SERIES), () -> List.of(pattern)))
+        .authorize(Need.seeing(Operation.LIST_SERIES, () -> List.of(pattern)))
         .schema()
         .find(pattern);
   }

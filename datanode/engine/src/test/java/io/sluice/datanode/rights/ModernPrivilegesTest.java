@@ -63,7 +63,7 @@ class ModernPrivilegesTest {
   @Test
   void aTimeConditionListsOnlySeriesWhosePointsMayBeRead() throws Exception {
     cluster.grant("ann", "root.**", READ_SCHEMA);
-    lacks("SHOW DEVICES WHERE time > 0", "READ_DATA");
+    assertThat(rows("SHOW DEVICES WHERE time > 0")).doesNotContain("root.");
     cluster.grant("ann", "root.a.**", READ_DATA);
     assertThat(rows("SHOW DEVICES WHERE time > 0")).contains("root.a.d").doesNotContain("root.b");
   }
