@@ -22,6 +22,9 @@ public final class RowContent {
   /** The greatest weight of the batches of one changeset. */
   public static final int WEIGHT_MAX = 8 << 20;
 
+  /** A receiver applies waiting changesets together up to this weight. */
+  public static final int JOINED_WEIGHT_MAX = 4 << 20;
+
   /** A sender begins no changeset while this many bytes of rows are not acknowledged. */
   public static final int WINDOW_BYTES = 256 << 10;
 

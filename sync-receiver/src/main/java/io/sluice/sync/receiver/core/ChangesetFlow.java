@@ -1,5 +1,6 @@
 package io.sluice.sync.receiver.core;
 
+import io.sluice.common.sync.frame.RowContent;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.sync.frame.Frame;
@@ -19,9 +20,6 @@ final class ChangesetFlow {
 
   /** Of them, files that are open in staging; the rest waits. */
   static final int ADMITTED_MAX = 128;
-
-  /** Waiting changesets of rows are applied together up to this weight. */
-  private static final int JOINED_WEIGHT_MAX = 2 << 20;
 
   /** 1 MB/s, however slow the targets' disks and network. */
   private static final long BYTES_PER_PATIENT_MS = 1_000;
@@ -320,7 +318,7 @@ final class ChangesetFlow {
     return next != null
         && next.hasRows()
         && next.via.equals(rows.via)
-        && rows.weight + next.weight <= JOINED_WEIGHT_MAX;
+        && rows.weight + next.weight <= RowContent.JOINED_WEIGHT_MAX;
   }
 
   private Changeset removeFirst(long nowMs) {

@@ -26,9 +26,6 @@ final class IncomingRows {
   /** What a waiting changeset takes besides its content. */
   private static final int OVERHEAD_BYTES = 128;
 
-  /** As much as the session loads at once. */
-  private static final int AHEAD_WEIGHT_MAX = 2 << 20;
-
   private final RowMemory memory;
   private final ChangesetParts parts;
   private final Consumer<SessionEvent> session;
@@ -160,7 +157,7 @@ final class IncomingRows {
   private void decodeAhead() {
     while (deferred == null && malformed == null && !waiting.isEmpty()) {
       int weight = waiting.peek().range.weight();
-      if (weight > AHEAD_WEIGHT_MAX - aheadWeight || !memory.tryAcquireAhead(weight)) {
+      if (weight > RowContent.JOINED_WEIGHT_MAX - aheadWeight || !memory.tryAcquireAhead(weight)) {
         return;
       }
       try {

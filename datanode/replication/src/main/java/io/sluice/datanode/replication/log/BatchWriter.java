@@ -39,6 +39,9 @@ public final class BatchWriter {
   /** Log entries on their way; while they are, others gather. */
   private static final int IN_FLIGHT_MAX = 2;
 
+  /** The parts of a large entry are full batches, so they gain nothing by waiting. */
+  private static final int PARTS_IN_FLIGHT_MAX = 16;
+
   /** Entries whose proposers one thread answers, one after the other. */
   private static final int ANSWERED_TOGETHER_MAX = 64;
 
@@ -69,6 +72,10 @@ public final class BatchWriter {
       return proposed == null
           || proposed.entry() == null
           || !RegionStore.Insert.is(proposed.entry());
+    }
+
+    boolean isPart() {
+      return entry.proposed() != null && entry.proposed().entry() == null;
     }
 
     /** Returns the route of an entry that is not {@link #alone}. */
@@ -161,6 +168,9 @@ public final class BatchWriter {
    * another goes only when it is as large.
    */
   private boolean ready() {
+    if (!queue.isEmpty() && queue.peek().isPart()) {
+      return inFlight.size() < PARTS_IN_FLIGHT_MAX;
+    }
     return inFlight.isEmpty()
         ? !queue.isEmpty()
         : inFlight.size() < IN_FLIGHT_MAX && queue.size() >= Math.max(1, lastSize);
