@@ -95,10 +95,14 @@ final class OpenFiles implements AutoCloseable {
     }
   }
 
-  /** Closes the file with this name; it is verified again when it is read next. */
-  void forget(Path path) {
+  /**
+   * Closes the file with this name; it is verified again when it is read next.
+   *
+   * @return whether it may have been read since it was last forgotten
+   */
+  boolean forget(Path path) {
     open.asMap().keySet().removeIf(key -> key.path().equals(path));
-    verified.asMap().keySet().removeIf(key -> key.path().equals(path));
+    return verified.asMap().keySet().removeIf(key -> key.path().equals(path)) || !verify;
   }
 
   /** How many files are kept open, about. */

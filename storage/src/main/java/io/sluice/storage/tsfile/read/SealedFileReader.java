@@ -45,7 +45,7 @@ public final class SealedFileReader implements AutoCloseable {
   private static final int SLICES_MAX = 32;
 
   private final OpenFiles files;
-  private final FileDevices devices = new FileDevices();
+  private final KnownDevices devices = new KnownDevices();
   private volatile Consumer<Path> damage = path -> {};
   private final Cache<DeviceOfFile, DeviceChunks> indexes;
 
@@ -265,9 +265,18 @@ public final class SealedFileReader implements AutoCloseable {
     damage = told;
   }
 
-  /** Closes a file that is about to be removed. Its cached parts are evicted in time. */
+  /**
+   * Closes a file that is removed or corrupt, and discards what was read from it. A repaired file
+   * has the same key, and must not be answered from the bytes of the corrupt one.
+   */
   public void forget(Path path) {
-    files.forget(path);
+    if (files.forget(path)) {
+      devices.forget(path);
+      indexes.asMap().keySet().removeIf(key -> key.file().path().equals(path));
+      slices.keySet().removeIf(key -> key.file().path().equals(path));
+      layouts.asMap().keySet().removeIf(key -> key.file().path().equals(path));
+      pages.asMap().keySet().removeIf(key -> key.file().path().equals(path));
+    }
   }
 
   public ReadCacheStats stats() {

@@ -242,6 +242,17 @@ class SealedFileReaderTest {
   }
 
   @Test
+  void nothingOfAForgottenFileStaysCached() throws Exception {
+    try (SealedFileReader reader = new SealedFileReader(ReadCacheOptions.DEFAULT)) {
+      readAll(reader, key, points.keySet());
+      assertThat(reader.stats().pages().bytes()).isPositive();
+      reader.forget(key.path());
+      ReadCacheStats left = reader.stats();
+      assertThat(left.index().bytes() + left.layouts().bytes() + left.pages().bytes()).isZero();
+    }
+  }
+
+  @Test
   void anotherFileUnderTheSameNameIsReadAsItself() throws Exception {
     try (SealedFileReader reader = new SealedFileReader(ReadCacheOptions.DEFAULT)) {
       readAll(reader, key, points.keySet());

@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.sluice.storage.tsfile.DeviceIds;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
@@ -13,7 +14,7 @@ import org.apache.tsfile.file.metadata.IDeviceID;
  * Remembers which devices the files with few devices have. A region that many edges share has files
  * for each of them, and a query must not look for one edge's series in all others. Thread-safe.
  */
-final class FileDevices {
+final class KnownDevices {
   private static final int BYTES_MAX = 4 << 20;
   private static final int ENTRY_BYTES = 128;
 
@@ -28,8 +29,12 @@ final class FileDevices {
   void learn(FileKey file, OpenTsFile open) throws IOException {
     if (hashes.getIfPresent(file) == null) {
       List<IDeviceID> devices = open.devicesInRoot().orElse(List.of());
-      hashes.put(file, devices.stream().mapToInt(FileDevices::hash).sorted().toArray());
+      hashes.put(file, devices.stream().mapToInt(KnownDevices::hash).sorted().toArray());
     }
+  }
+
+  void forget(Path path) {
+    hashes.asMap().keySet().removeIf(file -> file.path().equals(path));
   }
 
   /** Returns a test that fails only for files that are known to lack the device. */
