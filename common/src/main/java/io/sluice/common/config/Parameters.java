@@ -122,8 +122,8 @@ public final class Parameters {
           Parameter.longInteger(1_000, Long.MAX_VALUE),
           "3600000",
           AT_RESTART,
-          "A region writes its rows from memory to a TsFile after at most this many"
-              + " milliseconds.");
+          "A region writes its rows from memory to a TsFile after this many milliseconds."
+              + " Regions that are due together take turns.");
   public static final Parameter<Boolean> PIPE_STREAMING =
       listed(
           "pipe_streaming_enabled",

@@ -1,10 +1,10 @@
 package io.sluice.sync.receiver.core;
 
-import io.sluice.common.sync.frame.RowContent;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
+import io.sluice.common.sync.frame.RowContent;
 import io.sluice.sync.receiver.core.SessionPositions.Announcement;
 import java.util.ArrayDeque;
 import java.util.Set;

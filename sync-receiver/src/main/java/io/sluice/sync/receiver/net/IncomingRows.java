@@ -160,11 +160,12 @@ final class IncomingRows {
       if (weight > RowContent.JOINED_WEIGHT_MAX - aheadWeight || !memory.tryAcquireAhead(weight)) {
         return;
       }
+      aheadWeight += weight;
       try {
         ahead.add(decodeNext());
-        aheadWeight += weight;
       } catch (CorruptChangesetException e) {
         // It is reported in its turn, after the earlier changesets have been applied.
+        aheadWeight -= weight;
         memory.decodedWeight().release(weight);
       }
     }

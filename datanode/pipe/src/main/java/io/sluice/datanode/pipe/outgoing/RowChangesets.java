@@ -36,6 +36,9 @@ import java.util.function.LongFunction;
  * changeset of a file. Thread-safe.
  */
 final class RowChangesets {
+  /** A slice of long texts is made this many times smaller, so that it need not become a file. */
+  private static final int HEAVY_SLICE_DIVISOR = 8;
+
   private final LocalRegion region;
   private final SelectionLog selections;
   private final PipeBaselines baselines;
@@ -66,15 +69,10 @@ final class RowChangesets {
 
   /** Returns the range after the index if it can be sent from memory. */
   Optional<ReadyRange> next(long index, Wanted wanted, RowBounds bounds) throws IOException {
-    var request =
-        new MemoryRows.Request(
-            index,
-            bounds.endAfter(index),
-            bounds.last(),
-            bounds.points(),
-            route -> !route.passes(wanted.receiver()));
-    Optional<MemoryRows.Slice> next =
-        region.memoryRows().next(holder(wanted.pipeNumber()), request);
+    Optional<MemoryRows.Slice> next = slice(index, wanted, bounds, bounds.points());
+    if (next.filter(RowChangesets::heavy).isPresent()) {
+      next = slice(index, wanted, bounds, bounds.points() / HEAVY_SLICE_DIVISOR);
+    }
     if (next.isEmpty()) {
       return Optional.empty();
     }
@@ -82,6 +80,22 @@ final class RowChangesets {
       region.sealSoon();
     }
     return Optional.of(changeset(index, next.get(), wanted));
+  }
+
+  private Optional<MemoryRows.Slice> slice(
+      long index, Wanted wanted, RowBounds bounds, int points) {
+    var request =
+        new MemoryRows.Request(
+            index,
+            bounds.endAfter(index),
+            bounds.last(),
+            points,
+            route -> !route.passes(wanted.receiver()));
+    return region.memoryRows().next(holder(wanted.pipeNumber()), request);
+  }
+
+  private static boolean heavy(MemoryRows.Slice slice) {
+    return new RowBatch(slice.points()).weight() > RowContent.JOINED_WEIGHT_MAX;
   }
 
   private ReadyRange changeset(long start, MemoryRows.Slice slice, Wanted wanted)
