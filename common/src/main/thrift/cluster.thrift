@@ -225,6 +225,9 @@ struct PipeSinkInfo {
   12: optional string receiverCluster
   /** Absent: 0. */
   13: optional i32 lingerMs
+  /** The password itself in UTF-8, which IoTDB needs. Only for senders; never to be printed. */
+  14: optional binary password
+  15: optional bool passwordKept
 }
 
 struct PipeSelectionInfo {
@@ -323,6 +326,8 @@ struct FeedDetails {
   18: optional bool databaseRefused
   /** Written to the feed's connections since the feed began. */
   19: optional i64 bytesSent
+  /** Absent unless the receiver is IoTDB. */
+  20: optional string iotdbVersion
 }
 
 /** One row of SHOW PIPE ... DETAILS: a region, and the DataNode that ships it or should. */
@@ -549,6 +554,8 @@ struct PipeSinkChange {
   12: optional string receiverCluster
   /** Requires feature level 3. */
   13: optional i32 lingerMs
+  /** Goes with user, see PipeSinkInfo. Requires feature level 3. */
+  14: optional binary password
 }
 struct CreatePipeSinkReq {
   1: required string name

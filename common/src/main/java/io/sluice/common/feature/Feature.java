@@ -16,6 +16,7 @@ public enum Feature {
   GAPLESS_EPOCHS(3, "epochs that begin directly after the previous entry of a region"),
   RESTRICTED_ENTRIES(3, "the check of aliases at the leader of a region"),
   REPLICATED_BASELINES(3, "pipe baselines in the log of a region"),
+  IOTDB_RECEIVERS(3, "pipes to IoTDB"),
   SENDER_TABLE(3, "SHOW SENDERS and DROP SENDER"),
   HEARTBEAT_INTERVALS(3, "the sink attribute heartbeat_interval_seconds"),
   SET_CONFIGURATION(3, "SET CONFIGURATION and SHOW CONFIGURATION"),

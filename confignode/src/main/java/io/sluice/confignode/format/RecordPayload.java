@@ -287,6 +287,7 @@ final class RecordPayload {
           SinkPayload.PIPE_SINK_WITH_OPTIONS_SET,
           SinkPayload.PIPE_SINK_WITH_TLS_SET,
           SinkPayload.PIPE_SINK_WITH_LINGER_SET,
+          SinkPayload.PIPE_SINK_WITH_PASSWORD_SET,
           SinkPayload.PIPE_SINK_WITH_HEARTBEAT_SET ->
           new MetadataRecord.PipeSinkSet(SinkPayload.read(in, type));
       case MovedSinkPayload.MOVED_PIPE_SINK_SET ->

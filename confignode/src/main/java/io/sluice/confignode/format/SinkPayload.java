@@ -18,11 +18,15 @@ final class SinkPayload {
   static final int PIPE_SINK_WITH_TLS_SET = 36;
   static final int PIPE_SINK_WITH_HEARTBEAT_SET = 50;
   static final int PIPE_SINK_WITH_LINGER_SET = 62;
+  static final int PIPE_SINK_WITH_PASSWORD_SET = 63;
 
   private SinkPayload() {}
 
   /** Of the options only what is used is written: version 0.1.0 reads that. */
   static int type(PipeSink sink) {
+    if (sink.options().password().isPresent()) {
+      return PIPE_SINK_WITH_PASSWORD_SET;
+    }
     if (!sink.options().linger().equals(Linger.NONE)) {
       return PIPE_SINK_WITH_LINGER_SET;
     }
@@ -52,9 +56,12 @@ final class SinkPayload {
       FieldBytes.writeText(out, options.login().get().user());
       UserPayload.write(out, options.login().get().key().bytes());
     }
+    if (options.password().isPresent()) {
+      UserPayload.write(out, options.password().get());
+    }
     out.writeLong(options.bytesPerSecondMax());
     out.writeByte(options.compression().id());
-    if (type(sink) == PIPE_SINK_WITH_LINGER_SET) {
+    if (hasLinger(type(sink))) {
       out.writeInt(options.linger().ms());
     }
     if (hasInterval(type(sink))) {
@@ -84,13 +91,17 @@ final class SinkPayload {
     if (in.readBoolean()) {
       String user = FieldBytes.readText(in);
       SecretBytes key = UserPayload.readSecret(in);
-      login = Optional.of(new SinkOptions.Login(user, new PasswordKey(key)));
+      Optional<SecretBytes> password =
+          type == PIPE_SINK_WITH_PASSWORD_SET
+              ? Optional.of(UserPayload.readSecret(in))
+              : Optional.empty();
+      login = Optional.of(new SinkOptions.Login(user, new PasswordKey(key), password));
     }
     long bytesPerSecondMax = in.readLong();
     int compression = in.readUnsignedByte();
     HeartbeatInterval interval = HeartbeatInterval.DEFAULT;
     boolean tls = type == PIPE_SINK_WITH_TLS_SET;
-    Linger linger = type == PIPE_SINK_WITH_LINGER_SET ? new Linger(in.readInt()) : Linger.NONE;
+    Linger linger = hasLinger(type) ? new Linger(in.readInt()) : Linger.NONE;
     if (hasInterval(type)) {
       interval = new HeartbeatInterval(in.readInt());
       tls = in.readBoolean();
@@ -109,6 +120,10 @@ final class SinkPayload {
   }
 
   private static boolean hasInterval(int type) {
-    return type == PIPE_SINK_WITH_HEARTBEAT_SET || type == PIPE_SINK_WITH_LINGER_SET;
+    return type == PIPE_SINK_WITH_HEARTBEAT_SET || hasLinger(type);
+  }
+
+  private static boolean hasLinger(int type) {
+    return type == PIPE_SINK_WITH_LINGER_SET || type == PIPE_SINK_WITH_PASSWORD_SET;
   }
 }

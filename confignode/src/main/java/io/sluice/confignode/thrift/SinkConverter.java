@@ -22,6 +22,7 @@ public final class SinkConverter {
         new PipeSinkInfo(sink.name(), sink.type(), sink.host(), sink.port(), sink.createdAtMs());
     SinkOptions options = sink.options();
     options.login().ifPresent(login -> info.setUser(login.user()));
+    options.password().ifPresent(password -> info.setPasswordKept(true));
     if (options.bytesPerSecondMax() > 0) {
       info.setRateLimitBytesPerSecond(options.bytesPerSecondMax());
     }
@@ -43,6 +44,7 @@ public final class SinkConverter {
   static PipeSinkInfo ofPipe(PipeSink sink) {
     PipeSinkInfo info = shown(sink);
     sink.options().login().ifPresent(login -> info.setPasswordKey(login.key().bytes().toArray()));
+    sink.options().password().ifPresent(password -> info.setPassword(password.toArray()));
     return info;
   }
 
@@ -90,7 +92,9 @@ public final class SinkConverter {
     }
     return Optional.of(
         new SinkOptions.Login(
-            change.getUser(), new PasswordKey(SecretBytes.of(change.getPasswordKey()))));
+            change.getUser(),
+            new PasswordKey(SecretBytes.of(change.getPasswordKey())),
+            Optional.ofNullable(change.getPassword()).map(SecretBytes::of)));
   }
 
   private static Optional<String> trustStore(PipeSinkChange change) {

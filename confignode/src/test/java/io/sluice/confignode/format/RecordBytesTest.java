@@ -528,6 +528,27 @@ class RecordBytesTest {
   }
 
   @Test
+  void aSinkKeepsItsPasswordAlsoAfterAMove() throws IOException {
+    var login =
+        new SinkOptions.Login(
+            "edge",
+            new PasswordKey(SecretBytes.of(new byte[32])),
+            Optional.of(SecretBytes.of(new byte[] {'p', 'w'})));
+    var sink =
+        new PipeSink(
+            "s", "IoTDB", "::1", 6667, 1, new SinkOptions(Optional.of(login), 0, Compression.NONE));
+    PipeSink moved = sink.moved(new PipeSink.Move("h", 1, Optional.of(new UUID(1, 2))));
+    Proposal proposal =
+        new Proposal(
+            ID,
+            5,
+            39,
+            List.of(new MetadataRecord.PipeSinkSet(sink), new MetadataRecord.PipeSinkSet(moved)));
+    assertThat(Proposal.fromBytes(ByteBuffer.wrap(proposal.toBytes()), "entry"))
+        .isEqualTo(proposal);
+  }
+
+  @Test
   void recordsOfFunctionsAreTheGoldenBytes() throws IOException {
     Proposal proposal = new Proposal(ID, 5, 37, FUNCTIONS);
     assertThat(hex(proposal.toBytes())).isEqualTo(golden("functions-v1.hex"));

@@ -19,6 +19,12 @@ public record SeriesInfo(
     return new SeriesInfo(series.device(), series.aligned(), spec);
   }
 
+  /** Returns the path and the definition, as pipes describe a series. */
+  public StoredSeries stored() {
+    return new StoredSeries(
+        device, spec.measurement(), aligned, spec.type(), spec.encoding(), spec.compression());
+  }
+
   public SeriesInfo with(SeriesProperties now) {
     return new SeriesInfo(device, aligned, spec, now);
   }

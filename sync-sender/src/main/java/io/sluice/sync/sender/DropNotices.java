@@ -2,7 +2,7 @@ package io.sluice.sync.sender;
 
 import io.sluice.common.config.HostPort;
 import io.sluice.common.time.MonotonicClock;
-import io.sluice.sync.sender.net.RegionFeed;
+import io.sluice.sync.sender.net.Feed;
 import io.sluice.sync.sender.port.SourceRegion;
 import java.util.Collection;
 import java.util.HashSet;
@@ -59,7 +59,7 @@ final class DropNotices {
           more = true;
           return;
         }
-        RegionFeed added =
+        Feed added =
             told.contains(region.id()) || !pipe.everSelected(region) ? null : pipe.add(region);
         if (added != null) {
           added.drop();
@@ -68,7 +68,7 @@ final class DropNotices {
     }
 
     boolean told(UUID region, Collection<SourceRegion> led) {
-      RegionFeed feed = pipe.remove(region);
+      Feed feed = pipe.remove(region);
       if (feed == null) {
         return false;
       }
@@ -81,7 +81,7 @@ final class DropNotices {
     }
 
     void close() {
-      pipe.all().forEach(RegionFeed::close);
+      pipe.all().forEach(Feed::close);
     }
   }
 
@@ -96,7 +96,7 @@ final class DropNotices {
       before.close();
     }
     dropped.put(pipe.spec().number(), new Dropped(pipe, clock.nowMs()));
-    pipe.all().forEach(RegionFeed::drop);
+    pipe.all().forEach(Feed::drop);
     if (dropped.size() > PIPES_MAX) {
       dropped.remove(dropped.keySet().iterator().next()).close();
     }

@@ -2,9 +2,10 @@ package io.sluice.sync.sender;
 
 import io.sluice.common.config.HostPort;
 import io.sluice.sync.sender.config.PipeSpec;
-import io.sluice.sync.sender.core.FeedEvent;
 import io.sluice.sync.sender.core.Health;
+import io.sluice.sync.sender.iotdb.IotdbLink;
 import io.sluice.sync.sender.net.CurrentTerms;
+import io.sluice.sync.sender.net.Feed;
 import io.sluice.sync.sender.net.RegionFeed;
 import io.sluice.sync.sender.port.SourceRegion;
 import io.sluice.sync.sender.report.Shipped;
@@ -20,11 +21,12 @@ import java.util.stream.Collectors;
 /** A pipe and its feeds, one for each region led here. Guarded by its {@link SyncSender}. */
 final class PipeFeeds {
   private final CurrentTerms terms;
+  private final IotdbLink iotdb;
   private final NewFeed newFeed;
-  private final Map<UUID, RegionFeed> feeds = new HashMap<>();
+  private final Map<UUID, Feed> feeds = new HashMap<>();
 
   /** The closed feeds of the sink's former address, until their regions have new ones. */
-  private final Map<UUID, RegionFeed> predecessors = new HashMap<>();
+  private final Map<UUID, Feed> predecessors = new HashMap<>();
 
   private PipeSpec spec;
   private boolean running;
@@ -34,10 +36,11 @@ final class PipeFeeds {
 
   /** Makes a feed, which is idle until it is told to run. */
   interface NewFeed {
-    RegionFeed of(PipeFeeds pipe, SourceRegion region);
+    Feed of(PipeFeeds pipe, SourceRegion region);
   }
 
-  PipeFeeds(PipeSpec spec, CurrentTerms terms, NewFeed newFeed) {
+  PipeFeeds(PipeSpec spec, CurrentTerms terms, IotdbLink iotdb, NewFeed newFeed) {
+    this.iotdb = iotdb;
     this.spec = spec;
     this.terms = terms;
     this.newFeed = newFeed;
@@ -51,9 +54,14 @@ final class PipeFeeds {
   void alter(PipeSpec altered) {
     if (!altered.scope().equals(spec.scope())) {
       spec = altered;
-      feeds.values().forEach(RegionFeed::close);
-      feeds.clear();
+      endFeeds();
     }
+  }
+
+  /** Ends all feeds, so that {@link #follow} starts new ones. */
+  void endFeeds() {
+    feeds.values().forEach(Feed::close);
+    feeds.clear();
   }
 
   /** Takes over from the feeds of a sink that has moved, if only their receiver may answer. */
@@ -74,11 +82,15 @@ final class PipeFeeds {
     return terms;
   }
 
+  IotdbLink iotdb() {
+    return iotdb;
+  }
+
   HostPort sink() {
     return new HostPort(spec.host(), spec.port());
   }
 
-  Collection<RegionFeed> all() {
+  Collection<Feed> all() {
     return feeds.values();
   }
 
@@ -88,13 +100,13 @@ final class PipeFeeds {
 
   void run() {
     running = true;
-    feeds.values().forEach(feed -> feed.post(new FeedEvent.Run()));
+    feeds.values().forEach(Feed::run);
   }
 
   /** Stops all feeds; each tells its receiver, once it is reachable. */
   void stop() {
     running = false;
-    feeds.values().forEach(feed -> feed.post(new FeedEvent.Stop()));
+    feeds.values().forEach(Feed::stop);
   }
 
   /** The pipe was dropped: its feeds stay only until they have told their receivers. */
@@ -131,9 +143,9 @@ final class PipeFeeds {
     led.values().stream().filter(this::ships).forEach(region -> region.holdRows(spec.number()));
     if (running) {
       for (SourceRegion region : led.values()) {
-        RegionFeed added = ships(region) ? add(region) : null;
+        Feed added = ships(region) ? add(region) : null;
         if (added != null) {
-          added.post(new FeedEvent.Run());
+          added.run();
         }
       }
     }
@@ -162,12 +174,15 @@ final class PipeFeeds {
   /**
    * @return null when the region has a feed
    */
-  RegionFeed add(SourceRegion region) {
+  Feed add(SourceRegion region) {
     if (feeds.containsKey(region.id())) {
       return null;
     }
-    RegionFeed feed = newFeed.of(this, region);
-    Optional.ofNullable(predecessors.remove(region.id())).ifPresent(feed::succeed);
+    Feed feed = newFeed.of(this, region);
+    if (predecessors.remove(region.id()) instanceof RegionFeed former
+        && feed instanceof RegionFeed next) {
+      next.succeed(former);
+    }
     feeds.put(region.id(), feed);
     return feed;
   }
@@ -175,25 +190,25 @@ final class PipeFeeds {
   /**
    * @return null when the region has none
    */
-  RegionFeed remove(UUID region) {
+  Feed remove(UUID region) {
     return feeds.remove(region);
   }
 
-  void forEach(BiConsumer<UUID, RegionFeed> action) {
+  void forEach(BiConsumer<UUID, Feed> action) {
     feeds.forEach(action);
   }
 
   /** The worst health of all feeds. */
   Health health() {
     Health worst = Health.NORMAL;
-    for (RegionFeed feed : feeds.values()) {
+    for (Feed feed : feeds.values()) {
       worst = worst.worse(feed.health());
     }
     return worst;
   }
 
   void report(UUID region, Health finding) {
-    RegionFeed feed = feeds.get(region);
+    Feed feed = feeds.get(region);
     if (feed != null) {
       feed.finding(finding);
     }
@@ -202,7 +217,7 @@ final class PipeFeeds {
   Shipped shipped(UUID region) {
     // Another leader may have sent more meanwhile, so the position of an ended feed is worth
     // nothing.
-    RegionFeed feed = feeds.get(region);
+    Feed feed = feeds.get(region);
     return feed != null
         ? feed.shipped()
         : new Shipped(

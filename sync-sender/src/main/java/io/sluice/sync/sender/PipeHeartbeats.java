@@ -93,6 +93,11 @@ final class PipeHeartbeats {
     }
   }
 
+  /** Ends the heartbeats of a pipe whose receiver does not understand them. */
+  void remove(long pipeNumber) {
+    Optional.ofNullable(pipes.remove(pipeNumber)).ifPresent(MonitoredPipe::disconnect);
+  }
+
   void close() {
     clusterName = null;
     pipes.values().forEach(MonitoredPipe::disconnect);

@@ -15,8 +15,12 @@ import io.sluice.sync.sender.config.PipeSpec;
 import io.sluice.sync.sender.config.SinkTerms;
 import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.core.Health;
+import io.sluice.sync.sender.iotdb.IotdbClient;
+import io.sluice.sync.sender.iotdb.IotdbFeed;
+import io.sluice.sync.sender.iotdb.IotdbLink;
 import io.sluice.sync.sender.net.CurrentTerms;
 import io.sluice.sync.sender.net.DigestLink;
+import io.sluice.sync.sender.net.Feed;
 import io.sluice.sync.sender.net.FeedClaims;
 import io.sluice.sync.sender.net.KnownReceivers;
 import io.sluice.sync.sender.net.ReceiverQuestions;
@@ -75,7 +79,7 @@ public final class SyncSender implements AutoCloseable {
   /**
    * The running feeds by region. Replaced as a whole, since regions read it on their write path.
    */
-  private volatile Map<UUID, List<RegionFeed>> running = Map.of();
+  private volatile Map<UUID, List<Feed>> running = Map.of();
 
   private SyncSenderOptions options;
   private LongConsumer told = pipeNumber -> {};
@@ -131,19 +135,27 @@ public final class SyncSender implements AutoCloseable {
     PipeFeeds pipe = known(spec);
     claims.runs(spec, clock.nowMs());
     pipe.run();
-    heartbeats.update(spec, pipe.terms(), true);
+    updateHeartbeats(spec, pipe, true);
     followRegions();
   }
 
   /** Stops the pipe and tells its receiver, once it is reachable. Idempotent. */
   public synchronized void stop(PipeSpec spec) {
     PipeFeeds pipe = known(spec);
-    heartbeats.update(spec, pipe.terms(), false);
+    updateHeartbeats(spec, pipe, false);
     if (pipe.running()) {
       claims.rests(spec.number());
       pipe.stop();
     }
     followRegions();
+  }
+
+  private void updateHeartbeats(PipeSpec spec, PipeFeeds pipe, boolean runs) {
+    if (pipe.iotdb().inUse()) {
+      heartbeats.remove(spec.number());
+    } else {
+      heartbeats.update(spec, pipe.terms(), runs);
+    }
   }
 
   private PipeFeeds known(PipeSpec spec) {
@@ -158,7 +170,7 @@ public final class SyncSender implements AutoCloseable {
 
   /** Replaces the feeds of a pipe whose sink has moved. The receiver knows their positions. */
   private PipeFeeds moved(PipeFeeds old, PipeSpec spec) {
-    old.all().forEach(RegionFeed::close);
+    old.all().forEach(Feed::close);
     claims.rests(spec.number());
     PipeFeeds pipe = newFeeds(spec);
     pipe.succeed(old);
@@ -178,7 +190,28 @@ public final class SyncSender implements AutoCloseable {
   private PipeFeeds newFeeds(PipeSpec spec) {
     CurrentTerms terms =
         new CurrentTerms(spec.terms(), spec.receiverCluster(), contexts, handshakes);
-    return new PipeFeeds(spec, terms, this::newFeed);
+    var sink = new HostPort(spec.host(), spec.port());
+    var iotdb =
+        new IotdbLink(
+            options,
+            sink,
+            regions.clusterId(),
+            terms,
+            () -> spec.receiverCluster().isPresent() || receivers.clusterAt(sink).isPresent(),
+            loops.next(),
+            clock);
+    var pipe = new PipeFeeds(spec, terms, iotdb, this::newFeed);
+    iotdb.watch(() -> receiverChanged(pipe));
+    return pipe;
+  }
+
+  /** Replaces a pipe's feeds, because its sink has turned out to need the other protocol. */
+  private synchronized void receiverChanged(PipeFeeds pipe) {
+    pipe.endFeeds();
+    if (pipes.get(pipe.spec().number()) == pipe) {
+      updateHeartbeats(pipe.spec(), pipe, pipe.running());
+    }
+    followRegions();
   }
 
   /** Drops the pipe and tells its receiver to forget it, once it is reachable. Idempotent. */
@@ -296,11 +329,11 @@ public final class SyncSender implements AutoCloseable {
 
   /** One per pipe known here and region it has a feed for. May block for the regions. */
   public List<FeedReport> reports() {
-    List<RegionFeed> feeds = new ArrayList<>();
+    List<Feed> feeds = new ArrayList<>();
     synchronized (this) {
       pipes.values().forEach(pipe -> feeds.addAll(pipe.all()));
     }
-    return feeds.stream().map(RegionFeed::report).toList();
+    return feeds.stream().map(Feed::report).toList();
   }
 
   /**
@@ -313,6 +346,11 @@ public final class SyncSender implements AutoCloseable {
   public ReceiverQuestions compare(long pipeNumber, Supplier<List<HostPort>> alsoAt)
       throws IOException {
     PipeFeeds pipe = existing(pipeNumber);
+    if (pipe.iotdb().inUse()) {
+      throw new IOException(
+          "it is IoTDB, and VERIFY PIPE, REPAIR PIPE and FETCH PIPE need a Sluice receiver."
+              + " Compare or copy the data with queries instead");
+    }
     HostPort sink = pipe.sink();
     Supplier<List<HostPort>> addresses =
         () -> {
@@ -340,11 +378,21 @@ public final class SyncSender implements AutoCloseable {
    * @throws IOException if nothing answers or the connection is rejected
    */
   public UUID clusterAt(HostPort address, Optional<String> trustStore) throws IOException {
-    SinkTerms anonymous = new SinkTerms(null, Compression.NONE, 0, trustStore);
-    CurrentTerms terms = new CurrentTerms(anonymous, contexts, handshakes);
-    try (DigestLink link = DigestLink.open(loops.next(), address, terms, true, options, clock)) {
+    try (DigestLink link =
+        DigestLink.open(loops.next(), address, anonymous(trustStore), true, options, clock)) {
       return link.receiver();
     }
+  }
+
+  /** Returns whether IoTDB answers at an address. Blocks for a few seconds at most. */
+  public boolean isIotdb(HostPort address, Optional<String> trustStore) {
+    return IotdbClient.answersAt(
+        address, anonymous(trustStore), options.connectMsMax(), loops.next(), clock);
+  }
+
+  private CurrentTerms anonymous(Optional<String> trustStore) {
+    return new CurrentTerms(
+        new SinkTerms(null, Compression.NONE, 0, trustStore), contexts, handshakes);
   }
 
   /**
@@ -391,7 +439,7 @@ public final class SyncSender implements AutoCloseable {
   }
 
   private void collectRunning() {
-    Map<UUID, List<RegionFeed>> collected = new HashMap<>();
+    Map<UUID, List<Feed>> collected = new HashMap<>();
     for (PipeFeeds pipe : pipes.values()) {
       if (pipe.running()) {
         pipe.forEach(
@@ -401,8 +449,17 @@ public final class SyncSender implements AutoCloseable {
     running = collected;
   }
 
-  private RegionFeed newFeed(PipeFeeds pipe, SourceRegion region) {
+  private Feed newFeed(PipeFeeds pipe, SourceRegion region) {
     long number = pipe.spec().number();
+    if (pipe.iotdb().inUse()) {
+      return new IotdbFeed(
+          options,
+          pipe.spec(),
+          region,
+          pipe.iotdb(),
+          clock,
+          () -> droppedAtIotdb(pipe, region.id()));
+    }
     pipe.terms().addRegion(region, this::write);
     return new RegionFeed(
         options,
@@ -416,6 +473,18 @@ public final class SyncSender implements AutoCloseable {
         openers,
         clock,
         () -> receiverKnowsOfDrop(number, region.id()));
+  }
+
+  /** A Sluice cluster that once had the address must not keep later pipes from sending to IoTDB. */
+  private synchronized void droppedAtIotdb(PipeFeeds dropped, UUID region) {
+    long number = dropped.spec().number();
+    if (!closed
+        && pipes.values().stream()
+            .noneMatch(
+                pipe -> pipe.sink().equals(dropped.sink()) && pipe.spec().number() < number)) {
+      receivers.forget(dropped.sink());
+    }
+    receiverKnowsOfDrop(number, region);
   }
 
   /** Called on the feed's event loop. */
@@ -434,7 +503,7 @@ public final class SyncSender implements AutoCloseable {
   }
 
   private void wake(UUID region) {
-    for (RegionFeed feed : running.getOrDefault(region, List.of())) {
+    for (Feed feed : running.getOrDefault(region, List.of())) {
       feed.advanced();
     }
   }
@@ -445,16 +514,19 @@ public final class SyncSender implements AutoCloseable {
    */
   @Override
   public void close() {
+    List<IotdbLink> links;
     synchronized (this) {
       if (closed) {
         return;
       }
       closed = true;
-      pipes.values().forEach(pipe -> pipe.all().forEach(RegionFeed::close));
+      pipes.values().forEach(pipe -> pipe.all().forEach(Feed::close));
+      links = pipes.values().stream().map(PipeFeeds::iotdb).toList();
       pipes.clear();
       dropNotices.close();
       heartbeats.close();
     }
+    links.forEach(link -> link.close(CLOSE_WAIT_MS));
     handshakes.shutdown();
     awaitOpeners();
     loops

@@ -100,6 +100,9 @@ public sealed interface PipeSinkCommand extends Command {
   }
 
   private static Optional<Feature> featureOf(SinkOptions.Change change) {
+    if (SinkOptions.NONE.with(change).password().isPresent()) {
+      return Optional.of(Feature.IOTDB_RECEIVERS);
+    }
     if (change.linger().isPresent()) {
       return Optional.of(Feature.STREAMED_ROWS);
     }

@@ -1,6 +1,7 @@
 package io.sluice.confignode.core.metadata;
 
 import io.sluice.common.credential.PasswordKey;
+import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.common.sync.Linger;
@@ -37,8 +38,22 @@ public record SinkOptions(
     this(login, bytesPerSecondMax, compression, Optional.empty());
   }
 
-  /** A user of the receiver's cluster, and what proofs of the password are made with. */
-  public record Login(String user, PasswordKey key) {}
+  /**
+   * A user of the receiver's cluster, and what proofs of the password are made with.
+   *
+   * @param password in UTF-8; stored only for IoTDB, which accepts no proof
+   */
+  public record Login(String user, PasswordKey key, Optional<SecretBytes> password) {
+    /** Without the password itself. */
+    public Login(String user, PasswordKey key) {
+      this(user, key, Optional.empty());
+    }
+  }
+
+  /** Returns the password if it is stored. */
+  public Optional<SecretBytes> password() {
+    return login.flatMap(Login::password);
+  }
 
   /**
    * A wish for other options; what is empty stays as it is.

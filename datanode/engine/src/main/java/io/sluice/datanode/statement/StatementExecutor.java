@@ -186,7 +186,7 @@ public final class StatementExecutor {
         new PipeSinkStatements(
             ports.configNode(),
             ports.regions()::features,
-            new SinkMove(ports.configNode(), ports.regions(), ports.sinkProbe()));
+            new SinkMove(ports.configNode(), ports.regions(), ports.sinkProbe()), ports.sinkProbe());
     PipeRegions sent = new PipeRegions(ports.configNode(), ports.regions(), ports.received());
     this.senders = new SenderStatements(ports.configNode(), ports.regions()::features);
     this.pipes =

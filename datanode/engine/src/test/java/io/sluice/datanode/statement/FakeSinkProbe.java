@@ -4,14 +4,17 @@ import io.sluice.common.config.HostPort;
 import io.sluice.datanode.pipe.SinkProbe;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /** Receiving clusters by port. */
 final class FakeSinkProbe implements SinkProbe {
   final Map<Integer, UUID> remembered = new HashMap<>();
   final Map<Integer, UUID> answering = new HashMap<>();
+  final Set<Integer> iotdb = new HashSet<>();
 
   @Override
   public Optional<UUID> lastClusterAt(HostPort sink) {
@@ -22,5 +25,10 @@ final class FakeSinkProbe implements SinkProbe {
   public UUID clusterAt(HostPort address, Optional<String> trustStore) throws IOException {
     return Optional.ofNullable(answering.get(address.port()))
         .orElseThrow(() -> new IOException("Connection refused"));
+  }
+
+  @Override
+  public boolean isIotdb(HostPort address, Optional<String> trustStore) {
+    return iotdb.contains(address.port());
   }
 }

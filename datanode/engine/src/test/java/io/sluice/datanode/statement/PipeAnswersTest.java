@@ -32,7 +32,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PipeAnswersTest extends ExecutedStatements {
   private static final String SINK =
       " Valid attributes: host, ip, port, user, password, ssl, trust_store_path,"
-          + " compression, rate_limit_bytes_per_second, heartbeat_interval_seconds, linger_ms.";
+          + " compression, rate_limit_bytes_per_second, heartbeat_interval_seconds, linger_ms,"
+          + " keep_password.";
 
   @Test
   void tlsIsRejectedBeforeAConfigNodeOf010CanDropIt() throws StatusException {
@@ -218,6 +219,7 @@ class PipeAnswersTest extends ExecutedStatements {
         new FeedDetails(
             "u", "root.a", PipeHealth.NORMAL, "", new Endpoint("h", 6667), true, 7, 9, 1, 500, 100);
     feed.setBytesSent(6)
+        .setIotdbVersion("2.0.7")
         .setUnsealedRows(4)
         .setSecondsBehind(3)
         .setSecondsToGo(5)
@@ -229,9 +231,9 @@ class PipeAnswersTest extends ExecutedStatements {
     assertThat(ask("SHOW PIPE p DETAILS"))
         .isEqualTo(
             """
-            |Region|Database|           DataNode| Status|Message|    Cause|Receiver|Position|LastDataIndex|FilesLeft|BytesLeft|UnsealedRows|BytesPerSecond|SecondsBehind|EstimatedSecondsToGo|    LastAcknowledgement|LastError|BytesSent|
-            |     0|  root.a|2 (127.0.0.1:10731)|RUNNING| NORMAL|         |  h:6667|       7|            9|        1|      500|           4|           100|            3|                   5|1970-01-01T00:00:01.000|     null|        6|
-            |     1|  root.a|2 (127.0.0.1:10731)|RUNNING|   WARN|no leader|    null|    null|         null|     null|     null|        null|          null|         null|                null|                   null|     null|     null|
+            |Region|Database|           DataNode| Status|Message|    Cause|Receiver|Position|LastDataIndex|FilesLeft|BytesLeft|UnsealedRows|BytesPerSecond|SecondsBehind|EstimatedSecondsToGo|    LastAcknowledgement|LastError|BytesSent|                     Delivery|
+            |     0|  root.a|2 (127.0.0.1:10731)|RUNNING| NORMAL|         |  h:6667|       7|            9|        1|      500|           4|           100|            3|                   5|1970-01-01T00:00:01.000|     null|        6|at least once, to IoTDB 2.0.7|
+            |     1|  root.a|2 (127.0.0.1:10731)|RUNNING|   WARN|no leader|    null|    null|         null|     null|     null|        null|          null|         null|                null|                   null|     null|     null|                         null|
             """);
     refused("SHOW PIPE nosuch DETAILS", "1107: PIPE [nosuch] does not exist");
     assertThat(ask("SHOW PIPE p DETAILS LIMIT 1")).hasLineCount(2).contains("|     0|");
@@ -330,11 +332,28 @@ class PipeAnswersTest extends ExecutedStatements {
     run("CREATE PIPESINK s AS IoTDB (ip='10.0.0.7', user='edge', password='secret')");
     PipeSinkChange sent = cluster.configNode.sinkOptions;
     assertThat(sent.getUser()).isEqualTo("edge");
+    assertThat(sent.isSetPassword()).isFalse();
     assertThat(sent.getPasswordKey()).isEqualTo(PasswordKey.of("edge", "secret").bytes().toArray());
     assertThat(ask("SHOW PIPESINK s"))
         .contains("ip='10.0.0.7',port=6667,user='edge'")
         .doesNotContain("password")
         .doesNotContain("secret");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "port=7000|true",
+        "port=7001|false",
+        "port=7000, keep_password=false|false",
+        "port=7001, keep_password=true|true"
+      })
+  void aSinkStoresItsPasswordOnlyForIotdbOrOnRequest(String attributes, boolean stored)
+      throws StatusException {
+    cluster.sinkProbe.iotdb.add(7000);
+    run("CREATE PIPESINK s AS IoTDB (user='edge', password='secret', " + attributes + ")");
+    assertThat(cluster.configNode.sinkOptions.isSetPassword()).isEqualTo(stored);
   }
 
   @Test

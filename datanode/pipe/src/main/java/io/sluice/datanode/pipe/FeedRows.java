@@ -31,6 +31,7 @@ record FeedRows(long monotonicMs, long epochMs) {
             report.bytesPerSecond());
     details.setUnsealedRows(report.backlog().unsealedRows());
     details.setBytesSent(report.sentBytes());
+    report.iotdbVersion().ifPresent(details::setIotdbVersion);
     details.setDatabaseRefused(report.databaseRefused());
     secondsBehind(report).ifPresent(details::setSecondsBehind);
     secondsToGo(report).ifPresent(details::setSecondsToGo);

@@ -68,7 +68,9 @@ public final class PipeConverter {
     SinkCredentials credentials =
         sink.isSetUser() && sink.isSetPasswordKey()
             ? new SinkCredentials(
-                sink.getUser(), new PasswordKey(SecretBytes.of(sink.getPasswordKey())))
+                sink.getUser(),
+                new PasswordKey(SecretBytes.of(sink.getPasswordKey())),
+                Optional.ofNullable(sink.getPassword()).map(SecretBytes::of))
             : null;
     // A method of a later release: send without compression.
     Compression compression =

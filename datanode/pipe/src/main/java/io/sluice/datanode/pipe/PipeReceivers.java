@@ -65,6 +65,11 @@ final class PipeReceivers implements Receiver.Reaching, SinkProbe {
     return sender.clusterAt(address, trustStore);
   }
 
+  @Override
+  public boolean isIotdb(HostPort address, Optional<String> trustStore) {
+    return sender.isIotdb(address, trustStore);
+  }
+
   private static StatusException refused(IOException e) {
     return new StatusException(
         StatusCode.PIPE_ERROR, "cannot query the receiver: " + e.getMessage(), e);

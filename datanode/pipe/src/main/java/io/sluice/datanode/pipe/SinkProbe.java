@@ -17,4 +17,7 @@ public interface SinkProbe {
    * @throws IOException if nothing answers or the connection is rejected
    */
   UUID clusterAt(HostPort address, Optional<String> trustStore) throws IOException;
+
+  /** Returns whether IoTDB answers at the address within a few seconds. Sends no credentials. */
+  boolean isIotdb(HostPort address, Optional<String> trustStore);
 }

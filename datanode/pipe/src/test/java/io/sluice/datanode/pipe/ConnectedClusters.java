@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +48,9 @@ abstract class ConnectedClusters {
 
   /** The sink's linger_ms; set before pipes are created. */
   int lingerMs;
+
+  /** Sets further attributes of the sink, whenever a pipe is operated. */
+  Consumer<PipeSinkInfo> sinkOptions = sink -> {};
 
   /** Version of the pipe table after the last change. */
   long tableVersion;
@@ -113,6 +117,7 @@ abstract class ConnectedClusters {
     lastStatus = status;
     PipeSinkInfo sink =
         new PipeSinkInfo("s", "IoTDB", "127.0.0.1", cloud.clientPort(), 0).setLingerMs(lingerMs);
+    sinkOptions.accept(sink);
     PipeInfo pipe =
         new PipeInfo("p" + number, number, sink, 5_000, sent.startTimeMs(), syncDeletions, status)
             .setScope(PipeScopeConverter.toWire(sent))

@@ -11,6 +11,7 @@ import io.sluice.sync.sender.core.Trouble;
 import io.sluice.sync.sender.port.Backlog;
 import io.sluice.sync.sender.report.FeedReport;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +45,8 @@ class FeedRowsTest {
                 false,
                 Map.of(),
                 trouble,
-                trouble == null ? 0 : MONOTONIC_MS - 9_000));
+                trouble == null ? 0 : MONOTONIC_MS - 9_000,
+                Optional.empty()));
   }
 
   @Test

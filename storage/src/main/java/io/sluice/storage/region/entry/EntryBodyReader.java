@@ -42,6 +42,7 @@ final class EntryBodyReader {
   static final int CREATE_DESCRIBED_SERIES = 30;
   static final int ALTER_SERIES = 31;
   static final int SET_BASELINE = 40;
+  static final int SET_DELIVERY = 57;
   static final int RESTRICTED = 41;
   static final int START_PROPERTY_JOURNAL = 34;
   static final int LOAD_PROPERTIES = 35;
@@ -126,6 +127,8 @@ final class EntryBodyReader {
         return readRestricted(in);
       case SET_BASELINE:
         return new LogEntry.SetBaseline(in.getLong(), BaselineFields.read(in));
+      case SET_DELIVERY:
+        return new LogEntry.SetDelivery(in.getLong(), DeliveryFields.read(in));
       case COMPACT:
         long after = in.getLong();
         long last = in.getLong();

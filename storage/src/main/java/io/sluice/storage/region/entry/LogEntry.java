@@ -16,6 +16,7 @@ import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.Deletion;
+import io.sluice.storage.region.Delivery;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SelectionStep;
 import io.sluice.storage.region.UnsentDrop;
@@ -263,6 +264,9 @@ public sealed interface LogEntry {
 
   /** Records a pipe's baseline, so that all present and future replicas use the same one. */
   record SetBaseline(long pipeNumber, Baseline baseline) implements LogEntry {}
+
+  /** Records how far a pipe has delivered the region to IoTDB, which stores no position. */
+  record SetDelivery(long pipeNumber, Delivery delivery) implements LogEntry {}
 
   /**
    * ALTER PIPE: appends a step to the pipe's steps in this region.

@@ -255,6 +255,8 @@ public final class LogEntryBytes {
       return EntryBodyReader.WRITE_SOURCE_HISTORY;
     } else if (entry instanceof LogEntry.SetBaseline) {
       return EntryBodyReader.SET_BASELINE;
+    } else if (entry instanceof LogEntry.SetDelivery) {
+      return EntryBodyReader.SET_DELIVERY;
     } else if (entry instanceof LogEntry.Restricted) {
       return EntryBodyReader.RESTRICTED;
     } else if (entry instanceof LogEntry.AddSelectionStep) {
@@ -358,6 +360,9 @@ public final class LogEntryBytes {
     } else if (entry instanceof LogEntry.SetBaseline set) {
       out.writeLong(set.pipeNumber());
       BaselineFields.write(out, set.baseline());
+    } else if (entry instanceof LogEntry.SetDelivery set) {
+      out.writeLong(set.pipeNumber());
+      DeliveryFields.write(out, set.delivery());
     } else if (entry instanceof LogEntry.AddSelectionStep add) {
       out.writeLong(add.pipeNumber());
       out.writeInt(add.stepsBefore());

@@ -9,6 +9,7 @@ import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesProperties;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.Baseline;
+import io.sluice.storage.region.Delivery;
 import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.RegionView.Hidden;
 import io.sluice.storage.region.Resend;
@@ -74,6 +75,9 @@ public sealed interface Change {
 
   /** Sets a pipe's baseline. */
   record BaselineSet(long pipeNumber, Baseline baseline) implements Change {}
+
+  /** Sets how far a pipe has delivered the region. */
+  record DeliverySet(long pipeNumber, Delivery delivery) implements Change {}
 
   /** Forgets a dropped pipe's baseline and what it had quarantined. */
   record PipeForgotten(long pipeNumber) implements Change {}

@@ -105,6 +105,9 @@ public final class EntryRules {
     } else if (entry instanceof LogEntry.SetBaseline set) {
       return Decision.bookkeeping(
           index, List.of(new Change.BaselineSet(set.pipeNumber(), set.baseline())));
+    } else if (entry instanceof LogEntry.SetDelivery set) {
+      return Decision.bookkeeping(
+          index, List.of(new Change.DeliverySet(set.pipeNumber(), set.delivery())));
     } else if (entry instanceof ForgetPipe forget) {
       boolean known = image.knowsPipe(forget.pipeNumber());
       return Decision.bookkeeping(

@@ -12,6 +12,7 @@ import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.point.TagFilter;
 import io.sluice.storage.region.Baseline;
+import io.sluice.storage.region.Delivery;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.UnsentDrop;
 import java.util.ArrayList;
@@ -40,6 +41,7 @@ import java.util.function.Consumer;
  * @param appliedPositions last applied changeset by source
  * @param quarantine series that pipes have quarantined, and rows that they send again
  * @param baselines by pipe number
+ * @param deliveries the positions of pipes to IoTDB, by pipe number
  * @param writes ids of the writes that were applied
  * @param reachedMs the latest time stamp written since the region has a series with a deadband
  *     (LOSS=SDT), {@link #NOTHING_REACHED} while it has none
@@ -65,6 +67,7 @@ public record RegionImage(
     EpochHistory epochs,
     Quarantine quarantine,
     Map<Long, Baseline> baselines,
+    Map<Long, Delivery> deliveries,
     AppliedWrites writes,
     long reachedMs,
     long droppedIndex,
@@ -97,6 +100,7 @@ public record RegionImage(
           Map.of(),
           EpochHistory.EMPTY,
           Quarantine.EMPTY,
+          Map.of(),
           Map.of(),
           AppliedWrites.NONE,
           NOTHING_REACHED,
@@ -166,9 +170,12 @@ public record RegionImage(
       return withQuarantine(quarantine.with(added.pipeNumber(), added.step()));
     } else if (change instanceof Change.BaselineSet set) {
       return withBaseline(set.pipeNumber(), set.baseline());
+    } else if (change instanceof Change.DeliverySet set) {
+      return withDelivery(set.pipeNumber(), set.delivery());
     } else if (change instanceof Change.PipeForgotten forgotten) {
       return withQuarantine(quarantine.without(forgotten.pipeNumber()))
-          .withBaseline(forgotten.pipeNumber(), null);
+          .withBaseline(forgotten.pipeNumber(), null)
+          .withDelivery(forgotten.pipeNumber(), null);
     } else if (change instanceof Change.WritesApplied applied) {
       return with(copy -> copy.writes = applied.writes());
     } else if (change instanceof Change.TimesReached reached) {
@@ -197,7 +204,9 @@ public record RegionImage(
 
   /** Returns whether the region holds state that must be removed when the pipe is dropped. */
   public boolean knowsPipe(long pipeNumber) {
-    return baselines.containsKey(pipeNumber) || quarantine.pipes().contains(pipeNumber);
+    return baselines.containsKey(pipeNumber)
+        || deliveries.containsKey(pipeNumber)
+        || quarantine.pipes().contains(pipeNumber);
   }
 
   /** Log index of the newest deletion, 0 for none. Takes time proportional to their number. */
@@ -346,6 +355,10 @@ public record RegionImage(
     return with(copy -> copy.baselines = replaced(baselines, pipeNumber, now));
   }
 
+  private RegionImage withDelivery(long pipeNumber, Delivery now) {
+    return with(copy -> copy.deliveries = replaced(deliveries, pipeNumber, now));
+  }
+
   /** Returns this image with further files. */
   public RegionImage withAddedFiles(List<SealedFile> added) {
     return withFiles(replaced(List.of(), added));
@@ -406,6 +419,7 @@ public record RegionImage(
     private EpochHistory epochs;
     private Quarantine quarantine;
     private Map<Long, Baseline> baselines;
+    private Map<Long, Delivery> deliveries;
     private AppliedWrites writes;
     private long reachedMs;
     private long droppedIndex;
@@ -428,6 +442,7 @@ public record RegionImage(
       epochs = image.epochs;
       quarantine = image.quarantine;
       baselines = image.baselines;
+      deliveries = image.deliveries;
       writes = image.writes;
       reachedMs = image.reachedMs;
       droppedIndex = image.droppedIndex;
@@ -452,6 +467,7 @@ public record RegionImage(
           epochs,
           quarantine,
           baselines,
+          deliveries,
           writes,
           reachedMs,
           droppedIndex,

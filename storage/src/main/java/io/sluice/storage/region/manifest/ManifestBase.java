@@ -39,6 +39,8 @@ final class ManifestBase {
     changes.addAll(image.receivedProperties().asChanges());
     new TreeMap<>(image.baselines())
         .forEach((pipe, baseline) -> changes.add(new Change.BaselineSet(pipe, baseline)));
+    new TreeMap<>(image.deliveries())
+        .forEach((pipe, delivery) -> changes.add(new Change.DeliverySet(pipe, delivery)));
     for (var entry : image.appliedPositions().entrySet()) {
       AppliedPosition record = entry.getValue();
       changes.add(new Change.AppliedPositionSet(entry.getKey(), record));

@@ -12,6 +12,7 @@ import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.entry.BaselineFields;
 import io.sluice.storage.region.entry.ByteBufferStream;
+import io.sluice.storage.region.entry.DeliveryFields;
 import io.sluice.storage.region.entry.EntryFields;
 import io.sluice.storage.region.entry.PropertyFields;
 import io.sluice.storage.region.entry.ResendFields;
@@ -55,6 +56,7 @@ final class ManifestRecords {
   private static final int BASELINE_SET = 40;
   private static final int SELECTION_STEP_ADDED = 48;
   private static final int SOURCE_HISTORY_SET = 50;
+  private static final int DELIVERY_SET = 57;
 
   private ManifestRecords() {}
 
@@ -133,6 +135,10 @@ final class ManifestRecords {
       out.writeByte(BASELINE_SET);
       out.writeLong(set.pipeNumber());
       BaselineFields.write(out, set.baseline());
+    } else if (change instanceof Change.DeliverySet set) {
+      out.writeByte(DELIVERY_SET);
+      out.writeLong(set.pipeNumber());
+      DeliveryFields.write(out, set.delivery());
     } else if (change instanceof Change.PipeForgotten forgotten) {
       out.writeByte(PIPE_FORGOTTEN);
       out.writeLong(forgotten.pipeNumber());
@@ -234,6 +240,8 @@ final class ManifestRecords {
         return new Change.SelectionStepAdded(in.getLong(), SelectionStepFields.read(in));
       case BASELINE_SET:
         return new Change.BaselineSet(in.getLong(), BaselineFields.read(in));
+      case DELIVERY_SET:
+        return new Change.DeliverySet(in.getLong(), DeliveryFields.read(in));
       case PIPE_FORGOTTEN:
         return new Change.PipeForgotten(in.getLong());
       case WRITES_APPLIED:

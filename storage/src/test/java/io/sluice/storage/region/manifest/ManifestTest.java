@@ -15,6 +15,7 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesProperties;
 import io.sluice.storage.region.Baseline;
+import io.sluice.storage.region.Delivery;
 import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.RegionRefusedException;
 import io.sluice.storage.region.RegionView.Hidden;
@@ -363,6 +364,8 @@ class ManifestTest {
                 4, List.of(new QuarantinedSeries(key, 4, 0, 6, "types differ"))),
             new Change.BaselineSet(3, new Baseline(5, 6, 4, 7, true)),
             new Change.BaselineSet(4, new Baseline(5, 6, 4, 7, false)),
+            new Change.DeliverySet(3, new Delivery(new UUID(1, 2), 5)),
+            new Change.DeliverySet(4, new Delivery(new UUID(1, 2), 6)),
             new Change.SelectionStepAdded(5, new SelectionStep(8, 2, 7, new TimeRange(1, 2))),
             new Change.SelectionStepAdded(4, SelectionStep.switchTo(1).at(8)),
             new Change.PipeForgotten(4),

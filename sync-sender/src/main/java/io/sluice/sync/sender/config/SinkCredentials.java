@@ -3,7 +3,9 @@ package io.sluice.sync.sender.config;
 import io.sluice.common.credential.PasswordKey;
 import io.sluice.common.credential.SaltedKey;
 import io.sluice.common.credential.SecretBytes;
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The user as whom a pipe's senders log in to the receiver. Equal when user and key are.
@@ -13,11 +15,25 @@ import java.util.Objects;
 public final class SinkCredentials {
   private final String user;
   private final PasswordKey key;
+  private final Optional<SecretBytes> password;
   private SaltedKey latest;
 
   public SinkCredentials(String user, PasswordKey key) {
+    this(user, key, Optional.empty());
+  }
+
+  /** Creates credentials that may include the password itself, in UTF-8, which IoTDB needs. */
+  public SinkCredentials(String user, PasswordKey key, Optional<SecretBytes> password) {
     this.user = user;
     this.key = key;
+    this.password = password;
+  }
+
+  /** Returns the password if it is stored, or if it is the given one. The comparison is slow. */
+  public Optional<String> password(String wellKnown) {
+    return password
+        .map(bytes -> new String(bytes.toArray(), StandardCharsets.UTF_8))
+        .or(() -> Optional.of(wellKnown).filter(guess -> key.equals(PasswordKey.of(user, guess))));
   }
 
   public String user() {
@@ -40,7 +56,8 @@ public final class SinkCredentials {
   public boolean equals(Object other) {
     return other instanceof SinkCredentials credentials
         && user.equals(credentials.user)
-        && key.equals(credentials.key);
+        && key.equals(credentials.key)
+        && password.equals(credentials.password);
   }
 
   @Override

@@ -9,7 +9,7 @@ import java.util.Map;
  * The failures of a feed, from which follow its health in SHOW PIPES and the delay before the next
  * attempt. Owned by one feed.
  */
-final class FeedHealth {
+public final class FeedHealth {
   /** The first failures in a row are all logged, later ones once per {@link #LOGGED_EACH}. */
   private static final int LOGGED_IN_FULL_MAX = 10;
 
@@ -51,17 +51,17 @@ final class FeedHealth {
   private long sharedAtMs;
   private int quarantinedSeries;
 
-  FeedHealth(SyncSenderOptions options) {
+  public FeedHealth(SyncSenderOptions options) {
     this.options = options;
     this.retriesMax = options.retriesMax();
   }
 
-  void retriesMax(int max) {
+  public void retriesMax(int max) {
     retriesMax = max;
   }
 
   /** Records a failure; {@code welcomed} tells whether the session's handshake had succeeded. */
-  void failed(Trouble what, boolean welcomed, long nowMs) {
+  public void failed(Trouble what, boolean welcomed, long nowMs) {
     refusedAfterWelcome = welcomed && what.cause() == Trouble.Cause.REFUSED;
     lastTrouble = what;
     lastTroubleAtMs = nowMs;
@@ -78,7 +78,7 @@ final class FeedHealth {
   }
 
   /** A handshake succeeded. */
-  void welcomed(boolean epochHistoryDiverged) {
+  public void welcomed(boolean epochHistoryDiverged) {
     diverged = epochHistoryDiverged;
     if (trouble != null && trouble.endsWithWelcome() && !refusedAfterWelcome) {
       trouble = null;
@@ -88,7 +88,7 @@ final class FeedHealth {
   /**
    * Ends the present failure: data was applied or none is left, or the pipe does not run any more.
    */
-  void dataFlows() {
+  public void dataFlows() {
     trouble = null;
     failuresInRow = 0;
   }
@@ -123,7 +123,7 @@ final class FeedHealth {
   }
 
   /** Sets how many series are quarantined. */
-  void quarantined(int series) {
+  public void quarantined(int series) {
     quarantinedSeries = series;
   }
 
@@ -131,7 +131,7 @@ final class FeedHealth {
     return trouble != null && trouble.cause() == Trouble.Cause.DATABASE;
   }
 
-  int failuresInRow() {
+  public int failuresInRow() {
     return failuresInRow;
   }
 
@@ -142,7 +142,7 @@ final class FeedHealth {
    * @param addresses how many can be tried in turn
    * @param drop whether only a drop notice is left to send
    */
-  long retryDelayMs(int addresses, boolean drop) {
+  public long retryDelayMs(int addresses, boolean drop) {
     int doublings = Math.min((failuresInRow - 1) / addresses, DOUBLINGS_MAX);
     long delayMs = Math.min(options.retryDelayMsMax(), options.retryDelayMsFirst() << doublings);
     return drop && failuresInRow > DROP_NOTICES_QUICK_MAX
@@ -150,11 +150,11 @@ final class FeedHealth {
         : delayMs;
   }
 
-  boolean worthLogging() {
+  public boolean worthLogging() {
     return failuresInRow <= LOGGED_IN_FULL_MAX || failuresInRow % LOGGED_EACH == 0;
   }
 
-  Health health() {
+  public Health health() {
     if (trouble == null) {
       return withoutTrouble();
     }
@@ -185,15 +185,15 @@ final class FeedHealth {
         : Health.NORMAL;
   }
 
-  Trouble lastTrouble() {
+  public Trouble lastTrouble() {
     return lastTrouble;
   }
 
-  long lastTroubleAtMs() {
+  public long lastTroubleAtMs() {
     return lastTroubleAtMs;
   }
 
-  Map<Trouble.Cause, Long> counts() {
+  public Map<Trouble.Cause, Long> counts() {
     return Map.copyOf(counts);
   }
 }

@@ -3,7 +3,7 @@ package io.sluice.sync.sender.core;
 import java.util.Arrays;
 
 /** Bytes per second over the last minute, in steps of a second. Pure; owned by one feed. */
-final class RateMeter {
+public final class RateMeter {
   private static final int SECONDS = 60;
 
   private final long[] bytes = new long[SECONDS];
@@ -14,11 +14,11 @@ final class RateMeter {
 
   private long lastSecond;
 
-  RateMeter() {
+  public RateMeter() {
     Arrays.fill(second, -1);
   }
 
-  void add(long nowMs, long count) {
+  public void add(long nowMs, long count) {
     long now = nowMs / 1_000;
     int slot = (int) (now % SECONDS);
     if (second[slot] != now) {
@@ -34,7 +34,7 @@ final class RateMeter {
   }
 
   /** For a transfer younger than a minute, the average over its age. */
-  long bytesPerSecond(long nowMs) {
+  public long bytesPerSecond(long nowMs) {
     if (firstSecond < 0) {
       return 0;
     }

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 /** A pipe's terms as they are now; one for all of its feeds here. Thread-safe. */
 public final class CurrentTerms {
@@ -23,6 +24,7 @@ public final class CurrentTerms {
   private final Optional<UUID> receiverCluster;
   private final Map<UUID, HandshakeRecovery> recoveries = new ConcurrentHashMap<>();
   private volatile SinkTerms terms;
+  private volatile Consumer<HostPort> openingIgnored = address -> {};
 
   /**
    * @param handshakes runs what a new connection needs first: tens of milliseconds of work, and a
@@ -67,6 +69,15 @@ public final class CurrentTerms {
     recoveries.put(region.id(), new HandshakeRecovery(region, workers));
   }
 
+  /** Sets who is told of an address that closes a connection instead of answering the opening. */
+  public void whenOpeningIgnored(Consumer<HostPort> listener) {
+    openingIgnored = listener;
+  }
+
+  void openingIgnored(HostPort address) {
+    openingIgnored.accept(address);
+  }
+
   /** Forgets the regions that this node no longer leads. */
   public void retainRegions(Set<UUID> led) {
     recoveries.keySet().retainAll(led);
@@ -96,7 +107,7 @@ public final class CurrentTerms {
     return receiverCluster;
   }
 
-  SinkTerms now() {
+  public SinkTerms now() {
     return terms;
   }
 

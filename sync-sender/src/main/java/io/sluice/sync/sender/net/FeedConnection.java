@@ -112,7 +112,7 @@ final class FeedConnection {
                 if (exchange != null) {
                   made.pipeline().addLast(exchange);
                 }
-                made.pipeline().addLast(new Inbound());
+                made.pipeline().addLast(new Inbound(address));
               }
             })
         .connect(address.host(), address.port())
@@ -227,7 +227,7 @@ final class FeedConnection {
     }
   }
 
-  private static String textOf(Throwable cause) {
+  static String textOf(Throwable cause) {
     if (cause instanceof DecoderException && cause.getCause() instanceof SSLException) {
       return TlsFailure.reason(cause);
     }
@@ -235,6 +235,13 @@ final class FeedConnection {
   }
 
   private final class Inbound extends ChannelInboundHandlerAdapter {
+    private final HostPort address;
+    private boolean awaitsAnswer;
+
+    Inbound(HostPort address) {
+      this.address = address;
+    }
+
     @Override
     public void channelActive(ChannelHandlerContext ctx) {
       if (closed) {
@@ -244,11 +251,13 @@ final class FeedConnection {
       ByteBuf opening = Unpooled.buffer(Opening.BYTES);
       FrameEncoder.write(Opening.OURS, opening);
       ctx.writeAndFlush(opening, ctx.voidPromise());
+      awaitsAnswer = true;
       events.accept(new FeedEvent.Connected());
     }
 
     @Override
     public void channelRead(ChannelHandlerContext ctx, Object message) {
+      awaitsAnswer = false;
       if (!closed && message instanceof Frame.FromReceiver frame) {
         if (frame instanceof Frame.Greeting greeting) {
           version = greeting.version();
@@ -273,13 +282,20 @@ final class FeedConnection {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-      lost(textOf(cause));
+      ended(textOf(cause));
       ctx.close();
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext ctx) {
-      lost("connection closed by the receiver");
+      ended("connection closed by the receiver");
+    }
+
+    private void ended(String text) {
+      if (awaitsAnswer && !closed && !lost) {
+        terms.openingIgnored(address);
+      }
+      lost(text);
     }
   }
 }

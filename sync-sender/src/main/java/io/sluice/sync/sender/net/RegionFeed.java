@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * One pipe and one region: carries out what {@link FeedCore} wants. Everything runs on one event
  * loop, but opening files, which runs on the openers.
  */
-public final class RegionFeed {
+public final class RegionFeed implements Feed {
   private static final Logger LOG = LoggerFactory.getLogger("sync.sender");
   private static final long TICK_MS = 100;
 
@@ -144,7 +144,18 @@ public final class RegionFeed {
     step(new FeedEvent.Tick());
   }
 
+  @Override
+  public void run() {
+    post(new FeedEvent.Run());
+  }
+
+  @Override
+  public void stop() {
+    post(new FeedEvent.Stop());
+  }
+
   /** Any thread: the pipe is no more, and its receiver is to know. */
+  @Override
   public void drop() {
     onOpener(() -> region.forgetPipe(pipe.number()));
     post(new FeedEvent.Drop());
@@ -160,6 +171,7 @@ public final class RegionFeed {
   }
 
   /** Warns of a shared device, if it belongs to this region's database. Any thread. */
+  @Override
   public void overwritten(Frame.Shared shared) {
     String device = pipe.scope().prefix().unmap(shared.device());
     if ((device + ".").startsWith(region.database() + ".")) {
@@ -168,6 +180,7 @@ public final class RegionFeed {
   }
 
   /** Any thread: the region went on. */
+  @Override
   public void advanced() {
     advances.raise();
   }
@@ -177,11 +190,13 @@ public final class RegionFeed {
   }
 
   /** Any thread. */
+  @Override
   public void retriesMax(int max) {
     loop.execute(() -> core.retriesMax(max));
   }
 
   /** Any thread: ends without telling the receiver. */
+  @Override
   public void close() {
     try {
       loop.execute(
@@ -196,16 +211,19 @@ public final class RegionFeed {
   }
 
   /** What is wrong with it; a moment old. Any thread. */
+  @Override
   public Health health() {
     return state.health().worse(finding);
   }
 
   /** Sets the problem that the host has found with the delivered data. Any thread. */
+  @Override
   public void finding(Health found) {
     finding = found;
   }
 
   /** How far it has come; a moment old. Any thread. */
+  @Override
   public Shipped shipped() {
     FeedState now = state;
     return new Shipped(
@@ -224,6 +242,7 @@ public final class RegionFeed {
   }
 
   /** How it is doing. Any thread; may block for the region. */
+  @Override
   public FeedReport report() {
     FeedState now = state;
     long inherited = inheritedPosition;
@@ -247,7 +266,8 @@ public final class RegionFeed {
         now.databaseRefused(),
         now.failures(),
         now.lastTrouble(),
-        now.lastTroubleAtMs());
+        now.lastTroubleAtMs(),
+        Optional.empty());
   }
 
   private void step(FeedEvent event) {

@@ -1,9 +1,12 @@
 package io.sluice.sync.sender.port;
 
 import io.sluice.common.sync.PathPrefix;
+import io.sluice.common.sync.StoredSeries;
 import io.sluice.common.sync.frame.Frame;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * A file to ship, unchanged until closed. Closing deletes it when it was cut for this changeset
@@ -29,6 +32,24 @@ public interface ChangesetFile extends AutoCloseable {
    */
   default ChangesetFile withPrefix(PathPrefix prefix) throws IOException {
     throw new IOException("cannot add a prefix to " + path());
+  }
+
+  /** Returns the deletion that this file describes, or nothing if it has points. May block. */
+  default Optional<DeletedPoints> deletion() throws IOException {
+    return Optional.empty();
+  }
+
+  /** Returns the series of a file that has points. May block. */
+  default List<StoredSeries> series() throws IOException {
+    throw new IOException("cannot list the series of " + path());
+  }
+
+  /**
+   * Returns a copy of a file that has points, in the form that IoTDB of a major version loads. The
+   * caller closes it. May block.
+   */
+  default ChangesetFile forIotdb(int majorVersion, PathPrefix prefix) throws IOException {
+    throw new IOException("cannot convert " + path() + " for IoTDB");
   }
 
   @Override

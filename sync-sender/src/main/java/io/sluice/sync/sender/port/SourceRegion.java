@@ -102,6 +102,24 @@ public interface SourceRegion {
     return Optional.empty();
   }
 
+  /**
+   * Returns the index of the pipe's last {@link #recordDelivery} for a receiver, or 0. Not
+   * blocking.
+   */
+  default long delivered(long pipeNumber, UUID receiver) {
+    return 0;
+  }
+
+  /**
+   * Records the position of a pipe whose receiver stores none. It is durable on return, wherever
+   * the region is led next.
+   *
+   * @throws IOException if it may not have been recorded, for example because another node leads
+   */
+  default void recordDelivery(long pipeNumber, UUID receiver, long index) throws IOException {
+    throw new IOException("region " + id() + " cannot store the position of a pipe");
+  }
+
   /** Returns whether {@link #openNextAfter} can return rows. Not blocking. */
   default boolean streams() {
     return false;

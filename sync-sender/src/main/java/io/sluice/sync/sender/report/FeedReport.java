@@ -5,6 +5,7 @@ import io.sluice.sync.sender.core.Health;
 import io.sluice.sync.sender.core.Trouble;
 import io.sluice.sync.sender.port.Backlog;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -26,6 +27,7 @@ import java.util.UUID;
  * @param databaseRefused nothing is sent because the receiver cannot make the database
  * @param failures how often, by cause, since the feed began
  * @param lastTrouble also when it is over; null for none
+ * @param iotdbVersion empty unless the receiver is IoTDB
  */
 public record FeedReport(
     String pipeName,
@@ -47,4 +49,5 @@ public record FeedReport(
     boolean databaseRefused,
     Map<Trouble.Cause, Long> failures,
     Trouble lastTrouble,
-    long lastTroubleAtMs) {}
+    long lastTroubleAtMs,
+    Optional<String> iotdbVersion) {}

@@ -11,6 +11,7 @@ import io.sluice.sync.sender.core.Trouble;
 import io.sluice.sync.sender.port.Backlog;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -46,7 +47,8 @@ class PipeConditionsTest {
         false,
         Map.of(),
         trouble,
-        0);
+        0,
+        Optional.empty());
   }
 
   private static PipeCondition of(FeedReport... feeds) {

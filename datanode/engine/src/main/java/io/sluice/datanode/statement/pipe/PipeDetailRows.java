@@ -34,7 +34,8 @@ final class PipeDetailRows {
                 "SecondsBehind",
                 "EstimatedSecondsToGo")
             .text("LastAcknowledgement", "LastError")
-            .columns(TSDataType.INT64, "BytesSent");
+            .columns(TSDataType.INT64, "BytesSent")
+            .text("Delivery");
     String status = answer.getPipe().getStatus().name();
     Set<String> wanted =
         asked.databases().stream().map(path -> String.join(".", path)).collect(Collectors.toSet());
@@ -73,7 +74,8 @@ final class PipeDetailRows {
       feed.isSetLastError()
           ? ShownTime.of(feed.getLastErrorAtMs(), zone) + " " + feed.getLastError()
           : null,
-      feed.isSetBytesSent() ? feed.getBytesSent() : null
+      feed.isSetBytesSent() ? feed.getBytesSent() : null,
+      feed.isSetIotdbVersion() ? "at least once, to IoTDB " + feed.getIotdbVersion() : null
     };
   }
 
@@ -97,7 +99,8 @@ final class PipeDetailRows {
       zeroOrUnknown,
       null,
       null,
-      zeroOrUnknown
+      zeroOrUnknown,
+      null
     };
   }
 

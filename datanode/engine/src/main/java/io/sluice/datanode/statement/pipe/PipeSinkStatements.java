@@ -12,6 +12,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
+import io.sluice.datanode.pipe.SinkProbe;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.sql.statement.PipeSinkStatement;
@@ -28,10 +29,15 @@ public final class PipeSinkStatements {
   private final ConfigNodeClient configNode;
   private final Supplier<ClusterFeatures> features;
   private final SinkMove move;
+  private final SinkProbe probe;
 
   public PipeSinkStatements(
-      ConfigNodeClient configNode, Supplier<ClusterFeatures> features, SinkMove move) {
+      ConfigNodeClient configNode,
+      Supplier<ClusterFeatures> features,
+      SinkMove move,
+      SinkProbe probe) {
     this.move = move;
+    this.probe = probe;
     this.configNode = configNode;
     this.features = features;
   }
@@ -85,7 +91,7 @@ public final class PipeSinkStatements {
     }
   }
 
-  private static CreatePipeSinkReq request(PipeSinkStatement.Create create) throws StatusException {
+  private CreatePipeSinkReq request(PipeSinkStatement.Create create) throws StatusException {
     if (!create.type().equalsIgnoreCase(ONLY_TYPE)) {
       throw refused(
           "PIPESINK type [%s] is not supported, only %s is".formatted(create.type(), ONLY_TYPE));
@@ -98,7 +104,34 @@ public final class PipeSinkStatements {
             given.host().orElse(DEFAULT_HOST),
             given.port().orElse(DEFAULT_PORT));
     given.options().ifPresent(request::setOptions);
+    addPassword(
+        request.getOptions(),
+        given,
+        new PipeSinkInfo().setHost(request.getHost()).setPort(request.getPort()));
     return request;
+  }
+
+  /**
+   * Adds the password itself if the statement asks for that, or if the receiver is IoTDB (ADR 64).
+   */
+  private void addPassword(PipeSinkChange change, SinkAttributes given, PipeSinkInfo before)
+      throws StatusException {
+    if (given.password().isEmpty()) {
+      return;
+    }
+    var address =
+        new HostPort(given.host().orElse(before.getHost()), given.port().orElse(before.getPort()));
+    boolean keep =
+        given
+            .keepPassword()
+            .orElseGet(
+                () ->
+                    before.isPasswordKept()
+                        || probe.isIotdb(address, SinkMove.trustStoreAfter(change, before)));
+    if (keep) {
+      features.get().require(Feature.IOTDB_RECEIVERS);
+      change.setPassword(given.password().get().toArray());
+    }
   }
 
   private Status create(PipeSinkStatement.Create create) throws StatusException {
@@ -112,13 +145,14 @@ public final class PipeSinkStatements {
     PipeSinkChange change = given.options().orElseGet(PipeSinkChange::new);
     checkFeatures(change);
     String warning = "";
-    if (given.host().isPresent() || given.port().isPresent()) {
+    if (given.host().isPresent() || given.port().isPresent() || given.password().isPresent()) {
       PipeSinkInfo sink =
           find(alter.name())
               .orElseThrow(() -> refused("PIPESINK [" + alter.name() + "] does not exist"));
       HostPort address =
           new HostPort(given.host().orElse(sink.getHost()), given.port().orElse(sink.getPort()));
       warning = move.addTo(change, sink, address);
+      addPassword(change, given, sink);
     }
     RemoteFailure.check(configNode.call(node -> node.alterPipeSink(alter.name(), change)));
     // A row, since few clients show the text of a success.

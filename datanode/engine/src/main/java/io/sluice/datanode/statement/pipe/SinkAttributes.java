@@ -1,6 +1,7 @@
 package io.sluice.datanode.statement.pipe;
 
 import io.sluice.common.credential.PasswordKey;
+import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.rpc.PipeSinkChange;
 import io.sluice.common.rpc.PipeSinkInfo;
 import io.sluice.common.status.StatusCode;
@@ -9,20 +10,29 @@ import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.common.sync.Linger;
 import io.sluice.sql.expression.Attribute;
+import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** The validated attributes of a sink in a statement; those that are absent are empty. */
+/**
+ * The validated attributes of a sink in a statement; those that are absent are empty.
+ *
+ * @param password not part of the options, because it is stored only for IoTDB
+ */
 record SinkAttributes(
-    Optional<String> host, Optional<Integer> port, Optional<PipeSinkChange> options) {
+    Optional<String> host,
+    Optional<Integer> port,
+    Optional<PipeSinkChange> options,
+    Optional<SecretBytes> password,
+    Optional<Boolean> keepPassword) {
   private static final int CREDENTIAL_CHARS_MAX = 256;
 
   private static final String NAMES =
       "host, ip, port, user, password, ssl, trust_store_path, compression,"
-          + " rate_limit_bytes_per_second, heartbeat_interval_seconds, linger_ms";
+          + " rate_limit_bytes_per_second, heartbeat_interval_seconds, linger_ms, keep_password";
 
   /** With a lower limit, pauses would exceed the receiver's time-out. */
   static final long BYTES_PER_SECOND_MIN = 1_024;
@@ -37,6 +47,7 @@ record SinkAttributes(
     PipeSinkChange options = new PipeSinkChange();
     String user = null;
     String password = null;
+    Optional<Boolean> keepPassword = Optional.empty();
     Set<String> given = new HashSet<>();
     for (Attribute attribute : attributes) {
       String name = attribute.name().toLowerCase(Locale.ROOT);
@@ -47,7 +58,8 @@ record SinkAttributes(
         case "port" -> port = Optional.of(SinkHost.port(value));
         case "user" -> user = value;
         case "password" -> password = value;
-        case "ssl" -> options.setTls(flag(value));
+        case "keep_password" -> keepPassword = Optional.of(flag(name, value));
+        case "ssl" -> options.setTls(flag(name, value));
         case "trust_store_path" -> options.setTrustStore(value);
         case "rate_limit_bytes_per_second" -> options.setRateLimitBytesPerSecond(rate(value));
         case "heartbeat_interval_seconds" -> options.setHeartbeatIntervalSeconds(interval(value));
@@ -68,11 +80,19 @@ record SinkAttributes(
     if (options.isSetTrustStore() && !options.isTls()) {
       throw refused("Attribute trust_store_path requires ssl='true'.");
     }
+    if (keepPassword.isPresent() && password == null) {
+      throw refused("Attribute keep_password requires user and password in the same statement.");
+    }
     if (user != null || password != null) {
       setCredentials(options, user, password);
     }
     return new SinkAttributes(
-        host, port, options.equals(new PipeSinkChange()) ? Optional.empty() : Optional.of(options));
+        host,
+        port,
+        options.equals(new PipeSinkChange()) ? Optional.empty() : Optional.of(options),
+        Optional.ofNullable(password)
+            .map(text -> SecretBytes.of(text.getBytes(StandardCharsets.UTF_8))),
+        keepPassword);
   }
 
   /** Derives the key that is stored from the password, which is not passed on. */
@@ -97,11 +117,11 @@ record SinkAttributes(
     options.setPasswordKey(PasswordKey.of(user, password).bytes().toArray());
   }
 
-  private static boolean flag(String value) throws StatusException {
+  private static boolean flag(String name, String value) throws StatusException {
     return switch (value.toLowerCase(Locale.ROOT)) {
       case "true" -> true;
       case "false" -> false;
-      default -> throw refused("ssl='" + value + "' is neither 'true' nor 'false'.");
+      default -> throw refused(name + "='" + value + "' is neither 'true' nor 'false'.");
     };
   }
 
@@ -159,6 +179,9 @@ record SinkAttributes(
         .append(sink.getPort());
     if (sink.isSetUser()) {
       text.append(",user='").append(sink.getUser()).append('\'');
+    }
+    if (sink.isPasswordKept()) {
+      text.append(",keep_password='true'");
     }
     if (sink.isSetTrustStore()) {
       text.append(",ssl='true'");

@@ -89,6 +89,9 @@ public final class SinkMove {
     try {
       return Optional.of(probe.clusterAt(old, Optional.ofNullable(sink.getTrustStore())));
     } catch (IOException e) {
+      if (probe.isIotdb(old, Optional.ofNullable(sink.getTrustStore()))) {
+        return Optional.empty();
+      }
       throw SinkAttributes.refused(
           ("Cannot move PIPESINK [%s] because this DataNode has never reached its receiver, and the"
                   + " old address does not answer: %s. Run the statement at a DataNode that SHOW"
@@ -97,7 +100,7 @@ public final class SinkMove {
     }
   }
 
-  private static Optional<String> trustStoreAfter(PipeSinkChange change, PipeSinkInfo sink) {
+  static Optional<String> trustStoreAfter(PipeSinkChange change, PipeSinkInfo sink) {
     if (!change.isSetTls()) {
       return Optional.ofNullable(sink.getTrustStore());
     }

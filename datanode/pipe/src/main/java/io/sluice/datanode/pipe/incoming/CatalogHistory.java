@@ -11,7 +11,6 @@ import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.ScanRequest;
 import io.sluice.sync.receiver.port.TargetHistory;
@@ -36,24 +35,13 @@ public final class CatalogHistory implements TargetHistory {
       regions.refreshIfReachable();
       for (String database : regions.databasesOf(patterns)) {
         for (RegionAccess region : regions.regions(database)) {
-          region.ask(new SeriesRequest(patterns)).forEach(info -> found.add(stored(info)));
+          region.ask(new SeriesRequest(patterns)).forEach(info -> found.add(info.stored()));
         }
       }
     } catch (StatusException e) {
       throw new TargetUnavailableException(prefix + ": " + e.getMessage(), e);
     }
     return found;
-  }
-
-  private static StoredSeries stored(SeriesInfo info) {
-    SeriesSpec spec = info.spec();
-    return new StoredSeries(
-        info.device(),
-        spec.measurement(),
-        info.aligned(),
-        spec.type(),
-        spec.encoding(),
-        spec.compression());
   }
 
   @Override
@@ -63,7 +51,7 @@ public final class CatalogHistory implements TargetHistory {
       RegionAccess region = regions.regionOf(series.device());
       List<PathPattern> path = List.of(PathPattern.parse(series.path()));
       if (!region.ask(new SeriesRequest(path)).stream()
-          .map(CatalogHistory::stored)
+          .map(SeriesInfo::stored)
           .toList()
           .contains(series)) {
         return refused(series, "it was deleted or replaced during the transfer. Try again.");

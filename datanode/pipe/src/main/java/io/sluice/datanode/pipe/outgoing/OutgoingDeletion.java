@@ -4,10 +4,12 @@ import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.storage.region.Deletion;
 import io.sluice.sync.sender.port.ChangesetFile;
+import io.sluice.sync.sender.port.DeletedPoints;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /** A file with a deletion to be sent. */
@@ -58,6 +60,16 @@ record OutgoingDeletion(OutgoingFile file) implements ChangesetFile {
     return write(
         file.prefixedPath(),
         DeletionChangeset.bytes(new Deletion(deletion.range(), deletion.series(), devices)));
+  }
+
+  @Override
+  public Optional<DeletedPoints> deletion() throws IOException {
+    Deletion deletion = DeletionChangeset.read(Files.readAllBytes(path()));
+    List<String> paths =
+        deletion.devices().stream()
+            .flatMap(one -> one.measurements().stream().map(name -> one.device() + "." + name))
+            .toList();
+    return Optional.of(new DeletedPoints(deletion.range(), deletion.series(), paths));
   }
 
   @Override

@@ -1,10 +1,13 @@
 package io.sluice.datanode.pipe.outgoing;
 
 import io.sluice.common.sync.PathPrefix;
+import io.sluice.common.sync.StoredSeries;
+import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.tsfile.cut.ChunkCutter;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
 import io.sluice.storage.tsfile.write.SealOptions;
 import io.sluice.storage.tsfile.write.SealedFileWriter;
+import io.sluice.storage.tsfile.write.TsFileDialect;
 import io.sluice.sync.sender.port.ChangesetFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,12 +25,26 @@ public record OutgoingFile(Path path, long lengthBytes, int crc32c) implements C
   /** Copies the chunks of this TsFile without decoding them (ADR 49). */
   @Override
   public ChangesetFile withPrefix(PathPrefix prefix) throws IOException {
+    return copy(TsFileDialect.SLUICE, prefix);
+  }
+
+  @Override
+  public ChangesetFile forIotdb(int majorVersion, PathPrefix prefix) throws IOException {
+    return copy(majorVersion < 2 ? TsFileDialect.IOTDB_1 : TsFileDialect.IOTDB_2, prefix);
+  }
+
+  private ChangesetFile copy(TsFileDialect dialect, PathPrefix prefix) throws IOException {
     Path target = prefixedPath();
     SealedFileWriter.Facts facts =
         CUTTER
-            .temporaryCopy(path, target, prefix::map, Long.MIN_VALUE, series -> List.of())
+            .temporaryCopy(path, target, dialect, prefix::map, Long.MIN_VALUE, series -> List.of())
             .orElseThrow(() -> new IOException("the outgoing file " + path + " has no points"));
     return new OutgoingFile(target, facts.lengthBytes(), facts.crc32c());
+  }
+
+  @Override
+  public List<StoredSeries> series() throws IOException {
+    return CUTTER.series(path).stream().map(SeriesInfo::stored).toList();
   }
 
   Path prefixedPath() {

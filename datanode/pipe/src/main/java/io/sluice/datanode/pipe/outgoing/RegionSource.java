@@ -18,6 +18,7 @@ import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.Deletion;
 import io.sluice.storage.region.DeletionAt;
+import io.sluice.storage.region.Delivery;
 import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.Resend;
@@ -458,6 +459,17 @@ public final class RegionSource implements SourceRegion {
   public int quarantined(long pipeNumber) {
     return (int)
         region.image().quarantine().of(pipeNumber).stream().filter(QuarantinedSeries::held).count();
+  }
+
+  @Override
+  public long delivered(long pipeNumber, UUID receiver) {
+    Delivery delivery = region.image().deliveries().get(pipeNumber);
+    return delivery != null && delivery.receiver().equals(receiver) ? delivery.index() : 0;
+  }
+
+  @Override
+  public void recordDelivery(long pipeNumber, UUID receiver, long index) throws IOException {
+    propose(new LogEntry.SetDelivery(pipeNumber, new Delivery(receiver, index)));
   }
 
   @Override

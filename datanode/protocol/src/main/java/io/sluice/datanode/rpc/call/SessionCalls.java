@@ -96,6 +96,7 @@ final class SessionCalls {
     ServerProperties properties =
         new ServerProperties(VERSION.version(), List.of("count"), PRECISION, 0);
     properties.setBuildInfo(VERSION.build());
+    // Senders tell Sluice from IoTDB by the empty logo.
     properties.setLogo("");
     return properties;
   }

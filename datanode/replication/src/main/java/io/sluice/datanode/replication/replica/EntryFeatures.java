@@ -49,6 +49,9 @@ public final class EntryFeatures {
     if (entry instanceof LogEntry.SetBaseline) {
       return unless(Feature.REPLICATED_BASELINES, cluster);
     }
+    if (entry instanceof LogEntry.SetDelivery) {
+      return unless(Feature.IOTDB_RECEIVERS, cluster);
+    }
     return Optional.empty();
   }
 
