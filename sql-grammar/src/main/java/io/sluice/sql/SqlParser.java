@@ -3,7 +3,6 @@ package io.sluice.sql;
 import io.sluice.sql.builder.StatementBuilder;
 import io.sluice.sql.grammar.SqlGrammar;
 import io.sluice.sql.refusal.FirstErrorStops;
-import io.sluice.sql.refusal.LaterSyntax;
 import io.sluice.sql.refusal.MistypedWord;
 import io.sluice.sql.refusal.ParseRefusal;
 import io.sluice.sql.refusal.SqlException;
@@ -62,7 +61,7 @@ public final class SqlParser {
       }
       String meant = MistypedWord.meant(sql, refusal, text -> refusalOf(text, moment, null));
       ParseRefusal said = meant == null ? refusal : refusalOf(sql, moment, meant);
-      throw refusal.wrong() == null ? said.meant() : LaterSyntax.explained(sql, said.meant());
+      throw said.meant();
     }
   }
 

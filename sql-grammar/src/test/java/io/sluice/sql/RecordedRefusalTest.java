@@ -126,20 +126,6 @@ class RecordedRefusalTest {
     assertThat(refusal(sql)).hasMessageStartingWith(PREFIX + expected);
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      quoteCharacter = '^',
-      textBlock =
-          """
-          create pipe a with sink ('sink'='iotdb-thrift-sink')  | 1:14 missing TO at 'with'. In Sluice, a pipe requires a PIPESINK
-          CREATE PIPE a\tWITH SOURCE () WITH SINK ()            | 1:14 missing TO at 'WITH'. In Sluice, a pipe requires a PIPESINK
-          """)
-  void whoComesFromALaterReleaseIsToldHowItIsWrittenHere(String sql, String expected) {
-    assertThat(refusal(sql)).hasMessageStartingWith(PREFIX + expected);
-    assertThat(refusal(sql)).hasMessageContaining("Sluice");
-  }
-
   @Test
   void aTextBesideTheTimeIsRefusedAsADate() {
     assertThat(refusal("select s from root.a where time > '2013-13-40'"))

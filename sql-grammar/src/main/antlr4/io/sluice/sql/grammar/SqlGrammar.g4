@@ -102,10 +102,11 @@ statement
   | SHOW TASKS                                                                            # showTasks
   | SHOW TASK INT                                                                         # showTask
   | STOP TASK INT                                                                         # stopTask
-  | CREATE PIPE (IF NOT EXISTS)? name=identifier TO sink=identifier (FROM LPAREN select RPAREN)?
-      (WITH attribute (COMMA? attribute)*)?                                               # createPipe
-  | ALTER PIPE name=identifier (FROM LPAREN select RPAREN)?
-      (WITH attribute (COMMA? attribute)*)?                                               # alterPipe
+  | CREATE PIPE (IF NOT EXISTS)? name=identifier
+      ( TO sink=identifier (FROM LPAREN select RPAREN)? (WITH attribute (COMMA? attribute)*)?
+      | (WITH pipeClause)+ | pipeAttributes )                                             # createPipe
+  | ALTER PIPE (IF EXISTS)? name=identifier
+      ((FROM LPAREN select RPAREN)? (WITH attribute (COMMA? attribute)*)? | pipeChange+)  # alterPipe
   | SHOW CREATE PIPE identifier                                                           # showCreatePipe
   | START PIPE identifier                                                                 # startPipe
   | STOP PIPE identifier                                                                  # stopPipe
@@ -216,6 +217,12 @@ setting        : key=STRING EQ (value=STRING | DEFAULT) ;
 scope          : ON (LOCAL | CLUSTER) ;
 queryId        : STRING | identifier | INT ;
 zone           : STRING | (identifier | INT | DECIMAL | PLUS | MINUS | SLASH)+ ;
+// The pipes of IoTDB 2.x. PipeClauseBuilder checks the words, such as SOURCE and MODIFY, which are no keywords.
+pipeChange     : verb=identifier pipeClause ;
+pipeClause     : part=identifier pipeAttributes ;
+pipeAttributes : LPAREN (pipeAttribute COMMA?)* RPAREN ;
+pipeAttribute  : key=STRING EQ value=STRING ;
+
 attribute      : attributeKey EQ attributeValue ;
 attributeKey   : identifier | STRING ;
 // A number is no sink's attribute, which is said when the statement is executed; an ip without quotes ends in one.

@@ -363,6 +363,9 @@ public final class StatementBuilder extends ClusterBuilder {
 
   @Override
   public Statement visitCreatePipe(SqlGrammar.CreatePipeContext context) {
+    if (context.sink == null) {
+      return PipeClauseBuilder.create(context);
+    }
     PipeStatement.Create create = new PipeBuilder(moment).create(context);
     return context.EXISTS() == null ? create : new PipeStatement.CreateIfAbsent(create);
   }
@@ -385,7 +388,9 @@ public final class StatementBuilder extends ClusterBuilder {
 
   @Override
   public Statement visitAlterPipe(SqlGrammar.AlterPipeContext context) {
-    return new PipeBuilder(moment).alter(context);
+    return context.pipeChange().isEmpty() && context.EXISTS() == null
+        ? new PipeBuilder(moment).alter(context)
+        : PipeClauseBuilder.alter(context);
   }
 
   @Override

@@ -11,7 +11,7 @@ public record Attribute(String name, String value) {
     return "Attribute[name="
         + name
         + ", value="
-        + (name.equalsIgnoreCase("password") ? "***" : value)
+        + (name.matches("(?is).*(password|pwd)") ? "***" : value)
         + "]";
   }
 }

@@ -14,7 +14,7 @@ import org.antlr.v4.runtime.Token;
  */
 public final class MistypedWord {
   /** Longer statements are not read again: they are data, and their errors rarely a keyword. */
-  static final int STATEMENT_CHARS_MAX = 10_000;
+  private static final int STATEMENT_CHARS_MAX = 10_000;
 
   private static final int WORD_CHARS_MIN = 3;
   private static final int TRIED_MAX = 8;

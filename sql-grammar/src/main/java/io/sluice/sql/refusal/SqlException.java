@@ -40,10 +40,6 @@ public final class SqlException extends Exception {
             + text);
   }
 
-  SqlException with(String advice) {
-    return new SqlException(code, getMessage() + ". " + advice);
-  }
-
   static SqlException continuousQuery(String message) {
     return new SqlException(CONTINUOUS_QUERY, message);
   }

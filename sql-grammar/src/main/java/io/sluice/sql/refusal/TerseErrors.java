@@ -98,6 +98,13 @@ public final class TerseErrors extends DefaultErrorStrategy {
 
   @Override
   protected void reportInputMismatch(Parser parser, InputMismatchException error) {
+    if (parser.getContext() instanceof SqlGrammar.CreatePipeContext
+        && error.getExpectedTokens().contains(SqlGrammar.TO)) {
+      // The clauses of IoTDB 2.x may stand here too, but a forgotten TO is far more likely.
+      Token found = error.getOffendingToken();
+      parser.notifyErrorListeners(found, "missing TO at " + getTokenErrorDisplay(found), error);
+      return;
+    }
     Token start = wholeFrom(parser);
     if (start != null) {
       reportNoAlternative(parser, start, error.getOffendingToken(), "", error);

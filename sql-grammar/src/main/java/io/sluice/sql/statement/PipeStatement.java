@@ -3,6 +3,7 @@ package io.sluice.sql.statement;
 import io.sluice.common.time.TimeRange;
 import io.sluice.sql.expression.Attribute;
 import java.util.List;
+import java.util.Map;
 
 /** Statements about pipes. Names are without back-quotes and case-sensitive. */
 public sealed interface PipeStatement extends Statement {
@@ -29,6 +30,28 @@ public sealed interface PipeStatement extends Statement {
 
   /** ALTER PIPE name FROM (select ...). */
   record Alter(String name, Selection selection) implements PipeStatement {}
+
+  /** CREATE PIPE as IoTDB 2.x writes it, which also creates the sink and starts the pipe. */
+  record CreateFromClauses(String name, boolean ifAbsent, Map<Part, Clause> clauses)
+      implements PipeStatement {}
+
+  /** ALTER PIPE as IoTDB 2.x writes it. */
+  record AlterClauses(String name, boolean ifPresent, Map<Part, Clause> clauses)
+      implements PipeStatement {}
+
+  /** The parts of a pipe in IoTDB 2.x. */
+  enum Part {
+    SOURCE,
+    PROCESSOR,
+    SINK
+  }
+
+  /**
+   * The attributes of one part.
+   *
+   * @param complete whether omitted attributes get their defaults; otherwise they keep their values
+   */
+  record Clause(List<Attribute> attributes, boolean complete) {}
 
   /** SHOW CREATE PIPE name. */
   record ShowCreate(String name) implements PipeStatement {}

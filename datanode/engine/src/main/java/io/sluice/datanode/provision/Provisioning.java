@@ -206,6 +206,8 @@ public final class Provisioning {
   private static Statement idempotent(Statement statement) {
     if (statement instanceof PipeStatement.Create create) {
       return new PipeStatement.CreateIfAbsent(create);
+    } else if (statement instanceof PipeStatement.CreateFromClauses create) {
+      return new PipeStatement.CreateFromClauses(create.name(), true, create.clauses());
     } else if (statement instanceof PipeStatement.Drop drop) {
       return new PipeStatement.DropIfPresent(drop.name());
     } else if (statement instanceof PipeSinkStatement.Create create) {

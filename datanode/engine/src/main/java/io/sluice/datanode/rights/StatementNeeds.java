@@ -104,6 +104,10 @@ public final class StatementNeeds {
           Map.entry(PipeSinkStatement.ShowTypes.class, Need.of(Privilege.SHOW_PIPES)),
           Map.entry(PipeStatement.Create.class, Need.of(Privilege.CREATE_PIPE)),
           Map.entry(PipeStatement.Alter.class, Need.of(Privilege.CREATE_PIPE)),
+          Map.entry(PipeStatement.AlterClauses.class, Need.of(Privilege.CREATE_PIPE)),
+          Map.entry(
+              PipeStatement.CreateFromClauses.class,
+              Need.of(Privilege.CREATE_PIPE).and(Need.of(Privilege.START_PIPE))),
           Map.entry(PipeStatement.ShowCreate.class, Need.of(Privilege.SHOW_PIPES)),
           Map.entry(PipeStatement.Start.class, Need.of(Privilege.START_PIPE)),
           Map.entry(PipeStatement.RetryQuarantine.class, Need.of(Privilege.START_PIPE)),

@@ -186,12 +186,19 @@ public final class StatementExecutor {
         new PipeSinkStatements(
             ports.configNode(),
             ports.regions()::features,
-            new SinkMove(ports.configNode(), ports.regions(), ports.sinkProbe()), ports.sinkProbe());
+            new SinkMove(ports.configNode(), ports.regions(), ports.sinkProbe()),
+            ports.sinkProbe());
     PipeRegions sent = new PipeRegions(ports.configNode(), ports.regions(), ports.received());
     this.senders = new SenderStatements(ports.configNode(), ports.regions()::features);
     this.pipes =
         new PipeStatements(
-            ports.configNode(), ports.received(), senders, sent, ports.regions()::features);
+            ports.configNode(),
+            ports.received(),
+            senders,
+            sent,
+            ports.regions()::features,
+            pipeSinks,
+            clock);
     this.tasks =
         new TaskStatements(
             ports.tasks(),

@@ -100,6 +100,8 @@ class StatementNeedsTest {
           "SHOW PIPESINKTYPE | SHOW_PIPES",
           "CREATE PIPE p TO s | CREATE_PIPE",
           "ALTER PIPE p FROM (select s from root.a.**) | CREATE_PIPE",
+          "ALTER PIPE p MODIFY SINK () | CREATE_PIPE",
+          "CREATE PIPE p () | CREATE_PIPE",
           "SHOW CREATE PIPE p | SHOW_PIPES",
           "START PIPE p | START_PIPE",
           "RETRY PIPE p QUARANTINE | START_PIPE",

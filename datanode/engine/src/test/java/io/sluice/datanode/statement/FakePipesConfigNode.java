@@ -1,5 +1,6 @@
 package io.sluice.datanode.statement;
 
+import io.sluice.common.pipe.PipeScopeConverter;
 import io.sluice.common.rpc.CatalogResp;
 import io.sluice.common.rpc.ClusterStateResp;
 import io.sluice.common.rpc.ContinuousQueriesResp;
@@ -13,6 +14,7 @@ import io.sluice.common.rpc.PipeDetail;
 import io.sluice.common.rpc.PipeDetailsResp;
 import io.sluice.common.rpc.PipeHealth;
 import io.sluice.common.rpc.PipeInfo;
+import io.sluice.common.rpc.PipeSelectionInfo;
 import io.sluice.common.rpc.PipeSinkChange;
 import io.sluice.common.rpc.PipeSinkInfo;
 import io.sluice.common.rpc.PipeSinksResp;
@@ -29,6 +31,7 @@ import io.sluice.common.rpc.TemplateInfo;
 import io.sluice.common.rpc.UserInfo;
 import io.sluice.common.rpc.VariablesResp;
 import io.sluice.common.status.StatusCode;
+import io.sluice.common.sync.PipeScope;
 import io.sluice.datanode.membership.FakeConfigNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -321,6 +324,18 @@ public final class FakePipesConfigNode extends FakeConfigNode {
   @Override
   public Status alterPipeSink(String name, PipeSinkChange change) {
     sinkOptions = change;
+    return OK;
+  }
+
+  @Override
+  public Status alterPipe(String name, PipeSelectionInfo selection) {
+    for (PipeInfo pipe : pipes) {
+      if (pipe.getName().equals(name)) {
+        PipeScope scope =
+            PipeScopeConverter.of(pipe).alteredTo(PipeScopeConverter.selection(selection));
+        pipe.setScope(PipeScopeConverter.toWire(scope)).setStartTimeMs(scope.startTimeMs());
+      }
+    }
     return OK;
   }
 

@@ -19,6 +19,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.time.ShownTime;
+import io.sluice.common.time.WallClock;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.result.ResultTable;
@@ -42,6 +43,7 @@ public final class PipeStatements {
   private final SenderStatements senders;
   private final PipeRegions sent;
   private final PipeQuarantine quarantine;
+  private final PipeClauseStatements clauses;
   private final Supplier<ClusterFeatures> features;
 
   public PipeStatements(
@@ -49,7 +51,10 @@ public final class PipeStatements {
       ReceivedPipes received,
       SenderStatements senders,
       PipeRegions sent,
-      Supplier<ClusterFeatures> features) {
+      Supplier<ClusterFeatures> features,
+      PipeSinkStatements sinks,
+      WallClock clock) {
+    this.clauses = new PipeClauseStatements(this, sinks, clock);
     this.features = features;
     this.configNode = configNode;
     this.sent = sent;
@@ -60,7 +65,19 @@ public final class PipeStatements {
 
   public StatementResult execute(PipeStatement statement, ZoneId zone) throws StatusException {
     try {
-      return executed(statement, zone);
+      if (statement instanceof PipeStatement.CreateFromClauses create) {
+        return clauses.create(create, zone);
+      }
+      if (statement instanceof PipeStatement.AlterClauses alter) {
+        return clauses.alter(alter, zone);
+      }
+      StatementResult result = executed(statement, zone);
+      if (statement instanceof PipeStatement.Drop drop) {
+        clauses.dropOwnSink(drop.name());
+      } else if (statement instanceof PipeStatement.DropIfPresent drop) {
+        clauses.dropOwnSink(drop.name());
+      }
+      return result;
     } catch (StatusException e) {
       if (e.code() == StatusCode.PIPE_ERROR && changed(statement) != null) {
         // Fails with a better reason where the pipe is another cluster's.
@@ -153,12 +170,15 @@ public final class PipeStatements {
 
   /** Returns the status of this cluster's pipe, or empty if it has no such pipe. */
   private Optional<PipeStatus> status(String name) throws StatusException {
+    return find(name).map(PipeInfo::getStatus);
+  }
+
+  Optional<PipeInfo> find(String name) throws StatusException {
     PipesResp answer = configNode.call(node -> node.getPipes(""));
     RemoteFailure.check(answer.getStatus());
     return answer.getPipes().stream()
         .map(PipeView::getPipe)
         .filter(pipe -> pipe.getName().equals(name))
-        .map(PipeInfo::getStatus)
         .findFirst();
   }
 
