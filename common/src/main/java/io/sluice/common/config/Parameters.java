@@ -158,7 +158,7 @@ public final class Parameters {
           COMMON,
           Parameter.flag(),
           "true",
-          AT_RESTART,
+          AT_LOAD_CONFIGURATION,
           "Whether to reject timestamps after the year 2286, which are probably"
               + " microseconds or nanoseconds instead of milliseconds.");
   public static final Parameter<Integer> CONTINUOUS_QUERY_EVERY_MS_MIN =

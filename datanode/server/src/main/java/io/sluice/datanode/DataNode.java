@@ -106,6 +106,12 @@ public final class DataNode implements AutoCloseable {
     startMaintenance(pipes, unknown);
     BackgroundTasks tasks = resources.add(new BackgroundTasks(cluster.nodeId(), WallClock.SYSTEM));
     Engine engine = engine(pipes, tasks);
+    node.reconfiguration.onReload(
+        (fresh, dryRun) -> {
+          if (!dryRun) {
+            engine.checkTimes(fresh.get(Parameters.TIMES_CHECKED));
+          }
+        });
     QueryMemory memory = new QueryMemory(node.options.queries());
     serveNodes(pipes, tasks, resources.add(engine.continuousRuns(memory, node.clock)));
     provision(engine.statements());

@@ -29,6 +29,7 @@ public final class Engine {
   private final RunningQueries running;
   private final DefaultStorage storage;
   private final UserViews views;
+  private final PointWriter writer;
   private final StatementExecutor statements;
 
   /** Creates an engine on top of the node's services. It starts no threads. */
@@ -40,7 +41,7 @@ public final class Engine {
     Templates known = new Templates(regions);
     TemplateDevices devices = new TemplateDevices(regions, ports.configNode(), known);
     SeriesTypes types = new SeriesTypes(regions, known);
-    PointWriter writer =
+    this.writer =
         new PointWriter(
             regions, storage, options.inferred(), types, devices, options.timesChecked());
     TemplateStatements templates =
@@ -56,6 +57,11 @@ public final class Engine {
             new UserViews.Shared(
                 writer, types, known, definitions, templates, functions, options.columnOrder()));
     this.statements = new StatementExecutor(ports, options, views, functions, clock);
+  }
+
+  /** Applies a changed {@code timestamp_precision_check_enabled}. */
+  public void checkTimes(boolean checked) {
+    writer.checkTimes(checked);
   }
 
   /** Returns the SQL executor, which applies no session limits. Protocols use {@link #sessions}. */

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 
 /**
@@ -56,7 +57,7 @@ public final class PointWriter {
     this.inferred = inferred;
     this.types = types;
     this.templates = templates;
-    this.times = new WrittenTimes(regions, timesChecked);
+    this.times = new WrittenTimes(regions, new AtomicBoolean(timesChecked));
     this.extensionCheck = (template, measurement, created) -> {};
   }
 
@@ -77,6 +78,11 @@ public final class PointWriter {
    */
   public PointWriter restrictedBy(ClusterRegions restricted, TemplateDevices.ExtensionCheck check) {
     return new PointWriter(this, restricted, check);
+  }
+
+  /** Turns the check of timestamps on or off, also for the writers derived from this one. */
+  public void checkTimes(boolean checked) {
+    times.checked().set(checked);
   }
 
   /** Encodings and compression of series that a write creates. */

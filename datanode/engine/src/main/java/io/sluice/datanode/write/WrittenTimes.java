@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
 /**
@@ -19,7 +20,7 @@ import java.util.stream.Collectors;
  *
  * @param checked whether to refuse time stamps too large for milliseconds
  */
-record WrittenTimes(ClusterRegions regions, boolean checked) {
+record WrittenTimes(ClusterRegions regions, AtomicBoolean checked) {
   /** The year 2286 in milliseconds, but April 1970 in microseconds. */
   private static final long TIME_MS_MAX = 10_000_000_000_000L;
 
@@ -35,7 +36,7 @@ record WrittenTimes(ClusterRegions regions, boolean checked) {
   }
 
   boolean accepts(long timeMs) {
-    return !checked || (timeMs <= TIME_MS_MAX && timeMs >= -TIME_MS_MAX);
+    return !checked.get() || (timeMs <= TIME_MS_MAX && timeMs >= -TIME_MS_MAX);
   }
 
   /**

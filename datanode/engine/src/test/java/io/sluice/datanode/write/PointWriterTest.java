@@ -32,6 +32,15 @@ class PointWriterTest {
   }
 
   @Test
+  void theCheckOfTimestampsCanBeTurnedOffForAllUsers() {
+    PointWriter restricted = writer.restrictedBy(cluster, (template, measurement, created) -> {});
+    List<LogEntry.Row> rows = List.of(row("root.db.d", Long.MAX_VALUE, TSDataType.INT32, 1));
+    assertThat(restricted.writeRows(rows).get(0).code()).isEqualTo(StatusCode.SEMANTIC_ERROR);
+    writer.checkTimes(false);
+    assertThat(restricted.writeRows(rows)).containsExactly(WriteOutcome.DONE);
+  }
+
+  @Test
   void oneBadRowCostsOnlyItself() {
     writer.writeRows(List.of(row("root.db.d", 0, TSDataType.INT32, 1)));
     List<LogEntry.Row> rows = new ArrayList<>();
