@@ -15,6 +15,9 @@ import org.apache.iotdb.service.rpc.thrift.TPipeTransferReq;
  * What a real IoTDB server sent through four pipes with different settings. The data is made up:
  * all ten types, aligned and not, written in every way, with deletions and schema changes.
  *
+ * <p>None of the servers chose to send WAL entries. The recording of 2.0.1 therefore ends with such
+ * requests, and with the rarer insert nodes, as the classes of that release serialize them.
+ *
  * <p>{@code NAME.calls.gz} has, for each acknowledged call, the connection (int16), the request
  * type (int16), the length of the body (int32) and the body. {@code NAME.points.gz} has the points
  * that the server itself returned in the end, as sorted lines of path, timestamp, type and value.
