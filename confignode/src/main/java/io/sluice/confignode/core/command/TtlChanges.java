@@ -40,6 +40,7 @@ final class TtlChanges {
     List<MetadataRecord> records = new ArrayList<>();
     matching.stream()
         .filter(database -> database.ttlMs() != storedMs)
+        .filter(database -> storedMs == DatabaseTtl.FOREVER || !keptForever(image, database, path))
         .forEach(
             database -> records.add(new MetadataRecord.DatabaseTtlSet(database.name(), storedMs)));
 
@@ -60,11 +61,31 @@ final class TtlChanges {
     return records;
   }
 
+  /** Returns whether an INF between a pattern and a database protects the database from it. */
+  private static boolean keptForever(ClusterImage image, Database database, PathPattern path) {
+    if (!path.hasWildcard() || !DatabaseTtl.isRule(path)) {
+      return false;
+    }
+    List<String> nodes = PathPattern.split(database.name());
+    for (int size = nodes.size() - 1; size >= path.nodes().size(); size--) {
+      Long ttlMs =
+          image.databases().ttlRules().get(String.join(".", nodes.subList(0, size)) + ".**");
+      if (ttlMs != null) {
+        return ttlMs == DatabaseTtl.FOREVER;
+      }
+    }
+    return false;
+  }
+
   /** Returns the records that give a new database its own TTL, or else the inherited one. */
   static List<MetadataRecord> ofNewDatabase(ClusterImage image, String name, long ownMs) {
     List<MetadataRecord> records = new ArrayList<>();
     long ttlMs = ownMs;
-    if (ownMs == Database.NO_TTL) {
+    Long ofNameMs = image.databases().ttlRules().get(name);
+    if (ownMs == Database.NO_TTL && ofNameMs != null && ofNameMs == DatabaseTtl.FOREVER) {
+      // The INF was set before the path was a database. It now has the meaning that it has for one.
+      records.add(new MetadataRecord.TtlRuleSet(name + ".**", DatabaseTtl.FOREVER));
+    } else if (ownMs == Database.NO_TTL) {
       ttlMs = DatabaseTtl.inheritedMs(name, image.databases().ttlRules());
     } else {
       records.addAll(remove(image, List.of(name, name + ".**")));

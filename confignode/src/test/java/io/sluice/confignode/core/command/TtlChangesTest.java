@@ -53,6 +53,30 @@ class TtlChangesTest {
   }
 
   @Test
+  void anInfAboveADatabaseOutlastsAWiderTtl() {
+    ClusterImage kept =
+        after(
+            IMAGE,
+            create("root.x.y"),
+            new SetTtl("root.x.**", DatabaseTtl.INF),
+            new SetTtl("root.**", 5));
+    assertThat(ttl(kept, "root.x.y").ofDevice("root.x.y.d")).isEqualTo(DatabaseTtl.FOREVER);
+    assertThat(ttl(kept, "root.a").databaseMs()).isEqualTo(5);
+    assertThat(ttl(after(kept, new SetTtl("root.x.**", 7)), "root.x.y").longestMs()).isEqualTo(7);
+  }
+
+  @Test
+  void anInfOnThePathOfALaterDatabaseCoversItsDevices() {
+    ClusterImage kept =
+        after(
+            IMAGE,
+            new SetTtl("root.**", 5),
+            new SetTtl("root.x.y", DatabaseTtl.INF),
+            create("root.x.y"));
+    assertThat(ttl(kept, "root.x.y").ofDevice("root.x.y.d")).isEqualTo(DatabaseTtl.FOREVER);
+  }
+
+  @Test
   void rulesSurviveASnapshotAndGoWithTheirDatabase() throws IOException {
     ClusterImage set =
         after(IMAGE, new SetTtl("root.a.d", 5), new SetTtl("root.ab.x.**", DatabaseTtl.INF));

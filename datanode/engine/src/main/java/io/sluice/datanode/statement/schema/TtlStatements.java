@@ -80,7 +80,10 @@ public final class TtlStatements {
     Map<String, Long> rules = Objects.requireNonNullElse(regions.catalog().getTtlRules(), Map.of());
     rules.forEach(
         (path, ttlMs) -> {
-          if (patterns.stream().anyMatch(pattern -> pattern.includes(PathPattern.parse(path)))) {
+          // The row of a database shows the TTL of its devices, not that of a device with its name.
+          boolean hidden = ttls.containsKey(path) && !rules.containsKey(path + ".**");
+          if (!hidden
+              && patterns.stream().anyMatch(pattern -> pattern.includes(PathPattern.parse(path)))) {
             ttls.put(path, ttlMs);
           }
         });
