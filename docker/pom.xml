@@ -25,7 +25,7 @@
             <goals><goal>clean</goal></goals>
             <configuration>
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets><fileset><directory>${project.build.directory}/dist/lib</directory><includes><include>**/sluice-*.jar</include></includes><excludes><exclude>**/sluice-*-${project.version}.jar</exclude></excludes></fileset></filesets>
+              <filesets><fileset><directory>${project.build.directory}/dist/lib</directory><includes><include>**/sluice-*.jar</include><include>**/udf-api-*.jar</include></includes><excludes><exclude>**/udf-api-${iotdb-udf-api.version}.jar</exclude><exclude>**/sluice-*-${project.version}.jar</exclude></excludes></fileset></filesets>
             </configuration>
           </execution>
         </executions>
