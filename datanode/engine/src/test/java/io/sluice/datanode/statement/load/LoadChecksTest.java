@@ -22,7 +22,9 @@ import org.apache.tsfile.file.metadata.IDeviceID;
 import org.apache.tsfile.file.metadata.enums.CompressionType;
 import org.apache.tsfile.file.metadata.enums.TSEncoding;
 import org.apache.tsfile.utils.Binary;
+import org.apache.tsfile.write.chunk.AlignedChunkWriterImpl;
 import org.apache.tsfile.write.chunk.ChunkWriterImpl;
+import org.apache.tsfile.write.schema.IMeasurementSchema;
 import org.apache.tsfile.write.schema.MeasurementSchema;
 import org.apache.tsfile.write.writer.TsFileIOWriter;
 import org.junit.jupiter.api.Test;
@@ -194,6 +196,37 @@ class LoadChecksTest {
     assertThat(node.cluster.entries(LogEntry.InsertTablet.class)).isEmpty();
     assertThat(node.points()).hasSize(10_000);
     assertThat(directory.resolve("scratch")).isEmptyDirectory();
+  }
+
+  @Test
+  void theColumnsOfAVeryWideAlignedDeviceGoToSeparateFiles() throws Exception {
+    int columns = 450;
+    List<IMeasurementSchema> schemas = new ArrayList<>();
+    List<String> expected = new ArrayList<>();
+    for (int i = 0; i < columns; i++) {
+      schemas.add(new MeasurementSchema("s" + i, TSDataType.INT32, TSEncoding.PLAIN));
+      expected.add("root.db.d.s" + i + "|" + i * 25 + "|" + i);
+    }
+    AlignedChunkWriterImpl chunk = new AlignedChunkWriterImpl(schemas);
+    // The first page has 10,000 rows.
+    for (int time = 0; time < columns * 25; time++) {
+      for (int i = 0; i < columns; i++) {
+        chunk.write(time, i, time != i * 25);
+      }
+      chunk.write(time);
+    }
+    Path path = directory.resolve("wide.tsfile");
+    try (TsFileIOWriter file = new TsFileIOWriter(path.toFile())) {
+      file.startChunkGroup(IDeviceID.Factory.DEFAULT_FACTORY.create("root.db.d"));
+      chunk.writeToFileWriter(file);
+      file.endChunkGroup();
+      file.endFile();
+    }
+
+    node.load(path, "");
+
+    assertThat(node.points()).isEqualTo(expected.stream().sorted().toList());
+    assertThat(node.cluster.entries(LogEntry.LoadFile.class)).hasSize(2);
   }
 
   @Test
