@@ -584,6 +584,19 @@ struct VariablesResp {
   2: optional map<string, string> variables
 }
 
+/** Identifies one change from an IoTDB sender. */
+struct Receipt {
+  1: required string stream
+  2: required i64 fingerprint
+  /** If not empty, the receipt is void once the database at or above this path has been dropped. */
+  3: required string database
+}
+
+struct ReceiptResp {
+  1: required Status status
+  2: optional bool found
+}
+
 struct SetConfigurationReq {
   1: required map<string, string> values
   /** Keys that return to their values in the configuration files. */
@@ -713,6 +726,10 @@ service ConfigNodeService {
   SendersResp getSenders()
   /** sender is a cluster name or a cluster id; an empty pipe stands for all of its pipes. */
   Status dropSender(1: string sender, 2: string pipe)
+
+  /** These two need feature level 3. Adding a receipt is idempotent. */
+  ReceiptResp findReceipt(1: Receipt receipt)
+  Status addReceipt(1: Receipt receipt)
 
   /** Every node that is not Unknown re-reads its configuration; those that could not are named. */
   Status loadConfiguration()

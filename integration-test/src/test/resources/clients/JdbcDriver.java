@@ -7,6 +7,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.sql.Types;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
@@ -139,15 +140,17 @@ public class JdbcDriver {
     require(meta.getSystemFunctions().contains("AVG"), "system functions");
     require(column(meta.getFunctions(null, null, "%"), 3).contains("AVG"), "functions");
     require(!column(meta.getFunctionColumns(null, null, "%", "%"), 3).isEmpty(), "arguments");
-    List<String> tables = column(meta.getTables(database, null, "%", null), 3);
+    List<String> tables = column(meta.getTables(database, database, "%", null), 3);
     require(tables.containsAll(List.of("a", "batch", "d")), "tables " + tables);
-    List<String> columns = column(meta.getColumns(database, null, "a", "%"), 4);
+    List<String> columns = column(meta.getColumns(database, database, "a", "%"), 4);
     require(columns.size() == 2, "columns " + columns);
-    require(column(meta.getColumns(database, null, "a", "i"), 6).equals(List.of("INT32")), "type");
-    require(column(meta.getPrimaryKeys(database, null, "a"), 4).contains("time"), "keys");
+    List<String> types = column(meta.getColumns(database, database, "a", "i"), 5);
+    require(types.equals(List.of("" + Types.INTEGER)), "types " + types);
+    require(column(meta.getPrimaryKeys(database, database, "a"), 4).contains("time"), "keys");
     column(meta.getTables(null, null, "%", null), 3);
-    column(meta.getTablePrivileges(database, null, "%"), 3);
-    column(meta.getColumnPrivileges(database, null, "a", null), 3);
+    // With a table pattern, these find no rows, on which the drivers themselves fail.
+    column(meta.getTablePrivileges(database, database, null), 3);
+    column(meta.getColumnPrivileges(database, database, null, null), 3);
     try (Statement statement = connection.createStatement()) {
       require(column(statement.executeQuery("SHOW CURRENT_USER"), 1).contains("root"), "user");
       require(column(statement.executeQuery("SHOW CURRENT_TIMESTAMP"), 1).size() == 1, "time");

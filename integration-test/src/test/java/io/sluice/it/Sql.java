@@ -163,6 +163,28 @@ public final class Sql implements AutoCloseable {
     throw new AssertionError(statement + " was done");
   }
 
+  /** Returns the path, timestamp, type and value of each point of a query, as sorted lines. */
+  public List<String> points(String query)
+      throws IoTDBConnectionException, StatementExecutionException {
+    List<String> points = new ArrayList<>();
+    try (SessionDataSet rows = session.executeQueryStatement(query)) {
+      while (rows.hasNext()) {
+        RowRecord row = rows.next();
+        for (int i = 0; i < row.getFields().size(); i++) {
+          Field field = row.getFields().get(i);
+          if (field != null && field.getDataType() != null) {
+            String path = rows.getColumnNames().get(i + 1);
+            points.add(
+                "%s %s %s %s"
+                    .formatted(
+                        path, row.getTimestamp(), field.getDataType(), field.getStringValue()));
+          }
+        }
+      }
+    }
+    return points.stream().sorted().toList();
+  }
+
   public Session session() {
     return session;
   }

@@ -126,6 +126,8 @@ final class IotdbSettings {
   static void translate(Map<Parameter<?>, String> texts, Path home, Consumer<String> ignored) {
     // For IoTDB, 0 selects its default.
     texts.remove(Parameters.DN_FRAME_BYTES_MAX, "0");
+    // The template of IoTDB 1.3 writes an empty path in quotes.
+    texts.remove(ClientTlsParameters.TRUST_STORE_PATH, "\"\"");
     String directories = texts.getOrDefault(Parameters.DN_DATA_DIR, "");
     String first = directories.split("[,;]", 2)[0].strip();
     // Versions 0.1.0 and 0.2.0 created one directory that has the whole list as its name.

@@ -1,6 +1,7 @@
 package io.sluice.common.config;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -42,7 +43,7 @@ final class SystemFile {
         exists = true;
       }
     }
-    if (!exists && iotdb.fromIotdb()) {
+    if (!exists && (iotdb.fromIotdb() || Files.exists(path))) {
       // As in IoTDB. The parameter's default is for the files of version 0.1.0.
       values.putIfAbsent(Parameters.NEW_USERS_HAVE_ALL_PRIVILEGES, "false");
     }

@@ -20,6 +20,7 @@ public enum Feature {
   SENDER_TABLE(3, "SHOW SENDERS and DROP SENDER"),
   HEARTBEAT_INTERVALS(3, "the sink attribute heartbeat_interval_seconds"),
   SET_CONFIGURATION(3, "SET CONFIGURATION and SHOW CONFIGURATION"),
+  RECEIPTS(3, "pipes from the classic sync tool of IoTDB"),
   FETCH(3, "FETCH PIPE"),
   SPACE_QUOTAS(3, "space quotas"),
   ATTACHED_FILES(3, "files that LOAD attaches to a region"),

@@ -48,8 +48,10 @@ class IotdbConfigurationTest {
         "enable_auto_create_schema=TRUE",
         "metric_prometheus_reporter_username=",
         "authorizer_provider_class=org.apache.iotdb.commons.auth.authorizer.LocalFileAuthorizer",
+        "trust_store_path=\"\"",
         "dn_thrift_max_frame_size=0");
     Settings settings = start();
+    assertThat(settings.get(ClientTlsParameters.TRUST_STORE_PATH)).isEmpty();
     assertThat(settings.get(Parameters.DN_FRAME_BYTES_MAX)).isEqualTo(64 << 20);
     assertThat(settings.ignored()).isEmpty();
   }
@@ -99,6 +101,12 @@ class IotdbConfigurationTest {
     assertThat(start().get(Parameters.NEW_USERS_HAVE_ALL_PRIVILEGES)).isFalse();
     write(SystemFile.NAME, "new_users_have_all_privileges=true");
     assertThat(start().get(Parameters.NEW_USERS_HAVE_ALL_PRIVILEGES)).isTrue();
+  }
+
+  @Test
+  void theSystemFileAloneShowsThatTheConfigurationIsFromIotdb() throws Exception {
+    write(SystemFile.NAME, "cluster_name=plant");
+    assertThat(start().get(Parameters.NEW_USERS_HAVE_ALL_PRIVILEGES)).isFalse();
   }
 
   @Test

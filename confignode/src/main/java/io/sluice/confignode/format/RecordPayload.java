@@ -121,6 +121,10 @@ final class RecordPayload {
       return SenderPayload.SENDER_SET;
     } else if (record instanceof MetadataRecord.SenderGone) {
       return SenderPayload.SENDER_GONE;
+    } else if (record instanceof MetadataRecord.ReceiptsAdded) {
+      return ReceiptsPayload.RECEIPTS_ADDED;
+    } else if (record instanceof MetadataRecord.ReceiptsGone) {
+      return ReceiptsPayload.RECEIPTS_GONE;
     } else if (record instanceof MetadataRecord.UserRightsSet) {
       return UserPayload.USER_RIGHTS_SET;
     } else if (record instanceof MetadataRecord.RoleSet) {
@@ -221,6 +225,10 @@ final class RecordPayload {
       SenderPayload.write(out, set.sender());
     } else if (record instanceof MetadataRecord.SenderGone gone) {
       FieldBytes.writeText(out, gone.key());
+    } else if (record instanceof MetadataRecord.ReceiptsAdded added) {
+      ReceiptsPayload.write(out, added);
+    } else if (record instanceof MetadataRecord.ReceiptsGone gone) {
+      FieldBytes.writeText(out, gone.stream());
     } else if (record instanceof MetadataRecord.TemplateSet set) {
       TemplatePayload.write(out, set.template());
     } else if (record instanceof MetadataRecord.TemplateGone gone) {
@@ -276,6 +284,9 @@ final class RecordPayload {
       case SPACE_QUOTA_SET ->
           new MetadataRecord.SpaceQuotaSet(
               FieldBytes.readText(in), new SpaceQuota(in.readLong(), in.readLong(), in.readLong()));
+      case ReceiptsPayload.RECEIPTS_ADDED -> ReceiptsPayload.read(in);
+      case ReceiptsPayload.RECEIPTS_GONE ->
+          new MetadataRecord.ReceiptsGone(FieldBytes.readText(in));
       case SenderPayload.SENDER_SET -> new MetadataRecord.SenderSet(SenderPayload.read(in));
       case SenderPayload.SENDER_GONE -> new MetadataRecord.SenderGone(FieldBytes.readText(in));
       case DATABASE_GONE -> new MetadataRecord.DatabaseGone(FieldBytes.readText(in));

@@ -17,6 +17,8 @@ import io.sluice.common.rpc.PipeSelectionInfo;
 import io.sluice.common.rpc.PipeSinkChange;
 import io.sluice.common.rpc.PipeSinksResp;
 import io.sluice.common.rpc.PipesResp;
+import io.sluice.common.rpc.Receipt;
+import io.sluice.common.rpc.ReceiptResp;
 import io.sluice.common.rpc.RegisterConfigNodeReq;
 import io.sluice.common.rpc.RegisterConfigNodeResp;
 import io.sluice.common.rpc.RegisterDataNodeReq;
@@ -32,6 +34,7 @@ import io.sluice.common.rpc.VariablesResp;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.confignode.controller.LeaderTasks;
+import io.sluice.confignode.core.command.AddReceipt;
 import io.sluice.confignode.core.command.Command;
 import io.sluice.confignode.core.command.ContinuousQueryCommand;
 import io.sluice.confignode.core.command.DatabaseCommand;
@@ -422,6 +425,23 @@ public final class ConfigNodeHandler extends RightsCalls {
           leader.features().require(Feature.SENDER_TABLE);
           leader.senders().drop(sender, pipe);
         });
+  }
+
+  @Override
+  public ReceiptResp findReceipt(Receipt receipt) {
+    return leading.answer(
+        leader ->
+            new ReceiptResp(success()).setFound(adding(receipt).existsIn(group.currentImage())),
+        ReceiptResp::new);
+  }
+
+  @Override
+  public Status addReceipt(Receipt receipt) {
+    return leading.decide(adding(receipt));
+  }
+
+  private static AddReceipt adding(Receipt receipt) {
+    return new AddReceipt(receipt.getStream(), receipt.getFingerprint(), receipt.getDatabase());
   }
 
   private PipeStates pipes(LeaderTasks leader) throws NotLeadingException, InterruptedException {

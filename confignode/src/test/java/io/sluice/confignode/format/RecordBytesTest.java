@@ -323,6 +323,11 @@ class RecordBytesTest {
                   true)),
           new MetadataRecord.SenderGone("old/p"));
 
+  private static final List<MetadataRecord> RECEIPTS =
+      List.of(
+          new MetadataRecord.ReceiptsAdded("s", 5, List.of(-1L, 2L)),
+          new MetadataRecord.ReceiptsGone("t"));
+
   private static final Proposal PROPOSAL = new Proposal(ID, 5, 29, RECORDS);
 
   @Test
@@ -342,6 +347,7 @@ class RecordBytesTest {
                 FUNCTIONS,
                 QUOTAS,
                 SENDERS,
+                RECEIPTS,
                 List.of(new MetadataRecord.FeatureLevelSet(3)))
             .flatMap(List::stream)
             .map(MetadataRecord::getClass)
@@ -486,6 +492,17 @@ class RecordBytesTest {
     assertThat(Proposal.fromBytes(ByteBuffer.wrap(stored), "entry")).isEqualTo(proposal);
     ClusterImage image = ClusterImage.EMPTY.replay(RECORDS).replay(CONTINUOUS_QUERIES);
     assertThat(image.continuousQueries().get("stündlich").dueAtMs()).isEqualTo(1_700_003_600_013L);
+    assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
+  }
+
+  @Test
+  void receiptsAreTheGoldenBytes() throws IOException {
+    Proposal proposal = new Proposal(ID, 5, 38, RECEIPTS);
+    assertThat(hex(proposal.toBytes())).isEqualTo(golden("receipts-v1.hex"));
+    assertThat(Proposal.fromBytes(ByteBuffer.wrap(proposal.toBytes()), "entry"))
+        .isEqualTo(proposal);
+    ClusterImage image = ClusterImage.EMPTY.replay(RECORDS).replay(RECEIPTS);
+    assertThat(image.receipts()).hasSize(1);
     assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
   }
 

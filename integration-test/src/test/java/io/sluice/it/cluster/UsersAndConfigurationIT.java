@@ -4,18 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.datanode.rpc.RawClient;
 import io.sluice.it.Sql;
 import io.sluice.it.StoredText;
 import io.sluice.it.TestClusters;
-import io.sluice.it.ThriftClient;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
 import java.time.Duration;
 import java.util.List;
 import org.apache.iotdb.rpc.IoTDBConnectionException;
 import org.apache.iotdb.rpc.StatementExecutionException;
-import org.apache.iotdb.service.rpc.thrift.TSOpenSessionReq;
-import org.apache.iotdb.service.rpc.thrift.TSProtocolVersion;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -189,13 +187,11 @@ class UsersAndConfigurationIT {
               () ->
                   assertThat(sql.table("SHOW VARIABLES").rows())
                       .contains(List.of(key, "7 on ConfigNode 0, DataNode 1; 8 on DataNode 2")));
-      try (ThriftClient tool = new ThriftClient(node(0))) {
-        assertThat(tool.showConfiguration(2).getStatus().getCode()).isEqualTo(802);
-        tool.openSession(
-            new TSOpenSessionReq(TSProtocolVersion.IOTDB_SERVICE_PROTOCOL_V3, "UTC", "root")
-                .setPassword("root"));
-        assertThat(tool.showConfiguration(2).getContent()).contains(key + "=8\n");
-        assertThat(tool.showConfigurationTemplate().getContent())
+      try (RawClient tool = new RawClient(node(0).port("dn_rpc_port"))) {
+        assertThat(tool.calls.showConfiguration(2).getStatus().getCode()).isEqualTo(802);
+        tool.loggedIn();
+        assertThat(tool.calls.showConfiguration(2).getContent()).contains(key + "=8\n");
+        assertThat(tool.calls.showConfigurationTemplate().getContent())
             .contains("hot_reload\n" + key + "=5\n");
       }
       sql.run("SET CONFIGURATION '" + key + "'=DEFAULT");

@@ -12,18 +12,14 @@ import io.sluice.it.TestClusters;
 import io.sluice.tools.local.LocalNode;
 import java.io.File;
 import java.nio.file.Files;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.iotdb.common.rpc.thrift.TSStatus;
-import org.apache.iotdb.isession.SessionDataSet;
 import org.apache.iotdb.service.rpc.thrift.TPipeTransferReq;
 import org.apache.thrift.TException;
 import org.apache.tsfile.enums.TSDataType;
-import org.apache.tsfile.read.common.Field;
-import org.apache.tsfile.read.common.RowRecord;
 import org.apache.tsfile.write.TsFileWriter;
 import org.apache.tsfile.write.record.TSRecord;
 import org.apache.tsfile.write.schema.MeasurementSchema;
@@ -86,24 +82,9 @@ class IotdbSendersIT {
   }
 
   private static List<String> points(String prefix) throws Exception {
-    List<String> points = new ArrayList<>();
-    try (Sql sql = Sql.at(cloud);
-        SessionDataSet rows = sql.session().executeQueryStatement("SELECT ** FROM " + prefix)) {
-      while (rows.hasNext()) {
-        RowRecord row = rows.next();
-        for (int i = 0; i < row.getFields().size(); i++) {
-          Field field = row.getFields().get(i);
-          if (field != null && field.getDataType() != null) {
-            String path = rows.getColumnNames().get(i + 1);
-            points.add(
-                "%s %s %s %s"
-                    .formatted(
-                        path, row.getTimestamp(), field.getDataType(), field.getStringValue()));
-          }
-        }
-      }
+    try (Sql sql = Sql.at(cloud)) {
+      return sql.points("SELECT ** FROM " + prefix);
     }
-    return points.stream().sorted().toList();
   }
 
   @Test

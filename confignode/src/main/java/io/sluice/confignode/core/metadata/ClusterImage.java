@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param functions classes of users' functions by name in upper case
  * @param senders the pipes of other clusters that send to this one, by {@link Sender#key}
  * @param quotas by the name of a database, which need not exist
+ * @param receipts what IoTDB senders have brought, by stream
  * @param featureLevel the cluster feature level, which never falls
  * @param catalogVersion rises with every change of what DataNodes cache: nodes, databases, regions,
  *     users, templates
@@ -32,6 +33,7 @@ public record ClusterImage(
     PersistentMap<String, String> functions,
     PersistentMap<String, Sender> senders,
     PersistentMap<String, SpaceQuota> quotas,
+    PersistentMap<String, Receipts> receipts,
     int featureLevel,
     long catalogVersion,
     long revision) {
@@ -44,6 +46,7 @@ public record ClusterImage(
           PipesImage.EMPTY,
           UsersImage.EMPTY,
           TemplatesImage.EMPTY,
+          PersistentMap.empty(),
           PersistentMap.empty(),
           PersistentMap.empty(),
           PersistentMap.empty(),
@@ -109,6 +112,10 @@ public record ClusterImage(
     continuousQueries.values().forEach(q -> records.add(new MetadataRecord.ContinuousQuerySet(q)));
     quotas.forEach((name, quota) -> records.add(new MetadataRecord.SpaceQuotaSet(name, quota)));
     senders.values().forEach(s -> records.add(new MetadataRecord.SenderSet(s)));
+    receipts.forEach(
+        (stream, r) ->
+            records.add(
+                new MetadataRecord.ReceiptsAdded(stream, r.updatedAtMs(), r.fingerprints())));
     records.add(
         new MetadataRecord.CountersSet(
             nodes.nextId(),
@@ -195,6 +202,12 @@ public record ClusterImage(
     return next.image();
   }
 
+  ClusterImage withReceipts(PersistentMap<String, Receipts> changed) {
+    Draft next = new Draft();
+    next.receipts = changed;
+    return next.image();
+  }
+
   ClusterImage withFeatureLevel(int level) {
     Draft next = new Draft();
     next.featureLevel = Math.max(featureLevel, level);
@@ -216,6 +229,7 @@ public record ClusterImage(
     private PersistentMap<String, String> functions = ClusterImage.this.functions;
     private PersistentMap<String, Sender> senders = ClusterImage.this.senders;
     private PersistentMap<String, SpaceQuota> quotas = ClusterImage.this.quotas;
+    private PersistentMap<String, Receipts> receipts = ClusterImage.this.receipts;
     private int featureLevel = ClusterImage.this.featureLevel;
     private long catalogVersion = ClusterImage.this.catalogVersion;
     private long revision = ClusterImage.this.revision;
@@ -232,6 +246,7 @@ public record ClusterImage(
           functions,
           senders,
           quotas,
+          receipts,
           featureLevel,
           catalogVersion,
           revision);

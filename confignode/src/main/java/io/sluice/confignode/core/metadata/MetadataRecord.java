@@ -235,6 +235,7 @@ public sealed interface MetadataRecord {
           image.functions(),
           image.senders(),
           image.quotas(),
+          image.receipts(),
           image.featureLevel(),
           catalogVersion,
           revision);
@@ -335,6 +336,23 @@ public sealed interface MetadataRecord {
     @Override
     public ClusterImage replayOn(ClusterImage image) {
       return image.withSenders(image.senders().without(key));
+    }
+  }
+
+  /** Changes from an IoTDB sender have been applied. */
+  record ReceiptsAdded(String stream, long atMs, List<Long> fingerprints)
+      implements MetadataRecord {
+    @Override
+    public ClusterImage replayOn(ClusterImage image) {
+      Receipts before = image.receipts().getOrDefault(stream, Receipts.NONE);
+      return image.withReceipts(image.receipts().with(stream, before.with(fingerprints, atMs)));
+    }
+  }
+
+  record ReceiptsGone(String stream) implements MetadataRecord {
+    @Override
+    public ClusterImage replayOn(ClusterImage image) {
+      return image.withReceipts(image.receipts().without(stream));
     }
   }
 

@@ -21,6 +21,8 @@ import io.sluice.common.rpc.PipeSinksResp;
 import io.sluice.common.rpc.PipeTable;
 import io.sluice.common.rpc.PipesResp;
 import io.sluice.common.rpc.PrivilegesReq;
+import io.sluice.common.rpc.Receipt;
+import io.sluice.common.rpc.ReceiptResp;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.rpc.RegisterConfigNodeReq;
 import io.sluice.common.rpc.RegisterConfigNodeResp;
@@ -184,6 +186,16 @@ public class FakeConfigNode implements ConfigNodeService.Iface {
   @Override
   public Status lead() {
     return new Status(leads ? StatusCode.SUCCESS : StatusCode.NOT_LEADER, "");
+  }
+
+  @Override
+  public ReceiptResp findReceipt(Receipt receipt) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Status addReceipt(Receipt receipt) {
+    throw new UnsupportedOperationException();
   }
 
   @Override

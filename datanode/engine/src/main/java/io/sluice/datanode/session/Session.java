@@ -13,6 +13,7 @@ import io.sluice.datanode.statement.StatementContext;
 import io.sluice.datanode.statement.StatementExecutor;
 import io.sluice.datanode.statement.UserView;
 import io.sluice.datanode.statement.schema.LegalPath;
+import io.sluice.datanode.statement.sender.ReceiptLedger;
 import io.sluice.datanode.write.WriteOutcome;
 import io.sluice.sql.statement.SelectInto;
 import io.sluice.sql.statement.Statement;
@@ -128,6 +129,11 @@ public final class Session implements AutoCloseable {
   public void loadReceived(Path tsFile) throws StatusException {
     requireOpen();
     services.statements().loads().loadReceived(tsFile, writer::authorizeSeries);
+  }
+
+  /** Returns the receipts by which a sender's repeated changes are recognized. */
+  public ReceiptLedger receipts() {
+    return services.statements().receipts();
   }
 
   /** Parses a statement without executing it, and throws if it is malformed. */

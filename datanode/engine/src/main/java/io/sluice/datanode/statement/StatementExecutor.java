@@ -30,6 +30,7 @@ import io.sluice.datanode.statement.pipe.SinkMove;
 import io.sluice.datanode.statement.running.QueryStatements;
 import io.sluice.datanode.statement.running.RunningQueries;
 import io.sluice.datanode.statement.schema.QuotaStatements;
+import io.sluice.datanode.statement.sender.ReceiptLedger;
 import io.sluice.datanode.statement.sender.SenderStatements;
 import io.sluice.datanode.task.BackgroundTasks;
 import io.sluice.datanode.task.TaskTable;
@@ -83,6 +84,7 @@ public final class StatementExecutor {
   private final PipeSinkStatements pipeSinks;
   private final PipeStatements pipes;
   private final SenderStatements senders;
+  private final ReceiptLedger receipts;
   private final UserStatements users;
   private final QuotaStatements quotas;
   private final RightsStatements roles;
@@ -190,6 +192,7 @@ public final class StatementExecutor {
             ports.sinkProbe());
     PipeRegions sent = new PipeRegions(ports.configNode(), ports.regions(), ports.received());
     this.senders = new SenderStatements(ports.configNode(), ports.regions()::features);
+    this.receipts = new ReceiptLedger(ports.configNode(), ports.regions()::features);
     this.pipes =
         new PipeStatements(
             ports.configNode(),
@@ -358,6 +361,11 @@ public final class StatementExecutor {
   /** Returns the executor of LOAD, which also loads the files of IoTDB senders. */
   public FileLoads loads() {
     return loads;
+  }
+
+  /** Returns the receipts for the changes of IoTDB senders. */
+  public ReceiptLedger receipts() {
+    return receipts;
   }
 
   /** Parses a statement in the session's time zone. */

@@ -22,6 +22,8 @@ import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.rpc.PipeView;
 import io.sluice.common.rpc.PipesResp;
 import io.sluice.common.rpc.PrivilegesReq;
+import io.sluice.common.rpc.Receipt;
+import io.sluice.common.rpc.ReceiptResp;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.rpc.ReplicaStatus;
 import io.sluice.common.rpc.ReplicaView;
@@ -37,13 +39,17 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
  * A {@link FakeConfigNode} with pipes and sinks, which refuses the same statements as the real one.
  */
 public final class FakePipesConfigNode extends FakeConfigNode {
+  private final Set<Receipt> receipts = ConcurrentHashMap.newKeySet();
+
   /** Whether it is of an older release, which cannot create databases with a TTL. */
   boolean olderRelease;
 
@@ -279,6 +285,17 @@ public final class FakePipesConfigNode extends FakeConfigNode {
   }
 
   @Override
+  public ReceiptResp findReceipt(Receipt receipt) {
+    return new ReceiptResp(new Status(StatusCode.SUCCESS, "")).setFound(receipts.contains(receipt));
+  }
+
+  @Override
+  public Status addReceipt(Receipt receipt) {
+    receipts.add(receipt);
+    return new Status(StatusCode.SUCCESS, "");
+  }
+
+  @Override
   public Status setConfiguration(SetConfigurationReq request) {
     throw new UnsupportedOperationException();
   }
@@ -290,7 +307,7 @@ public final class FakePipesConfigNode extends FakeConfigNode {
 
   @Override
   public VariablesResp nodeSettings(int node) {
-    throw new UnsupportedOperationException();
+    return new VariablesResp(new Status(StatusCode.ILLEGAL_PARAMETER, "There is no node " + node));
   }
 
   @Override

@@ -40,8 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The calls that the sync sender of IoTDB 1.1.2 makes, in its order and with its bytes: no login, a
  * handshake, then for each item changesets of a file and a PipeData. It takes 1105 and 1108 for
  * data to skip and every other answer of sendPipeData for success; only a broken connection makes
- * it keep what it has. So the handshake is refused with 1108, and nothing after it is ever
- * answered.
+ * it keep what it has. So a refused handshake gets 1108, and nothing after it is ever answered.
  */
 @Timeout(180)
 class ClassicSyncSenderTest {
@@ -127,7 +126,7 @@ class ClassicSyncSenderTest {
       try (RawClient sender = new RawClient(server.port(), compact)) {
         TSStatus refused = sender.calls.handshake(identity("root.db"));
         assertThat(refused.getCode()).isEqualTo(1108);
-        assertThat(refused.getMessage()).contains("accepts pipes only from a Sluice cluster");
+        assertThat(refused.getMessage()).contains("accepts no senders");
         assertThatThrownBy(() -> call.on(sender.calls)).isInstanceOf(TTransportException.class);
         assertThatThrownBy(() -> sender.calls.handshake(identity("root.db")))
             .isInstanceOf(TTransportException.class);

@@ -79,7 +79,7 @@ final class ClientRpcHandler implements IClientRPCService.Iface {
   private final SchemaCalls series;
   private final TemplateCalls templates;
   private final PipeTransfers pipeTransfers;
-  private final RefusedCalls foreignPipes;
+  private final ClassicCalls classic;
 
   /**
    * @param waiting for what may take long of a call whose thread has gone on
@@ -94,11 +94,11 @@ final class ClientRpcHandler implements IClientRPCService.Iface {
     this.guard = new CallGuard(session, connection);
     this.sessions = new SessionCalls(login, session, connection);
     this.queries = new QueryCalls(session);
+    this.classic = new ClassicCalls(connection, guard);
     this.writes = new WriteCalls(session, definitions, waiting);
     this.series = new SchemaCalls(session, definitions);
     this.templates = new TemplateCalls(session, definitions);
     this.pipeTransfers = new PipeTransfers(connection.sender(), definitions, connection::drop);
-    this.foreignPipes = new RefusedCalls(connection);
   }
 
   // ------------------------------------------------------------ session
@@ -488,17 +488,17 @@ final class ClientRpcHandler implements IClientRPCService.Iface {
 
   @Override
   public TSStatus handshake(TSyncIdentityInfo info) {
-    return foreignPipes.handshake();
+    return classic.handshake(info);
   }
 
   @Override
   public TSStatus sendFile(TSyncTransportMetaInfo metaInfo, ByteBuffer bytes) {
-    return foreignPipes.send();
+    return classic.sendFile(metaInfo, bytes);
   }
 
   @Override
   public TSStatus sendPipeData(ByteBuffer bytes) {
-    return foreignPipes.send();
+    return classic.sendPipeData(bytes);
   }
 
   @Override
