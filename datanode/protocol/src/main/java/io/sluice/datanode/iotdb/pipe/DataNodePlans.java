@@ -35,6 +35,9 @@ final class DataNodePlans {
   private final WireReader in;
   private final SchemaChanges schema;
 
+  /** The tags and attributes of the group of series that is being read. */
+  private int groupEntries;
+
   @FunctionalInterface
   private interface Element<T> {
     T read() throws StatusException;
@@ -99,19 +102,29 @@ final class DataNodePlans {
   /** Reads the series of one device, which come as parallel lists. */
   private List<NewSeries> readGroup() throws StatusException {
     int size = in.readListSize();
+    groupEntries = 0;
     List<String> names = readList(size, in::readString);
     List<TSDataType> types = readList(size, in::readType);
     byte[] encodings = in.readArray(size);
     byte[] compressions = in.readArray(size);
     List<String> aliases = readOptionalList(size, in::readNullableString, null);
-    List<Map<String, String>> tags = readOptionalList(size, in::readMap, Map.of());
-    List<Map<String, String>> attributes = readOptionalList(size, in::readMap, Map.of());
+    List<Map<String, String>> tags = readOptionalList(size, this::readGroupMap, Map.of());
+    List<Map<String, String>> attributes = readOptionalList(size, this::readGroupMap, Map.of());
     List<NewSeries> group = new ArrayList<>();
     for (int i = 0; i < size; i++) {
       Column column = new Column(names.get(i), types.get(i), encodings[i], compressions[i]);
       group.add(new NewSeries(column, aliases.get(i), tags.get(i), attributes.get(i)));
     }
     return group;
+  }
+
+  private Map<String, String> readGroupMap() throws StatusException {
+    Map<String, String> map = in.readMap();
+    groupEntries += map.size();
+    if (groupEntries > WireReader.ELEMENTS_MAX) {
+      throw malformed("a plan has more than " + WireReader.ELEMENTS_MAX + " tags for one device");
+    }
+    return map;
   }
 
   private void alterSeries() throws StatusException {

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.tsfile.utils.Binary;
 
 /**
  * Writes the rows and tablets of one request in groups of a bounded size. The writes of a device
@@ -47,7 +48,12 @@ final class WriteBuffer implements Writes {
     }
     rows.add(row);
     rowDevices.add(row.device());
-    added(row.values().size(), 0);
+    long bytes = row.device().length();
+    for (int i = 0; i < row.values().size(); i++) {
+      bytes += row.measurements().get(i).length();
+      bytes += row.values().get(i) instanceof Binary text ? text.getLength() : 0;
+    }
+    added(row.values().size(), bytes);
   }
 
   @Override
@@ -67,7 +73,7 @@ final class WriteBuffer implements Writes {
     added(tablet.types().size(), tablet.values().remaining());
   }
 
-  private void added(int columns, int bytes) throws StatusException {
+  private void added(int columns, long bytes) throws StatusException {
     pendingBytes += (columns + 1L) * COLUMN_BYTES + bytes;
     if (pendingBytes >= PENDING_BYTES_MAX) {
       flush();

@@ -19,6 +19,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.iotdb.common.rpc.thrift.TSStatus;
 import org.apache.iotdb.service.rpc.thrift.TPipeTransferReq;
@@ -199,6 +201,24 @@ class PipeTransfersTest {
     assertThat(cloud.cluster.entries(LogEntry.class))
         .map(entry -> entry.getClass().getSimpleName())
         .containsExactly("InsertTablet", "InsertRows", "InsertTablet");
+  }
+
+  @Test
+  void aValueIsNeverNarrowedToTheTypeOfItsSeries() throws IOException {
+    byte[] row = bytes((short) 14, 1L, "root.db.d", 1, false, "s");
+    applied(Requests.of(Request.INSERT_NODE, row, (byte) 3, 0, false, false, "", 0));
+    long precise = Double.doubleToLongBits(0.123456789012);
+    retried(Requests.of(Request.INSERT_NODE, row, (byte) 4, precise, false, false, "", 0), "FLOAT");
+  }
+
+  @Test
+  void theTagsOfAllSeriesOfADeviceAreLimitedTogether() throws IOException {
+    Map<String, String> tags =
+        IntStream.rangeClosed(0, WireReader.ELEMENTS_MAX / 2)
+            .boxed()
+            .collect(Collectors.toMap(String::valueOf, key -> ""));
+    byte[] series = bytes((short) 22, "root.db.d", 2, "s", "t", new byte[6], false);
+    retried(Requests.of(Request.PLAN, series, true, tags, tags, false), "tags for one device");
   }
 
   @Test
