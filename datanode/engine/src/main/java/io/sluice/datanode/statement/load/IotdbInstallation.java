@@ -54,11 +54,26 @@ final class IotdbInstallation {
             || Files.isDirectory(link.resolve("datanode")));
   }
 
+  /**
+   * Returns all of a node's {@code dn_data_dirs} if a directory is the node's home, or if it is
+   * inside that home and contains one of them.
+   */
+  static List<Path> dataDirectoriesOf(Path directory) throws IOException {
+    List<Path> all = configuredDataDirectories(directory);
+    for (Path home = directory.getParent(); home != null; home = home.getParent()) {
+      List<Path> configured = configuredDataDirectories(home);
+      if (configured.stream().anyMatch(one -> one.startsWith(directory))) {
+        all.addAll(configured);
+      }
+    }
+    return all;
+  }
+
   /** Returns the existing directories in {@code dn_data_dirs}, if {@code home} configures any. */
-  static List<Path> configuredDataDirectories(Path home) throws IOException {
+  private static List<Path> configuredDataDirectories(Path home) throws IOException {
     List<Path> directories = new ArrayList<>();
     for (String name : CONFIGURATION) {
-      if (!Files.isRegularFile(home.resolve(name))) {
+      if (!Files.isRegularFile(home.resolve(name)) || !Files.isReadable(home.resolve(name))) {
         continue;
       }
       Properties settings = new Properties();

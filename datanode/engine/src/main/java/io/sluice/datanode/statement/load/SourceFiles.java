@@ -107,9 +107,11 @@ final class SourceFiles {
       for (Path root : roots) {
         if (Files.isRegularFile(root)) {
           sources.files.add(root);
+          StoredFile.of(root)
+              .ifPresent(place -> sources.dataDirectories.add(place.dataDirectory()));
         } else {
           Files.walkFileTree(root, sources.new Search(root));
-          sources.related.addAll(IotdbInstallation.configuredDataDirectories(root));
+          sources.related.addAll(IotdbInstallation.dataDirectoriesOf(root));
         }
       }
       sources.requireRelated();

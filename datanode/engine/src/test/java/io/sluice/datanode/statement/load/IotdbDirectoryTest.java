@@ -98,6 +98,16 @@ class IotdbDirectoryTest {
   }
 
   @Test
+  void keepsASingleFileOfAnInstallation() throws Exception {
+    Path file = data.resolve(SEQUENCE + "100-1-0-0.tsfile");
+
+    load(file, "");
+
+    assertThat(node.points()).hasSize(1);
+    assertThat(file).exists();
+  }
+
+  @Test
   void deletesOnRequestButOnlyWhatItHasLoaded() throws Exception {
     Path snapshot =
         point(data.resolve("snapshot/root.site.a-1/7/" + LATE + "90-9-0-0.tsfile"), DEVICE, 1, -1);
@@ -126,6 +136,8 @@ class IotdbDirectoryTest {
     point(otherDisk.resolve(SEQUENCE + "500-11-0-0.tsfile"), DEVICE, 2, 40);
 
     assertNothingIsLoaded("IoTDB also keeps data in " + otherDisk);
+    assertThatThrownBy(() -> load(data, ""))
+        .hasMessageContaining("also keeps data in " + otherDisk);
     load(home, ", '" + otherDisk + "'");
 
     assertThat(node.points()).containsExactly(DEVICE + ".s|1|30", DEVICE + ".s|2|40");
