@@ -153,6 +153,7 @@ public final class FakePipesConfigNode extends FakeConfigNode {
     sinkOptions = req.getOptions();
     if (sinkOptions != null) {
       sink.setUser(sinkOptions.getUser());
+      sink.setPasswordKept(sinkOptions.isSetPassword());
       sink.setCompression(sinkOptions.getCompression());
       if (sinkOptions.isTls()) {
         sink.setTrustStore(sinkOptions.isSetTrustStore() ? sinkOptions.getTrustStore() : "");

@@ -357,6 +357,18 @@ class PipeAnswersTest extends ExecutedStatements {
   }
 
   @Test
+  void aStoredPasswordIsNotSentElsewhereUnlessItIsRepeated() throws StatusException {
+    run(
+        "CREATE PIPESINK s AS IoTDB (user='edge', password='secret', keep_password=true, ssl=true)");
+    String rejection =
+        "1106: PIPESINK [s] stores its password, and would send it to whichever server answers."
+            + " To change its address or TLS settings, specify user and password again.";
+    refused("ALTER PIPESINK s (port=7001)", rejection);
+    refused("ALTER PIPESINK s (ssl=false)", rejection);
+    run("ALTER PIPESINK s (port=7001, user='edge', password='secret')");
+  }
+
+  @Test
   void aScopeIsRejectedBeforeAnOlderConfigNodeCanDropIt() throws StatusException {
     cluster.features = new ClusterFeatures(FeatureLevels.OF_0_2_0, List.of());
     String rejection = "300: " + cluster.features.rejection(Feature.PIPE_SCOPES);

@@ -75,6 +75,7 @@ final class FakeIotdb implements AutoCloseable {
   volatile String logo = "IoTDB";
   volatile boolean rejectsTablets;
   volatile boolean rejectsFiles;
+  volatile boolean insertsFilesAsRows;
 
   private final Path upload;
   private final ServerSocket listener = new ServerSocket();
@@ -148,11 +149,7 @@ final class FakeIotdb implements AutoCloseable {
             deletion.getPaths(), new TimeRange(deletion.getStartTime(), deletion.getEndTime()));
         yield success;
       }
-      case "deleteTimeseries" -> {
-        store.delete(
-            ((List<?>) arguments[1]).stream().map(String::valueOf).toList(), TimeRange.ALL);
-        yield success;
-      }
+      case "deleteTimeseries" -> new TSStatus(508); // as for the series of a template
       default -> throw new UnsupportedOperationException(call);
     };
   }
@@ -212,7 +209,11 @@ final class FakeIotdb implements AutoCloseable {
         }
       }
     }
-    store.load(points);
+    if (insertsFilesAsRows) {
+      points.forEach(store::insert);
+    } else {
+      store.load(points);
+    }
     loadedVersions.add((int) file["TsFile".length()]);
     return 200;
   }

@@ -149,6 +149,22 @@ class IotdbReceiverTest extends SelectingClusters {
   }
 
   @Test
+  void aFileThatIotdbHasInsertedAsRowsIsDurableBeforeThePositionMoves() throws Exception {
+    iotdb.insertsFilesAsRows = true;
+    startWithHistory();
+    write(edge, "a", 2.5, 4);
+    delete(edge, "b", 1, 1);
+    write(edge, "a", 3.5, 5);
+    edge.flush();
+    soon(() -> assertThat(iotdb.loadedVersions).hasSize(3));
+    awaitSameAsEdge();
+
+    iotdb.crash();
+
+    awaitSameAsEdge();
+  }
+
+  @Test
   void neverSkipsARejectedFile() throws Exception {
     iotdb.rejectsFiles = true;
     write(edge, "a", 1.5, 1);

@@ -24,8 +24,7 @@ import org.slf4j.LoggerFactory;
  * Applies the changesets of one region to IoTDB, so that a later write wins there (ADR 64).
  *
  * <p>IoTDB ranks a memtable by the time at which it was opened once it is a file, and above all
- * files until then. A FLUSH therefore separates tablets from the files before and after them. Not
- * thread-safe.
+ * files until then. A FLUSH therefore follows every file. Not thread-safe.
  */
 final class ChangesetWriter {
   private static final Logger LOG = LoggerFactory.getLogger("sync.sender");
@@ -44,10 +43,6 @@ final class ChangesetWriter {
   private final SchemaCheck schema = new SchemaCheck();
   private int pieceBytes = 16 * PIECE_BYTES_MIN;
 
-  /** Whether IoTDB's memtables may have rows of the region, also from an earlier process. */
-  private boolean rowsInMemory = true;
-
-  private boolean loadedSinceFlush = true;
   private boolean flushFailureLogged;
 
   /** Observes the transfer of a file. */
@@ -108,11 +103,9 @@ final class ChangesetWriter {
         progress.reached(offset);
       }
     }
-    loadedSinceFlush = true;
     session.load(name, offset);
-    if (rowsInMemory) {
-      flush(session);
-    }
+    // If loading fails, IoTDB may insert the points as tablets and still report success.
+    makeDurable(session);
   }
 
   private void adaptPieces(int bytes, long tookMs) {
@@ -126,10 +119,7 @@ final class ChangesetWriter {
   private void delete(DeletedPoints deletion, IotdbSession session) throws IOException {
     List<String> paths = deletion.paths().stream().map(prefix::map).map(IotdbNames::path).toList();
     session.delete(new DeletedPoints(deletion.times(), deletion.series(), paths));
-    if (!flush(session)) {
-      // Only IoTDB's write-ahead log records that points in a memtable were deleted.
-      session.confirmAliveAfter(LOG_SYNC_MS);
-    }
+    makeDurable(session);
   }
 
   /**
@@ -146,10 +136,7 @@ final class ChangesetWriter {
         throw new RejectedException(
             Trouble.Cause.CONFLICT, "a series conflicts with IoTDB's schema");
       }
-      if (loadedSinceFlush) {
-        flush(session);
-      }
-      rowsInMemory = true;
+
       session.insert(batch);
     }
   }
@@ -159,13 +146,11 @@ final class ChangesetWriter {
     schema.forget();
   }
 
-  /** Returns whether IoTDB has flushed. Without that, the next file still corrects the order. */
-  private boolean flush(IotdbSession session) throws IOException {
-    boolean flushed = true;
+  /** Flushes IoTDB's memtables, or else waits until it has synced its write-ahead log. */
+  private void makeDurable(IotdbSession session) throws IOException {
     try {
       session.flush(database);
     } catch (RejectedException e) {
-      flushed = false;
       if (!flushFailureLogged) {
         flushFailureLogged = true;
         LOG.warn(
@@ -173,9 +158,7 @@ final class ChangesetWriter {
             e.getMessage(),
             database);
       }
+      session.confirmAliveAfter(LOG_SYNC_MS);
     }
-    rowsInMemory = false;
-    loadedSinceFlush = false;
-    return flushed;
   }
 }

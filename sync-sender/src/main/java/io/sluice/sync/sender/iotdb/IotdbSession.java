@@ -133,17 +133,19 @@ final class IotdbSession {
     TimeRange times = deletion.times();
     for (int from = 0; from < all.size(); from += PATHS_PER_CALL) {
       List<String> paths = all.subList(from, Math.min(all.size(), from + PATHS_PER_CALL));
-      TSStatus status =
-          client.call(
-              SLOW_CALL_MS_MAX,
-              service ->
-                  deletion.series()
-                      ? service.deleteTimeseries(sessionId, paths)
-                      : service.deleteData(
-                          new TSDeleteDataReq(sessionId, paths, times.first(), times.last())));
-      if (status.getCode() != StatusCode.PATH_NOT_EXIST) {
-        check(status, "a deletion");
+      // The points go first, because deleteTimeseries leaves the series of a template untouched.
+      var points = new TSDeleteDataReq(sessionId, paths, times.first(), times.last());
+      checkDeleted(client.call(SLOW_CALL_MS_MAX, service -> service.deleteData(points)));
+      if (deletion.series()) {
+        checkDeleted(
+            client.call(SLOW_CALL_MS_MAX, service -> service.deleteTimeseries(sessionId, paths)));
       }
+    }
+  }
+
+  private static void checkDeleted(TSStatus status) throws RejectedException {
+    if (status.getCode() != StatusCode.PATH_NOT_EXIST) {
+      check(status, "a deletion");
     }
   }
 
@@ -153,16 +155,17 @@ final class IotdbSession {
     query("SHOW DATABASES", List.of("Database"), row -> databases.add(row.get(0)));
     databases.removeIf(
         name -> !(name + ".").startsWith(path + ".") && !path.startsWith(name + "."));
-    if (!databases.isEmpty()) {
-      var flush =
-          new TSExecuteStatementReq(
-              sessionId, "FLUSH " + String.join(", ", databases), statementId);
-      check(
-          client
-              .call(SLOW_CALL_MS_MAX, service -> service.executeUpdateStatementV2(flush))
-              .getStatus(),
-          "FLUSH");
+    if (databases.isEmpty()) {
+      throw new RejectedException(
+          Trouble.Cause.REFUSED, "IoTDB shows this user no database to flush");
     }
+    var flush =
+        new TSExecuteStatementReq(sessionId, "FLUSH " + String.join(", ", databases), statementId);
+    check(
+        client
+            .call(SLOW_CALL_MS_MAX, service -> service.executeUpdateStatementV2(flush))
+            .getStatus(),
+        "FLUSH");
   }
 
   /** Waits, and then confirms that the same server process still answers. */

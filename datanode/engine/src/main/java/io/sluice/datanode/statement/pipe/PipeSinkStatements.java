@@ -145,12 +145,26 @@ public final class PipeSinkStatements {
     PipeSinkChange change = given.options().orElseGet(PipeSinkChange::new);
     checkFeatures(change);
     String warning = "";
-    if (given.host().isPresent() || given.port().isPresent() || given.password().isPresent()) {
+    if (given.host().isPresent()
+        || given.port().isPresent()
+        || given.password().isPresent()
+        || change.isSetTls()) {
       PipeSinkInfo sink =
           find(alter.name())
               .orElseThrow(() -> refused("PIPESINK [" + alter.name() + "] does not exist"));
       HostPort address =
           new HostPort(given.host().orElse(sink.getHost()), given.port().orElse(sink.getPort()));
+      boolean rerouted =
+          !address.equals(new HostPort(sink.getHost(), sink.getPort()))
+              || !SinkMove.trustStoreAfter(change, sink)
+                  .equals(Optional.ofNullable(sink.getTrustStore()));
+      if (sink.isPasswordKept() && rerouted && !change.isSetUser()) {
+        throw refused(
+            "PIPESINK ["
+                + alter.name()
+                + "] stores its password, and would send it to whichever server answers."
+                + " To change its address or TLS settings, specify user and password again.");
+      }
       warning = move.addTo(change, sink, address);
       addPassword(change, given, sink);
     }
