@@ -54,8 +54,8 @@ public final class LogEntryBytes {
   static final int DEFLATE_FROM_BYTES = 64 << 10;
 
   /**
-   * Rows of this size are deflated too. A plant's writes are synced one by one, and a smaller entry
-   * less often reaches into a second block of the disk. Larger writes are limited by the CPU.
+   * Rows of this size are deflated too if they are synced alone, because a smaller entry less often
+   * reaches into a second block of the disk. Larger writes are limited by the CPU.
    */
   private static final int DEFLATED_ROWS_BYTES_MIN = 1 << 10;
 
@@ -68,6 +68,15 @@ public final class LogEntryBytes {
 
   /** The encoded entry; the array is new and belongs to the caller. */
   public static byte[] encode(LogEntry entry) {
+    return encode(entry, /* alone= */ false);
+  }
+
+  /**
+   * Encodes an entry for the log.
+   *
+   * @param alone whether no other entry is being written, so that there is time to deflate rows
+   */
+  public static byte[] encode(LogEntry entry, boolean alone) {
     ByteArrayOutputStream head = new ByteArrayOutputStream(256);
     try (DataOutputStream out = new DataOutputStream(head)) {
       writeBody(out, entry);
@@ -84,15 +93,16 @@ public final class LogEntryBytes {
       return finish(all);
     }
     byte[] body = head.toByteArray();
-    if (deflates(kind, body.length)) {
+    if (deflates(kind, body.length, alone)) {
       body = deflate(body);
       kind |= DEFLATED;
     }
     return finish(begin(kind, body.length).put(body));
   }
 
-  private static boolean deflates(int kind, int bodyBytes) {
-    boolean fewRows = DEFLATED_ROWS_BYTES_MIN <= bodyBytes && bodyBytes <= DEFLATED_ROWS_BYTES_MAX;
+  private static boolean deflates(int kind, int bodyBytes, boolean alone) {
+    boolean fewRows =
+        alone && DEFLATED_ROWS_BYTES_MIN <= bodyBytes && bodyBytes <= DEFLATED_ROWS_BYTES_MAX;
     return switch (kind) {
       case EntryBodyReader.RESTRICTED -> false;
       case EntryBodyReader.LOAD_ROWS -> fewRows;

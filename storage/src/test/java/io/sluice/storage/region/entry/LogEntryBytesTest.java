@@ -314,7 +314,7 @@ class LogEntryBytesTest {
     for (int device = 0; device < 10; device++) {
       rows.add(new Row("root.plant.d" + device, false, 1, columns, values));
     }
-    byte[] bytes = LogEntryBytes.encode(new InsertRows(rows));
+    byte[] bytes = LogEntryBytes.encode(new InsertRows(rows), /* alone= */ true);
     assertThat(bytes.length).isLessThan(10 * 11 * Long.BYTES);
     assertThat(LogEntryBytes.decode(ByteBuffer.wrap(bytes))).isEqualTo(new InsertRows(rows));
   }

@@ -58,9 +58,14 @@ public final class EntryEncoder {
    *     says, or a single row is too large
    */
   public static List<Prepared> prepare(LogEntry entry) throws StatusException {
+    return prepare(entry, /* alone= */ false);
+  }
+
+  /** Like {@link #prepare(LogEntry)}; see {@link LogEntryBytes#encode(LogEntry, boolean)}. */
+  public static List<Prepared> prepare(LogEntry entry, boolean alone) throws StatusException {
     List<Prepared> parts = new ArrayList<>(1);
     try {
-      prepare(entry, parts);
+      prepare(entry, alone, parts);
     } catch (MalformedTabletException | TabletTooLargeException e) {
       throw new StatusException(StatusCode.ILLEGAL_PARAMETER, e.getMessage(), e);
     }
@@ -78,18 +83,18 @@ public final class EntryEncoder {
     return entry instanceof InsertRows rows ? rows.rows().size() * ROW_BYTES : 0;
   }
 
-  private static void prepare(LogEntry entry, List<Prepared> parts)
+  private static void prepare(LogEntry entry, boolean alone, List<Prepared> parts)
       throws MalformedTabletException, TabletTooLargeException, StatusException {
     if (entry instanceof InsertTablet tablet && tablet.rows() > 0) {
       long bytesMax = payloadBytesMax(tablet);
       if (payloadBytes(tablet) > bytesMax) {
         for (InsertTablet part : cut(tablet, bytesMax)) {
-          prepareWhole(part, parts);
+          prepareWhole(part, alone, parts);
         }
         return;
       }
     }
-    prepareWhole(entry, parts);
+    prepareWhole(entry, alone, parts);
   }
 
   /**
@@ -115,17 +120,17 @@ public final class EntryEncoder {
     }
   }
 
-  private static void prepareWhole(LogEntry entry, List<Prepared> parts)
+  private static void prepareWhole(LogEntry entry, boolean alone, List<Prepared> parts)
       throws MalformedTabletException, TabletTooLargeException, StatusException {
-    byte[] bytes = LogEntryBytes.encode(entry);
+    byte[] bytes = LogEntryBytes.encode(entry, alone);
     if (bytes.length <= RatisSettings.ENTRY_BYTES_MAX) {
       List<WrittenPoints> points = WrittenPoints.of(entry);
       parts.add(new Prepared(List.of(new EncodedEntry(bytes, entry, points)), bytes.length));
     } else if (entry instanceof InsertRows rows && rows.rows().size() > 1) {
       List<Row> all = rows.rows();
       int half = all.size() / 2;
-      prepareWhole(new InsertRows(List.copyOf(all.subList(0, half))), parts);
-      prepareWhole(new InsertRows(List.copyOf(all.subList(half, all.size()))), parts);
+      prepareWhole(new InsertRows(List.copyOf(all.subList(0, half))), alone, parts);
+      prepareWhole(new InsertRows(List.copyOf(all.subList(half, all.size()))), alone, parts);
     } else {
       checkLength(entry, bytes.length);
       List<EncodedEntry> messages =

@@ -244,7 +244,7 @@ public final class Proposals {
     inFlightBytes.addAndGet(heapBytes);
     CompletableFuture<ApplyResult> all;
     try {
-      all = submitIfSupported(entry, write);
+      all = submitIfSupported(entry, write, limits.inFlight().usedBytes() <= heapBytes);
     } catch (StatusException | RuntimeException e) {
       giveBack(heapBytes);
       throw e;
@@ -257,9 +257,9 @@ public final class Proposals {
     limits.inFlight().giveBack(heapBytes);
   }
 
-  private CompletableFuture<ApplyResult> submitIfSupported(LogEntry entry, WriteId write)
-      throws StatusException {
-    List<EntryEncoder.Prepared> parts = EntryEncoder.prepare(entry);
+  private CompletableFuture<ApplyResult> submitIfSupported(
+      LogEntry entry, WriteId write, boolean alone) throws StatusException {
+    List<EntryEncoder.Prepared> parts = EntryEncoder.prepare(entry, alone);
     ClusterFeatures cluster = features.get();
     Optional<ApplyResult> rejection =
         EntryFeatures.rejection(entry, cluster).or(() -> EntryFeatures.rejection(parts, cluster));
