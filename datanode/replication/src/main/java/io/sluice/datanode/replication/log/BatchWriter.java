@@ -39,8 +39,11 @@ public final class BatchWriter {
   /** Log entries on their way; while they are, others gather. */
   private static final int IN_FLIGHT_MAX = 2;
 
-  /** The parts of a large entry are full batches, so they gain nothing by waiting. */
-  private static final int PARTS_IN_FLIGHT_MAX = 16;
+  /**
+   * The limit while entries cannot be joined, such as the parts of a large entry or the rows of
+   * several senders for one region. They gain nothing by waiting, and Raft syncs them together.
+   */
+  private static final int UNJOINED_IN_FLIGHT_MAX = 16;
 
   /** Entries whose proposers one thread answers, one after the other. */
   private static final int ANSWERED_TOGETHER_MAX = 64;
@@ -59,6 +62,9 @@ public final class BatchWriter {
   /** Entries of the batch that was handed over last. */
   private int lastSize;
 
+  /** Whether that batch could not take the whole queue. */
+  private boolean leftBehind;
+
   /** Held while a batch is handed over, so that they stay in order. */
   private final ReentrantLock turn = new ReentrantLock();
 
@@ -72,10 +78,6 @@ public final class BatchWriter {
       return proposed == null
           || proposed.entry() == null
           || !RegionStore.Insert.is(proposed.entry());
-    }
-
-    boolean isPart() {
-      return entry.proposed() != null && entry.proposed().entry() == null;
     }
 
     /** Returns the route of an entry that is not {@link #alone}. */
@@ -168,8 +170,8 @@ public final class BatchWriter {
    * another goes only when it is as large.
    */
   private boolean ready() {
-    if (!queue.isEmpty() && queue.peek().isPart()) {
-      return inFlight.size() < PARTS_IN_FLIGHT_MAX;
+    if (leftBehind) {
+      return inFlight.size() < UNJOINED_IN_FLIGHT_MAX;
     }
     return inFlight.isEmpty()
         ? !queue.isEmpty()
@@ -199,6 +201,7 @@ public final class BatchWriter {
         }
       }
       lastSize = batch.size();
+      leftBehind = !queue.isEmpty();
       inFlight.add(batch);
     }
     return batch;
