@@ -88,7 +88,11 @@ class BrokenTextTest {
     } catch (SqlException refusal) {
       assertThat(refusal.code())
           .as(sql)
-          .isIn(SqlException.SYNTAX, SqlException.SEMANTIC, SqlException.CONTINUOUS_QUERY);
+          .isIn(
+              SqlException.SYNTAX,
+              SqlException.SEMANTIC,
+              SqlException.CONTINUOUS_QUERY,
+              SqlException.TABLE_MODEL);
       assertThat(refusal.getMessage()).as(sql).isNotBlank();
       if (refusal.code() == SqlException.SYNTAX) {
         assertThat(refusal.getMessage()).as(sql).containsPattern("line \\d+:\\d+ ");
