@@ -142,6 +142,17 @@ class CliTest {
   }
 
   @Test
+  void theNoteOfASuccessGoesToStandardError() {
+    server.refuse("revoke", 200, "ann still has READ_DATA");
+    server.refuse("flush", 200, "Execute successfully");
+
+    assertThat(run("-e", "revoke; flush")).isZero();
+
+    assertThat(console.out()).doesNotContain("ann");
+    assertThat(console.err()).isEqualTo("Note: ann still has READ_DATA\n");
+  }
+
+  @Test
   void aStatementWithoutRowsIsConfirmed() {
     assertThat(run("-e", "flush")).isZero();
 

@@ -16,6 +16,7 @@ import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 
@@ -27,6 +28,9 @@ import java.util.regex.Pattern;
 public final class StatementRunner implements AutoCloseable {
   /** The answer to a LOAD of files says which of them were skipped. */
   private static final Pattern LOAD = Pattern.compile("(?i)\\s*LOAD\\s*['\"]");
+
+  /** What Sluice and IoTDB send with a success that needs no comment. */
+  private static final Set<String> NO_NOTE = Set.of("", "Execute successfully");
 
   /** After how many rows a long table checks whether its reader is still there. */
   private static final int ROWS_BETWEEN_CHECKS = 1_000;
@@ -161,12 +165,21 @@ public final class StatementRunner implements AutoCloseable {
       }
     }
     messages.println("Msg: The statement is executed successfully.");
-    if (answer instanceof Answer.Done done
-        && !done.note().isEmpty()
-        && LOAD.matcher(statement).lookingAt()) {
-      messages.println(done.note());
+    if (answer instanceof Answer.Done done && !NO_NOTE.contains(done.note())) {
+      printNote(statement, done.note());
     }
     return Outcome.DONE;
+  }
+
+  /** Prints the summary of a LOAD as its result, and other notes where scripts do not read them. */
+  private void printNote(String statement, String note) {
+    if (LOAD.matcher(statement).lookingAt()) {
+      messages.println(note);
+    } else {
+      out.flush();
+      err.println("Note: " + note);
+      err.flush();
+    }
   }
 
   private Outcome print(ResultRows rows, long beginMs)

@@ -36,7 +36,8 @@ class SqlExamplesIT {
 
   /** Lines of the client's output that the pages omit. */
   private static final Pattern OMITTED =
-      Pattern.compile("It costs |Total line number = |Msg: The statement is executed successfully");
+      Pattern.compile(
+          "It costs |Note: |Total line number = |Msg: The statement is executed successfully");
 
   private record Execution(boolean succeeded, String output) {}
 
