@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  */
 public record Expiry(Supplier<CatalogIndex> catalog, TrustedTime time) {
   /**
-   * The first time stamp that has not expired for every device of a database, by the trusted time;
+   * The first timestamp that has not expired for every device of a database, by the trusted time;
    * Long.MIN_VALUE if there is none.
    */
   public long firstTimeMs(String database) {
@@ -34,14 +34,14 @@ public record Expiry(Supplier<CatalogIndex> catalog, TrustedTime time) {
   }
 
   /**
-   * The first time stamp that queries show under a TTL; Long.MIN_VALUE without one. Hiding points
+   * The first timestamp that queries show under a TTL; Long.MIN_VALUE without one. Hiding points
    * loses nothing, so an untrusted clock may be used here.
    */
   public long firstShownMs(long ttlMs) {
     return DatabaseTtl.firstTimeMs(ttlMs, time.shownMs());
   }
 
-  /** The first time stamp that queries show of a device. */
+  /** The first timestamp that queries show of a device. */
   public long firstShownMs(String database, String device) {
     return firstShownMs(ttl(database).ofDevice(device));
   }

@@ -60,7 +60,7 @@ public final class IncomingFiles {
    * Stores a piece of a file. If that fails, all files are deleted, so that transfers that have
    * filled the staging area do not wait for each other.
    *
-   * @param offset 0 to begin the file anew, otherwise its current length
+   * @param offset 0 to restart the file, otherwise its current length
    */
   public void write(String name, long offset, ByteBuffer bytes) throws IOException {
     try {
