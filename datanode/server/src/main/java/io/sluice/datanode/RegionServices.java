@@ -73,7 +73,8 @@ final class RegionServices {
             host.schemaMemory().setLimit(fresh.get(Parameters.DN_SCHEMA_BYTES_MAX));
           }
         });
-    host.findSharedBy(region -> catalog.index().sharedLog(region));
+    host.findSharedBy(
+        region -> catalog.index().sharedLog(region), cluster.freshness::refreshIfReachable);
     resources.add(new SealAtStop(host, SealAtStop.WAIT_MAX));
     expectRegions(cluster.joined, host);
     resources.add(

@@ -7,5 +7,6 @@ import java.util.UUID;
  *
  * @param log the shared log that its entries go through
  * @param database the region's
+ * @param dropped whether the database is deleted, and the region remains only for its pipes
  */
-public record SharedLogPlace(UUID log, String database) {}
+public record SharedLogPlace(UUID log, String database, boolean dropped) {}

@@ -270,10 +270,10 @@ public final class CatalogIndex {
     PartingRegion dropped = pendingDrops.get(region);
     if (dropped != null) {
       RegionInfo info = dropped.getRegion();
-      return logOf(info).map(log -> new SharedLogPlace(log, info.getDatabase()));
+      return logOf(info).map(log -> new SharedLogPlace(log, info.getDatabase(), true));
     }
     return place(region)
-        .flatMap(known -> known.log().map(log -> new SharedLogPlace(log, known.database())));
+        .flatMap(known -> known.log().map(log -> new SharedLogPlace(log, known.database(), false)));
   }
 
   public Set<UUID> regions() {

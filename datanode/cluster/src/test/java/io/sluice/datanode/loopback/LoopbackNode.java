@@ -56,6 +56,7 @@ public abstract class LoopbackNode {
   // Each start replaces these.
   public volatile LeaderConfigNode client;
   public volatile CatalogCache catalog;
+  public volatile CatalogFreshness freshness;
   public volatile ThriftPeers peers;
   public volatile BackgroundTasks tasks;
   public volatile InternalServer server;
@@ -187,8 +188,7 @@ public abstract class LoopbackNode {
             new TrustedTime(WallClock.SYSTEM, MonotonicClock.SYSTEM, 0, TrustedTime.UNKNOWN));
     ExecutorService refresher = Executors.newSingleThreadExecutor();
     open.push(refresher::shutdownNow);
-    CatalogFreshness freshness =
-        new CatalogFreshness(catalog::probe, refresher, MonotonicClock.SYSTEM);
+    freshness = new CatalogFreshness(catalog::probe, refresher, MonotonicClock.SYSTEM);
     clusterRegions =
         new CatalogRegions(
             catalog, freshness, client, routes::to, expiry, closing(new ParallelCalls(2, 2)));

@@ -95,7 +95,8 @@ public final class RegionNode extends LoopbackNode {
                     raftTls),
                 fileTools,
                 peersOf.apply(this)));
-    host.findSharedBy(region -> catalog.index().sharedLog(region));
+    host.findSharedBy(
+        region -> catalog.index().sharedLog(region), () -> freshness.refreshIfReachable());
     member = new RegionMember(id, "127.0.0.1", host.raftPort());
     SealedFileReader files = closing(new SealedFileReader(ReadCacheOptions.DEFAULT));
     route(

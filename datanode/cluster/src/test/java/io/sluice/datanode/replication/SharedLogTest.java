@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.file.DurableFiles;
+import io.sluice.common.rpc.PartingRegion;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Source;
@@ -229,6 +230,51 @@ class SharedLogTest {
 
     begin(1);
     assertThat(cluster.node(groups.awaitLogLeader(log)).host.use(region)).isEmpty();
+  }
+
+  @Test
+  void aLeaderThatSkippedEntriesBeginsRegionsOnlyWithANewCatalog() throws Exception {
+    start(RegionNode.small(0), 3);
+    UUID written = begin(1).get(0);
+    UUID deleted = UUID.randomUUID();
+    UUID kept = UUID.randomUUID();
+    groups.placeInLog(deleted, log, "root.deleted");
+    groups.placeInLog(kept, log, "root.kept");
+    int leader = groups.awaitLogLeader(log);
+    int away = leader % 3 + 1;
+    cluster.node(away).stop();
+    cluster.node(leader).host.end(deleted, log);
+    fillLog(written);
+    write(List.of(written), 0, 1);
+    awaitFirstFileGone(leader);
+    awaitFirstFileGone(6 - leader - away);
+    cluster.startNode(away);
+    cluster.configNode.leads = false;
+    cluster.configNode.change(
+        catalog -> catalog.getRegions().removeIf(one -> one.getDatabase().equals("root.deleted")));
+    groups.handOverLog(log, away);
+    RegionHost cutOff = cluster.node(away).host;
+
+    assertThat(peers.imagesCopied.get()).isPositive();
+    assertThat(cutOff.use(deleted)).isEmpty();
+    cluster.configNode.leads = true;
+    await().atMost(RegionGroups.PATIENCE).until(() -> cutOff.use(kept).isPresent());
+    assertThat(cutOff.use(deleted)).isEmpty();
+  }
+
+  @Test
+  void aWriteDoesNotBeginARegionThatRemainsOnlyForItsPipes() throws Exception {
+    start(RegionNode.small(0), 1);
+    UUID region = UUID.randomUUID();
+    groups.placeInLog(region, log, "root.x");
+    cluster.configNode.change(
+        catalog ->
+            catalog.addToPartings(new PartingRegion(catalog.getRegions().remove(0), List.of(1L))));
+    cluster.refresh();
+    RegionHost host = cluster.node(groups.awaitLogLeader(log)).host;
+
+    assertThat(host.use(region)).isEmpty();
+    assertThat(host.useToDrop(region)).isPresent();
   }
 
   @Test

@@ -42,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -195,9 +196,14 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
     }
   }
 
-  /** From now on regions without a log of their own are where {@code places} says. */
-  public void findSharedBy(Function<UUID, Optional<SharedLogPlace>> places) {
-    sharedLogs.findBy(places);
+  /**
+   * From now on regions without a log of their own are where {@code places} says.
+   *
+   * @param refreshCatalog updates what {@code places} returns; false if no ConfigNode is reachable
+   */
+  public void findSharedBy(
+      Function<UUID, Optional<SharedLogPlace>> places, BooleanSupplier refreshCatalog) {
+    sharedLogs.findBy(places, refreshCatalog);
   }
 
   /** From now on files go, where they are led here, when all of their points have expired. */
@@ -369,6 +375,11 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
   @Override
   public Optional<LocalRegion> use(UUID id) {
     return sharedLogs.use(id);
+  }
+
+  @Override
+  public Optional<LocalRegion> useToDrop(UUID id) {
+    return sharedLogs.useToDrop(id);
   }
 
   @Override

@@ -16,7 +16,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,13 +29,15 @@ final class SharedLogs {
 
   private final HostedReplicas replicas;
   private volatile Function<UUID, Optional<SharedLogPlace>> places = region -> Optional.empty();
+  private volatile BooleanSupplier refreshCatalog = () -> false;
 
   SharedLogs(HostedReplicas replicas) {
     this.replicas = replicas;
   }
 
-  void findBy(Function<UUID, Optional<SharedLogPlace>> places) {
+  void findBy(Function<UUID, Optional<SharedLogPlace>> places, BooleanSupplier refreshCatalog) {
     this.places = places;
+    this.refreshCatalog = refreshCatalog;
   }
 
   /** Empty for a region that is unknown or has a log of its own. */
@@ -43,7 +47,12 @@ final class SharedLogs {
 
   /** See {@link LocalRegions#use}. */
   Optional<LocalRegion> use(UUID id) {
-    return here(id).or(() -> places.apply(id).flatMap(place -> begin(id, place)));
+    return here(id).or(() -> begin(id, place -> !place.dropped()));
+  }
+
+  /** See {@link LocalRegions#useToDrop}. */
+  Optional<LocalRegion> useToDrop(UUID id) {
+    return here(id).or(() -> begin(id, place -> true));
   }
 
   /** See {@link LocalRegions#look}. */
@@ -56,13 +65,19 @@ final class SharedLogs {
   }
 
   /** It is part of its log when this returns, and will be on all replicas. */
-  private Optional<LocalRegion> begin(UUID id, SharedLogPlace place) {
-    Optional<SharedRegions> sharing = led(place.log()).flatMap(ReplicatedLog::sharing);
-    if (sharing.isEmpty()) {
+  private Optional<LocalRegion> begin(UUID id, Predicate<SharedLogPlace> allowed) {
+    Optional<SharedRegions> sharing =
+        logOf(id)
+            .flatMap(this::led)
+            .flatMap(ReplicatedLog::sharing)
+            .filter(regions -> regions.knowsAllEnds(refreshCatalog));
+    // A refresh of the catalog may have removed the region.
+    Optional<SharedLogPlace> place = places.apply(id).filter(allowed);
+    if (sharing.isEmpty() || place.isEmpty()) {
       return Optional.empty();
     }
     try {
-      await(place.log(), sharing.get().begin(id, place.database()));
+      await(place.get().log(), sharing.get().begin(id, place.get().database()));
     } catch (StatusException e) {
       LOG.debug("region {} is not made here now", id, e);
       return Optional.empty();

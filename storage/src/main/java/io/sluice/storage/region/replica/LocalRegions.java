@@ -20,6 +20,11 @@ public interface LocalRegions {
    */
   Optional<LocalRegion> use(UUID id);
 
+  /** Like {@link #use}, but also creates a region of a deleted database, to log the deletion. */
+  default Optional<LocalRegion> useToDrop(UUID id) {
+    return use(id);
+  }
+
   /**
    * The replica for reading. A region that nobody has written to is not created, but appears empty.
    */

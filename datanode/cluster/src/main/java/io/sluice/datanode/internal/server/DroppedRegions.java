@@ -34,7 +34,7 @@ final class DroppedRegions {
 
   /** See {@code partRegion} of cluster.thrift. */
   PartRegionResp part(UUID id) throws StatusException, ElsewhereException {
-    Optional<LocalRegion> led = local.regions().use(id).filter(LocalRegion::leads);
+    Optional<LocalRegion> led = local.regions().useToDrop(id).filter(LocalRegion::leads);
     if (led.isEmpty()) {
       throw new LocalRegionCall(id, local).elsewhere();
     }

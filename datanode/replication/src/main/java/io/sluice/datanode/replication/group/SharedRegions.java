@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -56,8 +57,7 @@ public final class SharedRegions implements LogRegions {
 
   private final Map<UUID, CompletableFuture<ApplyResult>> beginning = new ConcurrentHashMap<>();
 
-  /** Since this node started, with a catalog that does not have those that ended before. */
-  private final Set<UUID> ended = ConcurrentHashMap.newKeySet();
+  private final EndedRegions ended = new EndedRegions();
 
   /** Regions that could not be opened, and why. What the log has of them stays. */
   private final Map<UUID, String> failed = new ConcurrentHashMap<>();
@@ -140,6 +140,11 @@ public final class SharedRegions implements LogRegions {
             id, region -> batches.append(EntryBatch.Item.begin(region, database)));
     begun.whenComplete((result, failure) -> beginning.remove(id, begun));
     return begun.copy();
+  }
+
+  /** Returns whether the catalog is recent enough to begin a region; may refresh it and block. */
+  public boolean knowsAllEnds(BooleanSupplier refreshCatalog) {
+    return ended.complete(refreshCatalog);
   }
 
   /** At the log's leader: the region is no more when it completes, and its files go. */
@@ -405,6 +410,7 @@ public final class SharedRegions implements LogRegions {
     }
     Map<UUID, Long> begun = new HashMap<>();
     there.forEach(region -> begun.put(region.id(), region.durableIndex()));
+    ended.entriesSkipped();
     folders.keepOnly(begun.keySet());
     folders.begun(begun);
   }
