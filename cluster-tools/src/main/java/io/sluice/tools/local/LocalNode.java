@@ -87,7 +87,24 @@ public final class LocalNode implements AutoCloseable {
   /** Starts the process; {@link #awaitReady} says when it serves. */
   public void begin() throws IOException {
     writeConf();
-    List<String> command = new ArrayList<>(List.of(launcher.script().toString(), "run", role));
+    Files.writeString(outFile(), "");
+    ProcessBuilder builder = launch("run", role).redirectOutput(outFile().toFile());
+    place.opens(ports());
+    process = builder.start();
+  }
+
+  /** Runs a command such as {@code backup} on this node's directories, and fails if it does. */
+  public void maintain(String... arguments) throws IOException, InterruptedException {
+    Process command = launch(arguments).start();
+    String output = new String(command.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (command.waitFor() != 0) {
+      throw new IOException(arguments[0] + " of " + home + " failed: " + output.strip());
+    }
+  }
+
+  private ProcessBuilder launch(String... arguments) {
+    List<String> command = new ArrayList<>(List.of(launcher.script().toString()));
+    command.addAll(List.of(arguments));
     command.addAll(List.of("--home", home.toString(), "--conf", home.resolve("conf").toString()));
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().put(SHARED_MACHINE, "true");
@@ -95,11 +112,7 @@ public final class LocalNode implements AutoCloseable {
     builder
         .environment()
         .merge("SLUICE_JAVA_OPTS", String.join(" ", place.javaOptions()), (a, b) -> a + " " + b);
-    builder.redirectErrorStream(true);
-    Files.writeString(outFile(), "");
-    builder.redirectOutput(outFile().toFile());
-    place.opens(ports());
-    process = builder.start();
+    return builder.redirectErrorStream(true);
   }
 
   /**

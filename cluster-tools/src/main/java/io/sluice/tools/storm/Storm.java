@@ -194,6 +194,10 @@ public final class Storm implements Callable<Integer> {
     if (statementClients > 0) {
       activities.addAll(List.of(Activity.STOP_PIPE, Activity.REPLACE_PIPE));
     }
+    if (statementClients > 0 || moves) {
+      // A restore would undo their statements, and a backup fails while replicas move.
+      activities.remove(Activity.RESTORE);
+    }
     if (weather) {
       activities.addAll(List.of(Activity.PAUSE, Activity.PARTITION));
     }

@@ -88,6 +88,17 @@ class StormIT {
             "ALTER PIPE storm FROM (select * from");
   }
 
+  @Test
+  void loadedPointsAndDeviceTtlsSurviveARestore() throws Exception {
+    String history =
+        storm(
+            "--standalone --points=0 --writers=2 --seed=5 --steps=30 --kills=0"
+                + " --mix=load,device-ttl,restore,delete,ttl,recreate-series");
+
+    assertThat(history)
+        .containsSubsequence("SET TTL TO root.db0.plain1 ", "with LOAD", "back up the edge");
+  }
+
   /** Runs a storm that must find nothing, and returns its output. */
   private static String storm(String options) throws Exception {
     Path said = Files.createTempFile(folder, "storm", ".txt");

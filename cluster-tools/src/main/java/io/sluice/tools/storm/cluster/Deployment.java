@@ -24,6 +24,7 @@ import java.util.Optional;
 public final class Deployment implements AutoCloseable {
   private final Topology topology;
   private final boolean listeners;
+  private final Path folder;
   private final FreePorts ports = new FreePorts();
   private final Optional<ProxyNetwork> network;
   private final Map<Side, LocalCluster> clusters = new EnumMap<>(Side.class);
@@ -43,6 +44,7 @@ public final class Deployment implements AutoCloseable {
       throws IOException {
     this.topology = topology;
     this.listeners = listeners;
+    this.folder = folder;
     this.network = partitionable ? Optional.of(new ProxyNetwork()) : Optional.empty();
     Place.Network places = partitionable ? network() : Place.LOOPBACK;
     Map<String, String> settings =
@@ -99,6 +101,11 @@ public final class Deployment implements AutoCloseable {
     Path system = Files.createDirectories(node.home().resolve("data/datanode/system"));
     String text = "version=1\ntrusted_ms=" + System.currentTimeMillis() + "\n";
     Files.write(system.resolve("trusted-time"), ChecksummedText.seal(text));
+  }
+
+  /** Returns the directory of this run, which all nodes can read. */
+  public Path folder() {
+    return folder;
   }
 
   public Topology topology() {

@@ -1,8 +1,11 @@
 package io.sluice.tools.storm.cluster;
 
+import io.sluice.common.file.DurableFiles;
 import io.sluice.tools.local.LocalNode;
 import io.sluice.tools.storm.model.Side;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -68,6 +71,52 @@ public sealed interface Fault {
     public String describe() {
       String again = againAfterMs > 0 ? " (and again " + againAfterMs + " ms into the start)" : "";
       return "kill -9 " + nodes + again;
+    }
+  }
+
+  /** A backup of a running cluster, the loss of all its disks, and a restore. */
+  record Restore(Side side) implements Fault {
+    @Override
+    public void begin(Deployment deployment) throws IOException, InterruptedException {
+      List<LocalNode> configNodesLast = new ArrayList<>(nodes(deployment));
+      Collections.reverse(configNodesLast);
+      for (LocalNode node : configNodesLast) {
+        node.maintain("backup", "--to", backups(deployment));
+      }
+      for (LocalNode node : configNodesLast) {
+        node.kill9();
+        DurableFiles.deleteTree(node.home().resolve("data"));
+      }
+    }
+
+    @Override
+    public void end(Deployment deployment) throws IOException, InterruptedException {
+      List<LocalNode> nodes = nodes(deployment);
+      // The nodes joined one after another, so each has its position as its ID.
+      for (int id = 0; id < nodes.size(); id++) {
+        nodes
+            .get(id)
+            .maintain("restore", "--from", backups(deployment), "--node", Integer.toString(id));
+      }
+      Deployment.start(nodes);
+    }
+
+    private List<LocalNode> nodes(Deployment deployment) {
+      return deployment.nodes(deployment.topology().nodesOf(side));
+    }
+
+    private String backups(Deployment deployment) {
+      return deployment.folder().resolve("backups-of-" + side).toString();
+    }
+
+    @Override
+    public boolean affectsEdge() {
+      return side == Side.EDGE;
+    }
+
+    @Override
+    public String describe() {
+      return "back up the " + side + ", destroy it and restore it";
     }
   }
 

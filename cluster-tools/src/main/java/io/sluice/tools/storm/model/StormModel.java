@@ -48,7 +48,7 @@ public final class StormModel {
   private final Map<String, SeriesModel> seriesByCloudPath = new TreeMap<>();
 
   private final SchemaModel schema = new SchemaModel();
-  private final Set<String> databasesWithTtl = new HashSet<>();
+  private final Set<String> pathsWithTtl = new HashSet<>();
   private final List<String> devicesByLastWrite = new ArrayList<>();
   private Optional<PipeSettings> pipe = Optional.empty();
 
@@ -123,7 +123,7 @@ public final class StormModel {
     }
     deleteSeries(pattern);
     update(pattern, Interval.ALL, PointState::dropDatabase);
-    databasesWithTtl.remove(database);
+    pathsWithTtl.removeIf(path -> isAtOrBelow(path, database));
   }
 
   /** Makes later writes use another type. The series must not exist at the edge. */
@@ -135,15 +135,15 @@ public final class StormModel {
     }
   }
 
-  /** Applies SET TTL to an existing database. */
-  public synchronized void setTtl(String database) {
-    databasesWithTtl.add(database);
-    update(database + ".**", EXPIRING, PointState::expire);
+  /** Applies SET TTL to an existing database, or to a device in it. */
+  public synchronized void setTtl(String path) {
+    pathsWithTtl.add(path);
+    update(path + ".**", EXPIRING, PointState::expire);
   }
 
   /** Applies UNSET TTL. */
-  public synchronized void unsetTtl(String database) {
-    databasesWithTtl.remove(database);
+  public synchronized void unsetTtl(String path) {
+    pathsWithTtl.remove(path);
   }
 
   /** Applies a write at the cloud. The pipe must have caught up with these series. */
@@ -290,9 +290,13 @@ public final class StormModel {
     return Stream.concat(current, all).distinct().toList();
   }
 
-  /** Returns whether the edge's database of a device or series has a TTL. */
+  /** Returns whether a TTL of the edge applies to a device or series. */
   public synchronized boolean hasTtl(String path) {
-    return databasesWithTtl.stream().anyMatch(database -> path.startsWith(database + "."));
+    return pathsWithTtl.stream().anyMatch(withTtl -> isAtOrBelow(path, withTtl));
+  }
+
+  private static boolean isAtOrBelow(String path, String ancestor) {
+    return (path + ".").startsWith(ancestor + ".");
   }
 
   /** Returns the settings of the current pipe, which must exist. */

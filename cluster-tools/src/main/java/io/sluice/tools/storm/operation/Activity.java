@@ -29,7 +29,10 @@ public enum Activity {
   MOVE_SINK(Scope.NO_FAULT, 1),
   /** Sets a tag. In a seed with this activity, most new pipes have SyncProperties. */
   TAGS(Scope.ANY_FAULT, 2),
-  LINGER(Scope.NO_FAULT, 1);
+  LINGER(Scope.NO_FAULT, 1),
+  DEVICE_TTL(Scope.ANY_FAULT, 1),
+  LOAD(Scope.ANY_FAULT, 2),
+  RESTORE(Scope.NO_FAULT, 1);
 
   /** The worst conditions under which the model can predict an activity, from best to worst. */
   enum Scope {
@@ -62,7 +65,10 @@ public enum Activity {
       case DELETE -> List.of(DeletePoints.draw(mix, mix.edgeNode(), mix.device()));
       case RECREATE_SERIES -> DeleteSeries.drawRecreation(mix);
       case RECREATE_DATABASE -> DeleteDatabase.drawRecreation(mix);
-      case TTL -> ChangeTtl.draw(mix);
+      case TTL -> ChangeTtl.draw(mix, Mix::databaseOf);
+      case DEVICE_TTL -> ChangeTtl.draw(mix, device -> device);
+      case LOAD -> List.of(LoadPoints.draw(mix));
+      case RESTORE -> RestoreBackup.draw(mix);
       case FLUSH -> List.of(new FlushMemtables(mix.edgeNode()));
       case STOP_PIPE -> ChangePipe.drawStop(mix);
       case REPLACE_PIPE, SELECT, PREFIX -> ChangePipe.drawReplacement(mix);

@@ -7,6 +7,7 @@ import org.apache.iotdb.rpc.StatementExecutionException;
 /** Interprets the status codes in the client library's exceptions. */
 final class Statuses {
   static final int EXECUTE_ERROR = 301;
+  static final int NO_SUCH_TTL = 500;
   static final int DATABASE_ALREADY_EXISTS = 501;
   static final int SERIES_ALREADY_EXISTS = 503;
   static final int PATH_NOT_EXIST = 508;

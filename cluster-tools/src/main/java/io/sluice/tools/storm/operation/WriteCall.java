@@ -93,7 +93,7 @@ public enum WriteCall {
     }
   }
 
-  private static Tablet tablet(WriteBatch batch) {
+  static Tablet tablet(WriteBatch batch) {
     List<IMeasurementSchema> schemas = new ArrayList<>();
     for (WriteBatch.Column column : batch.columns()) {
       schemas.add(new MeasurementSchema(column.measurement(), column.version().type()));

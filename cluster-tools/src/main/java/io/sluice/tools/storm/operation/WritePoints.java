@@ -64,8 +64,7 @@ record WritePoints(
 
   @Override
   public void run(Driver driver) throws ViolationException, InterruptedException {
-    WriteBatch batch =
-        driver.model().newBatch("step " + driver.step(), device, measurements, times, textLength);
+    WriteBatch batch = newBatch(driver);
     if (usesTextProtocol(driver, batch)) {
       writeAsText(driver, batch);
       return;
@@ -83,6 +82,12 @@ record WritePoints(
       request = Statuses.accepting(Statuses.OUT_OF_TTL, request);
     }
     driver.model().write(batch, driver.attempt(via, request));
+  }
+
+  WriteBatch newBatch(Driver driver) {
+    return driver
+        .model()
+        .newBatch("step " + driver.step(), device, measurements, times, textLength);
   }
 
   /** Depends on the step and not on the seed's random numbers, so that a seed keeps its steps. */

@@ -214,6 +214,17 @@ class StormModelTest {
   }
 
   @Test
+  void theTtlOfADeviceEndsWithItsDatabaseAndSparesLongerNames() {
+    model.setTtl(DEVICE);
+    model.unsetTtl(DATABASE);
+
+    assertThat(model.hasTtl(SERIES)).isTrue();
+    assertThat(model.hasTtl(DEVICE + "2.s0")).isFalse();
+    model.dropDatabase(DATABASE);
+    assertThat(model.hasTtl(DEVICE)).isFalse();
+  }
+
+  @Test
   void pointsThatExpiredBeforeThePipeMayBeSentAndMayReturnAfterUnsetTtl() throws Exception {
     write('a', 0, 2);
     model.setTtl(DATABASE);
