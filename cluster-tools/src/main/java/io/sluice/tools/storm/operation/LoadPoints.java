@@ -26,8 +26,7 @@ record LoadPoints(WritePoints write) implements Operation {
     WriteBatch batch = write.newBatch(driver);
     Path file = driver.deployment().folder().resolve("step-" + driver.step() + ".tsfile");
     writeFile(file, batch);
-    String statement = "LOAD '" + file + "'";
-    driver.model().write(batch, driver.attempt(write.via(), client -> client.execute(statement)));
+    write.atEdge(driver, batch, client -> client.execute("LOAD '" + file.toAbsolutePath() + "'"));
   }
 
   private static void writeFile(Path file, WriteBatch batch) throws IOException {

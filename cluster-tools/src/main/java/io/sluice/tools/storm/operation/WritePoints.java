@@ -76,12 +76,16 @@ record WritePoints(
       writeAtCloud(driver, batch);
       return;
     }
-    Driver.Request request = client -> call.send(client, batch);
-    if (driver.model().hasTtl(device)) {
-      // This status is a warning: the expired rows are stored.
-      request = Statuses.accepting(Statuses.OUT_OF_TTL, request);
-    }
-    driver.model().write(batch, driver.attempt(via, request));
+    atEdge(driver, batch, client -> call.send(client, batch));
+  }
+
+  /** Sends the request that writes the batch, and applies its outcome to the model. */
+  void atEdge(Driver driver, WriteBatch batch, Driver.Request request)
+      throws ViolationException, InterruptedException {
+    // This status is a warning: the expired rows are stored.
+    Driver.Request sent =
+        driver.model().hasTtl(device) ? Statuses.accepting(Statuses.OUT_OF_TTL, request) : request;
+    driver.model().write(batch, driver.attempt(via, sent));
   }
 
   WriteBatch newBatch(Driver driver) {
