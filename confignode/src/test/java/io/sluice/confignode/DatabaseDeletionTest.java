@@ -98,6 +98,17 @@ class DatabaseDeletionTest {
     assertThat(dataNodes).anyMatch(dataNode -> dataNode.told.contains("end region"));
   }
 
+  @Test
+  void regionsEndInTheirLogIfANodeAnswersButCannotFetchTheCatalog() throws Exception {
+    create("root.a", 3);
+    dataNodes.get(2).keepsCatalog = true;
+
+    Status answer = delete("root.a", false);
+
+    assertThat(answer.getCode()).as(answer.getMessage()).isEqualTo(StatusCode.SUCCESS);
+    assertThat(dataNodes).anyMatch(dataNode -> dataNode.told.contains("end region"));
+  }
+
   /** A node that is Unknown may still reach the ConfigNode, and so hold a lease. */
   @Test
   void unknownNodeIsToldOfTheDeletion() throws Exception {

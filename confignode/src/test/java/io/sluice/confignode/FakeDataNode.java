@@ -56,6 +56,7 @@ final class FakeDataNode implements AutoCloseable {
   volatile int id = -1;
   volatile boolean readOnly;
   volatile Status refusal;
+  volatile boolean keepsCatalog;
   volatile CountDownLatch hang;
 
   /** Regions are neither made nor removed before. */
@@ -171,6 +172,9 @@ final class FakeDataNode implements AutoCloseable {
         return new PartRegionResp(refusal);
       }
       return refusal;
+    }
+    if (keepsCatalog && method.equals("takeCatalog")) {
+      return new Status(301, "cannot reach a ConfigNode");
     }
     if (method.equals("partRegion")) {
       told.add("part " + arguments[0]);

@@ -10,6 +10,7 @@ import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.core.region.ReplicaSeen;
 import io.sluice.confignode.raft.NotLeadingException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -73,11 +74,11 @@ final class DatabaseDeletion {
    */
   void run(List<String> names, boolean force)
       throws StatusException, NotLeadingException, InterruptedException {
-    List<Integer> regionIds = regionIds(names);
+    List<Region> regions = regionsOf(names);
     if (!force) {
       CatalogDelivery probe = broadcast.start();
       requireNone(
-          () -> blockingNodes(regionIds, probe),
+          () -> blockingNodes(regions, probe),
           "Nothing was deleted because DataNodes %s do not answer and may still accept writes to the"
               + " database. Reconnect or stop these nodes and try again. If their machines are"
               + " off, use DELETE DATABASE ... FORCE.");
@@ -88,28 +89,30 @@ final class DatabaseDeletion {
     closer.close(Set.copyOf(names));
     if (!force) {
       requireNone(
-          () -> possibleWriters(regionIds, delivery),
+          () -> possibleWriters(regions, delivery),
           "The database was removed from the catalog, but DataNodes %s have not confirmed this. Writes"
               + " that they accept for it are deleted with it. Reconnect or stop these nodes"
               + " before you write to the database again.");
     }
   }
 
-  private List<Integer> regionIds(List<String> names) {
+  private List<Region> regionsOf(List<String> names) {
+    ClusterImage now = image.get();
     return names.stream()
-        .map(image.get().databases().databases()::get)
+        .map(now.databases().databases()::get)
         .filter(Objects::nonNull)
         .flatMap(database -> database.regionIds().stream())
+        .map(now.databases().regions()::get)
         .toList();
   }
 
   /** Returns the silent replicas of the regions that may be running without a reachable leader. */
-  private Set<Integer> blockingNodes(List<Integer> regionIds, CatalogDelivery probe) {
+  private Set<Integer> blockingNodes(List<Region> regions, CatalogDelivery probe) {
     ClusterImage now = image.get();
     Set<Integer> silent = probe.nodes(Outcome.UNANSWERED);
     Set<Integer> answering = probe.nodes(Outcome.DELIVERED, Outcome.FAILED);
     Set<Integer> blocking = new TreeSet<>();
-    for (Region region : runningRegions(now, regionIds, probe)) {
+    for (Region region : runningRegions(now, regions, probe)) {
       Region log = now.databases().logOf(region);
       if (ReplicaSeen.leader(health.replicas(log))
           .filter(leader -> answering.contains(leader.dataNode()))
@@ -121,30 +124,38 @@ final class DatabaseDeletion {
   }
 
   /** Returns the nodes that may have the old catalog, if a region still accepts their writes. */
-  private Set<Integer> possibleWriters(List<Integer> regionIds, CatalogDelivery delivery) {
+  private Set<Integer> possibleWriters(List<Region> regions, CatalogDelivery delivery) {
     ClusterImage now = image.get();
     Set<Integer> outdated = delivery.nodes(Outcome.UNANSWERED, Outcome.FAILED);
     return outdated.isEmpty()
-            || runningRegions(now, regionIds, delivery).stream()
+            || runningRegions(now, regions, delivery).stream()
                 .allMatch(region -> isClosed(now, region))
         ? Set.of()
         : outdated;
   }
 
   private boolean isClosed(ClusterImage now, Region region) {
+    if (!now.databases().regions().containsKey(region.id())) {
+      // A node can confirm that it has no such region, and still have it in its catalog.
+      return ends.write(now, region);
+    }
     return region.phase() == Region.Phase.DRAINING
         ? !region.majority(region.unconfirmed())
             && (region.log() == Region.OWN_LOG || ends.write(now, region))
         : pendingDrops.isClosed(region.id());
   }
 
-  /** Leaves out the regions that are gone, or have no quorum because their nodes are stopped. */
+  /** Leaves out the regions whose log is gone, or has no quorum because its nodes are stopped. */
   private static List<Region> runningRegions(
-      ClusterImage now, List<Integer> regionIds, CatalogDelivery delivery) {
+      ClusterImage now, List<Region> regions, CatalogDelivery delivery) {
     Set<Integer> running = delivery.nodes(Outcome.UNANSWERED, Outcome.FAILED, Outcome.DELIVERED);
-    return regionIds.stream()
-        .map(now.databases().regions()::get)
-        .filter(region -> region != null && now.databases().logOf(region).majority(running))
+    Map<Integer, Region> current = now.databases().regions();
+    return regions.stream()
+        .filter(
+            region ->
+                current.containsKey(region.log() == Region.OWN_LOG ? region.id() : region.log()))
+        .map(region -> current.getOrDefault(region.id(), region))
+        .filter(region -> now.databases().logOf(region).majority(running))
         .toList();
   }
 

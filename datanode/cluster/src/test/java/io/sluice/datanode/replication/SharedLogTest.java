@@ -35,6 +35,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.AfterEach;
@@ -248,18 +249,40 @@ class SharedLogTest {
     write(List.of(written), 0, 1);
     awaitFirstFileGone(leader);
     awaitFirstFileGone(6 - leader - away);
+    peers.mute.addAll(List.of(1, 2, 3));
     cluster.startNode(away);
     cluster.configNode.leads = false;
     cluster.configNode.change(
         catalog -> catalog.getRegions().removeIf(one -> one.getDatabase().equals("root.deleted")));
+    peers.mute.clear();
     groups.handOverLog(log, away);
     RegionHost cutOff = cluster.node(away).host;
 
     assertThat(peers.imagesCopied.get()).isPositive();
     assertThat(cutOff.use(deleted)).isEmpty();
     cluster.configNode.leads = true;
+    cluster.refresh();
+    AtomicBoolean reachableOnce = new AtomicBoolean(true);
+    cutOff.findSharedBy(
+        cluster.node(away).catalog.index()::sharedLog, () -> reachableOnce.getAndSet(false));
+    await("a refresh in the background").atMost(RegionGroups.PATIENCE).untilFalse(reachableOnce);
     await().atMost(RegionGroups.PATIENCE).until(() -> cutOff.use(kept).isPresent());
     assertThat(cutOff.use(deleted)).isEmpty();
+  }
+
+  @Test
+  void aWriteThatRacesWithTheEndOfARegionDoesNotBeginItAfterwards() throws Exception {
+    start(RegionNode.small(0), 1);
+    RegionHost host = cluster.node(groups.awaitLogLeader(log)).host;
+    for (int i = 0; i < 50; i++) {
+      UUID region = UUID.randomUUID();
+      groups.placeInLog(region, log, "root.x" + i);
+      CompletableFuture<?> write = CompletableFuture.runAsync(() -> host.use(region));
+      host.end(region, log);
+      write.get();
+
+      assertThat(host.find(region)).isEmpty();
+    }
   }
 
   @Test

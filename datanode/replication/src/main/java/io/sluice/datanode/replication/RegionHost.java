@@ -296,6 +296,7 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
       }
     }
     lost.tick(nowMs, threads.replicaRestarter());
+    sharedLogs.tick(nowMs, threads.replicaRestarter());
     for (UUID id : failed.catchingUp()) {
       ReplicatedLog log = replicas.running(id);
       if (!closed && log != null && log.caughtUp()) {

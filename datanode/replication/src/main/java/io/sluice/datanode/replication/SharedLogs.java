@@ -5,6 +5,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.datanode.replication.group.ReplicatedLog;
 import io.sluice.datanode.replication.group.SharedRegions;
 import io.sluice.datanode.replication.group.UnusedRegion;
+import io.sluice.datanode.replication.replica.ReplicaContext;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.SharedLogPlace;
 import io.sluice.storage.region.replica.LocalRegion;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
@@ -26,10 +28,14 @@ import org.slf4j.LoggerFactory;
 final class SharedLogs {
   private static final Logger LOG = LoggerFactory.getLogger(SharedLogs.class);
   private static final long ENTRY_MS_MAX = 10_000;
+  private static final long REFRESH_INTERVAL_MS = 5_000;
 
   private final HostedReplicas replicas;
   private volatile Function<UUID, Optional<SharedLogPlace>> places = region -> Optional.empty();
   private volatile BooleanSupplier refreshCatalog = () -> false;
+
+  /** Used only by the thread that calls {@link #tick}. */
+  private long nextRefreshMs = Long.MIN_VALUE;
 
   SharedLogs(HostedReplicas replicas) {
     this.replicas = replicas;
@@ -83,6 +89,20 @@ final class SharedLogs {
       return Optional.empty();
     }
     return here(id);
+  }
+
+  /** Refreshes the catalog soon after a snapshot, so that a later outage delays no beginning. */
+  void tick(long nowMs, Executor background) {
+    if (nowMs < nextRefreshMs) {
+      return;
+    }
+    nextRefreshMs = nowMs + REFRESH_INTERVAL_MS;
+    replicas.running().stream()
+        .flatMap(log -> log.sharing().stream())
+        .filter(regions -> !regions.knowsAllEnds(() -> false))
+        .forEach(
+            regions ->
+                ReplicaContext.execute(background, () -> regions.knowsAllEnds(refreshCatalog)));
   }
 
   private Optional<LocalRegion> unused(UUID id, SharedLogPlace place) {

@@ -128,7 +128,7 @@ public final class SharedRegions implements LogRegions {
    * At the log's leader: the region is there when it completes, and will be on every replica of the
    * log. One that has ended does not begin again, though a catalog may name it still.
    */
-  public CompletableFuture<ApplyResult> begin(UUID id, String database) {
+  public synchronized CompletableFuture<ApplyResult> begin(UUID id, String database) {
     if (members.containsKey(id)) {
       return CompletableFuture.completedFuture(new Applied(0));
     } else if (ended.contains(id)) {
@@ -148,7 +148,9 @@ public final class SharedRegions implements LogRegions {
   }
 
   /** At the log's leader: the region is no more when it completes, and its files go. */
-  public CompletableFuture<ApplyResult> end(UUID id) {
+  public synchronized CompletableFuture<ApplyResult> end(UUID id) {
+    // From now on, so that no beginning can follow the end in the log.
+    ended.add(id);
     return batches.append(EntryBatch.Item.end(id));
   }
 
