@@ -22,6 +22,10 @@ record WritePoints(
 
   private static final int NUMBER_BYTES = 8;
   private static final int TEXT_LENGTH_MAX = 1 << 20;
+
+  /** A statement has at most 16 MiB characters. */
+  private static final int SQL_BYTES_MAX = 15 << 20;
+
   private static final String TEXT_MEASUREMENT = "s9";
 
   static WritePoints draw(Mix mix, String device) {
@@ -30,7 +34,8 @@ record WritePoints(
   }
 
   static WritePoints draw(Mix mix, NodeName via, WriteCall call, String device, long fromMs) {
-    int bytes = mix.writeBytes();
+    int bytes =
+        Math.min(mix.writeBytes(), call == WriteCall.SQL ? SQL_BYTES_MAX : Integer.MAX_VALUE);
     if (mix.longTexts()) {
       int length = mix.logUniform(Math.min(bytes, TEXT_LENGTH_MAX));
       Interval times = Interval.of(fromMs, Math.min(bytes / length, call.rowsMax()));
