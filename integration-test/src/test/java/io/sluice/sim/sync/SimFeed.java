@@ -223,7 +223,7 @@ final class SimFeed {
             wanted.index(),
             pipeNumber,
             edge.deletions,
-            stream.bounds(wanted.rowPoints()),
+            stream.bounds(wanted),
             1 + world.random.nextInt(6));
     if (next.isEmpty()) {
       return false;

@@ -252,8 +252,9 @@ class StreamingTest extends ConnectedClusters {
     assertThat(files(edge)).isZero();
   }
 
-  @Test
-  void lingerCollectsRowsUntilAFlush() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void lingerCollectsRowsUntilAFlushOrAShorterLinger(boolean flush) throws Exception {
     lingerMs = Linger.MS_MAX;
     run(1);
     write(edge, DEVICE, 0, 0);
@@ -265,7 +266,12 @@ class StreamingTest extends ConnectedClusters {
     }
     assertThat(cloud.points().size()).isLessThanOrEqualTo(1);
     assertThat(feed(edge).getUnsealedRows()).isGreaterThanOrEqualTo(20);
-    edge.flush();
+    if (flush) {
+      edge.flush();
+    } else {
+      lingerMs = 0;
+      operate(PipeOperation.START, 1);
+    }
     await().atMost(Duration.ofMillis(Linger.MS_MAX / 2)).until(() -> cloud.points().size() == 21);
   }
 

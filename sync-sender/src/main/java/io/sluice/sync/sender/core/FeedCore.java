@@ -230,7 +230,7 @@ public final class FeedCore {
   private void answered(Frame.FromReceiver frame) {
     if (frame instanceof Frame.FileAccept accept) {
       watchdog.moved(nowMs);
-      ranges.accepted(accept);
+      ranges.accepted(accept, nowMs);
     } else if (frame instanceof Frame.Applied applied) {
       if (ranges.applied(applied.end(), nowMs)) {
         watchdog.moved(nowMs);
@@ -390,7 +390,7 @@ public final class FeedCore {
     } else if (event instanceof FeedEvent.Capacity capacity) {
       ranges.capacity(capacity.bytes());
     } else if (event instanceof FeedEvent.Streamed streamed) {
-      ranges.streamed(streamed.token());
+      ranges.streamed(streamed.token(), nowMs);
       watchdog.moved(nowMs);
       watchdog.said(nowMs);
     }

@@ -21,6 +21,12 @@ final class RangeFlow {
   /** Token of the range after which the feed lingers, 0 for none. */
   private long lingering;
 
+  /**
+   * Rows that wait until the files before them are sent; null for none. They cannot be applied
+   * sooner, and would use up a brief connection before the files make any progress.
+   */
+  private FeedEvent.OpenedRows waiting;
+
   private boolean flowing;
 
   /** Begins no further ranges, since the feed is about to move to another address. */
@@ -37,6 +43,12 @@ final class RangeFlow {
 
   /** What the receiver had of unapplied files when the last session ended. */
   private long stagedBytes;
+
+  /**
+   * The end of a large changeset of rows that a lost connection has interrupted. Rows cannot
+   * continue in the middle, so they are repeated in steps that a brief connection can complete.
+   */
+  private long interruptedTo;
 
   private long tokens;
 
@@ -84,7 +96,9 @@ final class RangeFlow {
     stagedBytes = receivedBytes();
     flowing = false;
     window.clear();
+    interruptedTo = Math.max(interruptedTo, rows.firstLargeEnd());
     rows = new RowWindow();
+    waiting = null;
     lingering = 0;
     opening = 0;
     caughtUp = false;
@@ -136,6 +150,10 @@ final class RangeFlow {
   }
 
   void openedRows(FeedEvent.OpenedRows opened, long nowMs) {
+    if (opened.token() == opening && !window.allStreamed()) {
+      waiting = opened;
+      return;
+    }
     if (!takes(opened.token())) {
       return;
     }
@@ -230,9 +248,9 @@ final class RangeFlow {
     return true;
   }
 
-  void accepted(Frame.FileAccept accept) {
+  void accepted(Frame.FileAccept accept, long nowMs) {
     window.accepted(accept.end(), accept.offset());
-    streamNext();
+    sendNext(nowMs);
   }
 
   long bytesPerSecond(long nowMs) {
@@ -259,10 +277,10 @@ final class RangeFlow {
     return flowing ? window.receivedBytes() : stagedBytes;
   }
 
-  void streamed(long token) {
+  void streamed(long token, long nowMs) {
     if (flowing) {
       window.streamed(token);
-      streamNext();
+      sendNext(nowMs);
     }
   }
 
@@ -286,6 +304,7 @@ final class RangeFlow {
     }
     position = end;
     appliedAtMs = nowMs;
+    sendWaitingRows(nowMs);
     openNext();
     return true;
   }
@@ -295,7 +314,9 @@ final class RangeFlow {
       // Assumed until the answer comes; lookAgain takes it back when the region grows meanwhile.
       exhausted = true;
       opening = ++tokens;
-      effects.add(new FeedEffect.OpenNext(opening, announcedTo, rows.changesetPoints()));
+      boolean repeats = announcedTo < interruptedTo;
+      int points = repeats ? RowWindow.REPEATED_CHANGESET_POINTS : rows.changesetPoints();
+      effects.add(new FeedEffect.OpenNext(opening, announcedTo, points, repeats));
     }
   }
 
@@ -304,10 +325,19 @@ final class RangeFlow {
         || (window.size() < ANNOUNCED_MAX && window.lengthBytes() < capacityBytes);
   }
 
-  private void streamNext() {
+  private void sendNext(long nowMs) {
     FeedEffect.Stream next = draining ? null : window.nextToStream();
     if (next != null) {
       effects.add(next);
+    }
+    sendWaitingRows(nowMs);
+  }
+
+  private void sendWaitingRows(long nowMs) {
+    FeedEvent.OpenedRows opened = waiting;
+    if (opened != null) {
+      waiting = null;
+      openedRows(opened, nowMs);
     }
   }
 

@@ -20,6 +20,12 @@ final class RowWindow {
   /** The size of a changeset on a slow link, about ten seconds at 9.6 kbit/s. */
   static final int CHANGESET_POINTS_MIN = 8192;
 
+  /** The size of a changeset that is sent again, at most four seconds at 9.6 kbit/s. */
+  static final int REPEATED_CHANGESET_POINTS = 512;
+
+  /** A link that can carry a changeset of this size will not lose it again and again. */
+  private static final long SMALL_CHANGESET_BYTES = 8 << 10;
+
   /** A full window holds about this many changesets, at one byte per point. */
   private static final int CHANGESETS_PER_WINDOW = 8;
 
@@ -68,6 +74,15 @@ final class RowWindow {
   /** Returns the size for the next changeset. Large ones cost a fast link fewer thread changes. */
   int changesetPoints() {
     return (int) Math.max(CHANGESET_POINTS_MIN, limitBytes / CHANGESETS_PER_WINDOW);
+  }
+
+  /** Returns the end of the first changeset that may be too large for the link, or 0. */
+  long firstLargeEnd() {
+    return unapplied.stream()
+        .filter(sent -> sent.bytes() > SMALL_CHANGESET_BYTES)
+        .mapToLong(Sent::end)
+        .findFirst()
+        .orElse(0);
   }
 
   boolean isEmpty() {

@@ -111,6 +111,10 @@ final class Window {
     return tokens;
   }
 
+  boolean allStreamed() {
+    return changesets.stream().allMatch(changeset -> changeset.streamed);
+  }
+
   /** Whether a file is being streamed, or is streamed and not yet applied. */
   boolean travelling() {
     return changesets.stream()

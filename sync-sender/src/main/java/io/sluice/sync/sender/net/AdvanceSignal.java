@@ -29,6 +29,7 @@ final class AdvanceSignal {
   private ScheduledFuture<?> timer;
 
   private long token;
+  private long delayMs;
 
   AdvanceSignal(EventLoop loop, Consumer<FeedEvent> step) {
     this.loop = loop;
@@ -52,11 +53,17 @@ final class AdvanceSignal {
 
   void linger(FeedEffect.Linger linger) {
     token = linger.token();
-    timer = loop.schedule(this::endLinger, linger.delayMs(), TimeUnit.MILLISECONDS);
+    delayMs = linger.delayMs();
+    timer = loop.schedule(this::endLinger, delayMs, TimeUnit.MILLISECONDS);
   }
 
   boolean lingers() {
     return timer != null;
+  }
+
+  /** Returns whether the current linger began before ALTER PIPESINK lowered it to this time. */
+  boolean outlasts(long lingerMs) {
+    return delayMs > Math.max(lingerMs, RowStream.BUSY_LINGER_MS_MAX);
   }
 
   /** Lets the feed open its next range. */

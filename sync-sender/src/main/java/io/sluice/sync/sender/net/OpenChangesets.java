@@ -109,7 +109,7 @@ final class OpenChangesets {
                   pipe.syncDeletions(),
                   receiver,
                   lostAfter,
-                  rows.map(stream -> stream.bounds(wanted.rowPoints()))));
+                  rows.map(stream -> stream.bounds(wanted))));
       if (next.isEmpty()) {
         post.accept(new FeedEvent.NoRange(token, lastDataIndex));
         return;

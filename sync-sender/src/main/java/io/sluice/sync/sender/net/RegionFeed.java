@@ -138,7 +138,9 @@ public final class RegionFeed implements Feed {
       step(new FeedEvent.QuarantineSize(held));
     }
     // A flush ends the linger, because callers such as VERIFY PIPE wait for the sealed rows.
-    if (advances.lingers() && region.sealedIndex() > state.begunTo()) {
+    if (advances.lingers()
+        && (region.sealedIndex() > state.begunTo()
+            || advances.outlasts(terms.now().linger().ms()))) {
       advances.endLinger();
     }
     step(new FeedEvent.Tick());

@@ -6,6 +6,7 @@ import io.sluice.common.sync.frame.FrameEncoder;
 import io.sluice.common.sync.frame.RowContent;
 import io.sluice.common.sync.rows.RowBatch;
 import io.sluice.common.sync.rows.RowEncoder;
+import io.sluice.sync.sender.core.FeedEffect;
 import io.sluice.sync.sender.core.FeedEvent;
 import io.sluice.sync.sender.port.ReadyRange;
 import io.sluice.sync.sender.port.ReadyRows;
@@ -28,7 +29,7 @@ public final class RowStream {
    */
   private static final long LINGER_MS_PER_WRITE = 5;
 
-  private static final long BUSY_LINGER_MS_MAX = 200;
+  static final long BUSY_LINGER_MS_MAX = 200;
 
   private final RowEncoder encoder = new RowEncoder();
   private final List<Long> positions;
@@ -38,9 +39,9 @@ public final class RowStream {
     this.positions = accepted.positions();
   }
 
-  /** Returns the bounds of a changeset of the given size. */
-  public RowBounds bounds(int points) {
-    return new RowBounds(positions, points);
+  /** Returns the bounds of the changeset that the feed wants. */
+  public RowBounds bounds(FeedEffect.OpenNext wanted) {
+    return new RowBounds(positions, wanted.rowPoints(), wanted.resumable());
   }
 
   /** Turns a range that has {@link ReadyRange#rows} into the answer to an OpenNext. */

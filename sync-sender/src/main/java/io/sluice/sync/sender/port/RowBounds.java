@@ -8,8 +8,10 @@ import java.util.List;
  * @param positions those that the receiving regions had at the handshake. A changeset must not
  *     reach across one of them, or that region would apply some rows twice.
  * @param points a changeset ends at the first log index at which it has this many
+ * @param resumable whether a write that is much larger must go as a file, whose transfer continues
+ *     after a lost connection
  */
-public record RowBounds(List<Long> positions, int points) {
+public record RowBounds(List<Long> positions, int points, boolean resumable) {
   public RowBounds {
     positions = List.copyOf(positions);
   }

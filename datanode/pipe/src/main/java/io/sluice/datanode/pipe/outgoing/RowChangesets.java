@@ -39,6 +39,12 @@ final class RowChangesets {
   /** A slice of long texts is made this many times smaller, so that it need not become a file. */
   private static final int HEAVY_SLICE_DIVISOR = 8;
 
+  /** With more weight than this, rows that must be resumable go as a file: 2,048 numbers. */
+  private static final long RESUMABLE_WEIGHT_MAX = 64 << 10;
+
+  /** A file is not worth its overhead for each series unless a series has about 32 numbers. */
+  private static final long FILE_WEIGHT_PER_SERIES = 1 << 10;
+
   private final LocalRegion region;
   private final SelectionLog selections;
   private final PipeBaselines baselines;
@@ -79,7 +85,7 @@ final class RowChangesets {
     if (next.get().farBehind()) {
       region.sealSoon();
     }
-    return Optional.of(changeset(index, next.get(), wanted));
+    return Optional.of(changeset(index, next.get(), wanted, bounds));
   }
 
   private Optional<MemoryRows.Slice> slice(
@@ -98,7 +104,7 @@ final class RowChangesets {
     return new RowBatch(slice.points()).weight() > RowContent.JOINED_WEIGHT_MAX;
   }
 
-  private ReadyRange changeset(long start, MemoryRows.Slice slice, Wanted wanted)
+  private ReadyRange changeset(long start, MemoryRows.Slice slice, Wanted wanted, RowBounds bounds)
       throws IOException {
     RegionImage image = region.image();
     long end = slice.end();
@@ -131,10 +137,7 @@ final class RowChangesets {
             new SeriesPoints(column.series(), points.times(), points.values(), points.count()));
       }
     }
-    Optional<List<RowBatch>> batches =
-        columns.isEmpty()
-            ? Optional.of(List.of())
-            : RowContent.batches(withPrefix(columns, wanted.scope().prefix()));
+    Optional<List<RowBatch>> batches = batches(columns, wanted.scope().prefix(), bounds);
     Optional<ChangesetFile> file =
         batches.isEmpty() ? Optional.of(file(columns, end)) : Optional.empty();
     return new ReadyRange(
@@ -144,6 +147,19 @@ final class RowChangesets {
         slice.route(),
         file,
         batches.map(rows -> new ReadyRows(rows, slice.more())));
+  }
+
+  /** Returns nothing if the rows must go as a file. */
+  private static Optional<List<RowBatch>> batches(
+      List<SeriesPoints> columns, PathPrefix prefix, RowBounds bounds) {
+    if (columns.isEmpty()) {
+      return Optional.of(List.of());
+    }
+    long weightMax = RESUMABLE_WEIGHT_MAX + FILE_WEIGHT_PER_SERIES * columns.size();
+    if (bounds.resumable() && new RowBatch(columns).weight() > weightMax) {
+      return Optional.empty();
+    }
+    return RowContent.batches(withPrefix(columns, prefix));
   }
 
   /**

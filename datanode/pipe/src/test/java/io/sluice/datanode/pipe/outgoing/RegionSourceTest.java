@@ -221,6 +221,28 @@ class RegionSourceTest extends SourceRegionContract {
     assertThat(repeated.rows()).isPresent();
   }
 
+  @Test
+  void aLargeWriteThatMustBeResumableIsTheSameFileEachTime() throws Exception {
+    SourceRegion source = region();
+    write(1);
+    long start = source.openNextAfter(0, rows(List.of())).orElseThrow().end();
+    Wanted resumable = rows(new RowBounds(List.of(), 512, true));
+    write(2);
+    assertThat(source.openNextAfter(start, resumable).orElseThrow().rows()).isPresent();
+    node.write(Writes.tablet("root.a.e", 0, 6_000, 1), "root.a.e");
+    assertThat(source.openNextAfter(start, rows(List.of())).orElseThrow().rows()).isPresent();
+
+    try (ChangesetFile first =
+        source.openNextAfter(start, resumable).orElseThrow().file().orElseThrow()) {
+      write(3);
+      seal();
+      try (ChangesetFile again =
+          source.openNextAfter(start, resumable).orElseThrow().file().orElseThrow()) {
+        assertThat(again.crc32c()).isEqualTo(first.crc32c());
+      }
+    }
+  }
+
   /** One region of the receiver has lost everything, and another is inside the held range. */
   @Test
   void rowsDoNotPassAMergedFileThatBeginsBeforeTheirRange() throws Exception {
@@ -266,12 +288,10 @@ class RegionSourceTest extends SourceRegionContract {
   }
 
   private static Wanted rows(List<Long> positions) {
-    return new Wanted(
-        1,
-        EVERYTHING.scope(),
-        true,
-        EVERYTHING.receiver(),
-        0,
-        Optional.of(new RowBounds(positions, 8192)));
+    return rows(new RowBounds(positions, 8192, false));
+  }
+
+  private static Wanted rows(RowBounds bounds) {
+    return new Wanted(1, EVERYTHING.scope(), true, EVERYTHING.receiver(), 0, Optional.of(bounds));
   }
 }
