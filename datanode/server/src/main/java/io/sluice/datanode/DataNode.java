@@ -168,6 +168,7 @@ public final class DataNode implements AutoCloseable {
     node.reconfiguration.onReload(new EmptyWhiteListWarning(node.settings));
     pipes.sendHeartbeats(
         cluster.catalog.catalog().getClusterName(), ServerVersion.ofBuild().version());
+    regions.host.beginRegionsWith(pipes.firstEntries());
     resources.add(
         new SenderReporter(pipes.receiver().contacts(), cluster.configNode, regions.all::features));
     return pipes;

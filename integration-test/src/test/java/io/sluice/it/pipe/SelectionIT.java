@@ -107,6 +107,23 @@ class SelectionIT {
   }
 
   @Test
+  void theFirstWritesToANewDatabaseAreNotHistoryOfAnAlteredPipe() throws Exception {
+    edge.run(
+        "CREATE PIPE p TO cloud FROM (SELECT rpm FROM root.*.fresh) WITH SyncDelOp=false",
+        "ALTER PIPE p FROM (SELECT temp FROM root.*.fresh)");
+    for (int i = 0; i < 5; i++) {
+      edge.run(
+          "INSERT INTO root.new" + i + ".fresh(time, temp) VALUES (1, 1)",
+          "DELETE FROM root.new" + i + ".fresh.temp");
+    }
+    edge.run("START PIPE p");
+
+    for (int i = 0; i < 5; i++) {
+      rows(cloud, "SELECT temp FROM root.new" + i + ".fresh", "1");
+    }
+  }
+
+  @Test
   void noStatementDiscardsUnsentRowsSilently() throws Exception {
     String select = "FROM (SELECT %s FROM root.mill.d)";
     cloud.run("CREATE TIMESERIES root.mill.d.c TEXT");

@@ -23,6 +23,7 @@ import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.verify.Receiver;
 import io.sluice.datanode.verify.RowsFiles;
 import io.sluice.storage.region.compact.PipeFloors;
+import io.sluice.storage.region.replica.FirstEntries;
 import io.sluice.storage.region.replica.LocalRegions;
 import io.sluice.sync.receiver.SenderRules;
 import io.sluice.sync.receiver.SyncReceiver;
@@ -203,6 +204,11 @@ public final class PipeService implements AutoCloseable {
   /** The positions up to which files of regions led here may be merged or dropped. */
   public PipeFloors floors() {
     return floors;
+  }
+
+  /** Returns what the pipes need in a new region before its first write. */
+  public FirstEntries firstEntries() {
+    return table::firstSwitches;
   }
 
   /** Per pipe and region led here, for metrics. */

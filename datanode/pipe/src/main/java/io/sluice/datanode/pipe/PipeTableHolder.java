@@ -15,6 +15,8 @@ import io.sluice.datanode.internal.server.PipeControl;
 import io.sluice.datanode.pipe.core.KnownPipe;
 import io.sluice.datanode.pipe.core.KnownPipes;
 import io.sluice.datanode.pipe.outgoing.PipeBaselines;
+import io.sluice.storage.region.SelectionStep;
+import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.sync.sender.SyncSender;
 import io.sluice.sync.sender.config.PipeSpec;
 import io.sluice.sync.sender.core.Health;
@@ -49,7 +51,7 @@ public final class PipeTableHolder implements PipeControl {
   private final PipeBaselines baselines;
   private final MonotonicClock clock;
 
-  private KnownPipes<PipeInfo> known = KnownPipes.none();
+  private volatile KnownPipes<PipeInfo> known = KnownPipes.none();
   private long confirmedAtMs;
   private long heardAtMs;
   private boolean confirmed;
@@ -170,6 +172,23 @@ public final class PipeTableHolder implements PipeControl {
     }
     known = taken.table();
     taken.orders().forEach(this::command);
+  }
+
+  /**
+   * Returns the entries that switch a new region to the selections of altered pipes. Without them,
+   * its first writes would count as history from before ALTER PIPE (ADR 48). Takes no lock.
+   */
+  List<LogEntry> firstSwitches(String database) {
+    return known.pipes().values().stream()
+        .filter(pipe -> pipe.state() != KnownPipe.State.DROPPED)
+        .map(pipe -> PipeConverter.spec(pipe.what()))
+        .filter(spec -> spec.scope().revision() > 0)
+        .filter(spec -> spec.scope().selection().overlapsDatabase(database))
+        .<LogEntry>map(
+            spec ->
+                new LogEntry.AddSelectionStep(
+                    spec.number(), 0, SelectionStep.switchTo(spec.scope().revision())))
+        .toList();
   }
 
   private void command(KnownPipes.Order<PipeInfo> order) {

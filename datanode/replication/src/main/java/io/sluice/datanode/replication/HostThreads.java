@@ -14,6 +14,7 @@ import io.sluice.datanode.replication.replica.SealPace;
 import io.sluice.datanode.replication.replica.SpaceLimits;
 import io.sluice.storage.region.compact.FileExpiry;
 import io.sluice.storage.region.compact.PipeFloors;
+import io.sluice.storage.region.replica.FirstEntries;
 import io.sluice.storage.region.replica.PeerReplicas;
 import io.sluice.storage.region.scrub.CorruptFileRegister;
 import java.util.Collection;
@@ -88,7 +89,8 @@ final class HostThreads implements AutoCloseable {
       PipeFloors floors,
       Supplier<FileExpiry> expiry,
       Supplier<SpaceLimits> quotas,
-      Supplier<ClusterFeatures> features) {
+      Supplier<ClusterFeatures> features,
+      FirstEntries firstEntries) {
     return new ReplicaContext(
         chores,
         flusher,
@@ -102,6 +104,7 @@ final class HostThreads implements AutoCloseable {
         corrupt,
         new Compaction.Tools(files, floors, expiry, corrupt, mergers, clock),
         features,
+        firstEntries,
         clock);
   }
 

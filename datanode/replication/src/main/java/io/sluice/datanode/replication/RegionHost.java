@@ -24,6 +24,7 @@ import io.sluice.storage.region.compact.Excess;
 import io.sluice.storage.region.compact.FileExpiry;
 import io.sluice.storage.region.compact.PipeFloor;
 import io.sluice.storage.region.compact.PipeFloors;
+import io.sluice.storage.region.replica.FirstEntries;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.region.replica.LocalRegions;
 import io.sluice.storage.region.replica.PeerReplicas;
@@ -66,6 +67,7 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
   private volatile FileExpiry expiry = FileExpiry.NEVER;
   private volatile SpaceLimits quotas = SpaceLimits.NONE;
   private volatile Supplier<ClusterFeatures> features = () -> ClusterFeatures.ALL;
+  private volatile FirstEntries firstEntries = FirstEntries.NONE;
   private volatile boolean closed;
 
   private RegionHost(RegionHostOptions options, FileTools files, PeerReplicas peers) {
@@ -90,7 +92,8 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
             new CurrentFloors(),
             () -> expiry,
             () -> quotas,
-            () -> features.get());
+            () -> features.get(),
+            database -> firstEntries.of(database));
     ReplicaOpener opener =
         new ReplicaOpener(
             new RegionStores(options.clusterId(), files.writer(), limits.memtables()),
@@ -204,6 +207,11 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
   public void findSharedBy(
       Function<UUID, Optional<SharedLogPlace>> places, BooleanSupplier refreshCatalog) {
     sharedLogs.findBy(places, refreshCatalog);
+  }
+
+  /** Sets what a region of a shared log gets before its first write. */
+  public void beginRegionsWith(FirstEntries entries) {
+    firstEntries = entries;
   }
 
   /** From now on files go, where they are led here, when all of their points have expired. */

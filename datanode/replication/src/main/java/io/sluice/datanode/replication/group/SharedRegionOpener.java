@@ -40,7 +40,14 @@ record SharedRegionOpener(
             shared.peers(),
             log::others);
     SharedLogWriter writer =
-        new SharedLogWriter(id, batches, log.gate(), store::now, appliedBytes, shared.features());
+        new SharedLogWriter(
+            id,
+            batches,
+            log.gate(),
+            store::now,
+            appliedBytes,
+            shared.features(),
+            () -> shared.firstEntries().of(made.get().replica().database()));
     made.set(new SharedRegion(new RegionReplica(store, log, writer, options, shared), writer));
     return made.get();
   }

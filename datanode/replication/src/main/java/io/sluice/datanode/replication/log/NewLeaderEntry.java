@@ -2,7 +2,6 @@ package io.sluice.datanode.replication.log;
 
 import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.feature.Feature;
-import io.sluice.common.status.StatusException;
 import io.sluice.datanode.replication.raft.EntryEncoder;
 import io.sluice.storage.region.entry.LogEntry;
 import java.util.concurrent.ThreadLocalRandom;
@@ -27,10 +26,6 @@ public final class NewLeaderEntry {
    */
   public static EntryEncoder.Prepared withNewEpoch(long firstIndex, ClusterFeatures cluster) {
     long first = cluster.supports(Feature.GAPLESS_EPOCHS) ? firstIndex : 0;
-    try {
-      return EntryEncoder.prepare(new LogEntry.NewLeader(draw().number(), first)).get(0);
-    } catch (StatusException e) {
-      throw new IllegalStateException("a number can always be written", e);
-    }
+    return EntryEncoder.prepareSmall(new LogEntry.NewLeader(draw().number(), first));
   }
 }

@@ -3,8 +3,11 @@ package io.sluice.datanode.replication.log;
 import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.datanode.replication.raft.EntryEncoder;
 import io.sluice.storage.region.ApplyResult;
+import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.image.WritePart;
 import io.sluice.storage.region.store.RegionStore;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -21,6 +24,7 @@ public final class SharedLogWriter implements LogWriter {
   private final Supplier<RegionStore> store;
   private final LongSupplier appliedBytes;
   private final Supplier<ClusterFeatures> features;
+  private final Supplier<List<LogEntry>> firstEntries;
 
   /** What the gate calls the last term in which the region had an entry from here. */
   private volatile long begunTerm = -1;
@@ -30,6 +34,7 @@ public final class SharedLogWriter implements LogWriter {
 
   /**
    * @param appliedBytes of the log so far
+   * @param firstEntries written after the leader's number if the region has no data yet
    */
   public SharedLogWriter(
       UUID region,
@@ -37,8 +42,10 @@ public final class SharedLogWriter implements LogWriter {
       LeaderGate gate,
       Supplier<RegionStore> store,
       LongSupplier appliedBytes,
-      Supplier<ClusterFeatures> features) {
+      Supplier<ClusterFeatures> features,
+      Supplier<List<LogEntry>> firstEntries) {
     this.features = features;
+    this.firstEntries = firstEntries;
     this.region = region;
     this.batches = batches;
     this.gate = gate;
@@ -59,8 +66,13 @@ public final class SharedLogWriter implements LogWriter {
     if (begunTerm == term) {
       return;
     }
-    long firstIndex = store.get().image().index() + 1;
-    batches.append(region, NewLeaderEntry.withNewEpoch(firstIndex, features.get()), null);
+    RegionImage image = store.get().image();
+    batches.append(region, NewLeaderEntry.withNewEpoch(image.index() + 1, features.get()), null);
+    if (image.lastDataIndex() == 0) {
+      firstEntries
+          .get()
+          .forEach(entry -> batches.append(region, EntryEncoder.prepareSmall(entry), null));
+    }
     begunTerm = term;
   }
 

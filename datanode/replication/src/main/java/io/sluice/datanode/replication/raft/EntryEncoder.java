@@ -53,6 +53,15 @@ public final class EntryEncoder {
    */
   public record Prepared(List<EncodedEntry> messages, int bytes) {}
 
+  /** Encodes an entry of a few numbers, which no limit can reject. */
+  public static Prepared prepareSmall(LogEntry entry) {
+    try {
+      return prepare(entry).get(0);
+    } catch (StatusException e) {
+      throw new IllegalArgumentException("not a small entry: " + entry, e);
+    }
+  }
+
   /**
    * @throws StatusException when the entry cannot be written at all: its bytes are not what it
    *     says, or a single row is too large

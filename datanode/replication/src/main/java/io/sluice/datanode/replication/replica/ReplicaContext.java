@@ -2,6 +2,7 @@ package io.sluice.datanode.replication.replica;
 
 import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.storage.region.replica.FirstEntries;
 import io.sluice.storage.region.replica.PeerReplicas;
 import io.sluice.storage.region.scrub.CorruptFileRegister;
 import java.util.concurrent.Executor;
@@ -31,6 +32,7 @@ public record ReplicaContext(
     CorruptFileRegister corrupt,
     Compaction.Tools merging,
     Supplier<ClusterFeatures> features,
+    FirstEntries firstEntries,
     MonotonicClock clock) {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaContext.class);
 
