@@ -139,14 +139,15 @@ class ClassicSendersIT {
     isDropped(edge -> edge.calls.sendFile(piece(9), ByteBuffer.wrap(file)));
     isDropped(edge -> send(edge, Arrays.copyOf(file, file.length / 2), 1));
     isDropped(edge -> send(edge, file, 1));
-    senderIs("REFUSED");
-    assertThat(column("SHOW SENDERS WHERE Pipe = 'typed'", "Cause").get(0)).contains("BOOLEAN");
+    // SHOW SENDERS can still have the cause of an earlier refusal.
+    senderShows("Cause", "BOOLEAN");
+    senderShows("State", "REFUSED");
 
     run("DELETE TIMESERIES root.typed.d.s");
     try (RawClient edge = admitted("typed", 1, "root.typed")) {
       ok(edge.calls.sendFile(piece(0), ByteBuffer.allocate(99)));
       send(edge, file, 1);
-      senderIs("ONLINE");
+      senderShows("State", "ONLINE");
     }
     assertThat(points("root.typed.d")).hasSize(1);
   }
@@ -178,13 +179,15 @@ class ClassicSendersIT {
     }
   }
 
-  private static void senderIs(String state) {
+  private static void senderShows(String name, String text) {
     await()
         .atMost(Duration.ofMinutes(1))
         .untilAsserted(
             () ->
-                assertThat(column("SHOW SENDERS WHERE Pipe = 'typed'", "State"))
-                    .containsExactly(state));
+                assertThat(column("SHOW SENDERS WHERE Pipe = 'typed'", name))
+                    .singleElement()
+                    .asString()
+                    .contains(text));
   }
 
   private static void replay() throws Exception {
