@@ -138,6 +138,7 @@ public final class RegionFeed implements Feed {
       step(new FeedEvent.QuarantineSize(held));
     }
     // A flush ends the linger, because callers such as VERIFY PIPE wait for the sealed rows.
+    // So does a shorter linger_ms.
     if (advances.lingers()
         && (region.sealedIndex() > state.begunTo()
             || advances.outlasts(terms.now().linger().ms()))) {
