@@ -6,21 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.file.DurableFiles;
-import io.sluice.common.rpc.PartingRegion;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Source;
 import io.sluice.common.time.TimeRange;
-import io.sluice.datanode.loopback.DirectPeers;
-import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.loopback.RegionGroups;
 import io.sluice.datanode.loopback.RegionNode;
 import io.sluice.datanode.replication.catchup.LogRetention;
-import io.sluice.datanode.replication.replica.RegionOptions;
-import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.ApplyResult.Applied;
-import io.sluice.storage.region.RegionView;
-import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.Writes;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.replica.LocalRegion;
@@ -29,115 +22,15 @@ import io.sluice.storage.region.scrub.ScrubReport;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Many regions in one log, on one node and on three. */
-@Timeout(value = 600, unit = TimeUnit.SECONDS)
-@Tag("slow")
-class SharedLogTest {
-  private static final String DEVICE = "root.x.d";
-
-  /** Time stamps of rows that only fill the log. */
-  private static final long WIDE = 1L << 40;
-
-  @TempDir Path folder;
-  private final UUID log = UUID.randomUUID();
-  private final DirectPeers peers = new DirectPeers();
-  private InProcessCluster<RegionNode> cluster;
-  private RegionGroups groups;
-
-  @AfterEach
-  void stop() {
-    if (cluster != null) {
-      cluster.close();
-    }
-  }
-
-  private void start(RegionOptions options, int count) throws Exception {
-    cluster = new InProcessCluster<>(folder, RegionNode.factory(options, peers));
-    groups = new RegionGroups(cluster);
-    int[] members = new int[count];
-    for (int node = 1; node <= count; node++) {
-      cluster.startNode(node);
-      members[node - 1] = node;
-    }
-    for (int node : members) {
-      cluster.node(node).host.createShared(log, groups.members(members));
-    }
-  }
-
-  /** The regions, begun at whoever leads the log. */
-  private List<UUID> begin(int count) throws Exception {
-    List<UUID> regions = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      UUID region = UUID.randomUUID();
-      String database = "root.x" + i;
-      groups.placeInLog(region, log, database);
-      assertThat(cluster.node(groups.awaitLogLeader(log)).host.use(region)).isPresent();
-      regions.add(region);
-    }
-    return regions;
-  }
-
-  private void write(List<UUID> regions, long from, long to) throws Exception {
-    List<CompletableFuture<ApplyResult>> answers = new ArrayList<>();
-    for (long time = from; time < to; time++) {
-      for (UUID region : regions) {
-        answers.add(groups.leading(region).propose(row(DEVICE, "s", time, time * 31)));
-      }
-    }
-    for (CompletableFuture<ApplyResult> answer : answers) {
-      assertThat(answer.get(60, TimeUnit.SECONDS)).isInstanceOf(Applied.class);
-    }
-  }
-
-  private static TreeMap<Long, Long> points(LocalRegion region) throws Exception {
-    TreeMap<Long, Long> points = new TreeMap<>();
-    try (RegionView view = region.view()) {
-      for (SealedFile file : view.files()) {
-        PointsFileWriter.read(file.path(), points);
-      }
-      points.putAll(Writes.inMemory(view, DEVICE, "s"));
-    }
-    points.tailMap(WIDE).clear();
-    return points;
-  }
-
-  private void assertHold(List<UUID> regions, int rows) throws Exception {
-    for (int node : cluster.runningIds()) {
-      for (UUID id : regions) {
-        await()
-            .atMost(RegionGroups.PATIENCE)
-            .untilAsserted(
-                () ->
-                    assertThat(cluster.node(node).host.find(id).map(SharedLogTest::timesOf))
-                        .as("region %s on node %s", id, node)
-                        .hasValue(rows));
-      }
-    }
-  }
-
-  private static int timesOf(LocalRegion region) {
-    try {
-      return points(region).size();
-    } catch (Exception e) {
-      throw new IllegalStateException(e);
-    }
-  }
-
+class SharedLogTest extends SharedLogFixture {
   @Test
   void whatManyRegionsAnsweredIsThereAfterARestart() throws Exception {
     start(RegionNode.small(0), 1);
@@ -186,118 +79,6 @@ class SharedLogTest {
     cluster.node(1).stop();
     cluster.startNode(1);
     assertHold(regions, 10);
-  }
-
-  private void awaitFirstFileGone(int node) {
-    Path files = cluster.folder(node).resolve("raft").resolve(log.toString());
-    await()
-        .atMost(RegionGroups.PATIENCE)
-        .until(() -> LogRetention.closed(files).stream().noneMatch(one -> one.first() == 0));
-  }
-
-  /** More than one file of the log, and durable. */
-  private void fillLog(UUID region) throws Exception {
-    for (int i = 0; i < 14; i++) {
-      LogEntry wide = Writes.tablet("root.x.wide", WIDE + i * 5_000L, 5_000, 20);
-      groups.apply(region, leader -> leader.propose(wide));
-    }
-    groups.apply(region, LocalRegion::flush);
-  }
-
-  @Test
-  void aRegionThatEndedIsGoneAndItsNeighboursStay() throws Exception {
-    start(RegionNode.small(0), 1);
-    List<UUID> regions = begin(3);
-    write(regions, 0, 10);
-    UUID gone = regions.remove(1);
-    Path its = groups.replica(1, gone).stagingFolder().getParent();
-    cluster.node(1).host.delete(gone);
-    assertThat(cluster.node(1).host.find(gone)).isEmpty();
-    await().atMost(RegionGroups.PATIENCE).until(() -> !Files.exists(its));
-    cluster.node(1).stop();
-    cluster.startNode(1);
-    assertHold(regions, 10);
-    assertThat(cluster.node(1).host.find(gone)).isEmpty();
-  }
-
-  @Test
-  void aRegionThatEndedUnwrittenIsNotBegunByALaterLeaderWithAnOldCatalog() throws Exception {
-    start(RegionNode.small(0), 3);
-    UUID region = UUID.randomUUID();
-    groups.placeInLog(region, log, "root.x");
-    int leader = groups.awaitLogLeader(log);
-    cluster.node(leader).host.end(region, log);
-    cluster.node(leader).stop();
-
-    begin(1);
-    assertThat(cluster.node(groups.awaitLogLeader(log)).host.use(region)).isEmpty();
-  }
-
-  @Test
-  void aLeaderThatSkippedEntriesBeginsRegionsOnlyWithANewCatalog() throws Exception {
-    start(RegionNode.small(0), 3);
-    UUID written = begin(1).get(0);
-    UUID deleted = UUID.randomUUID();
-    UUID kept = UUID.randomUUID();
-    groups.placeInLog(deleted, log, "root.deleted");
-    groups.placeInLog(kept, log, "root.kept");
-    int leader = groups.awaitLogLeader(log);
-    int away = leader % 3 + 1;
-    cluster.node(away).stop();
-    cluster.node(leader).host.end(deleted, log);
-    fillLog(written);
-    write(List.of(written), 0, 1);
-    awaitFirstFileGone(leader);
-    awaitFirstFileGone(6 - leader - away);
-    peers.mute.addAll(List.of(1, 2, 3));
-    cluster.startNode(away);
-    cluster.configNode.leads = false;
-    cluster.configNode.change(
-        catalog -> catalog.getRegions().removeIf(one -> one.getDatabase().equals("root.deleted")));
-    peers.mute.clear();
-    groups.handOverLog(log, away);
-    RegionHost cutOff = cluster.node(away).host;
-
-    assertThat(peers.imagesCopied.get()).isPositive();
-    assertThat(cutOff.use(deleted)).isEmpty();
-    cluster.configNode.leads = true;
-    cluster.refresh();
-    AtomicBoolean reachableOnce = new AtomicBoolean(true);
-    cutOff.findSharedBy(
-        cluster.node(away).catalog.index()::sharedLog, () -> reachableOnce.getAndSet(false));
-    await("a refresh in the background").atMost(RegionGroups.PATIENCE).untilFalse(reachableOnce);
-    await().atMost(RegionGroups.PATIENCE).until(() -> cutOff.use(kept).isPresent());
-    assertThat(cutOff.use(deleted)).isEmpty();
-  }
-
-  @Test
-  void aWriteThatRacesWithTheEndOfARegionDoesNotBeginItAfterwards() throws Exception {
-    start(RegionNode.small(0), 1);
-    RegionHost host = cluster.node(groups.awaitLogLeader(log)).host;
-    for (int i = 0; i < 50; i++) {
-      UUID region = UUID.randomUUID();
-      groups.placeInLog(region, log, "root.x" + i);
-      CompletableFuture<?> write = CompletableFuture.runAsync(() -> host.use(region));
-      host.end(region, log);
-      write.get();
-
-      assertThat(host.find(region)).isEmpty();
-    }
-  }
-
-  @Test
-  void aWriteDoesNotBeginARegionThatRemainsOnlyForItsPipes() throws Exception {
-    start(RegionNode.small(0), 1);
-    UUID region = UUID.randomUUID();
-    groups.placeInLog(region, log, "root.x");
-    cluster.configNode.change(
-        catalog ->
-            catalog.addToPartings(new PartingRegion(catalog.getRegions().remove(0), List.of(1L))));
-    cluster.refresh();
-    RegionHost host = cluster.node(groups.awaitLogLeader(log)).host;
-
-    assertThat(host.use(region)).isEmpty();
-    assertThat(host.useToDrop(region)).isPresent();
   }
 
   @Test
