@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * A client connection in the role of an IoTDB sender. Used by one call at a time; {@link #admitted}
@@ -129,7 +130,10 @@ public final class IotdbSender implements AutoCloseable {
     try {
       session.loadReceived(path);
     } catch (StatusException e) {
-      throw notLoaded(name, e.code(), e.getMessage().replace(path.toString(), "the file"), e);
+      // The local path means nothing to the sender.
+      String reason =
+          e.getMessage().replaceAll("(file )?" + Pattern.quote(path.toString()), "the file");
+      throw notLoaded(name, e.code(), reason, e);
     }
   }
 

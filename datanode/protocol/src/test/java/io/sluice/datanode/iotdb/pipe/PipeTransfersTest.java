@@ -293,7 +293,9 @@ class PipeTransfersTest {
     applied(piece("f", 0, new byte[9]));
     retried(Requests.of(Request.FILES_SEAL, 2, "f.mods", "f", 2, 5L, 9L, 0), "f.mods has 5 bytes");
     applied(piece("f", 0, new byte[9]));
-    retried(seal("f", 9), "cannot load f");
+    retried(
+        seal("f", 9),
+        "cannot load f: the file cannot be read as a TsFile, nothing is loaded: the file is damaged");
     assertThat(storedFiles()).isEmpty();
   }
 
