@@ -7,9 +7,11 @@ import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.image.WritePart;
 import io.sluice.storage.region.store.RegionStore;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -18,6 +20,8 @@ import java.util.function.Supplier;
  * entry that it brings to the region, not at the beginning of its term: idle regions cost nothing.
  */
 public final class SharedLogWriter implements LogWriter {
+  private static final long NO_TERM = -1;
+
   private final UUID region;
   private final BatchWriter batches;
   private final LeaderGate gate;
@@ -27,7 +31,7 @@ public final class SharedLogWriter implements LogWriter {
   private final Supplier<List<LogEntry>> firstEntries;
 
   /** What the gate calls the last term in which the region had an entry from here. */
-  private volatile long begunTerm = -1;
+  private final AtomicLong begunTerm = new AtomicLong(NO_TERM);
 
   /** Of the log's bytes, when the region's open range began. */
   private volatile long unsealedFrom;
@@ -56,24 +60,35 @@ public final class SharedLogWriter implements LogWriter {
   @Override
   public CompletableFuture<ApplyResult> append(EntryEncoder.Prepared entry, WritePart part) {
     long term = gate.term();
-    if (begunTerm != term) {
+    if (begunTerm.get() != term) {
       begin(term);
     }
     return batches.append(region, entry, part);
   }
 
   private synchronized void begin(long term) {
-    if (begunTerm == term) {
+    if (begunTerm.get() == term) {
       return;
     }
     RegionImage image = store.get().image();
-    batches.append(region, NewLeaderEntry.withNewEpoch(image.index() + 1, features.get()), null);
+    List<CompletableFuture<ApplyResult>> results = new ArrayList<>();
+    results.add(
+        batches.append(
+            region, NewLeaderEntry.withNewEpoch(image.index() + 1, features.get()), null));
     if (image.lastDataIndex() == 0) {
-      firstEntries
-          .get()
-          .forEach(entry -> batches.append(region, EntryEncoder.prepareSmall(entry), null));
+      for (LogEntry entry : firstEntries.get()) {
+        results.add(batches.append(region, EntryEncoder.prepareSmall(entry), null));
+      }
     }
-    begunTerm = term;
+    begunTerm.set(term);
+    results.forEach(result -> result.thenAccept(outcome -> beginAgainIfRejected(term, outcome)));
+  }
+
+  /** Ratis rejects entries during a transfer of leadership, and the term goes on if that fails. */
+  private void beginAgainIfRejected(long term, ApplyResult outcome) {
+    if (outcome instanceof ApplyResult.Unavailable) {
+      begunTerm.compareAndSet(term, NO_TERM);
+    }
   }
 
   /** On the applying thread, before an entry of the region. */
