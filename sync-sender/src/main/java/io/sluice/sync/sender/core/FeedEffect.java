@@ -42,9 +42,9 @@ public sealed interface FeedEffect {
    * Open the first range that ends above {@code index}; answered with the same token.
    *
    * @param rowPoints the size at which a changeset of rows ends
-   * @param resumable whether these rows were in transit when a connection was lost
+   * @param fileEnd the index up to which rows must go as a file; 0 for none
    */
-  record OpenNext(long token, long index, int rowPoints, boolean resumable) implements FeedEffect {}
+  record OpenNext(long token, long index, int rowPoints, long fileEnd) implements FeedEffect {}
 
   /** Send the file's content from {@code offset} on; answered by Streamed. */
   record Stream(long token, long offset) implements FeedEffect {}

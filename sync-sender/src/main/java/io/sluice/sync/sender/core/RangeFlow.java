@@ -27,6 +27,8 @@ final class RangeFlow {
    */
   private FeedEvent.OpenedRows waiting;
 
+  private long waitingSinceMs;
+
   private boolean flowing;
 
   /** Begins no further ranges, since the feed is about to move to another address. */
@@ -49,6 +51,9 @@ final class RangeFlow {
    * continue in the middle, so they are repeated in steps that a brief connection can complete.
    */
   private long interruptedTo;
+
+  /** The end of such a step that was interrupted too. One write cannot be divided any further. */
+  private long fileEnd;
 
   private long tokens;
 
@@ -96,7 +101,11 @@ final class RangeFlow {
     stagedBytes = receivedBytes();
     flowing = false;
     window.clear();
-    interruptedTo = Math.max(interruptedTo, rows.firstLargeEnd());
+    long largeEnd = rows.firstLargeEnd();
+    if (largeEnd <= interruptedTo) {
+      fileEnd = Math.max(fileEnd, largeEnd);
+    }
+    interruptedTo = Math.max(interruptedTo, largeEnd);
     rows = new RowWindow();
     waiting = null;
     lingering = 0;
@@ -150,15 +159,21 @@ final class RangeFlow {
   }
 
   void openedRows(FeedEvent.OpenedRows opened, long nowMs) {
-    if (opened.token() == opening && !window.allStreamed()) {
+    if (opened.token() == opening) {
       waiting = opened;
+      waitingSinceMs = nowMs;
+      sendWaitingRows(nowMs);
+    }
+  }
+
+  private void sendWaitingRows(long nowMs) {
+    FeedEvent.OpenedRows opened = waiting;
+    if (opened == null || !window.allStreamed() || !takes(opened.token())) {
       return;
     }
-    if (!takes(opened.token())) {
-      return;
-    }
+    waiting = null;
     boolean last = opened.lingerMs() > 0;
-    rows.add(new RowWindow.Sent(opened.end(), opened.bytes(), nowMs, last));
+    rows.add(new RowWindow.Sent(opened.end(), opened.bytes(), nowMs, last ? waitingSinceMs : 0));
     announcedTo = opened.end();
     exhausted &= last;
     caughtUp = exhausted;
@@ -297,7 +312,7 @@ final class RangeFlow {
     }
     for (RowWindow.Sent sent : rows.applied(end, nowMs)) {
       rate.add(nowMs, sent.bytes());
-      caughtUpAtMs = sent.last() ? Math.max(caughtUpAtMs, sent.atMs()) : caughtUpAtMs;
+      caughtUpAtMs = Math.max(caughtUpAtMs, sent.completeAtMs());
     }
     if (position < unsealedIndex && unsealedIndex <= end) {
       caughtUpAtMs = Math.max(caughtUpAtMs, unsealedAtMs);
@@ -316,7 +331,7 @@ final class RangeFlow {
       opening = ++tokens;
       boolean repeats = announcedTo < interruptedTo;
       int points = repeats ? RowWindow.REPEATED_CHANGESET_POINTS : rows.changesetPoints();
-      effects.add(new FeedEffect.OpenNext(opening, announcedTo, points, repeats));
+      effects.add(new FeedEffect.OpenNext(opening, announcedTo, points, fileEnd));
     }
   }
 
@@ -331,14 +346,6 @@ final class RangeFlow {
       effects.add(next);
     }
     sendWaitingRows(nowMs);
-  }
-
-  private void sendWaitingRows(long nowMs) {
-    FeedEvent.OpenedRows opened = waiting;
-    if (opened != null) {
-      waiting = null;
-      openedRows(opened, nowMs);
-    }
   }
 
   long position() {

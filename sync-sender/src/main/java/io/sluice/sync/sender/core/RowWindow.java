@@ -40,9 +40,9 @@ final class RowWindow {
   /**
    * One changeset.
    *
-   * @param last whether no rows followed it when it was sent
+   * @param completeAtMs when the region had no later rows; 0 if it had some
    */
-  record Sent(long end, long bytes, long atMs, boolean last) {}
+  record Sent(long end, long bytes, long atMs, long completeAtMs) {}
 
   void add(Sent sent) {
     unapplied.add(sent);

@@ -159,7 +159,7 @@ final class RegionDelivery {
     Optional<ReadyRange> next =
         position >= filesUpTo && clock.nowMs() >= rowsFromMs
             ? region.openNextAfter(
-                sentTo, wanted(Optional.of(new RowBounds(List.of(), CHANGESET_POINTS, false))))
+                sentTo, wanted(Optional.of(new RowBounds(List.of(), CHANGESET_POINTS, 0))))
             : Optional.empty();
     next.flatMap(ReadyRange::file).ifPresent(ChangesetFile::close);
     Optional<ReadyRows> rows = next.flatMap(ReadyRange::rows);

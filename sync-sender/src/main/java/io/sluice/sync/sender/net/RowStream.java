@@ -41,7 +41,7 @@ public final class RowStream {
 
   /** Returns the bounds of the changeset that the feed wants. */
   public RowBounds bounds(FeedEffect.OpenNext wanted) {
-    return new RowBounds(positions, wanted.rowPoints(), wanted.resumable());
+    return new RowBounds(positions, wanted.rowPoints(), wanted.fileEnd());
   }
 
   /** Turns a range that has {@link ReadyRange#rows} into the answer to an OpenNext. */

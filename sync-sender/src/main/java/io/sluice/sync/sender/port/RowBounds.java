@@ -1,6 +1,7 @@
 package io.sluice.sync.sender.port;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Where a changeset of rows ends.
@@ -8,17 +9,17 @@ import java.util.List;
  * @param positions those that the receiving regions had at the handshake. A changeset must not
  *     reach across one of them, or that region would apply some rows twice.
  * @param points a changeset ends at the first log index at which it has this many
- * @param resumable whether a write that is much larger must go as a file, whose transfer continues
- *     after a lost connection
+ * @param fileEnd the rows up to this index go as a file, whose transfer continues after a lost
+ *     connection. Later rows are left out, so that each attempt has the same content. 0 for none.
  */
-public record RowBounds(List<Long> positions, int points, boolean resumable) {
+public record RowBounds(List<Long> positions, int points, long fileEnd) {
   public RowBounds {
     positions = List.copyOf(positions);
   }
 
   /** Returns the highest index at which a changeset that starts at {@code index} may end. */
   public long endAfter(long index) {
-    return positions.stream()
+    return Stream.concat(positions.stream(), Stream.of(fileEnd))
         .filter(position -> position > index)
         .min(Long::compare)
         .orElse(Long.MAX_VALUE);

@@ -300,6 +300,6 @@ class FeedCoreTest extends FeedFixture {
   }
 
   private static OpenNext openNext(long token, long index) {
-    return new OpenNext(token, index, RowWindow.CHANGESET_POINTS_MIN, false);
+    return new OpenNext(token, index, RowWindow.CHANGESET_POINTS_MIN, 0);
   }
 }

@@ -22,9 +22,22 @@ class RangeFlowTest {
   }
 
   private void sendRows(long end, long bytes) {
+    sendRows(end, bytes, 0, 0);
+  }
+
+  private void sendRows(long end, long bytes, long lingerMs, long nowMs) {
     List<Frame.FromSender> frames = List.of(new Frame.Passed(wanted().index(), end, 1));
     flow.openedRows(
-        new FeedEvent.OpenedRows(wanted().token(), end, 0, Route.HERE, frames, bytes, 0), 0);
+        new FeedEvent.OpenedRows(wanted().token(), end, 0, Route.HERE, frames, bytes, lingerMs),
+        nowMs);
+  }
+
+  /** Returns the token of the file. */
+  private long announceFile(long end) {
+    long token = wanted().token();
+    flow.opened(
+        new FeedEvent.Opened(token, 0, end, 1, 0, Route.HERE, 50_000, 0, Frame.Content.POINTS));
+    return token;
   }
 
   private void reconnect(long start) {
@@ -38,22 +51,47 @@ class RangeFlowTest {
     sendRows(100, 50_000);
 
     reconnect(0);
-    assertThat(wanted().resumable()).isTrue();
     assertThat(wanted().rowPoints()).isEqualTo(RowWindow.REPEATED_CHANGESET_POINTS);
     sendRows(60, 4_000);
     reconnect(60);
-    assertThat(wanted().resumable()).isTrue();
+    assertThat(wanted().rowPoints()).isEqualTo(RowWindow.REPEATED_CHANGESET_POINTS);
+    assertThat(wanted().fileEnd()).isZero();
     sendRows(100, 4_000);
-    assertThat(wanted().resumable()).isFalse();
     assertThat(wanted().rowPoints()).isEqualTo(RowWindow.CHANGESET_POINTS_MIN);
+  }
+
+  @Test
+  void aStepThatIsStillTooLargeGoesAsAFile() {
+    flow.begin(0);
+    sendRows(100, 160_000);
+    reconnect(0);
+    assertThat(wanted().fileEnd()).isZero();
+    sendRows(40, 60_000);
+
+    reconnect(0);
+    assertThat(wanted().fileEnd()).isEqualTo(40);
+    announceFile(40);
+    reconnect(0);
+    assertThat(wanted().fileEnd()).isEqualTo(40);
+  }
+
+  @Test
+  void rowsThatWaitedCoverOnlyTheTimeUntilTheyWereRead() {
+    flow.begin(0);
+    long file = announceFile(10);
+    sendRows(20, 1_000, 25, 1_000);
+
+    flow.accepted(new Frame.FileAccept(10, 0), 2_000);
+    flow.streamed(file, 60_000);
+    flow.applied(20, 61_000);
+
+    assertThat(flow.caughtUpAtMs()).isEqualTo(1_000);
   }
 
   @Test
   void rowsDoNotTakeTheLinkFromAFileBeforeThem() {
     flow.begin(0);
-    long file = wanted().token();
-    flow.opened(
-        new FeedEvent.Opened(file, 0, 10, 1, 0, Route.HERE, 50_000, 0, Frame.Content.POINTS));
+    long file = announceFile(10);
     sendRows(20, 1_000);
     FeedEffect rows = new FeedEffect.Send(new Frame.Passed(10, 20, 1));
 
@@ -71,6 +109,6 @@ class RangeFlowTest {
 
     reconnect(0);
 
-    assertThat(wanted().resumable()).isFalse();
+    assertThat(wanted().rowPoints()).isEqualTo(RowWindow.CHANGESET_POINTS_MIN);
   }
 }

@@ -27,7 +27,7 @@ class RowWindowTest {
       lagMs = nowMs > 240_000 ? Math.max(lagMs, nowMs - appliedToMs) : 0;
       if (window.hasRoom()) {
         long bytes = HEADER_BYTES + bytesPerStep * (nowMs - sentToMs) / STEP_MS;
-        window.add(new RowWindow.Sent(nowMs, bytes, nowMs, true));
+        window.add(new RowWindow.Sent(nowMs, bytes, nowMs, nowMs));
         linkFreeAtMs = Math.max(linkFreeAtMs, nowMs) + bytes * 1_000 / linkBytesPerSecond;
         endsByAcknowledgement.put(linkFreeAtMs + roundTripMs, nowMs);
         sentToMs = nowMs;

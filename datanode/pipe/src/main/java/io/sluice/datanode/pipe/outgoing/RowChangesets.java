@@ -39,12 +39,6 @@ final class RowChangesets {
   /** A slice of long texts is made this many times smaller, so that it need not become a file. */
   private static final int HEAVY_SLICE_DIVISOR = 8;
 
-  /** With more weight than this, rows that must be resumable go as a file: 2,048 numbers. */
-  private static final long RESUMABLE_WEIGHT_MAX = 64 << 10;
-
-  /** A file is not worth its overhead for each series unless a series has about 32 numbers. */
-  private static final long FILE_WEIGHT_PER_SERIES = 1 << 10;
-
   private final LocalRegion region;
   private final SelectionLog selections;
   private final PipeBaselines baselines;
@@ -137,7 +131,8 @@ final class RowChangesets {
             new SeriesPoints(column.series(), points.times(), points.values(), points.count()));
       }
     }
-    Optional<List<RowBatch>> batches = batches(columns, wanted.scope().prefix(), bounds);
+    Optional<List<RowBatch>> batches =
+        batches(columns, wanted.scope().prefix(), start < bounds.fileEnd());
     Optional<ChangesetFile> file =
         batches.isEmpty() ? Optional.of(file(columns, end)) : Optional.empty();
     return new ReadyRange(
@@ -151,15 +146,11 @@ final class RowChangesets {
 
   /** Returns nothing if the rows must go as a file. */
   private static Optional<List<RowBatch>> batches(
-      List<SeriesPoints> columns, PathPrefix prefix, RowBounds bounds) {
+      List<SeriesPoints> columns, PathPrefix prefix, boolean asFile) {
     if (columns.isEmpty()) {
       return Optional.of(List.of());
     }
-    long weightMax = RESUMABLE_WEIGHT_MAX + FILE_WEIGHT_PER_SERIES * columns.size();
-    if (bounds.resumable() && new RowBatch(columns).weight() > weightMax) {
-      return Optional.empty();
-    }
-    return RowContent.batches(withPrefix(columns, prefix));
+    return asFile ? Optional.empty() : RowContent.batches(withPrefix(columns, prefix));
   }
 
   /**

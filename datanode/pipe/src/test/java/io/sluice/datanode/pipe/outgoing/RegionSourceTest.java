@@ -222,15 +222,13 @@ class RegionSourceTest extends SourceRegionContract {
   }
 
   @Test
-  void aLargeWriteThatMustBeResumableIsTheSameFileEachTime() throws Exception {
+  void rowsThatMustBeResumableAreTheSameFileEachTime() throws Exception {
     SourceRegion source = region();
     write(1);
     long start = source.openNextAfter(0, rows(List.of())).orElseThrow().end();
-    Wanted resumable = rows(new RowBounds(List.of(), 512, true));
     write(2);
-    assertThat(source.openNextAfter(start, resumable).orElseThrow().rows()).isPresent();
-    node.write(Writes.tablet("root.a.e", 0, 6_000, 1), "root.a.e");
-    assertThat(source.openNextAfter(start, rows(List.of())).orElseThrow().rows()).isPresent();
+    long end = source.openNextAfter(start, rows(List.of())).orElseThrow().end();
+    Wanted resumable = rows(new RowBounds(List.of(), 512, end));
 
     try (ChangesetFile first =
         source.openNextAfter(start, resumable).orElseThrow().file().orElseThrow()) {
@@ -241,6 +239,7 @@ class RegionSourceTest extends SourceRegionContract {
         assertThat(again.crc32c()).isEqualTo(first.crc32c());
       }
     }
+    assertThat(source.openNextAfter(end, resumable).orElseThrow().rows()).isPresent();
   }
 
   /** One region of the receiver has lost everything, and another is inside the held range. */
@@ -288,7 +287,7 @@ class RegionSourceTest extends SourceRegionContract {
   }
 
   private static Wanted rows(List<Long> positions) {
-    return rows(new RowBounds(positions, 8192, false));
+    return rows(new RowBounds(positions, 8192, 0));
   }
 
   private static Wanted rows(RowBounds bounds) {
