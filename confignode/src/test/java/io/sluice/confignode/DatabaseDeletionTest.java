@@ -98,6 +98,19 @@ class DatabaseDeletionTest {
     assertThat(dataNodes).anyMatch(dataNode -> dataNode.told.contains("end region"));
   }
 
+  /** The silent node may be elected when one of the others returns. */
+  @Test
+  void silentReplicaPreventsTheDeletionWhileItsPeersAreStopped() throws Exception {
+    create("root.a", 3);
+    dataNodes.get(0).kill();
+    dataNodes.get(1).kill();
+    dataNodes.get(2).hang = new CountDownLatch(1);
+
+    assertThat(delete("root.a", false).getMessage())
+        .startsWith("Nothing was deleted because DataNodes [3]");
+    assertThat(exists("root.a")).isTrue();
+  }
+
   @Test
   void regionsEndInTheirLogIfANodeAnswersButCannotFetchTheCatalog() throws Exception {
     create("root.a", 3);

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -106,21 +105,20 @@ final class DatabaseDeletion {
         .toList();
   }
 
-  /** Returns the silent replicas of the regions that may be running without a reachable leader. */
+  /**
+   * Returns the silent nodes if a region has no reachable leader. A region whose replicas are
+   * stopped is no exception, because it accepts the writes of a silent node once they return.
+   */
   private Set<Integer> blockingNodes(List<Region> regions, CatalogDelivery probe) {
     ClusterImage now = image.get();
     Set<Integer> silent = probe.nodes(Outcome.UNANSWERED);
     Set<Integer> answering = probe.nodes(Outcome.DELIVERED, Outcome.FAILED);
-    Set<Integer> blocking = new TreeSet<>();
-    for (Region region : runningRegions(now, regions, probe)) {
-      Region log = now.databases().logOf(region);
-      if (ReplicaSeen.leader(health.replicas(log))
-          .filter(leader -> answering.contains(leader.dataNode()))
-          .isEmpty()) {
-        log.replicas().stream().filter(silent::contains).forEach(blocking::add);
-      }
-    }
-    return blocking;
+    boolean allLed =
+        withExistingLog(now, regions).stream()
+            .map(region -> ReplicaSeen.leader(health.replicas(now.databases().logOf(region))))
+            .allMatch(
+                leader -> leader.filter(one -> answering.contains(one.dataNode())).isPresent());
+    return allLed ? Set.of() : silent;
   }
 
   /** Returns the nodes that may have the old catalog, if a region still accepts their writes. */
@@ -128,8 +126,7 @@ final class DatabaseDeletion {
     ClusterImage now = image.get();
     Set<Integer> outdated = delivery.nodes(Outcome.UNANSWERED, Outcome.FAILED);
     return outdated.isEmpty()
-            || runningRegions(now, regions, delivery).stream()
-                .allMatch(region -> isClosed(now, region))
+            || withExistingLog(now, regions).stream().allMatch(region -> isClosed(now, region))
         ? Set.of()
         : outdated;
   }
@@ -145,17 +142,14 @@ final class DatabaseDeletion {
         : pendingDrops.isClosed(region.id());
   }
 
-  /** Leaves out the regions whose log is gone, or has no quorum because its nodes are stopped. */
-  private static List<Region> runningRegions(
-      ClusterImage now, List<Region> regions, CatalogDelivery delivery) {
-    Set<Integer> running = delivery.nodes(Outcome.UNANSWERED, Outcome.FAILED, Outcome.DELIVERED);
+  /** Returns the current state of the regions, without those whose log is gone. */
+  private static List<Region> withExistingLog(ClusterImage now, List<Region> regions) {
     Map<Integer, Region> current = now.databases().regions();
     return regions.stream()
         .filter(
             region ->
                 current.containsKey(region.log() == Region.OWN_LOG ? region.id() : region.log()))
         .map(region -> current.getOrDefault(region.id(), region))
-        .filter(region -> now.databases().logOf(region).majority(running))
         .toList();
   }
 

@@ -16,9 +16,15 @@ import io.sluice.datanode.pipe.StoredPipeTable;
 import java.io.IOException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The second stage of a DataNode's start: joins the cluster and follows its catalog. */
 final class ClusterServices {
+  private static final Logger LOG = LoggerFactory.getLogger(ClusterServices.class);
+  private static final long RETRY_PAUSE_MS = 1_000;
+
   /** Distinguishes this process from earlier ones of the same node. */
   final long processId = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
 
@@ -62,6 +68,19 @@ final class ClusterServices {
     ExecutorService refresher =
         resources.addExecutor(ThreadPool.started(DaemonThreads.named("catalog-refresh"), 1));
     freshness = new CatalogFreshness(catalog::probe, refresher, node.clock);
+  }
+
+  /** Blocks until the catalog has every change that was acknowledged before this call. */
+  void awaitCurrentCatalog() throws InterruptedException {
+    while (true) {
+      try {
+        catalog.refresh();
+        return;
+      } catch (StatusException e) {
+        LOG.warn("Waiting for a ConfigNode to confirm the catalog: {}", e.getMessage());
+        TimeUnit.MILLISECONDS.sleep(RETRY_PAUSE_MS);
+      }
+    }
   }
 
   int nodeId() {

@@ -114,6 +114,8 @@ public final class DataNode implements AutoCloseable {
         });
     QueryMemory memory = new QueryMemory(node.options.queries());
     serveNodes(pipes, tasks, resources.add(engine.continuousRuns(memory, node.clock)));
+    // DELETE DATABASE took this node for stopped until its internal port opened (ADR 37).
+    cluster.awaitCurrentCatalog();
     provision(engine.statements());
     Sessions sessions =
         engine.sessions(

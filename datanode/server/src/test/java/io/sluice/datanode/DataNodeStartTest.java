@@ -1,0 +1,99 @@
+package io.sluice.datanode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.common.Patience;
+import io.sluice.common.config.Settings;
+import io.sluice.common.net.InternalServer;
+import io.sluice.common.net.NodeTls;
+import io.sluice.common.node.Reconfiguration;
+import io.sluice.common.rpc.CatalogResp;
+import io.sluice.common.rpc.ConfigNodeService;
+import io.sluice.common.rpc.Status;
+import io.sluice.common.status.StatusCode;
+import io.sluice.datanode.membership.FakeConfigNode;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class DataNodeStartTest {
+  @TempDir Path folder;
+
+  /** Accepts registrations, but withholds later catalogs until it is told otherwise. */
+  private static final class WithholdingConfigNode extends FakeConfigNode {
+    private final AtomicInteger rejections = new AtomicInteger();
+    private volatile boolean withholds = true;
+
+    WithholdingConfigNode() {
+      super(UUID.randomUUID().toString());
+    }
+
+    @Override
+    public synchronized CatalogResp getCatalog(long knownVersion, boolean changes) {
+      if (!withholds) {
+        return super.getCatalog(knownVersion, changes);
+      }
+      rejections.incrementAndGet();
+      return new CatalogResp(new Status(StatusCode.INTERNAL_ERROR, "unavailable"));
+    }
+  }
+
+  /** A database may have been deleted while the node was replaying its logs with closed ports. */
+  @Test
+  void clientsAreNotServedWithTheCatalogOfTheRegistration() throws Exception {
+    var configNode = new WithholdingConfigNode();
+    try (var server =
+        new InternalServer(
+            "confignode",
+            "127.0.0.1",
+            0,
+            NodeTls.OFF,
+            new ConfigNodeService.Processor<>(configNode))) {
+      server.start();
+      Settings settings = settings(server.port());
+      var start =
+          new FutureTask<>(
+              () ->
+                  new DataNodeRole()
+                      .start(settings, new Reconfiguration(() -> settings, settings), why -> {}));
+      new Thread(start).start();
+
+      Patience.await().until(() -> start.isDone() || configNode.rejections.get() >= 3);
+      boolean startedEarly = start.isDone();
+      configNode.withholds = false;
+      start.get(60, TimeUnit.SECONDS).close();
+
+      assertThat(startedEarly).isFalse();
+    }
+  }
+
+  private Settings settings(int configNodePort) throws Exception {
+    try (ServerSocket client = unusedPort();
+        ServerSocket internal = unusedPort();
+        ServerSocket raft = unusedPort()) {
+      return Settings.read(
+          folder,
+          folder,
+          Map.of(
+              "SLUICE_dn_target_config_node_list", "127.0.0.1:" + configNodePort,
+              "SLUICE_dn_rpc_port", String.valueOf(client.getLocalPort()),
+              "SLUICE_dn_internal_port", String.valueOf(internal.getLocalPort()),
+              "SLUICE_dn_data_region_consensus_port", String.valueOf(raft.getLocalPort()),
+              "SLUICE_dn_metric_prometheus_reporter_port", "0"));
+    }
+  }
+
+  private static ServerSocket unusedPort() throws IOException {
+    return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+  }
+}
