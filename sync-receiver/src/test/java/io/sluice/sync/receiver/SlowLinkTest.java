@@ -59,12 +59,19 @@ class SlowLinkTest extends LoopbackPair {
     toClose.add(sender);
     sender.start(pipe(1, link.port()));
 
+    // Each step completes a chunk. A clock that ran ahead of the acknowledgements would make the
+    // link look longer or faster, and the sender would enlarge its chunks beyond a step.
+    long receivedBytes = 0;
     for (long allowed = BYTES_PER_STEP; allowed < fileBytes * 9 / 10; allowed += BYTES_PER_STEP) {
-      long arrivedBytesMin = allowed * 95 / 100 - 2 * BYTES_PER_STEP;
-      await()
-          .atMost(PATIENCE)
-          .pollInterval(Duration.ofMillis(5))
-          .until(() -> sender.reports().get(0).receivedBytes() > Math.max(0, arrivedBytesMin));
+      long passedBytes = allowed;
+      long earlierBytes = receivedBytes;
+      receivedBytes =
+          await()
+              .atMost(PATIENCE)
+              .pollInterval(Duration.ofMillis(5))
+              .until(
+                  () -> sender.reports().get(0).receivedBytes(),
+                  bytes -> bytes > earlierBytes && link.bytesForwarded() >= passedBytes);
       nowMs.addAndGet(STEP_MS);
       link.allowBytes(allowed + BYTES_PER_STEP);
     }
