@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -20,8 +19,6 @@ import java.util.function.Supplier;
  * entry that it brings to the region, not at the beginning of its term: idle regions cost nothing.
  */
 public final class SharedLogWriter implements LogWriter {
-  private static final long NO_TERM = -1;
-
   private final UUID region;
   private final BatchWriter batches;
   private final LeaderGate gate;
@@ -31,10 +28,16 @@ public final class SharedLogWriter implements LogWriter {
   private final Supplier<List<LogEntry>> firstEntries;
 
   /** What the gate calls the last term in which the region had an entry from here. */
-  private final AtomicLong begunTerm = new AtomicLong(NO_TERM);
+  private volatile long begunTerm = -1;
+
+  /** The entries that wait for the first ones of a term. Guarded by this. */
+  private final List<Held> held = new ArrayList<>();
 
   /** Of the log's bytes, when the region's open range began. */
   private volatile long unsealedFrom;
+
+  private record Held(
+      EntryEncoder.Prepared entry, WritePart part, CompletableFuture<ApplyResult> result) {}
 
   /**
    * @param appliedBytes of the log so far
@@ -59,36 +62,58 @@ public final class SharedLogWriter implements LogWriter {
 
   @Override
   public CompletableFuture<ApplyResult> append(EntryEncoder.Prepared entry, WritePart part) {
-    long term = gate.term();
-    if (begunTerm.get() != term) {
-      begin(term);
-    }
-    return batches.append(region, entry, part);
+    return begunTerm == gate.term() ? batches.append(region, entry, part) : hold(entry, part);
   }
 
-  private synchronized void begin(long term) {
-    if (begunTerm.get() == term) {
-      return;
+  /**
+   * Appends an entry once the first entries of the term are applied. Ratis rejects those during a
+   * transfer of leadership, and may accept the next one if the transfer fails.
+   */
+  private synchronized CompletableFuture<ApplyResult> hold(
+      EntryEncoder.Prepared entry, WritePart part) {
+    long term = gate.term();
+    if (begunTerm == term) {
+      return batches.append(region, entry, part);
     }
+    CompletableFuture<ApplyResult> begun = held.isEmpty() ? appendFirstEntries() : null;
+    Held waiting = new Held(entry, part, new CompletableFuture<>());
+    held.add(waiting);
+    if (begun != null) {
+      var unused = begun.thenAccept(outcome -> release(term, outcome));
+    }
+    return waiting.result();
+  }
+
+  private CompletableFuture<ApplyResult> appendFirstEntries() {
     RegionImage image = store.get().image();
-    List<CompletableFuture<ApplyResult>> results = new ArrayList<>();
-    results.add(
+    CompletableFuture<ApplyResult> all =
         batches.append(
-            region, NewLeaderEntry.withNewEpoch(image.index() + 1, features.get()), null));
+            region, NewLeaderEntry.withNewEpoch(image.index() + 1, features.get()), null);
     if (image.lastDataIndex() == 0) {
       for (LogEntry entry : firstEntries.get()) {
-        results.add(batches.append(region, EntryEncoder.prepareSmall(entry), null));
+        all =
+            all.thenCombine(
+                batches.append(region, EntryEncoder.prepareSmall(entry), null),
+                LogWriter::together);
       }
     }
-    begunTerm.set(term);
-    results.forEach(result -> result.thenAccept(outcome -> beginAgainIfRejected(term, outcome)));
+    return all;
   }
 
-  /** Ratis rejects entries during a transfer of leadership, and the term goes on if that fails. */
-  private void beginAgainIfRejected(long term, ApplyResult outcome) {
-    if (outcome instanceof ApplyResult.Unavailable) {
-      begunTerm.compareAndSet(term, NO_TERM);
+  private void release(long term, ApplyResult outcome) {
+    List<Held> released;
+    synchronized (this) {
+      released = List.copyOf(held);
+      held.clear();
+      if (!(outcome instanceof ApplyResult.Unavailable) && term == gate.term()) {
+        released.forEach(
+            one ->
+                batches.append(region, one.entry(), one.part()).thenAccept(one.result()::complete));
+        begunTerm = term;
+        return;
+      }
     }
+    released.forEach(one -> one.result().complete(LogWriter.notLed(region)));
   }
 
   /** On the applying thread, before an entry of the region. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.datanode.replication.PointsFileWriter;
 import io.sluice.datanode.replication.raft.EntryEncoder;
+import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.Writes;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.manifest.ManifestIdentity;
@@ -13,8 +14,10 @@ import io.sluice.storage.region.store.MissingFiles;
 import io.sluice.storage.region.store.RegionStore;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.protocol.Message;
@@ -29,13 +32,23 @@ class SharedLogWriterTest {
   @TempDir Path folder;
   private final List<LogEntry> offered = new ArrayList<>();
 
-  private CompletableFuture<RaftClientReply> reject(Message batch) {
+  private final Queue<CompletableFuture<RaftClientReply>> unanswered = new ArrayDeque<>();
+
+  private CompletableFuture<RaftClientReply> offer(Message batch) {
     ((SharedBatch) batch).entries().forEach(entry -> offered.add(entry.proposed().entry()));
-    return CompletableFuture.failedFuture(new IOException("transferring leadership"));
+    var reply = new CompletableFuture<RaftClientReply>();
+    unanswered.add(reply);
+    return reply;
+  }
+
+  private void rejectAll() {
+    while (!unanswered.isEmpty()) {
+      unanswered.remove().completeExceptionally(new IOException("transferring leadership"));
+    }
   }
 
   @Test
-  void firstEntriesThatWereRejectedPrecedeTheNextWriteOfTheSameTerm() throws Exception {
+  void noWriteIsOfferedUntilTheFirstEntriesOfTheTermAreAccepted() throws Exception {
     LogEntry first = new LogEntry.ForgetPipe(7);
     LogEntry row = Writes.row("root.x.d", "s", 1, 1);
     RegionStore.create(folder, new ManifestIdentity(CLUSTER, REGION, "root.x"));
@@ -50,19 +63,21 @@ class SharedLogWriterTest {
       var writer =
           new SharedLogWriter(
               REGION,
-              new BatchWriter(this::reject, Runnable::run),
+              new BatchWriter(this::offer, Runnable::run),
               new LeaderGate(),
               () -> store,
               () -> 0,
               () -> ClusterFeatures.ALL,
               () -> List.of(first));
-      writer.append(EntryEncoder.prepareSmall(row), null).get();
-      offered.clear();
+      for (int attempt = 0; attempt < 2; attempt++) {
+        offered.clear();
+        var result = writer.append(EntryEncoder.prepareSmall(row), null);
+        rejectAll();
 
-      writer.append(EntryEncoder.prepareSmall(row), null).get();
+        assertThat(result.getNow(null)).isInstanceOf(ApplyResult.Unavailable.class);
+        assertThat(offered).hasSize(2).endsWith(first);
+        assertThat(offered.get(0)).isInstanceOf(LogEntry.NewLeader.class);
+      }
     }
-
-    assertThat(offered).hasSize(3).endsWith(first, row);
-    assertThat(offered.get(0)).isInstanceOf(LogEntry.NewLeader.class);
   }
 }
