@@ -76,6 +76,18 @@ class RangeFlowTest {
   }
 
   @Test
+  void aStepThatHasGrownSinceTheInterruptionGoesAsAFileToo() {
+    flow.begin(0);
+    sendRows(1, 60_000);
+    reconnect(0);
+    sendRows(2, 60_010);
+
+    reconnect(0);
+
+    assertThat(wanted().fileEnd()).isEqualTo(2);
+  }
+
+  @Test
   void rowsThatWaitedCoverOnlyTheTimeUntilTheyWereRead() {
     flow.begin(0);
     long file = announceFile(10);
