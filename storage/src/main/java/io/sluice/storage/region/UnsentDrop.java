@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param atMs when, epoch milliseconds
  * @param bytes of unsent files; 0 when all had been sent
  * @param series how many series had points in these
- * @param times of these points; an empty range when there are none
+ * @param times of the removed points; version 0.2.0 gives only those of unsent files
  */
 public record UnsentDrop(
     List<Long> pipes, long after, long last, long atMs, long bytes, int series, TimeRange times) {
@@ -22,9 +22,14 @@ public record UnsentDrop(
     pipes = List.copyOf(pipes);
   }
 
-  /** Whether a file with this end is removed. */
-  public boolean holds(long end) {
-    return end > after && end <= last;
+  /**
+   * Returns whether a replica removes this file. It may have merged older files into the first one,
+   * unlike the leader that chose the files. The result stays if it has other times than those.
+   */
+  public boolean removes(SealedFile file) {
+    return after < file.end()
+        && file.end() <= last
+        && (after <= file.start() || times.empty() || times.contains(file.times()));
   }
 
   /** Whether this pipe had not sent all of them. */
@@ -43,6 +48,10 @@ public record UnsentDrop(
         later.atMs,
         bytes + later.bytes,
         Math.max(series, later.series),
-        times.span(later.times));
+        unsentTimes().span(later.unsentTimes()));
+  }
+
+  private TimeRange unsentTimes() {
+    return bytes > 0 ? times : TimeRange.NONE;
   }
 }

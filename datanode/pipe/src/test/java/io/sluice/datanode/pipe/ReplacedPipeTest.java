@@ -185,6 +185,33 @@ class ReplacedPipeTest extends ConnectedClusters {
     awaitAtCloud("s 5", "s 100", "s 200");
   }
 
+  /** A region sums up its oldest drops, and the sum does not tell where they began. */
+  @Test
+  void repeatedDeletionSparesDroppedPointsAfterManyLaterDrops() throws Exception {
+    run(1);
+    write("s", false, 1, 1L);
+    deleteSeries("s");
+    write("s", false, 100, 2L);
+    edge.flush();
+    awaitAtCloud("s 100");
+    operate(PipeOperation.DROP, 1);
+    operate(PipeOperation.CREATE, 2);
+    write("s", false, 101, 3L);
+    edge.flush();
+    LocalRegion region = edge.regions().get(0);
+    long end = region.durableIndex();
+    for (int i = 0; i < 100; i++) {
+      UnsentDrop drop = new UnsentDrop(List.of(2L), i == 0 ? 0 : end, end, 0, 0, 0, TimeRange.NONE);
+      edge.write(new LogEntry.DropUnsent(drop), DEVICE);
+    }
+    await().atMost(PATIENCE).until(() -> region.image().files().isEmpty());
+
+    operate(PipeOperation.START, 2);
+    write("s", false, 200, 4L);
+
+    awaitAtCloud("s 100", "s 200");
+  }
+
   @Test
   void repeatedDeletionSparesPointsThatExpiredUnderAnEarlierTtl() throws Exception {
     long nowMs = WallClock.SYSTEM.nowMs();

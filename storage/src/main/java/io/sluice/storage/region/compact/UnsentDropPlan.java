@@ -11,7 +11,8 @@ import java.util.Set;
 
 /**
  * Chooses files to remove to make room, sent or not: as many of the oldest, adjacent ones as
- * needed. Pure.
+ * needed. Sent and unsent files go in separate drops, so that a drop's times describe both what it
+ * removes and what is lost. Pure.
  *
  * @param files by ascending end, at least one
  */
@@ -37,7 +38,8 @@ public record UnsentDropPlan(Excess excess, List<SealedFile> files) {
       if (removable.contains(file)
           && file.end() > excess.after()
           && file.end() <= settledIndex
-          && bytes < excess.bytes()) {
+          && bytes < excess.bytes()
+          && (files.isEmpty() || sent(files.get(0), excess) == sent(file, excess))) {
         files.add(file);
         bytes += file.lengthBytes();
       } else if (!files.isEmpty()) {
@@ -47,21 +49,21 @@ public record UnsentDropPlan(Excess excess, List<SealedFile> files) {
     return files.isEmpty() ? null : new UnsentDropPlan(excess, files);
   }
 
+  private static boolean sent(SealedFile file, Excess excess) {
+    return file.end() <= excess.sentTo();
+  }
+
   /** Those that some pipe has not sent. */
   public List<SealedFile> unsent() {
-    return files.stream().filter(file -> file.end() > excess.sentTo()).toList();
+    return files.stream().filter(file -> !sent(file, excess)).toList();
   }
 
   /**
    * @param series how many have points in {@link #unsent}
    */
   public UnsentDrop drop(int series, long atMs) {
-    TimeRange times = NONE;
-    long bytes = 0;
-    for (SealedFile file : unsent()) {
-      times = times.span(file.times());
-      bytes += file.lengthBytes();
-    }
+    TimeRange times = files.stream().map(SealedFile::times).reduce(NONE, TimeRange::span);
+    long bytes = unsent().stream().mapToLong(SealedFile::lengthBytes).sum();
     long after = files.get(0).end() - 1;
     long last = files.get(files.size() - 1).end();
     return new UnsentDrop(excess.pipes(), after, last, atMs, bytes, series, times);

@@ -79,7 +79,7 @@ final class FileMerges {
     }
     if (order.what() instanceof LogEntry.DropUnsent unsent) {
       List<SealedFile> files = durable.files();
-      remove(files.stream().filter(file -> unsent.drop().holds(file.end())).toList(), step);
+      remove(files.stream().filter(unsent.drop()::removes).toList(), step);
       orders.done(order);
       return true;
     }

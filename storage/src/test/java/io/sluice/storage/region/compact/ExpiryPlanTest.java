@@ -95,12 +95,24 @@ class ExpiryPlanTest {
     file(100, 199);
     file(1_000, 1_099);
     file(200, 299);
-    Excess excess = new Excess(List.of(1L), RegionImage.NOTHING, 20, Long.MAX_VALUE, true);
+    Excess excess = new Excess(List.of(1L), RegionImage.NOTHING, 10, Long.MAX_VALUE, true);
 
     UnsentDropPlan plan = UnsentDropPlan.of(image, 50, excess, 500);
 
     assertThat(plan.files()).extracting(SealedFile::end).containsExactly(20L, 30L);
-    assertThat(plan.drop(1, 0).times()).isEqualTo(new TimeRange(100, 199));
+    assertThat(plan.drop(1, 0).times()).isEqualTo(new TimeRange(0, 199));
     assertThat(UnsentDropPlan.of(image, 50, excess, Long.MIN_VALUE)).isNull();
+  }
+
+  @Test
+  void sentFilesAreDroppedApartFromUnsentOnes() {
+    file(0, 99);
+    file(100, 199);
+    Excess excess = new Excess(List.of(1L), RegionImage.NOTHING, 10, Long.MAX_VALUE, true);
+
+    UnsentDropPlan plan = UnsentDropPlan.of(image, 50, excess, 500);
+
+    assertThat(plan.files()).extracting(SealedFile::end).containsExactly(10L);
+    assertThat(plan.drop(0, 0).concerns(1)).isFalse();
   }
 }

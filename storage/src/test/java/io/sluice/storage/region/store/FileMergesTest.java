@@ -394,14 +394,13 @@ class FileMergesTest {
       seal();
     }
     List<SealedFile> files = store.durable().files();
-    Excess excess =
-        new Excess(List.of(7L), -1, files.get(0).end(), files.get(0).lengthBytes() + 1, false);
+    Excess excess = new Excess(List.of(7L), -1, -1, files.get(0).lengthBytes() + 1, false);
     UnsentDropPlan plan =
         UnsentDropPlan.of(store.durable(), files.get(2).end(), excess, Long.MIN_VALUE);
     assertThat(plan.files()).isEqualTo(files.subList(0, 2));
     UnsentDrop drop = plan.drop(1, 1_000);
-    assertThat(drop.bytes()).as("the first had been sent").isEqualTo(files.get(1).lengthBytes());
-    assertThat(drop.times()).isEqualTo(new TimeRange(2, 2));
+    assertThat(drop.bytes()).isEqualTo(files.get(0).lengthBytes() + files.get(1).lengthBytes());
+    assertThat(drop.times()).isEqualTo(new TimeRange(1, 2));
     apply(new LogEntry.DropUnsent(drop));
     if (crashedBefore) {
       write("root.x.d1", 4, 4);
@@ -415,6 +414,25 @@ class FileMergesTest {
     seal();
     reopen();
     assertThat(store.image().unsentDrops()).containsExactly(drop);
+    check();
+  }
+
+  /** The leader has skipped the merge for lack of space, and drops only the expired file. */
+  @Test
+  void aReplicaKeepsUnexpiredPointsThatItHasMergedWithADroppedFile() throws Exception {
+    write("root.x.d1", 900, 1);
+    seal();
+    write("root.x.d1", 1, 2);
+    seal();
+    long last = store.durable().files().get(1).end();
+    Excess excess = new Excess(List.of(7L), -1, -1, Long.MAX_VALUE, true);
+    UnsentDrop drop = UnsentDropPlan.of(store.durable(), last, excess, 500).drop(1, 0);
+    apply(new Compact(-1, last, true));
+    apply(new LogEntry.DropUnsent(drop));
+
+    merge();
+
+    assertThat(store.durable().files()).hasSize(1);
     check();
   }
 

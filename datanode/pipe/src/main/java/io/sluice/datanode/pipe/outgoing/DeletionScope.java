@@ -66,7 +66,7 @@ final class DeletionScope {
     List<SeriesInfo> existing =
         repeated || at.index() < alteredAt ? existingSeries(view, deletion) : List.of();
     if (repeated && !existing.isEmpty()) {
-      if (hasDroppedFiles(at.index(), baseline)) {
+      if (hasDroppedFiles(at.index())) {
         // The timestamps of their points are unknown, so no range is safe to delete.
         return new Deletion(TimeRange.NONE, false, deletion.devices());
       }
@@ -124,10 +124,12 @@ final class DeletionScope {
     return existing;
   }
 
-  /** Returns whether files of the history that follow the deletion were removed to free space. */
-  private boolean hasDroppedFiles(long deletionIndex, Baseline baseline) {
-    return region.image().unsentDrops().stream()
-        .anyMatch(drop -> drop.after() < baseline.index() && drop.last() > deletionIndex);
+  /**
+   * Returns whether files that follow the deletion were removed to free space. A drop does not
+   * record where its files began, so any of them may have had points of the history.
+   */
+  private boolean hasDroppedFiles(long deletionIndex) {
+    return region.image().unsentDrops().stream().anyMatch(drop -> drop.last() > deletionIndex);
   }
 
   /** Narrows a range until it contains no stored point before or after the selected times. */
