@@ -54,7 +54,7 @@ public final class SendingUsers implements SenderUsers {
     Rights granted = rights.of(user);
     try {
       PathPattern all = PathPattern.parse(database + ".**");
-      return operationsOf(act).stream()
+      return operationsOf(act, database).stream()
           .filter(operation -> !granted.reach(operation, all))
           .findFirst()
           .map(operation -> missing(granted, operation, all));
@@ -72,11 +72,7 @@ public final class SendingUsers implements SenderUsers {
     } catch (IllegalArgumentException e) {
       return Optional.of(e.getMessage());
     }
-    List<Operation> needed = new ArrayList<>(operationsOf(act));
-    if (act == Act.WRITE && catalog.index().databaseOf(series.device()).isEmpty()) {
-      needed.add(Operation.AUTO_CREATE_DATABASE);
-    }
-    return needed.stream()
+    return operationsOf(act, series.device()).stream()
         .filter(operation -> !granted.cover(operation, path(device, "*")))
         .flatMap(
             operation ->
@@ -96,9 +92,15 @@ public final class SendingUsers implements SenderUsers {
   }
 
   /** A pipe may create a series with any write, and drop one with any deletion. */
-  private static List<Operation> operationsOf(Act act) {
+  private List<Operation> operationsOf(Act act, String path) {
     return switch (act) {
-      case WRITE -> List.of(Operation.WRITE_POINTS, Operation.AUTO_CREATE_SERIES);
+      case WRITE ->
+          catalog.index().databaseOf(path).isPresent()
+              ? List.of(Operation.WRITE_POINTS, Operation.AUTO_CREATE_SERIES)
+              : List.of(
+                  Operation.WRITE_POINTS,
+                  Operation.AUTO_CREATE_SERIES,
+                  Operation.AUTO_CREATE_DATABASE);
       case DELETE -> List.of(Operation.DELETE_POINTS, Operation.DROP_SERIES);
       case COMPARE -> List.of(Operation.READ_POINTS);
     };

@@ -77,11 +77,15 @@ class SendingUsersTest {
 
     cluster.grant("edge", "root.plant.**", Privilege.WRITE_SCHEMA);
     assertThat(lacksToWrite("root.plant.d", "s").orElseThrow()).contains("MANAGE_DATABASE");
+    assertThat(users().lacks("edge", "root.plant", Act.WRITE).orElseThrow())
+        .as("the handshake, which creates the database")
+        .contains("MANAGE_DATABASE");
 
     cluster
         .executor()
         .execute("CREATE DATABASE root.plant", new StatementContext("root", ZoneOffset.UTC));
     assertThat(lacksToWrite("root.plant.d", "s")).isEmpty();
+    assertThat(users().lacks("edge", "root.plant", Act.WRITE)).isEmpty();
     assertThat(users().lacks("edge", "root.plant", Act.DELETE)).isEmpty();
   }
 
