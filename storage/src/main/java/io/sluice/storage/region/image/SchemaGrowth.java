@@ -39,15 +39,21 @@ public final class SchemaGrowth {
       load.series().forEach(growth::addSeries);
     } else if (entry instanceof LogEntry.AlterSeries alter) {
       PropertyRules.alter(image, image.index() + 1, alter).changes().forEach(growth::addProperties);
+    } else if (entry instanceof LogEntry.StartPropertyJournal) {
+      growth.heapBytes = measure(image, entry);
     } else if (entry instanceof LogEntry.LoadProperties load) {
-      RegionImage after =
-          image.replay(ReplicatedPropertyRules.decide(image, image.index() + 1, load).changes());
       load.updates().stream()
           .filter(update -> !update.layers().isEmpty())
           .forEach(update -> growth.addSeries(update.series()));
-      growth.heapBytes = after.schemaHeapBytes() - image.schemaHeapBytes();
+      growth.heapBytes = measure(image, load);
     }
     return growth;
+  }
+
+  private static long measure(RegionImage image, LogEntry entry) {
+    RegionImage after =
+        image.replay(ReplicatedPropertyRules.decide(image, image.index() + 1, entry).changes());
+    return after.schemaHeapBytes() - image.schemaHeapBytes();
   }
 
   /** Returns the estimated additional heap; zero or less if the schema does not grow. */

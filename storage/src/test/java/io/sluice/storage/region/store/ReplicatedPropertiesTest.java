@@ -94,6 +94,15 @@ class ReplicatedPropertiesTest extends StoreFixture {
   }
 
   @Test
+  void theJournalCountsTowardTheSchemaLimitBeforeItStarts() throws Exception {
+    apply(LOAD);
+    long before = store.image().schemaHeapBytes();
+    long predicted = SchemaGrowth.of(store.image(), START).heapBytes();
+    apply(START);
+    assertThat(predicted).isEqualTo(store.image().schemaHeapBytes() - before).isPositive();
+  }
+
+  @Test
   void receivedPropertiesCountTowardTheSchemaLimit() throws Exception {
     long predicted = SchemaGrowth.of(store.image(), LOAD).heapBytes();
     apply(LOAD);
