@@ -1,6 +1,7 @@
 package io.sluice.datanode.session;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.rights.Need;
 import io.sluice.datanode.write.PointWriter;
@@ -29,7 +30,8 @@ public final class SessionWriter {
   private final Session.Authorizer authorizer;
   private final WriteValidator validator;
   private final RejectedWrites.Recorder rejections;
-  private final ConvertedRows converted = new ConvertedRows();
+  private final ConvertedRows converted;
+  private final boolean countsForbiddenCalls;
 
   /** Parses the rows of a request one at a time, so that a malformed row rejects only itself. */
   @FunctionalInterface
@@ -64,9 +66,28 @@ public final class SessionWriter {
 
   SessionWriter(
       Session.Authorizer authorizer, WriteValidator validator, RejectedWrites.Recorder rejections) {
+    this(authorizer, validator, rejections, new ConvertedRows(), true);
+  }
+
+  private SessionWriter(
+      Session.Authorizer authorizer,
+      WriteValidator validator,
+      RejectedWrites.Recorder rejections,
+      ConvertedRows converted,
+      boolean countsForbiddenCalls) {
+    this.converted = converted;
+    this.countsForbiddenCalls = countsForbiddenCalls;
     this.authorizer = authorizer;
     this.validator = validator;
     this.rejections = rejections;
+  }
+
+  /**
+   * Returns a writer for a caller that repeats a call in parts if it fails for lack of a privilege.
+   * Such a failure is not counted, because the parts are.
+   */
+  public SessionWriter forDivisibleCalls() {
+    return new SessionWriter(authorizer, validator, rejections, converted, false);
   }
 
   /**
@@ -233,7 +254,9 @@ public final class SessionWriter {
   }
 
   private StatusException recorded(String device, int writes, StatusException cause) {
-    rejections.record(device, writes, WriteOutcome.refused(cause));
+    if (countsForbiddenCalls || cause.code() != StatusCode.NO_PERMISSION) {
+      rejections.record(device, writes, WriteOutcome.refused(cause));
+    }
     return cause;
   }
 }

@@ -114,10 +114,11 @@ final class MessageWriter {
       typed.addAll(payload.typed());
       texts.addAll(payload.texts());
     }
+    SessionWriter target = payloads.size() > 1 ? writer.forDivisibleCalls() : writer;
     if (!texts.isEmpty()) {
-      return writer.writeTextRows(texts.size(), texts::get);
+      return target.writeTextRows(texts.size(), texts::get);
     }
-    return typed.isEmpty() ? List.of() : writer.writeRowsConverting(typed.size(), typed::get);
+    return typed.isEmpty() ? List.of() : target.writeRowsConverting(typed.size(), typed::get);
   }
 
   /** A row that is worth a retry outweighs one that was rejected. */

@@ -232,6 +232,7 @@ class MqttListenerTest extends MqttFixture {
     assertThat(points("root.plant", "t")).containsExactly("0=1.0", "2=5.0");
     assertThat(messages("rejected")).isEqualTo(3);
     assertThat(count("sluice.writes.rejected", "code", "303")).isEqualTo(1);
+    assertThat(count("sluice.writes.rejected", "code", "803")).isEqualTo(1);
   }
 
   @Test
