@@ -45,6 +45,11 @@ public final class CatalogRights {
         : find(account).orElseThrow(account::dropped);
   }
 
+  /** Returns whether the account has not been dropped. */
+  public boolean exists(Account account) {
+    return find(account).isPresent();
+  }
+
   private Optional<Rights> find(Account account) {
     if (account.name().equals(ROOT)) {
       return Optional.of(Rights.OF_ROOT);

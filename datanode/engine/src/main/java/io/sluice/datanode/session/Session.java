@@ -114,8 +114,7 @@ public final class Session implements AutoCloseable {
    */
   public Result execute(String sql, long timeoutMs) throws StatusException {
     try {
-      return run(
-          () -> sql, timeoutMs, memory -> plan(sql, new StatementContext(account, zone, memory)));
+      return run(() -> sql, timeoutMs, memory -> plan(sql, context(memory)));
     } catch (StatusException e) {
       recordIfWrite(sql, WriteOutcome.refused(e));
       throw e;
@@ -139,6 +138,11 @@ public final class Session implements AutoCloseable {
   /** Parses a statement without executing it, and throws if it is malformed. */
   public void checkSyntax(String sql) throws StatusException {
     services.statements().parse(sql, new StatementContext(account.name(), zone));
+  }
+
+  private StatementContext context(QueryMemory.Share memory) {
+    return new StatementContext(
+        account, zone, memory, cause -> rejections.record("LOAD", 1, WriteOutcome.refused(cause)));
   }
 
   private StatementResult plan(String sql, StatementContext context) throws StatusException {
@@ -168,8 +172,7 @@ public final class Session implements AutoCloseable {
     List<WriteOutcome> outcomes;
     try (QueryMemory.Share memory = services.memory().share()) {
       requireOpen();
-      outcomes =
-          services.statements().executeBatch(sqls, new StatementContext(account, zone, memory));
+      outcomes = services.statements().executeBatch(sqls, context(memory));
     } catch (StatusException e) {
       sqls.forEach(sql -> recordIfWrite(sql, WriteOutcome.refused(e)));
       throw e;

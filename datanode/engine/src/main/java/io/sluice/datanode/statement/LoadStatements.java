@@ -23,26 +23,46 @@ final class LoadStatements {
 
   private final FileLoads loads;
   private final BackgroundTasks tasks;
+  private final TaskOwners owners;
 
-  LoadStatements(FileLoads loads, BackgroundTasks tasks) {
+  LoadStatements(FileLoads loads, BackgroundTasks tasks, TaskOwners owners) {
     this.loads = loads;
     this.tasks = tasks;
+    this.owners = owners;
   }
 
-  StatementResult execute(LoadFiles statement, PointWriter writer, String user)
+  StatementResult execute(LoadFiles statement, PointWriter writer, StatementContext context)
       throws StatusException {
     if (!statement.detached() && statement.paths().stream().allMatch(LoadStatements::isSmallFile)) {
       loads.load(statement, writer, done -> {});
       return new StatementResult.Done();
     }
     String text = statement.paths().stream().collect(Collectors.joining("', '", "LOAD '", "'"));
+    BackgroundTasks.Work work =
+        owners.bind(context.account(), progress -> run(statement, writer, progress));
     int id =
         tasks.start(
-            user + " " + statement, user, text, progress -> run(statement, writer, progress));
+            context.user() + " " + statement,
+            context.user(),
+            text,
+            statement.detached() ? reportingFailure(work, context) : work);
     if (statement.detached()) {
       return new StatementResult.Done("LOAD runs as task " + id + ". See SHOW TASKS.");
     }
     return new StatementResult.Done(summaryOf(tasks.await(id)));
+  }
+
+  /** No client waits for a detached load, so its session would not count the failure. */
+  private static BackgroundTasks.Work reportingFailure(
+      BackgroundTasks.Work work, StatementContext context) {
+    return progress -> {
+      try {
+        return work.run(progress);
+      } catch (StatusException e) {
+        context.lateFailures().accept(e);
+        throw e;
+      }
+    };
   }
 
   private static boolean isSmallFile(String path) {

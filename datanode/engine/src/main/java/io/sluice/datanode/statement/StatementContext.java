@@ -1,8 +1,10 @@
 package io.sluice.datanode.statement;
 
+import io.sluice.common.status.StatusException;
 import io.sluice.datanode.rights.Account;
 import io.sluice.storage.read.QueryMemory;
 import java.time.ZoneId;
+import java.util.function.Consumer;
 
 /**
  * The session for which a statement runs.
@@ -10,11 +12,16 @@ import java.time.ZoneId;
  * @param account whose session it is
  * @param zone in which the session reads dates without a zone and is shown times
  * @param memory from which the call reserves memory for a query; released by the caller
+ * @param lateFailures told when a write fails after its statement has returned
  */
-public record StatementContext(Account account, ZoneId zone, QueryMemory.Share memory) {
+public record StatementContext(
+    Account account,
+    ZoneId zone,
+    QueryMemory.Share memory,
+    Consumer<StatusException> lateFailures) {
   /** Without a limit of memory. */
   public StatementContext(String user, ZoneId zone) {
-    this(Account.named(user), zone, QueryMemory.unlimited());
+    this(Account.named(user), zone, QueryMemory.unlimited(), failure -> {});
   }
 
   /** Returns the name of the session's user. */

@@ -13,6 +13,7 @@ import io.sluice.datanode.pipe.fetch.ReceiverHistory;
 import io.sluice.datanode.query.plan.ColumnOrder;
 import io.sluice.datanode.query.user.CatalogFunctions;
 import io.sluice.datanode.result.StatementResult;
+import io.sluice.datanode.rights.CatalogRights;
 import io.sluice.datanode.rights.RightsStatements;
 import io.sluice.datanode.rights.StatementNeeds;
 import io.sluice.datanode.routing.ClusterRegions;
@@ -202,9 +203,11 @@ public final class StatementExecutor {
             ports.regions()::features,
             pipeSinks,
             clock);
+    TaskOwners owners = new TaskOwners(new CatalogRights(ports.regions()::catalog));
     this.tasks =
         new TaskStatements(
             ports.tasks(),
+            owners,
             ports.clusterTasks(),
             new PipeVerification(sent, ports.verifier()),
             new PipeFetch(sent, ports.history()),
@@ -218,7 +221,7 @@ public final class StatementExecutor {
     this.loads =
         new FileLoads(
             ports.regions(), ports.configNode(), options.ownFolders(), options.loadScratch());
-    this.loadStatements = new LoadStatements(loads, ports.tasks());
+    this.loadStatements = new LoadStatements(loads, ports.tasks(), owners);
   }
 
   /**
@@ -286,7 +289,7 @@ public final class StatementExecutor {
       return roles.execute(role);
     }
     if (statement instanceof LoadFiles load) {
-      return loadStatements.execute(load, view.writer(), context.user());
+      return loadStatements.execute(load, view.writer(), context);
     }
     if (statement instanceof ContinuousQueryStatement continuous) {
       return continuousQueries.execute(continuous, context, view);

@@ -27,6 +27,7 @@ import org.apache.tsfile.read.common.block.TsBlock;
  */
 final class TaskStatements {
   private final BackgroundTasks tasks;
+  private final TaskOwners owners;
   private final TaskTable clusterTasks;
   private final PipeVerification verification;
   private final PipeFetch fetch;
@@ -37,12 +38,14 @@ final class TaskStatements {
    */
   TaskStatements(
       BackgroundTasks tasks,
+      TaskOwners owners,
       TaskTable clusterTasks,
       PipeVerification verification,
       PipeFetch fetch,
       ClusterScrub scrub) {
     this.fetch = fetch;
     this.tasks = tasks;
+    this.owners = owners;
     this.clusterTasks = clusterTasks;
     this.verification = verification;
     this.scrub = scrub;
@@ -71,7 +74,7 @@ final class TaskStatements {
             run.text() + " " + zone,
             context.user(),
             run.text(),
-            progress -> found(work(run, zone, progress)));
+            owners.bind(context.account(), progress -> found(work(run, zone, progress))));
     if (run.detached()) {
       return table(tasks.list().stream().filter(task -> task.id() == id).toList(), zone);
     }

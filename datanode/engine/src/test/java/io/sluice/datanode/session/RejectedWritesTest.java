@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.sluice.common.Patience;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.write.WriteOutcome;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Tests that the operator sees rejected writes in the metrics and in the log. */
@@ -110,6 +114,17 @@ class RejectedWritesTest extends SessionFixture {
     cluster.databases.get("root.db").forEach(region -> region.schemaFull = true);
     assertFails(StatusCode.SERIES_LIMIT, () -> read(copying, 1));
     assertThat(rejected(StatusCode.SERIES_LIMIT)).isEqualTo(1);
+  }
+
+  @Test
+  void anAsynchronousLoadThatFailsIsCountedAndLogged(@TempDir Path folder) throws Exception {
+    Path file = Files.writeString(folder.resolve("a.tsfile"), "not a TsFile");
+
+    execute(root, "LOAD '" + file + "' WITH ('async'='true')");
+
+    Patience.await().until(() -> !log.list.isEmpty());
+    assertThat(lines()).singleElement().asString().contains("[LOAD]", "a.tsfile");
+    assertThat(rejected(StatusCode.EXECUTE_ERROR)).isEqualTo(1);
   }
 
   @Test
