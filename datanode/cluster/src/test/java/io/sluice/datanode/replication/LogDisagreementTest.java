@@ -21,6 +21,7 @@ import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.Writes;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.replica.LocalRegion;
+import io.sluice.storage.region.store.IncomingImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -245,6 +246,25 @@ class LogDisagreementTest {
 
     await().atMost(RegionGroups.PATIENCE).until(() -> newer.failed().containsKey(log));
     assertThat(newer.failed().get(log)).contains("different histories");
+  }
+
+  /** A follower copies an image when a file that it has to load was merged away elsewhere. */
+  @Test
+  void entriesAfterACopiedImageSurviveARestart() throws Exception {
+    cluster =
+        new InProcessCluster<>(folder, RegionNode.factory(RegionNode.small(0), new DirectPeers()));
+    groups = new RegionGroups(cluster);
+    cluster.startNode(1);
+    groups.create(log, 1);
+    write(log, 1);
+    groups.apply(log, LocalRegion::flush);
+    write(log, 2);
+    LocalRegion region = groups.leading(log);
+    IncomingImage.noteInstalled(region.stagingFolder().getParent(), region.durableIndex());
+
+    restart(1);
+
+    assertHolds(1, log, 1L, 2L);
   }
 
   private void startSharedLog(int... members) throws Exception {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.datanode.loopback.DirectPeers;
 import io.sluice.datanode.loopback.InProcessCluster;
+import io.sluice.datanode.loopback.InProcessCluster.NodeFactory;
 import io.sluice.datanode.loopback.RegionGroups;
 import io.sluice.datanode.loopback.RegionNode;
 import io.sluice.datanode.replication.catchup.LogRetention;
@@ -52,7 +53,11 @@ abstract class SharedLogFixture {
   }
 
   void start(RegionOptions options, int count) throws Exception {
-    cluster = new InProcessCluster<>(folder, RegionNode.factory(options, peers));
+    start(RegionNode.factory(options, peers), count);
+  }
+
+  void start(NodeFactory<RegionNode> nodes, int count) throws Exception {
+    cluster = new InProcessCluster<>(folder, nodes);
     groups = new RegionGroups(cluster);
     int[] members = new int[count];
     for (int node = 1; node <= count; node++) {
@@ -123,11 +128,15 @@ abstract class SharedLogFixture {
     }
   }
 
+  /** Returns the directory of the log on a node. */
+  Path raft(int node) {
+    return cluster.folder(node).resolve("raft").resolve(log.toString());
+  }
+
   void awaitFirstFileGone(int node) {
-    Path files = cluster.folder(node).resolve("raft").resolve(log.toString());
     await()
         .atMost(RegionGroups.PATIENCE)
-        .until(() -> LogRetention.closed(files).stream().noneMatch(one -> one.first() == 0));
+        .until(() -> LogRetention.closed(raft(node)).stream().noneMatch(one -> one.first() == 0));
   }
 
   /** More than one file of the log, and durable. */

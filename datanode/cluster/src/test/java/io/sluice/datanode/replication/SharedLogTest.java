@@ -67,7 +67,7 @@ class SharedLogTest extends SharedLogFixture {
     List<UUID> regions = begin(3);
     write(regions, 0, 10);
     fillLog(regions.get(0));
-    Path file = cluster.folder(1).resolve("raft").resolve(log.toString());
+    Path file = raft(1);
     // Regions 1 and 2 have rows in memory only: nothing may go.
     assertThat(LogRetention.closed(file)).anyMatch(segment -> segment.first() == 0);
     cluster.node(1).stop();
@@ -157,7 +157,7 @@ class SharedLogTest extends SharedLogFixture {
     for (UUID region : List.of(regions.get(1), begunMeanwhile)) {
       groups.apply(region, LocalRegion::flush);
     }
-    Path file = cluster.folder(groups.awaitLogLeader(log)).resolve("raft").resolve(log.toString());
+    Path file = raft(groups.awaitLogLeader(log));
     await()
         .atMost(RegionGroups.PATIENCE)
         .until(() -> LogRetention.closed(file).stream().noneMatch(one -> one.first() == 0));

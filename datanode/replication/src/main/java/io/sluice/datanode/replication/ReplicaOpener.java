@@ -1,6 +1,7 @@
 package io.sluice.datanode.replication;
 
 import io.sluice.common.raft.log.CorruptLogException;
+import io.sluice.common.raft.log.LogEntries;
 import io.sluice.common.raft.log.LogRecovery;
 import io.sluice.common.raft.log.Segment;
 import io.sluice.datanode.replication.group.LogRemedy;
@@ -18,6 +19,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.ratis.server.protocol.TermIndex;
 
 /**
  * Opens a replica's store and readies its log for Raft. What a peer's image or a crash left behind
@@ -98,7 +101,7 @@ final class ReplicaOpener {
 
   private void repair(ReplicatedLog replica, Path log) throws IOException {
     long durableIndex = replica.durable().getIndex();
-    if (installed(replica)) {
+    if (installed(replica) && !contains(log, replica.durable())) {
       LogRecovery.dropUpTo(log, durableIndex);
     }
     if (!LogRecovery.recover(log, durableIndex)) {
@@ -112,6 +115,19 @@ final class ReplicaOpener {
   private boolean installed(ReplicatedLog replica) throws IOException {
     OptionalLong index = IncomingImage.installedIndex(folders.folder(replica.id()));
     return index.isPresent() && index.getAsLong() == replica.durable().getIndex();
+  }
+
+  /** A log that has an image's last entry may have acknowledged later ones, so it must stay. */
+  private static boolean contains(Path log, TermIndex entry) throws IOException {
+    AtomicBoolean found = new AtomicBoolean();
+    LogEntries.forEach(
+        log,
+        (term, index, proto) -> {
+          if (term == entry.getTerm() && index == entry.getIndex()) {
+            found.set(true);
+          }
+        });
+    return found.get();
   }
 
   private ReplicatedLog opened(UUID id) throws IOException {

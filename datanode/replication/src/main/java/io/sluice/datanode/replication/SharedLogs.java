@@ -150,18 +150,18 @@ final class SharedLogs {
   }
 
   /**
-   * The regions whose entries are in that log; empty when it is not here.
+   * The regions whose entries are in that log.
    *
-   * @throws StatusException REGION_NOT_HERE when some could not be opened: a node that copied the
-   *     others would take those for ended, and delete its own
+   * @throws StatusException REGION_NOT_HERE when the log or some regions are not open: a node that
+   *     copied the others would take those for ended, and delete its own
    */
   List<LocalRegion> regions(UUID log) throws StatusException {
     ReplicatedLog here = replicas.running(log);
-    if (here != null
-        && here.sharing().filter(sharing -> !sharing.unopened().isEmpty()).isPresent()) {
+    if (here == null
+        || here.sharing().filter(sharing -> !sharing.unopened().isEmpty()).isPresent()) {
       throw RegionHost.notLed(log);
     }
-    return here == null ? List.of() : List.copyOf(here.regions());
+    return List.copyOf(here.regions());
   }
 
   private static void await(UUID log, CompletableFuture<ApplyResult> entry) throws StatusException {

@@ -40,7 +40,7 @@ public interface LocalRegions {
   /** The Raft logs on this node, of single regions and shared ones. */
   List<ReplicaState> logs();
 
-  /** The regions in a shared log; empty when the log is not here. */
+  /** The regions in a shared log. Fails unless the log and all its regions are open here. */
   List<LocalRegion> sharing(UUID log) throws StatusException;
 
   /**

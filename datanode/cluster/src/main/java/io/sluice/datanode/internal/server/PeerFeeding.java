@@ -55,13 +55,12 @@ final class PeerFeeding implements AutoCloseable {
     return images.open(() -> regions.openImage(id).orElseThrow(() -> RegionCall.notHere(id)));
   }
 
-  /** Regions of a shared log; code 1192 when it is not led here. */
+  /**
+   * Returns the regions of a shared log. The log need not accept writes here yet, because its
+   * leader may be waiting for the very member that asks.
+   */
   List<SharedRegion> sharing(String logUuid) throws StatusException {
-    UUID log = UUID.fromString(logUuid);
-    if (regions.logs().stream().noneMatch(one -> one.region().equals(log) && one.leads())) {
-      throw RegionCall.notHere(log);
-    }
-    return regions.sharing(log).stream()
+    return regions.sharing(UUID.fromString(logUuid)).stream()
         .map(
             region ->
                 new SharedRegion(region.id().toString(), region.database(), region.durableIndex()))

@@ -46,6 +46,15 @@ public final class LogRetention {
     return lastHold;
   }
 
+  /** Returns the index of the newest image that is held, or Long.MAX_VALUE if there is none. */
+  public synchronized long newestHeld() {
+    return holds.values().stream()
+        .mapToLong(Hold::index)
+        .filter(index -> index != Long.MAX_VALUE)
+        .max()
+        .orElse(Long.MAX_VALUE);
+  }
+
   /** Nothing is copied after all. */
   synchronized void drop(long hold) {
     holds.remove(hold);

@@ -29,14 +29,18 @@ public final class PinnedSnapshot implements DurableImage {
   }
 
   /**
+   * @param heldIndex the log stays from here on; at most the index of the image
    * @param corrupt names of files that are not given away: the node that copies the image finds
    *     that it is not whole
    */
   public static PinnedSnapshot open(
-      RegionStore store, LogRetention retention, MonotonicClock clock, Predicate<String> corrupt)
+      RegionStore store,
+      long heldIndex,
+      LogRetention retention,
+      MonotonicClock clock,
+      Predicate<String> corrupt)
       throws IOException {
-    // What is held is at most what the image turns out to be.
-    long hold = retention.copying(store.durable().index(), clock.nowMs());
+    long hold = retention.copying(heldIndex, clock.nowMs());
     boolean opened = false;
     try {
       DurableImage image = store.openImage();

@@ -1,6 +1,7 @@
 package io.sluice.datanode.replication.catchup;
 
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.datanode.replication.raft.GroupLogs;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.replica.PeerReplicas;
 import io.sluice.storage.region.store.IncomingImage;
@@ -10,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,16 +39,11 @@ public final class SnapshotInstall {
   private final PeerReplicas peers;
   private final Executor copies;
   private final MonotonicClock clock;
-  private final NextIndex next;
+  private final Supplier<GroupLogs> logs;
   private final Others others;
   private volatile long notBeforeMs = Long.MIN_VALUE;
   private volatile long silentUntilMs = Long.MIN_VALUE;
   private volatile long answeredAtMs = NEVER;
-
-  /** The log index this replica needs next. */
-  public interface NextIndex {
-    long get() throws IOException;
-  }
 
   /** What else is to be copied before an image is whole. */
   public interface Others {
@@ -59,25 +56,25 @@ public final class SnapshotInstall {
       PeerReplicas peers,
       Executor copies,
       MonotonicClock clock,
-      NextIndex next,
+      Supplier<GroupLogs> logs,
       Others others) {
     this.region = region;
     this.incoming = incoming;
     this.peers = peers;
     this.copies = copies;
     this.clock = clock;
-    this.next = next;
+    this.logs = logs;
     this.others = others;
   }
 
   /**
    * Does not block.
    *
-   * @param firstIndex where the leader's log begins
+   * @param first the entry with which the leader's log begins
    * @return completes with what arrived whole, null when the log here goes on to there anyway
    */
-  public CompletableFuture<TermIndex> from(int leader, long firstIndex) {
-    return copied(leader, firstIndex)
+  public CompletableFuture<TermIndex> from(int leader, TermIndex first) {
+    return copied(leader, first)
         .whenComplete(
             (image, failure) -> {
               if (failure == null) {
@@ -106,29 +103,35 @@ public final class SnapshotInstall {
     return true;
   }
 
-  private CompletableFuture<TermIndex> copied(int leader, long firstIndex) {
+  private CompletableFuture<TermIndex> copied(int leader, TermIndex first) {
     if (clock.nowMs() < notBeforeMs) {
       return CompletableFuture.completedFuture(null);
     }
     try {
-      return CompletableFuture.supplyAsync(() -> pull(leader, firstIndex), copies);
+      return CompletableFuture.supplyAsync(() -> pull(leader, first), copies);
     } catch (RejectedExecutionException e) {
       LOG.debug("Region {}: no thread is free to copy an image", region, e);
       return CompletableFuture.completedFuture(null);
     }
   }
 
-  private TermIndex pull(int leader, long firstIndex) {
+  private TermIndex pull(int leader, TermIndex first) {
     try {
-      if (next.get() >= firstIndex) {
+      // A log that ends just before the leader's needs the image too: the leader can only append
+      // after an entry whose term it still knows.
+      if (first.getIndex() == 0 || logs.get().contains(region, first)) {
         return null;
       }
       LOG.info(
           "Region {}: copying the image of DataNode {}, whose log begins at {}",
           region,
           leader,
-          firstIndex);
+          first.getIndex());
       peers.copyImage(region, leader, incoming.begin());
+      if (incoming.arrivedIndex() < logs.get().lastIndex(region)) {
+        // Ratis would keep the overruled entries before the image, and might send them later.
+        throw new IOException("the image ends before the uncommitted entries of this replica");
+      }
       others.copyFrom(leader);
       RegionImage image = incoming.publish();
       LOG.info("Region {}: the image as of log index {} arrived", region, image.index());

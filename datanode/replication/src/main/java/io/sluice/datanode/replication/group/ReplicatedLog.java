@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -110,7 +111,7 @@ public final class ReplicatedLog implements LogStateMachine.Host, RegionLog {
             peers,
             shared.copies(),
             shared.clock(),
-            this::nextIndex,
+            this::files,
             regions::copyFrom);
     this.purge =
         new LogPurge(id, this::manifest, retention, options.keptLogBytesMax(), shared.clock());
@@ -119,10 +120,6 @@ public final class ReplicatedLog implements LogStateMachine.Host, RegionLog {
   /** Of the log: its own region's, or one without rows. */
   RegionStore manifest() {
     return store.now();
-  }
-
-  private long nextIndex() throws IOException {
-    return raft.logs().lastIndex(id) + 1;
   }
 
   public UUID id() {
@@ -227,8 +224,8 @@ public final class ReplicatedLog implements LogStateMachine.Host, RegionLog {
   }
 
   @Override
-  public CompletableFuture<TermIndex> becomeLike(int leader, long firstIndex) {
-    return install.from(leader, firstIndex);
+  public CompletableFuture<TermIndex> becomeLike(int leader, TermIndex first) {
+    return install.from(leader, first);
   }
 
   @Override
@@ -370,17 +367,18 @@ public final class ReplicatedLog implements LogStateMachine.Host, RegionLog {
   // ---------------------------------------------------------------- the log's length
 
   /**
-   * Keeps the log for whoever copies an image of a region. Who needs the images of regions that
-   * share the log copies its own first, see {@link #openImage}, which keeps it for all.
+   * A member copies the image of a shared log before those of its regions. Each of these prolongs
+   * that hold, because the member continues from there.
    */
   @Override
-  public LogRetention retention() {
-    return sharing == null ? retention : new LogRetention();
+  public DurableImage openImage(RegionStore region, Predicate<String> corrupt) throws IOException {
+    long heldIndex = region == manifest() ? region.durable().index() : retention.newestHeld();
+    return PinnedSnapshot.open(region, heldIndex, retention, shared.clock(), corrupt);
   }
 
   /** Of a shared log: what it is to begin with where the images of its regions are. */
   public DurableImage openImage() throws IOException {
-    return PinnedSnapshot.open(manifest(), retention, shared.clock(), name -> false);
+    return openImage(manifest(), name -> false);
   }
 
   @Override

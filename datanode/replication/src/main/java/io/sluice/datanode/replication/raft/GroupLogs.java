@@ -96,6 +96,11 @@ public final class GroupLogs {
     return at.getTerm();
   }
 
+  /** Returns whether the log has an entry with this term and index. */
+  public boolean contains(UUID id, TermIndex entry) throws IOException {
+    return server.getDivision(RaftGroupId.valueOf(id)).getRaftLog().contains(entry);
+  }
+
   /** An entry that the log still has. */
   public LogEntryProto entry(UUID id, long index) throws IOException {
     LogEntryProto entry = server.getDivision(RaftGroupId.valueOf(id)).getRaftLog().get(index);

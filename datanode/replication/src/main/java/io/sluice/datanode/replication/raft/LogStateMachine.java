@@ -96,11 +96,11 @@ public final class LogStateMachine extends BaseStateMachine {
     void logFailed();
 
     /**
-     * The leader's log begins at {@code firstIndex}: fetches its image.
+     * The leader's log begins with {@code first}: fetches its image.
      *
      * @return completes with what arrived whole, null when the log here goes on to there anyway
      */
-    CompletableFuture<TermIndex> becomeLike(int leader, long firstIndex);
+    CompletableFuture<TermIndex> becomeLike(int leader, TermIndex first);
 
     /** Raft has seen what {@link #becomeLike} completed with. */
     void answerTaken();
@@ -225,7 +225,7 @@ public final class LogStateMachine extends BaseStateMachine {
   public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(
       RoleInfoProto role, TermIndex first) {
     RaftPeerId leader = RaftPeerId.valueOf(role.getFollowerInfo().getLeaderInfo().getId().getId());
-    return host.becomeLike(PeerNames.nodeId(leader), first.getIndex());
+    return host.becomeLike(PeerNames.nodeId(leader), first);
   }
 
   @Override

@@ -52,6 +52,8 @@ public final class MemberChange {
             StatusCode.REGION_NOT_HERE,
             "region " + id + " is led by DataNode " + heir + " now, which goes on with the change");
       }
+      // Raft lists the new members before it has committed them, and fails this call until then.
+      raft.setMembers(id, wanted);
     } catch (IOException e) {
       throw refusal(id, e);
     }

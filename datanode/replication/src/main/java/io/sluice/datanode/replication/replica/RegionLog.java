@@ -1,11 +1,13 @@
 package io.sluice.datanode.replication.replica;
 
-import io.sluice.datanode.replication.catchup.LogRetention;
+import io.sluice.storage.region.DurableImage;
 import io.sluice.storage.region.ReplicaState;
+import io.sluice.storage.region.store.RegionStore;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /** The log that has a region's entries, its own or shared, as the region needs it. Thread-safe. */
 public interface RegionLog {
@@ -36,8 +38,12 @@ public interface RegionLog {
 
   long bytes();
 
-  /** Keeps the log for whoever copies an image of the region. */
-  LogRetention retention();
+  /**
+   * Opens the image of one of its regions, and keeps the log for whoever copies it.
+   *
+   * @param corrupt names of files that are left out
+   */
+  DurableImage openImage(RegionStore region, Predicate<String> corrupt) throws IOException;
 
   /** The region's manifest has come further. On the flusher. */
   void manifestAdvanced();

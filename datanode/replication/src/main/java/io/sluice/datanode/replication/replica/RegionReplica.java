@@ -1,6 +1,5 @@
 package io.sluice.datanode.replication.replica;
 
-import io.sluice.datanode.replication.catchup.PinnedSnapshot;
 import io.sluice.datanode.replication.log.LogWriter;
 import io.sluice.datanode.replication.log.NewLeaderEntry;
 import io.sluice.datanode.replication.raft.EncodedEntry;
@@ -364,11 +363,7 @@ public final class RegionReplica implements LocalRegion {
   @Override
   public DurableImage openImage() throws IOException {
     Path files = store().folder().root();
-    return PinnedSnapshot.open(
-        store(),
-        log.retention(),
-        shared.clock(),
-        name -> shared.corrupt().holds(files.resolve(name)));
+    return log.openImage(store(), name -> shared.corrupt().holds(files.resolve(name)));
   }
 
   @Override

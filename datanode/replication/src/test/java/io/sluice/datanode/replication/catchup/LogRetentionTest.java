@@ -52,6 +52,17 @@ class LogRetentionTest {
   }
 
   @Test
+  void theImagesOfItsRegionsProlongTheHoldOfASharedLog() {
+    retention.copying(retention.newestHeld(), 0);
+    assertThat(purge(39, NOBODY, 0)).as("a region that is copied alone").isEqualTo(39);
+
+    retention.copied(retention.copying(12, 0), 0);
+    retention.copying(retention.newestHeld(), 1_000);
+
+    assertThat(retention.purgeIndex(39, NOBODY, SEGMENTS, 0, 600_000)).isEqualTo(11);
+  }
+
+  @Test
   void theLogBehindACopiedImageStaysAWhileLonger() {
     long hold = retention.copying(12, 0);
     assertThat(purge(39, NOBODY, 0)).isEqualTo(11);
