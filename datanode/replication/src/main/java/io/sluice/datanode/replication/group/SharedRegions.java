@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -420,8 +421,11 @@ public final class SharedRegions implements LogRegions {
   /** As they are on disk, with images that arrived put in place. */
   @Override
   public void reopen() throws IOException {
-    failed.clear();
     Set<UUID> present = folders.present();
+    // A region counts as failed until it is open, or a peer that copies would take it for ended.
+    Set<UUID> expected = new HashSet<>(folders.lost());
+    expected.addAll(present);
+    failed.keySet().retainAll(expected);
     for (Map.Entry<UUID, SharedRegion> each : members.entrySet()) {
       if (present.contains(each.getKey())) {
         each.getValue().reopen();
