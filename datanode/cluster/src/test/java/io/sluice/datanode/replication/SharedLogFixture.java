@@ -21,6 +21,7 @@ import io.sluice.storage.region.replica.LocalRegion;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -94,7 +95,7 @@ abstract class SharedLogFixture {
     }
   }
 
-  private static TreeMap<Long, Long> points(LocalRegion region) throws Exception {
+  private static Map<Long, Long> points(LocalRegion region) throws Exception {
     TreeMap<Long, Long> points = new TreeMap<>();
     try (RegionView view = region.view()) {
       for (SealedFile file : view.files()) {
