@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DataNodeStartTest {
   @TempDir Path folder;
 
-  /** Accepts registrations, but withholds later catalogs until it is told otherwise. */
+  /** Accepts registrations, but rejects catalog requests while {@code withholds} is set. */
   private static final class WithholdingConfigNode extends FakeConfigNode {
     private final AtomicInteger rejections = new AtomicInteger();
     private volatile boolean withholds = true;

@@ -95,11 +95,7 @@ class LogDisagreementTest {
 
   @Test
   void aRegionsOwnLogThatEndsBeforeItsManifestStaysOfflineUntilItIsReset() throws Exception {
-    cluster =
-        new InProcessCluster<>(folder, RegionNode.factory(RegionNode.small(0), new DirectPeers()));
-    groups = new RegionGroups(cluster);
-    cluster.startNode(1);
-    groups.create(log, 1);
+    startOwnLog();
     write(log, 1);
     backUp(raft(1));
     write(log, 2);
@@ -251,11 +247,7 @@ class LogDisagreementTest {
   /** A follower copies an image when a file that it has to load was merged away elsewhere. */
   @Test
   void entriesAfterACopiedImageSurviveARestart() throws Exception {
-    cluster =
-        new InProcessCluster<>(folder, RegionNode.factory(RegionNode.small(0), new DirectPeers()));
-    groups = new RegionGroups(cluster);
-    cluster.startNode(1);
-    groups.create(log, 1);
+    startOwnLog();
     write(log, 1);
     groups.apply(log, LocalRegion::flush);
     write(log, 2);
@@ -267,13 +259,22 @@ class LogDisagreementTest {
     assertHolds(1, log, 1L, 2L);
   }
 
-  private void startSharedLog(int... members) throws Exception {
+  private void startNodes(int... nodes) throws Exception {
     cluster =
         new InProcessCluster<>(folder, RegionNode.factory(RegionNode.small(0), new DirectPeers()));
     groups = new RegionGroups(cluster);
-    for (int node : members) {
+    for (int node : nodes) {
       cluster.startNode(node);
     }
+  }
+
+  private void startOwnLog() throws Exception {
+    startNodes(1);
+    groups.create(log, 1);
+  }
+
+  private void startSharedLog(int... members) throws Exception {
+    startNodes(members);
     for (int node : members) {
       cluster.node(node).host.createShared(log, groups.members(members));
     }

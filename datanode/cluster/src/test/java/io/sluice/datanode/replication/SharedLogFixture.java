@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 abstract class SharedLogFixture {
   static final String DEVICE = "root.x.d";
 
-  /** Time stamps of rows that only fill the log. */
+  /** Rows from this timestamp on only fill the log. */
   private static final long WIDE = 1L << 40;
 
   @TempDir Path folder;
@@ -70,7 +70,7 @@ abstract class SharedLogFixture {
     }
   }
 
-  /** The regions, begun at whoever leads the log. */
+  /** Creates regions at the log's leader and returns their ids. */
   List<UUID> begin(int count) throws Exception {
     List<UUID> regions = new ArrayList<>();
     for (int i = 0; i < count; i++) {

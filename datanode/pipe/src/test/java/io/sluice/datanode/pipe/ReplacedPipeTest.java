@@ -55,6 +55,15 @@ class ReplacedPipeTest extends ConnectedClusters {
         new LogEntry.DeleteSeries(List.of(PathPattern.parse(DEVICE + "." + measurement))), DEVICE);
   }
 
+  private void deliverADeletionAndALaterPoint() throws Exception {
+    run(1);
+    write("s", false, 1, 1L);
+    deleteSeries("s");
+    write("s", false, 100, 2L);
+    edge.flush();
+    awaitAtCloud("s 100");
+  }
+
   private void awaitAtCloud(String... points) {
     List<String> expected = Stream.of(points).map(point -> DEVICE + "." + point).toList();
     await()
@@ -162,12 +171,7 @@ class ReplacedPipeTest extends ConnectedClusters {
 
   @Test
   void repeatedDeletionSparesLaterPointsThatWereDroppedToFreeSpace() throws Exception {
-    run(1);
-    write("s", false, 1, 1L);
-    deleteSeries("s");
-    write("s", false, 100, 2L);
-    edge.flush();
-    awaitAtCloud("s 100");
+    deliverADeletionAndALaterPoint();
     LocalRegion region = edge.regions().get(0);
     UnsentDrop drop =
         new UnsentDrop(List.of(1L), 0, region.durableIndex(), 0, 0, 0, new TimeRange(1, 0));
@@ -188,12 +192,7 @@ class ReplacedPipeTest extends ConnectedClusters {
   /** A region sums up its oldest drops, and the sum does not tell where they began. */
   @Test
   void repeatedDeletionSparesDroppedPointsAfterManyLaterDrops() throws Exception {
-    run(1);
-    write("s", false, 1, 1L);
-    deleteSeries("s");
-    write("s", false, 100, 2L);
-    edge.flush();
-    awaitAtCloud("s 100");
+    deliverADeletionAndALaterPoint();
     operate(PipeOperation.DROP, 1);
     operate(PipeOperation.CREATE, 2);
     write("s", false, 101, 3L);

@@ -39,7 +39,7 @@ public interface RegionLog {
   long bytes();
 
   /**
-   * Opens the image of one of its regions, and keeps the log for whoever copies it.
+   * Opens the image of one of its regions, and retains the log while a peer copies it.
    *
    * @param corrupt names of files that are left out
    */
