@@ -227,7 +227,10 @@ class LayersTest {
         .belongToAnyOf(Thread.class, Runtime.class, Timer.class, Random.class, Date.class)
         .orShould()
         .dependOnClassesThat()
-        .resideInAnyPackage("java.util.concurrent..", "java.time..", "io.sluice.common.time..")
+        .resideInAnyPackage("java.util.concurrent..", "java.time..")
+        .orShould()
+        .dependOnClassesThat(
+            resideInAnyPackage("io.sluice.common.time..").and(not(belongToAnyOf(TimeRange.class))))
         .orShould()
         .callMethod(System.class, "currentTimeMillis")
         .orShould()

@@ -30,7 +30,8 @@ public enum Feature {
   SOURCE_HISTORIES(3, "the users and the former senders of pipe sources"),
   MODERN_PRIVILEGES(3, "GRANT ... ON ... TO and REVOKE ... ON ... FROM"),
   TTL_RULES(3, "a TTL on a device or a path pattern"),
-  PIPE_SCOPES(3, "pipes with a selection, a prefix or SyncProperties");
+  PIPE_SCOPES(3, "pipes with a selection, a prefix or SyncProperties"),
+  DURABLE_FILE_ORDERS(4, "merges and removals that every replica executes");
 
   private final int level;
   private final String description;

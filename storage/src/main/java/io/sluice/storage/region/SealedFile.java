@@ -27,4 +27,9 @@ public record SealedFile(
   public boolean loaded() {
     return !route.isHere() || (path != null && path.toString().endsWith(LOADED_SUFFIX));
   }
+
+  /** Describes the part of this file that has the given times. */
+  public SealedFile withTimes(TimeRange part) {
+    return new SealedFile(start, end, path, lengthBytes, crc32c, part, route);
+  }
 }

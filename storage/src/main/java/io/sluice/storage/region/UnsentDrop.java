@@ -23,8 +23,8 @@ public record UnsentDrop(
   }
 
   /**
-   * Returns whether a replica removes this file. It may have merged older files into the first one,
-   * unlike the leader that chose the files. The result stays if it has other times than those.
+   * Returns whether a replica removes this file. Under an earlier version it may have merged older
+   * files into the first one, unlike the leader. The result stays if it has other times than those.
    */
   public boolean removes(SealedFile file) {
     return after < file.end()

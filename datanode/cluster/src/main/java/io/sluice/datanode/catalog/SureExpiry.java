@@ -1,7 +1,6 @@
 package io.sluice.datanode.catalog;
 
 import io.sluice.common.time.TrustedTime;
-import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.storage.region.compact.DeviceExpiry;
 import io.sluice.storage.region.compact.FileExpiry;
 import java.util.Optional;
@@ -19,23 +18,10 @@ public record SureExpiry(Expiry expiry, LongSupplier confirmedMsAgo) implements 
   static final long UNCONFIRMED_MS_MAX = 20_000;
 
   @Override
-  public long firstTimeMs(String database) {
-    return confirmed() ? expiry.firstTimeMs(database) : Long.MIN_VALUE;
-  }
-
-  @Override
-  public Optional<DeviceExpiry> byDevice(String database) {
-    DatabaseTtl ttl = expiry.ttl(database);
-    if (ttl.uniform() || !confirmed()) {
-      return Optional.empty();
-    }
+  public Optional<DeviceExpiry> of(String database) {
     long nowMs = expiry.time().trustedMs();
-    return nowMs == TrustedTime.UNKNOWN
+    return nowMs == TrustedTime.UNKNOWN || confirmedMsAgo.getAsLong() > UNCONFIRMED_MS_MAX
         ? Optional.empty()
-        : Optional.of(new DeviceExpiry(ttl, nowMs));
-  }
-
-  private boolean confirmed() {
-    return confirmedMsAgo.getAsLong() <= UNCONFIRMED_MS_MAX;
+        : Optional.of(new DeviceExpiry(expiry.ttl(database), nowMs));
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.DatabaseInfo;
 import io.sluice.common.time.TrustedTime;
+import io.sluice.storage.region.image.RegionImage;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +30,10 @@ class SureExpiryTest {
           new TrustedTime(() -> wallMs, () -> elapsedMs, HOUR_MS, TrustedTime.UNKNOWN));
   private final SureExpiry sure = new SureExpiry(expiry, () -> confirmedMsAgo);
 
+  private long firstTimeMs(String name) {
+    return sure.of(name).map(one -> one.firstTimeMs(RegionImage.EMPTY)).orElse(Long.MIN_VALUE);
+  }
+
   private void pass(long ms) {
     wallMs += ms;
     elapsedMs += ms;
@@ -37,21 +42,21 @@ class SureExpiryTest {
   @Test
   void nothingGoesBeforeTheClockHasRunForAnHour() {
     pass(HOUR_MS - 1);
-    assertThat(sure.firstTimeMs("root.x")).isEqualTo(Long.MIN_VALUE);
+    assertThat(firstTimeMs("root.x")).isEqualTo(Long.MIN_VALUE);
     assertThat(expiry.firstShownMs("root.x", "root.x.d"))
         .as("hidden all the same")
         .isEqualTo(wallMs - TTL_MS);
     pass(1);
-    assertThat(sure.firstTimeMs("root.x")).isEqualTo(wallMs - TTL_MS);
-    assertThat(sure.firstTimeMs("root.y")).isEqualTo(Long.MIN_VALUE);
+    assertThat(firstTimeMs("root.x")).isEqualTo(wallMs - TTL_MS);
+    assertThat(firstTimeMs("root.y")).isEqualTo(Long.MIN_VALUE);
   }
 
   @Test
   void nothingGoesByATtlThatMayHaveBeenRaisedMeanwhile() {
     pass(HOUR_MS);
     confirmedMsAgo = SureExpiry.UNCONFIRMED_MS_MAX;
-    assertThat(sure.firstTimeMs("root.x")).isEqualTo(wallMs - TTL_MS);
+    assertThat(firstTimeMs("root.x")).isEqualTo(wallMs - TTL_MS);
     confirmedMsAgo++;
-    assertThat(sure.firstTimeMs("root.x")).isEqualTo(Long.MIN_VALUE);
+    assertThat(firstTimeMs("root.x")).isEqualTo(Long.MIN_VALUE);
   }
 }

@@ -3,10 +3,11 @@ package io.sluice.datanode.pipe;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.compact.ExpiryPlan;
 import io.sluice.storage.region.compact.FileExpiry;
-import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.region.core.FileLayout;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.region.replica.LocalRegions;
+import java.util.List;
 import java.util.UUID;
 
 /**
@@ -17,18 +18,19 @@ import java.util.UUID;
 public record ExpiredFiles(LocalRegions regions, FileExpiry expiry)
     implements PipeBacklog.ExpiredBytes {
   @Override
-  public long of(UUID region, long afterIndex) {
-    return regions.find(region).map(local -> bytes(local, afterIndex)).orElse(0L);
+  public long of(UUID region, long afterIndex, long sentTo) {
+    return regions.find(region).map(local -> bytes(local, afterIndex, sentTo)).orElse(0L);
   }
 
-  private long bytes(LocalRegion region, long afterIndex) {
+  private long bytes(LocalRegion region, long afterIndex, long sentTo) {
     RegionImage image = region.image();
     if (image.dropped()) {
       return 0; // The TTL under this name belongs to another database.
     }
-    LogEntry.Expire now =
-        new LogEntry.Expire(expiry.firstTimeMs(region.database(), image), region.durableIndex());
-    return ExpiryPlan.expired(image, now).stream()
+    long beforeMs =
+        expiry.of(region.database()).map(one -> one.firstTimeMs(image)).orElse(Long.MIN_VALUE);
+    List<SealedFile> files = new FileLayout(image, image).planned().files();
+    return ExpiryPlan.droppable(files, beforeMs, region.durableIndex(), sentTo).stream()
         .filter(file -> file.end() > afterIndex)
         .mapToLong(SealedFile::lengthBytes)
         .sum();

@@ -48,7 +48,7 @@ public final class PipeBacklog implements DiskSpace.Backlog {
   private boolean warned;
   private volatile LongSupplier missingBytes = () -> 0;
   private volatile BooleanSupplier dropSupported = () -> true;
-  private volatile ExpiredBytes expiredBytes = (region, afterIndex) -> 0;
+  private volatile ExpiredBytes expiredBytes = (region, afterIndex, sentTo) -> 0;
   private volatile Limit limit = new Limit(0, false);
   private volatile List<Unsent> unsent = List.of();
 
@@ -66,8 +66,12 @@ public final class PipeBacklog implements DiskSpace.Backlog {
   /** Measures the expired files that are kept because a pipe has not sent them. */
   @FunctionalInterface
   public interface ExpiredBytes {
-    /** Returns the size of a region's expired files that end above a log index. */
-    long of(UUID region, long afterIndex);
+    /**
+     * Returns the size of a region's expired files that end above {@code afterIndex}.
+     *
+     * @param sentTo the position of the pipe
+     */
+    long of(UUID region, long afterIndex, long sentTo);
   }
 
   private record PipeRegion(long pipe, UUID region) {}
@@ -173,7 +177,10 @@ public final class PipeBacklog implements DiskSpace.Backlog {
     }
     return largestOfAPipe(
             feeds,
-            one -> one.countedBytes() - expiredBytes.of(one.region(), one.position().countedFrom()))
+            one ->
+                one.countedBytes()
+                    - expiredBytes.of(
+                        one.region(), one.position().countedFrom(), one.position().received()))
         < bytesMax;
   }
 
@@ -220,7 +227,8 @@ public final class PipeBacklog implements DiskSpace.Backlog {
             .mapToLong(
                 one ->
                     expiredOnly
-                        ? expiredBytes.of(one.region(), droppedAfter(one, limited))
+                        ? expiredBytes.of(
+                            one.region(), droppedAfter(one, limited), one.position().received())
                         : goes(one, limited))
             .toArray();
     long all = Arrays.stream(shares).sum();

@@ -192,8 +192,7 @@ class ExpiryThroughPipeTest extends ConnectedClusters {
     LocalRegion region = edge.regions().get(0);
     List<PipeFloor> floors = edge.pipes().floors().of(region.id()).orElseThrow();
     long cutoffMs = edge.expiry.firstTimeMs(DATABASE);
-    return ExpiryPlan.next(region.image(), floors, Long.MAX_VALUE, cutoffMs)
-        .map(order -> ExpiryPlan.expired(region.image(), order).size())
-        .orElse(0);
+    long last = ExpiryPlan.lastUnneeded(region.image(), floors, Long.MAX_VALUE);
+    return ExpiryPlan.expired(region.image().files(), cutoffMs, last).size();
   }
 }

@@ -124,7 +124,7 @@ class PipeBacklogTest {
   @ValueSource(booleans = {false, true})
   void expiredFilesGoFirstUnderEitherPolicy(boolean dropOldest) {
     AtomicLong expired = new AtomicLong(150 * BYTES);
-    backlog.dropExpiredFirst((region, afterIndex) -> expired.get());
+    backlog.dropExpiredFirst((region, afterIndex, sentTo) -> expired.get());
     backlog.limit(new PipeBacklog.Limit(100 * BYTES, dropOldest));
     position = 1_000;
     look();

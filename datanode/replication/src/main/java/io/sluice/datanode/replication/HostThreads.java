@@ -102,7 +102,7 @@ final class HostThreads implements AutoCloseable {
         quotas,
         peers,
         corrupt,
-        new Compaction.Tools(files, floors, expiry, corrupt, mergers, clock),
+        new Compaction.Tools(files, floors, expiry, features, corrupt, mergers, clock),
         features,
         firstEntries,
         clock);

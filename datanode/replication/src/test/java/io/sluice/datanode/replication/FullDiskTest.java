@@ -16,6 +16,7 @@ import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.tsfile.merge.SealedFileMerger;
 import io.sluice.storage.tsfile.write.SealOptions;
 import io.sluice.storage.tsfile.write.TsFileSealer;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 class FullDiskTest {
   private static final int FILES = 12;
 
-  /** A merge that failed rests for longer. */
   private static final Duration AT_ONCE = Duration.ofSeconds(15);
 
   @TempDir Path folder;
@@ -61,7 +61,7 @@ class FullDiskTest {
     SealedFileMerger merger =
         (inputs, targets, schema, goOn) -> {
           refused.countDown();
-          throw new SealedFileMerger.NoRoomException(1);
+          throw new IOException("No space left on device");
         };
     RegionHostOptions options =
         new RegionHostOptions(new UUID(1, 2), 1, folder, "127.0.0.1", 0, RegionOptions.DEFAULT);

@@ -1,11 +1,21 @@
 package io.sluice.storage.region.compact;
 
 import io.sluice.common.ttl.DatabaseTtl;
+import io.sluice.storage.region.image.RegionImage;
 
-/** The TTLs of a database whose devices expire at different times, with a trusted time. */
+/** The TTLs of a database and its devices, with a trusted time. */
 public record DeviceExpiry(DatabaseTtl ttl, long nowMs) {
-  /** Returns the first timestamp of a device that has not expired, or Long.MIN_VALUE. */
-  public long firstTimeMs(String device) {
-    return DatabaseTtl.firstTimeMs(ttl.ofDevice(device), nowMs);
+  /** Returns the longest TTL among the devices of a region. */
+  public long ttlMs(RegionImage region) {
+    if (ttl.uniform() || region.schema().isEmpty()) {
+      return ttl.longestMs();
+    }
+    var all = region.schema().keySet().stream().mapToLong(ttl::ofDevice).summaryStatistics();
+    return all.getMin() == DatabaseTtl.FOREVER ? DatabaseTtl.FOREVER : all.getMax();
+  }
+
+  /** Returns the timestamp before which all points of a region have expired, or Long.MIN_VALUE. */
+  public long firstTimeMs(RegionImage region) {
+    return DatabaseTtl.firstTimeMs(ttlMs(region), nowMs);
   }
 }

@@ -1,92 +1,124 @@
 package io.sluice.storage.region.compact;
 
-import io.sluice.common.path.PathPattern;
+import io.sluice.common.time.TimeRange;
 import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.entry.LogEntry;
-import io.sluice.storage.region.image.RegionImage;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Chooses devices to remove from a file that must stay because of other devices. The conditions are
- * those of {@link ExpiryPlan}, applied to the shortest TTL in the file, so a file is rewritten once
- * for each TTL at most. It remembers that TTL, to read a file's devices only once. Thread-safe.
+ * Chooses devices to remove from a file that must stay because of other devices. It applies {@link
+ * ExpiryPlan} to the points of each TTL separately, and remembers their times so that it reads the
+ * index of a file only once. Thread-safe.
  */
 public final class DeviceExpiryPlan {
-  private final Function<SealedFile, Set<String>> devicesOf;
-  private final Map<SealedFile, Long> shortestMs = new HashMap<>();
+  private final Function<SealedFile, Map<String, TimeRange>> devicesOf;
+  private final Map<SealedFile, Map<Long, TimeRange>> timesByTtl = new HashMap<>();
   private DatabaseTtl rememberedFor;
 
   /**
    * Creates the plan of one region.
    *
-   * @param devicesOf reads the devices of a file
+   * @param devicesOf reads the times of each device in a file
    */
-  public DeviceExpiryPlan(Function<SealedFile, Set<String>> devicesOf) {
+  public DeviceExpiryPlan(Function<SealedFile, Map<String, TimeRange>> devicesOf) {
     this.devicesOf = devicesOf;
   }
 
-  /** Returns the files that may hold an expired device, without reading any. */
-  public synchronized List<SealedFile> candidates(RegionImage durable, DeviceExpiry expiry) {
-    if (!expiry.ttl().equals(rememberedFor)) {
-      shortestMs.clear();
-      rememberedFor = expiry.ttl();
-    }
-    shortestMs.keySet().retainAll(new HashSet<>(durable.files()));
-    long unknownMs = expiry.ttl().shortestMs();
-    return durable.files().stream()
-        .filter(
-            file ->
-                file.times().last()
-                    < DatabaseTtl.firstTimeMs(
-                        shortestMs.getOrDefault(file, unknownMs), expiry.nowMs()))
-        .toList();
+  /** Returns whether {@link #next} may have an order, without reading any file. */
+  public synchronized boolean mayHaveOrder(List<SealedFile> files, DeviceExpiry expiry) {
+    List<SealedFile> candidates = candidates(files, expiry);
+    return !timesByTtl.keySet().containsAll(candidates)
+        || firstOrder(candidates, Long.MAX_VALUE, expiry).isPresent();
   }
 
   /**
    * Returns the order for the oldest file from which devices can be removed.
    *
-   * @param last the end of the newest file that no pipe and no replica needs any more
+   * @param last the end of the newest file that can be rewritten
    */
   public Optional<LogEntry.ExpireDevices> next(
-      RegionImage durable, long last, DeviceExpiry expiry) {
-    for (SealedFile file : candidates(durable, expiry)) {
-      if (file.end() > last) {
-        break;
+      List<SealedFile> files, long last, DeviceExpiry expiry) {
+    List<SealedFile> candidates =
+        candidates(files, expiry).stream().filter(file -> file.end() <= last).toList();
+    for (SealedFile file : candidates) {
+      if (!knows(file)) {
+        remember(file, devicesOf.apply(file), expiry.ttl());
       }
-      Set<String> devices = devicesOf.apply(file);
-      long ttlMs =
-          devices.stream()
-              .mapToLong(expiry.ttl()::ofDevice)
-              .filter(one -> one != DatabaseTtl.FOREVER)
-              .min()
-              .orElse(DatabaseTtl.FOREVER);
-      remember(file, ttlMs, expiry.ttl());
-      LogEntry.Expire files =
-          new LogEntry.Expire(DatabaseTtl.firstTimeMs(ttlMs, expiry.nowMs()), file.end());
-      if (ExpiryPlan.expired(durable, files).contains(file)) {
-        return Optional.of(
-            new LogEntry.ExpireDevices(
-                files,
-                devices.stream()
-                    .filter(device -> expiry.ttl().ofDevice(device) == ttlMs)
-                    .sorted()
-                    .map(PathPattern::parse)
-                    .toList()));
+    }
+    return firstOrder(candidates, last, expiry).map(due -> order(due, expiry.ttl()));
+  }
+
+  private LogEntry.ExpireDevices order(Due due, DatabaseTtl ttl) {
+    SortedSet<String> devices = new TreeSet<>(devicesOf.apply(due.file()).keySet());
+    devices.removeIf(device -> ttl.ofDevice(device) != due.ttlMs());
+    return new LogEntry.ExpireDevices(due.beforeMs(), due.file().end(), devices);
+  }
+
+  private record Due(SealedFile file, long ttlMs, long beforeMs) {}
+
+  private synchronized Optional<Due> firstOrder(
+      List<SealedFile> files, long last, DeviceExpiry expiry) {
+    Map<Long, List<SealedFile>> partsByTtl = new TreeMap<>();
+    Map<Long, SealedFile> byEnd = new HashMap<>();
+    for (SealedFile file : files) {
+      byEnd.put(file.end(), file);
+      timesByTtl
+          .getOrDefault(file, Map.of())
+          .forEach(
+              (ttlMs, times) ->
+                  partsByTtl
+                      .computeIfAbsent(ttlMs, any -> new ArrayList<>())
+                      .add(file.withTimes(times)));
+    }
+    for (Map.Entry<Long, List<SealedFile>> parts : partsByTtl.entrySet()) {
+      long ttlMs = parts.getKey();
+      long beforeMs = DatabaseTtl.firstTimeMs(ttlMs, expiry.nowMs());
+      Optional<Due> due =
+          ExpiryPlan.expired(parts.getValue(), beforeMs, last).stream()
+              .findFirst()
+              .map(part -> new Due(byEnd.get(part.end()), ttlMs, beforeMs))
+              .or(
+                  () ->
+                      ExpiryPlan.rewrite(parts.getValue(), last, ttlMs, expiry.nowMs())
+                          .map(order -> new Due(byEnd.get(order.last()), ttlMs, order.beforeMs())));
+      if (due.isPresent()) {
+        return due;
       }
     }
     return Optional.empty();
   }
 
-  private synchronized void remember(SealedFile file, long ttlMs, DatabaseTtl ttl) {
+  /** Returns the files that may have an expired point. */
+  private synchronized List<SealedFile> candidates(List<SealedFile> files, DeviceExpiry expiry) {
+    if (!expiry.ttl().equals(rememberedFor)) {
+      timesByTtl.clear();
+      rememberedFor = expiry.ttl();
+    }
+    timesByTtl.keySet().retainAll(new HashSet<>(files));
+    long beforeMs = DatabaseTtl.firstTimeMs(expiry.ttl().shortestMs(), expiry.nowMs());
+    return files.stream().filter(file -> file.times().first() < beforeMs).toList();
+  }
+
+  private synchronized boolean knows(SealedFile file) {
+    return timesByTtl.containsKey(file);
+  }
+
+  private synchronized void remember(
+      SealedFile file, Map<String, TimeRange> devices, DatabaseTtl ttl) {
     if (ttl.equals(rememberedFor)) {
-      shortestMs.put(file, ttlMs);
+      Map<Long, TimeRange> times = new HashMap<>();
+      devices.forEach((device, range) -> times.merge(ttl.ofDevice(device), range, TimeRange::span));
+      timesByTtl.put(file, Map.copyOf(times));
     }
   }
 }

@@ -6,13 +6,14 @@ import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.RegionView.Hidden;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.region.image.FileOrders;
 import io.sluice.storage.region.image.RegionImage;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 
 /**
  * How one replica executes a Compact entry: its files in the ranges are merged into one for each
@@ -23,14 +24,14 @@ import java.util.Set;
  * @param index log index of the order
  * @param inputs by ascending end
  * @param outputs what there is afterwards, one per route; points may be left for fewer
- * @param expiredDevices whose points are left out
+ * @param expiry removes expired points from the input
  */
 public record FileMerge(
     long index,
     LogEntry.Compact order,
     List<SealedFile> inputs,
     List<Output> outputs,
-    Set<String> expiredDevices) {
+    Optional<LogEntry.ExpiryOfPoints> expiry) {
   /** Files of one route that are merged at a time, since all of them are open. */
   private static final int ROUTE_INPUTS_MAX = 64;
 
@@ -47,8 +48,8 @@ public record FileMerge(
   public record Output(long start, long end, Route route) {}
 
   /**
-   * The next merge for an order. A replica that missed earlier orders may have many files in the
-   * ranges, and needs several merges.
+   * The next merge for an order. A replica that missed orders under an earlier version may have
+   * many files in the ranges, and needs several merges.
    *
    * @param durable reaches the order's last range, so that no file of it is still to come
    * @return null when the order is done
@@ -57,7 +58,7 @@ public record FileMerge(
     List<SealedFile> inputs = new ArrayList<>();
     Map<Route, Integer> counts = new HashMap<>();
     for (SealedFile file : durable.files()) {
-      if (file.end() > order.after() && file.end() <= order.last()) {
+      if (order.covers(file.end())) {
         if (inputs.size() == INPUTS_MAX
             || counts.merge(file.route(), 1, Integer::sum) > ROUTE_INPUTS_MAX) {
           break;
@@ -75,17 +76,17 @@ public record FileMerge(
     List<Output> outputs = List.copyOf(byRoute.values());
     return inputs.size() == outputs.size()
         ? null
-        : new FileMerge(index, order, inputs, outputs, Set.of());
+        : new FileMerge(index, order, inputs, outputs, Optional.empty());
   }
 
-  /** The rewrite of one file without the points of some devices. */
-  public static FileMerge without(long index, SealedFile file, Set<String> devices) {
+  /** Returns the rewrite of one file for an order that is an {@link LogEntry.ExpiryOfPoints}. */
+  public static FileMerge withoutExpired(FileOrders.Order order, SealedFile file) {
     return new FileMerge(
-        index,
+        order.index(),
         new LogEntry.Compact(file.end() - 1, file.end(), false),
         List.of(file),
         List.of(new Output(file.start(), file.end(), file.route())),
-        devices);
+        Optional.of((LogEntry.ExpiryOfPoints) order.what()));
   }
 
   /** Number of the output that gets an input's points. */
@@ -99,19 +100,20 @@ public record FileMerge(
   }
 
   /**
-   * The deleted times of a series in one input. A deletion between the ranges is always applied,
-   * since it could not hide anything in the merged file. The leader saw none there, but may have
-   * applied it in an earlier merge that this replica has missed.
+   * Returns the deleted and expired times of a series in one input. A deletion between the ranges
+   * is always applied, because it could not hide anything in the merged file.
    */
   public List<TimeRange> hidden(RegionImage image, SealedFile input, SeriesKey series) {
-    if (expiredDevices.contains(series.device())) {
-      return List.of(TimeRange.ALL);
+    if (expiry.isPresent()) {
+      return expiry.get().appliesTo(series.device())
+          ? List.of(new TimeRange(Long.MIN_VALUE, expiry.get().beforeMs() - 1))
+          : List.of();
     }
     List<Hidden> deletions = image.hidden().get(series);
     if (deletions == null) {
       return List.of();
     }
-    long upTo = order.applyDeletions() ? index : order.last();
+    long upTo = order.deletionsUpTo(index);
     return deletions.stream()
         .filter(one -> one.hides(input.end(), input.route()) && one.atIndex() <= upTo)
         .map(Hidden::range)

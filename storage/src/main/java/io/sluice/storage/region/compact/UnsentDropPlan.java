@@ -3,7 +3,6 @@ package io.sluice.storage.region.compact;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.UnsentDrop;
-import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.RegionImage;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,13 +13,14 @@ import java.util.Set;
  * needed. Sent and unsent files go in separate drops, so that a drop's times describe both what it
  * removes and what is lost. Pure.
  *
+ * @param after the end of the file before them
  * @param files by ascending end, at least one
  */
-public record UnsentDropPlan(Excess excess, List<SealedFile> files) {
+public record UnsentDropPlan(Excess excess, long after, List<SealedFile> files) {
   private static final TimeRange NONE = new TimeRange(Long.MAX_VALUE, Long.MIN_VALUE);
 
   /**
-   * @param durable the region as of its last durable range, no order for its files under way
+   * @param durable the region as {@code FileLayout.planned} describes it
    * @param settledIndex a file above it may still be asked for by another replica
    * @param expiredBeforeMs points before it have expired; Long.MIN_VALUE when none have
    * @return null when no file may be removed
@@ -30,10 +30,12 @@ public record UnsentDropPlan(Excess excess, List<SealedFile> files) {
     Set<SealedFile> removable =
         Set.copyOf(
             excess.expiredOnly()
-                ? ExpiryPlan.expired(durable, new LogEntry.Expire(expiredBeforeMs, settledIndex))
+                ? ExpiryPlan.droppable(
+                    durable.files(), expiredBeforeMs, settledIndex, excess.sentTo())
                 : durable.files());
     List<SealedFile> files = new ArrayList<>();
     long bytes = 0;
+    long after = RegionImage.NOTHING;
     for (SealedFile file : durable.files()) {
       if (removable.contains(file)
           && file.end() > excess.after()
@@ -44,9 +46,11 @@ public record UnsentDropPlan(Excess excess, List<SealedFile> files) {
         bytes += file.lengthBytes();
       } else if (!files.isEmpty()) {
         break; // A drop removes one contiguous range of the log.
+      } else {
+        after = file.end();
       }
     }
-    return files.isEmpty() ? null : new UnsentDropPlan(excess, files);
+    return files.isEmpty() ? null : new UnsentDropPlan(excess, after, files);
   }
 
   private static boolean sent(SealedFile file, Excess excess) {
@@ -64,7 +68,7 @@ public record UnsentDropPlan(Excess excess, List<SealedFile> files) {
   public UnsentDrop drop(int series, long atMs) {
     TimeRange times = files.stream().map(SealedFile::times).reduce(NONE, TimeRange::span);
     long bytes = unsent().stream().mapToLong(SealedFile::lengthBytes).sum();
-    long after = files.get(0).end() - 1;
+
     long last = files.get(files.size() - 1).end();
     return new UnsentDrop(excess.pipes(), after, last, atMs, bytes, series, times);
   }

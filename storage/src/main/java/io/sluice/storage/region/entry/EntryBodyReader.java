@@ -16,6 +16,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Reads the body of an entry by its kind. */
 final class EntryBodyReader {
@@ -36,6 +38,7 @@ final class EntryBodyReader {
   static final int COMPACT = 11;
   static final int EXPIRE = 12;
   static final int EXPIRE_DEVICES = 66;
+  static final int EXPIRE_POINTS = 67;
   static final int SEND_AGAIN = 24;
   static final int DROP_DATABASE = 26;
   static final int DROP_UNSENT = 28;
@@ -141,7 +144,13 @@ final class EntryBodyReader {
         return new LogEntry.Expire(beforeMs, in.getLong());
       case EXPIRE_DEVICES:
         return new LogEntry.ExpireDevices(
-            new LogEntry.Expire(in.getLong(), in.getLong()), EntryFields.readPatterns(in));
+            in.getLong(),
+            in.getLong(),
+            EntryFields.readPatterns(in).stream()
+                .map(PathPattern::toString)
+                .collect(Collectors.toCollection(TreeSet::new)));
+      case EXPIRE_POINTS:
+        return new LogEntry.ExpirePoints(in.getLong(), in.getLong(), in.getLong());
       case DROP_DATABASE:
         return new LogEntry.DropDatabase();
       case DROP_UNSENT:

@@ -21,7 +21,10 @@ import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SelectionStep;
 import io.sluice.storage.region.UnsentDrop;
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.apache.tsfile.file.metadata.enums.CompressionType;
 import org.apache.tsfile.file.metadata.enums.TSEncoding;
 
@@ -279,21 +282,38 @@ public sealed interface LogEntry {
   /** Forgets a dropped pipe's baseline and what it had quarantined. */
   record ForgetPipe(long pipeNumber) implements LogEntry {}
 
-  /** An order that every replica executes on its files some time after it has applied the entry. */
+  /** An order to merge or remove the files that end in {@code (after, last]}. */
   sealed interface FileOrder extends LogEntry {
+    long after();
+
     /** End of the last affected range; it was durable at the leader. */
     long last();
+
+    default boolean covers(long fileEnd) {
+      return after() < fileEnd && fileEnd <= last();
+    }
+  }
+
+  /** An order to remove the points before a timestamp, also from files that have later ones. */
+  sealed interface ExpiryOfPoints extends FileOrder {
+    long beforeMs();
+
+    boolean appliesTo(String device);
   }
 
   /**
-   * Merges the files whose ends are in {@code (after, last]} into one for each route. Replicas may
-   * have divided the same points into different files by then.
+   * Merges the files whose ends are in {@code (after, last]} into one for each route.
    *
    * @param last end of a range that was durable at the leader
    * @param applyDeletions whether to leave out points that deletions before this entry hide; if
    *     not, there is no deletion among the ranges, and all points stay
    */
-  record Compact(long after, long last, boolean applyDeletions) implements FileOrder {}
+  record Compact(long after, long last, boolean applyDeletions) implements FileOrder {
+    /** Returns the index of the last deletion that the merge applies, given that of this entry. */
+    public long deletionsUpTo(long index) {
+      return applyDeletions ? index : last;
+    }
+  }
 
   /**
    * The region's database was dropped while pipes have yet to ship it: removes all series with
@@ -314,31 +334,57 @@ public sealed interface LogEntry {
    */
   record DropUnsent(UnsentDrop drop) implements FileOrder {
     @Override
+    public long after() {
+      return drop.after();
+    }
+
+    @Override
     public long last() {
       return drop.last();
     }
   }
 
   /**
-   * Removes the files up to {@code last} whose points are all older than {@code beforeMs}, since
-   * they have expired. See {@code ExpiryPlan}.
+   * Removes the files up to {@code last} that {@code ExpiryPlan.expired} selects on each replica.
+   * From feature level 4 on, leaders write {@link ExpirePoints} instead.
    */
-  record Expire(long beforeMs, long last) implements FileOrder {}
+  record Expire(long beforeMs, long last) implements FileOrder {
+    @Override
+    public long after() {
+      return -1;
+    }
+  }
 
   /**
-   * Rewrites the files that {@code files} would remove without the points of these devices, whose
-   * TTL is shorter than that of the others.
+   * Removes the points before {@code beforeMs} from the files that end in {@code (after, last]}.
+   */
+  record ExpirePoints(long after, long last, long beforeMs) implements ExpiryOfPoints {
+    @Override
+    public boolean appliesTo(String device) {
+      return true;
+    }
+  }
+
+  /**
+   * Removes the points before {@code beforeMs} of some devices from the file that ends at {@code
+   * last}.
    *
    * @param devices paths without wildcards
    */
-  record ExpireDevices(Expire files, List<PathPattern> devices) implements FileOrder {
+  record ExpireDevices(long beforeMs, long last, SortedSet<String> devices)
+      implements ExpiryOfPoints {
     public ExpireDevices {
-      devices = List.copyOf(devices);
+      devices = Collections.unmodifiableSortedSet(new TreeSet<>(devices));
     }
 
     @Override
-    public long last() {
-      return files.last();
+    public long after() {
+      return last - 1;
+    }
+
+    @Override
+    public boolean appliesTo(String device) {
+      return devices.contains(device);
     }
   }
 }

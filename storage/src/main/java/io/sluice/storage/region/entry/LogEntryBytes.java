@@ -1,5 +1,6 @@
 package io.sluice.storage.region.entry;
 
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SyncBytes;
 import io.sluice.storage.point.SeriesInfo;
@@ -279,6 +280,8 @@ public final class LogEntryBytes {
       return EntryBodyReader.EXPIRE;
     } else if (entry instanceof LogEntry.ExpireDevices) {
       return EntryBodyReader.EXPIRE_DEVICES;
+    } else if (entry instanceof LogEntry.ExpirePoints) {
+      return EntryBodyReader.EXPIRE_POINTS;
     } else if (entry instanceof DropDatabase) {
       return EntryBodyReader.DROP_DATABASE;
     } else if (entry instanceof LogEntry.DropUnsent) {
@@ -388,9 +391,13 @@ public final class LogEntryBytes {
       out.writeLong(expire.beforeMs());
       out.writeLong(expire.last());
     } else if (entry instanceof LogEntry.ExpireDevices expire) {
-      out.writeLong(expire.files().beforeMs());
+      out.writeLong(expire.beforeMs());
       out.writeLong(expire.last());
-      EntryFields.writePatterns(out, expire.devices());
+      EntryFields.writePatterns(out, expire.devices().stream().map(PathPattern::parse).toList());
+    } else if (entry instanceof LogEntry.ExpirePoints expire) {
+      out.writeLong(expire.after());
+      out.writeLong(expire.last());
+      out.writeLong(expire.beforeMs());
     } else if (entry instanceof LogEntry.DropUnsent unsent) {
       UnsentDropFields.write(out, unsent.drop());
     }

@@ -94,6 +94,9 @@ public sealed interface Change {
   /** Files are to be removed, or were removed, before pipes had sent them. */
   record UnsentDropped(UnsentDrop drop) implements Change {}
 
+  /** Replaces the merges and removals that are pending. */
+  record OrdersSet(FileOrders orders) implements Change {}
+
   /** Adds a file: one that was loaded, or that of a sealed memtable. */
   record FileAdded(SealedFile file) implements Change {}
 

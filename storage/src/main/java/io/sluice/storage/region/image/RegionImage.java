@@ -50,6 +50,7 @@ import java.util.function.Consumer;
  * @param unsentDrops files that were removed unsent, oldest first, at most {@link
  *     #UNSENT_DROPS_MAX}: the first sums up all before it
  * @param files by ascending end
+ * @param orders the merges and removals that have yet to change the files
  */
 public record RegionImage(
     long term,
@@ -72,7 +73,9 @@ public record RegionImage(
     long reachedMs,
     long droppedIndex,
     List<UnsentDrop> unsentDrops,
-    List<SealedFile> files) {
+    List<SealedFile> files,
+    FileOrders orders) {
+
   private static final int UNSENT_DROPS_MAX = 64;
 
   /** Index of the image before the first entry: the log begins at 0. */
@@ -106,7 +109,8 @@ public record RegionImage(
           NOTHING_REACHED,
           NOT_DROPPED,
           List.of(),
-          List.of());
+          List.of(),
+          FileOrders.NONE);
 
   public RegionImage replay(List<? extends Change> changes) {
     RegionImage image = this;
@@ -188,6 +192,8 @@ public record RegionImage(
       return withAddedFiles(List.of(added.file()));
     } else if (change instanceof Change.FilesMerged merge) {
       return withFiles(replaced(merge.ends(), merge.merged()));
+    } else if (change instanceof Change.OrdersSet set) {
+      return withOrders(set.orders());
     } else if (change instanceof Change.Advanced advanced) {
       return at(advanced.term(), advanced.index(), advanced.lastDataIndex());
     }
@@ -329,9 +335,10 @@ public record RegionImage(
   }
 
   private RegionImage withDeletions(List<Change.PointsHidden> ofDevice) {
-    List<Long> pipeStarts = new ArrayList<>(quarantine.firstSelectionSwitches());
-    baselines.values().forEach(baseline -> pipeStarts.add(baseline.certainIndex()));
-    Tombstones now = hidden.with(ofDevice, pipeStarts);
+    List<Long> bounds = new ArrayList<>(quarantine.firstSelectionSwitches());
+    baselines.values().forEach(baseline -> bounds.add(baseline.certainIndex()));
+    bounds.addAll(orders.deletionBounds());
+    Tombstones now = hidden.with(ofDevice, bounds);
     return with(copy -> copy.hidden = now);
   }
 
@@ -367,6 +374,11 @@ public record RegionImage(
   /** This image with other files. */
   public RegionImage withFiles(List<SealedFile> now) {
     return with(copy -> copy.files = now);
+  }
+
+  /** Returns this image with other pending orders. */
+  public RegionImage withOrders(FileOrders now) {
+    return with(copy -> copy.orders = now);
   }
 
   private RegionImage at(long newTerm, long newIndex, long newLastDataIndex) {
@@ -425,6 +437,7 @@ public record RegionImage(
     private long droppedIndex;
     private List<UnsentDrop> unsentDrops;
     private List<SealedFile> files;
+    private FileOrders orders;
 
     Copy(RegionImage image) {
       term = image.term;
@@ -448,6 +461,7 @@ public record RegionImage(
       droppedIndex = image.droppedIndex;
       unsentDrops = image.unsentDrops;
       files = image.files;
+      orders = image.orders;
     }
 
     RegionImage image() {
@@ -472,7 +486,8 @@ public record RegionImage(
           reachedMs,
           droppedIndex,
           unsentDrops,
-          files);
+          files,
+          orders);
     }
   }
 }

@@ -105,9 +105,9 @@ public final class Tombstones {
    * Adds deletions in the given order. The device's entry is copied once for all of them.
    *
    * @param changes at least one, all for the same device
-   * @param pipeStarts the log indexes at which the existing pipes may have begun to send the region
+   * @param bounds log indexes up to which a pipe or a pending merge applies deletions
    */
-  Tombstones with(List<Change.PointsHidden> changes, List<Long> pipeStarts) {
+  Tombstones with(List<Change.PointsHidden> changes, List<Long> bounds) {
     String path = changes.get(0).device();
     Device found = devices.get(path);
     Device before = found == null ? Device.EMPTY : found;
@@ -115,8 +115,7 @@ public final class Tombstones {
     for (Change.PointsHidden change : changes) {
       for (String name : change.measurements()) {
         List<Hidden> history = changed.getOrDefault(name, before.history(name));
-        changed.put(
-            name, extended(history == null ? List.of() : history, change.hidden(), pipeStarts));
+        changed.put(name, extended(history == null ? List.of() : history, change.hidden(), bounds));
       }
     }
     Device after = merged(path, before, changed);
@@ -158,20 +157,19 @@ public final class Tombstones {
     return new Device(kept, List.copyOf(histories), namesBytes, bytes);
   }
 
-  private static List<Hidden> extended(List<Hidden> history, Hidden newer, List<Long> pipeStarts) {
+  private static List<Hidden> extended(List<Hidden> history, Hidden newer, List<Long> bounds) {
     List<Hidden> more = new ArrayList<>(history);
-    more.removeIf(older -> covers(newer, older) && !separated(older, newer, pipeStarts));
+    more.removeIf(older -> covers(newer, older) && !separated(older, newer, bounds));
     more.add(newer);
     return List.copyOf(more);
   }
 
   /**
-   * Returns whether a pipe began between two deletions. Without SyncDelOp it ignores the newer one,
-   * and needs the older one to skip the points that were deleted before it began.
+   * Returns whether a bound lies between two deletions. A pipe without SyncDelOp or a pending merge
+   * ignores the newer deletion, and still needs the older one.
    */
-  private static boolean separated(Hidden older, Hidden newer, List<Long> pipeStarts) {
-    return pipeStarts.stream()
-        .anyMatch(index -> older.atIndex() <= index && index < newer.atIndex());
+  private static boolean separated(Hidden older, Hidden newer, List<Long> bounds) {
+    return bounds.stream().anyMatch(index -> older.atIndex() <= index && index < newer.atIndex());
   }
 
   /** Returns whether the newer deletion makes the older one superfluous. */

@@ -164,6 +164,13 @@ public final class Manifest {
     suspect = false;
   }
 
+  /** Makes sure that the manifest has exactly this image, also after an append has failed. */
+  public void repair(RegionImage image) throws IOException {
+    if (suspect) {
+      roll(image);
+    }
+  }
+
   /**
    * Appends another Advanced of the same index behind the last group. It shows the next process
    * that the group was fsynced, so that thousands of regions open quickly, also after a kill. It is

@@ -6,6 +6,7 @@ import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.image.AppliedWrites;
 import io.sluice.storage.region.image.Change;
+import io.sluice.storage.region.image.FileOrders;
 import io.sluice.storage.region.image.RegionImage;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -69,7 +70,10 @@ final class ManifestBase {
           .selectionSteps(pipe)
           .forEach(step -> changes.add(new Change.SelectionStepAdded(pipe, step)));
     }
-    // Baselines and selection steps decide which deletions replace older ones, so they come first.
+    if (!image.orders().equals(FileOrders.NONE)) {
+      changes.add(new Change.OrdersSet(image.orders()));
+    }
+    // Baselines, selection steps and orders decide which deletions replace older ones.
     changes.addAll(image.hidden().asChanges());
     if (!image.writes().equals(AppliedWrites.NONE)) {
       changes.add(new Change.WritesApplied(image.writes()));

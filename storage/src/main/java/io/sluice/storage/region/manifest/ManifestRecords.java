@@ -57,6 +57,7 @@ final class ManifestRecords {
   private static final int SELECTION_STEP_ADDED = 48;
   private static final int SOURCE_HISTORY_SET = 50;
   private static final int DELIVERY_SET = 57;
+  private static final int ORDERS_SET = 67;
 
   private ManifestRecords() {}
 
@@ -167,6 +168,9 @@ final class ManifestRecords {
         SyncBytes.write(out, SealedFileFields.route(file));
         SealedFileFields.write(out, file);
       }
+    } else if (change instanceof Change.OrdersSet set) {
+      out.writeByte(ORDERS_SET);
+      FileOrderFields.write(out, set.orders());
     } else if (change instanceof Change.Advanced advanced) {
       out.writeByte(ADVANCED);
       out.writeLong(advanced.term());
@@ -254,6 +258,8 @@ final class ManifestRecords {
         return new Change.UnsentDropped(UnsentDropFields.read(in));
       case FILE_ADDED:
         return new Change.FileAdded(SealedFileFields.read(in, Route.HERE, files));
+      case ORDERS_SET:
+        return new Change.OrdersSet(FileOrderFields.read(in));
       case FILES_MERGED:
         return readMerge(in, sync, files);
       case ADVANCED:

@@ -85,6 +85,16 @@ public interface LocalRegion extends AutoCloseable {
   Optional<SealedFile> firstSealedAfter(long index);
 
   /**
+   * Returns whether a pipe at this position must wait until this replica has merged some files.
+   * {@link #onAdvance} reports the merge.
+   *
+   * @throws IOException if the merge is not possible now
+   */
+  default boolean mustMergeBeforeSending(long position) throws IOException {
+    return false;
+  }
+
+  /**
    * The first deletion above {@code index} that a pipe to that cluster ships, with its own index.
    */
   Optional<DeletionAt> firstDeletionAfter(long index, UUID receiver);
@@ -103,7 +113,7 @@ public interface LocalRegion extends AutoCloseable {
 
   /**
    * Runs {@code listener} after each advance of {@link #durableIndex} or of the image's {@code
-   * lastDataIndex}; it must not block.
+   * lastDataIndex}, and after a merge; it must not block.
    */
   void onAdvance(Runnable listener);
 

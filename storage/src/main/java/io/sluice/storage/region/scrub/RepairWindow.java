@@ -1,18 +1,20 @@
 package io.sluice.storage.region.scrub;
 
 import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.image.FileOrders;
 import io.sluice.storage.region.image.RegionImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
- * Files of a peer that replace a corrupt file, and our files that they replace. Replicas hold the
- * same entries in the same ranges, but merge them at their own pace: what is one file here may be
- * several there, and the other way round. So the window grows from the corrupt file's range until
- * no file of either side reaches over its ends; within it both sides hold the points of exactly the
- * same log indexes. Files that both have, byte for byte, stay.
+ * Files of a peer that replace a corrupt file, and our files that they replace. Replicas execute
+ * the same merges at their own pace, so several files here may be one file there. So the window
+ * grows from the corrupt file's range until no file of either side reaches over its ends; within it
+ * both sides hold the points of exactly the same log indexes. Files that both have, byte for byte,
+ * stay.
  *
  * <p>Where a peer has applied a deletion that has not been applied here yet, its rows are gone a
  * moment earlier; the deletion is in the log and on its way.
@@ -26,7 +28,7 @@ public record RepairWindow(List<SealedFile> ours, List<SealedFile> theirs) {
    * @param here as of our last durable range
    * @param there as of the peer's
    * @param alsoCorrupt which of our other files are corrupt too
-   * @return empty when the peer's durable files do not reach so far
+   * @return empty if the peer is not as far as this replica
    */
   public static Optional<RepairWindow> of(
       SealedFile corrupt, RegionImage here, RegionImage there, Predicate<SealedFile> alsoCorrupt) {
@@ -51,6 +53,9 @@ public record RepairWindow(List<SealedFile> ours, List<SealedFile> theirs) {
     }
     List<SealedFile> ours = within(here, start, end);
     List<SealedFile> theirs = within(there, start, end);
+    if (!sameRanges(ours, theirs) && lacksOrders(there.orders(), here.orders(), start, end)) {
+      return Optional.empty();
+    }
     List<SealedFile> going = new ArrayList<>(ours);
     List<SealedFile> coming = new ArrayList<>(theirs);
     for (SealedFile our : ours) {
@@ -60,6 +65,24 @@ public record RepairWindow(List<SealedFile> ours, List<SealedFile> theirs) {
       }
     }
     return Optional.of(new RepairWindow(List.copyOf(going), List.copyOf(coming)));
+  }
+
+  private static boolean sameRanges(List<SealedFile> ours, List<SealedFile> theirs) {
+    return ours.size() == theirs.size()
+        && IntStream.range(0, ours.size())
+            .allMatch(
+                i ->
+                    ours.get(i).end() == theirs.get(i).end()
+                        && ours.get(i).times().equals(theirs.get(i).times()));
+  }
+
+  /** The files of a peer that has not executed one of our orders would undo it here for good. */
+  private static boolean lacksOrders(FileOrders there, FileOrders here, long start, long end) {
+    return there.lastIndex() < here.lastIndex()
+        || there.pending().stream()
+            .filter(order -> order.what().after() < end && order.what().last() > start)
+            .anyMatch(
+                order -> order.index() <= here.lastIndex() && !here.pending().contains(order));
   }
 
   private static List<SealedFile> within(RegionImage image, long start, long end) {

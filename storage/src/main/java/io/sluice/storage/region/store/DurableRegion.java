@@ -4,6 +4,7 @@ import io.sluice.common.file.DurableFiles;
 import io.sluice.storage.region.DurableImage;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.image.Change;
+import io.sluice.storage.region.image.FileOrders;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.manifest.Manifest;
 import io.sluice.storage.region.manifest.ManifestIdentity;
@@ -14,7 +15,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The part of a region that is on disk: its files, and the manifest that lists them. One thread
@@ -48,6 +52,8 @@ final class DurableRegion {
   private boolean closed;
 
   private volatile RegionImage image;
+
+  private volatile BooleanSupplier storesOrders = () -> true;
 
   DurableRegion(
       RegionFolder folder, Manifest.Opened opened, SealedFileWriter writer, RegionMemory memory)
@@ -120,11 +126,44 @@ final class DurableRegion {
     all.add(Change.Advanced.to(at));
     // The range's image lists the files of when it was closed; some may have been merged since.
     RegionImage next = at.withFiles(image.files()).withAddedFiles(added);
-    manifest.append(all, next);
+    next = append(all, next, memory.image().orders());
     image = next;
     memory.flushed(range, written);
     manifest.settle(next);
     return range.stagedNames();
+  }
+
+  /** Appends changes, preceded by the pending orders if those have changed. */
+  private RegionImage append(List<Change> changes, RegionImage next, FileOrders orders)
+      throws IOException {
+    boolean stored = !image.orders().equals(FileOrders.NONE) || storesOrders.getAsBoolean();
+    RegionImage written = next.withOrders(stored ? orders : FileOrders.NONE);
+    List<Change> all = new ArrayList<>(changes);
+    if (!written.orders().equals(image.orders())) {
+      all.add(0, new Change.OrdersSet(orders));
+    }
+    manifest.append(all, written);
+    return written;
+  }
+
+  /** See {@link RegionStore#storeOrdersIf}. */
+  void storeOrdersIf(BooleanSupplier supported) {
+    storesOrders = supported;
+  }
+
+  /** Records that an order has nothing left to do. Repeating it after a crash has no effect. */
+  void finished(FileOrders.Order order) {
+    synchronized (writing) {
+      memory.finished(order);
+    }
+  }
+
+  void repairManifest() throws IOException {
+    synchronized (writing) {
+      if (!closed) {
+        manifest.repair(image);
+      }
+    }
   }
 
   /** See {@link RegionStore#passDurably}. */
@@ -140,11 +179,12 @@ final class DurableRegion {
   }
 
   /** See {@link RegionStore#mergeNext}. */
-  boolean mergeNext(SealedFileMerger merger, Consumer<Path> removed, Runnable step)
+  boolean mergeNext(
+      SealedFileMerger merger, Predicate<Path> corrupt, Consumer<Path> removed, Runnable step)
       throws IOException {
     synchronized (merging) {
       fileRemoved = removed;
-      return merges.next(merger, step);
+      return merges.next(merger, corrupt, step);
     }
   }
 
@@ -162,7 +202,7 @@ final class DurableRegion {
       List<SealedFile> placed = replacement.place(window);
       step.run();
       List<Long> ends = window.ours().stream().map(SealedFile::end).toList();
-      swap(new Change.FilesMerged(ends, placed), step);
+      swap(new Change.FilesMerged(ends, placed), Optional.empty(), step);
       return true;
     }
   }
@@ -174,8 +214,11 @@ final class DurableRegion {
   /**
    * Replaces files by merged ones: first in the manifest, then for readers; then the old files are
    * removed.
+   *
+   * @param finished the order that this completes
    */
-  void swap(Change.FilesMerged change, Runnable step) throws IOException {
+  void swap(Change.FilesMerged change, Optional<FileOrders.Order> finished, Runnable step)
+      throws IOException {
     List<SealedFile> before;
     synchronized (writing) {
       if (closed) {
@@ -183,11 +226,16 @@ final class DurableRegion {
       }
       RegionImage at = image;
       before = at.files();
-      RegionImage next = at.replay(change);
-      manifest.append(List.of(change, Change.Advanced.to(at)), next);
+      FileOrders orders = memory.image().orders();
+      RegionImage next =
+          append(
+              List.of(change, Change.Advanced.to(at)),
+              at.replay(change),
+              finished.map(orders::without).orElse(orders));
       step.run();
       image = next;
       memory.merged(change);
+      finished.ifPresent(memory::finished);
       manifest.settle(next);
     }
     Consumer<Path> removed = fileRemoved;

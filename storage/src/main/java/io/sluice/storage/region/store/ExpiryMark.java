@@ -25,7 +25,11 @@ final class ExpiryMark {
     this.file = folder.root().resolve(NAME);
   }
 
-  private record Mark(long beforeMs, long lastIndex) {}
+  private record Mark(long beforeMs, long lastIndex) {
+    Mark max(Mark other) {
+      return new Mark(Math.max(beforeMs, other.beforeMs), Math.max(lastIndex, other.lastIndex));
+    }
+  }
 
   /** Returns a timestamp above all removed points, or {@code Long.MIN_VALUE} if there are none. */
   long beforeMs() throws IOException {
@@ -48,17 +52,19 @@ final class ExpiryMark {
         .orElse(new Mark(Long.MAX_VALUE, 0));
   }
 
-  /** Raises the mark durably above these files. Call this before they are removed. */
-  void cover(List<SealedFile> expired) throws IOException {
-    Mark old = read();
-    long beforeMs = old.beforeMs();
-    long lastIndex = old.lastIndex();
-    for (SealedFile one : expired) {
-      beforeMs = Math.max(beforeMs, one.times().last() + 1);
-      lastIndex = Math.max(lastIndex, one.end());
+  /** Raises the mark durably above the expired points of these files, before they are removed. */
+  void cover(List<SealedFile> files, long expiredBeforeMs) throws IOException {
+    Mark mark = read();
+    for (SealedFile one : files) {
+      mark = mark.max(new Mark(Math.min(one.times().last(), expiredBeforeMs - 1) + 1, one.end()));
     }
-    if (!new Mark(beforeMs, lastIndex).equals(old)) {
-      DurableFiles.replace(file, ChecksummedText.seal(beforeMs + "\n" + lastIndex + "\n"));
+    raiseTo(mark);
+  }
+
+  private void raiseTo(Mark mark) throws IOException {
+    if (!mark.equals(read())) {
+      DurableFiles.replace(
+          file, ChecksummedText.seal(mark.beforeMs() + "\n" + mark.lastIndex() + "\n"));
     }
   }
 

@@ -1,12 +1,13 @@
 package io.sluice.storage.region.store;
 
-import io.sluice.common.path.PathPattern;
+import io.sluice.common.file.FileTrouble;
+import io.sluice.common.sync.Route;
 import io.sluice.storage.region.SealedFile;
-import io.sluice.storage.region.compact.ExpiryPlan;
 import io.sluice.storage.region.compact.FileMerge;
-import io.sluice.storage.region.compact.MergeOrders;
+import io.sluice.storage.region.core.FileLayout;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.Change;
+import io.sluice.storage.region.image.FileOrders;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.tsfile.merge.SealedFileMerger;
 import io.sluice.storage.tsfile.read.FileKey;
@@ -16,11 +17,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /**
  * Executes a region's file orders. Merged files are made durable beside the old ones, then replace
@@ -37,110 +38,125 @@ final class FileMerges {
 
   private final RegionFolder folder;
   private final DurableRegion disk;
-  private final MergeOrders orders = new MergeOrders();
+
+  /** Results that the manifest may list, because the append that was to list them has failed. */
+  private final List<SealedFile> doubtful = new ArrayList<>();
+
+  /** Why rewrites have failed, by the index of their order. They must not delay other orders. */
+  private final Map<Long, String> failures = new ConcurrentHashMap<>();
+
+  private volatile Stall stall = new Stall(FileOrders.NONE, null);
+
+  /** Orders that are all due but cannot be executed, and the reason. */
+  private record Stall(FileOrders orders, String reason) {}
 
   FileMerges(RegionFolder folder, DurableRegion disk) {
     this.folder = folder;
     this.disk = disk;
-    // The manifest may hold drops whose orders were lost in a crash.
-    disk.image()
-        .unsentDrops()
-        .forEach(drop -> orders.add(disk.image().index(), new LogEntry.DropUnsent(drop)));
   }
 
-  MergeOrders orders() {
-    return orders;
+  FileLayout layout() {
+    return new FileLayout(disk.image(), disk.memory().image());
   }
 
-  /** Whether all ranges of the next order are durable. */
-  boolean due(RegionImage durable) {
-    MergeOrders.Order order = orders.first();
-    return order != null && order.what().last() <= durable.index();
+  /** Returns why no pending order could be executed at the last attempt. */
+  Optional<String> stalled() {
+    Stall last = stall;
+    return Optional.ofNullable(last.reason())
+        .filter(reason -> last.orders().equals(disk.memory().image().orders()));
   }
 
   /**
    * Executes the next merge or removal.
    *
+   * @param corrupt files that cannot be read
    * @param step runs between any two changes on disk, for tests to stop at
-   * @return false when there was nothing
+   * @return false if there was none that could be executed
    */
-  boolean next(SealedFileMerger merger, Runnable step) throws IOException {
-    RegionImage durable = disk.image();
-    if (disk.memory().closing() || !due(durable)) {
+  boolean next(SealedFileMerger merger, Predicate<Path> corrupt, Runnable step) throws IOException {
+    RegionImage applied = disk.memory().image();
+    if (disk.memory().closing() || applied.orders().pending().isEmpty()) {
       return false;
     }
-    MergeOrders.Order order = orders.first();
-    if (order.what() instanceof LogEntry.Expire expire) {
-      List<SealedFile> expired = ExpiryPlan.expired(durable, expire);
-      new ExpiryMark(folder).cover(expired);
-      remove(expired, step);
-      orders.done(order);
-      return true;
+    removeDoubtful();
+    FileLayout layout = new FileLayout(disk.image(), applied);
+    long freeBytes = Files.getFileStore(folder.files()).getUsableSpace();
+    List<String> obstacles = new ArrayList<>();
+    Optional<FileLayout.Step> next =
+        layout.next(
+            merge -> {
+              Optional<String> obstacle = obstacle(merge, corrupt, freeBytes);
+              obstacle.ifPresent(obstacles::add);
+              return obstacle.isEmpty();
+            });
+    if (next.isEmpty()) {
+      boolean allDue = applied.orders().pending().stream().allMatch(layout::isDue);
+      stall = new Stall(applied.orders(), allDue ? obstacles.get(0) : null);
+      return false;
     }
-    if (order.what() instanceof LogEntry.DropUnsent unsent) {
-      List<SealedFile> files = durable.files();
-      remove(files.stream().filter(unsent.drop()::removes).toList(), step);
-      orders.done(order);
-      return true;
-    }
-    FileMerge merge =
-        order.what() instanceof LogEntry.ExpireDevices expire
-            ? withoutDevices(order.index(), expire, durable)
-            : FileMerge.of(order.index(), (LogEntry.Compact) order.what(), durable);
-    if (merge == null) {
-      orders.done(order);
-      return true;
-    }
-    step.run();
-    List<SealedFile> made;
-    try {
-      requireRoom(merge);
-      made = make(merge, merger);
-    } catch (SealedFileMerger.NoRoomException e) {
-      // An order that frees space may wait behind this one; a later order covers the same ranges.
-      orders.done(order);
-      throw e;
-    }
-    step.run();
-    List<Long> ends = merge.inputs().stream().map(SealedFile::end).toList();
-    disk.swap(new Change.FilesMerged(ends, made), step);
+    execute(next.get(), merger, step);
     return true;
   }
 
-  /**
-   * Returns the rewrite of the oldest file that still holds one of the devices, or null. An older
-   * file goes first, or its overwritten values would reappear if the TTL were raised.
-   */
-  private FileMerge withoutDevices(long index, LogEntry.ExpireDevices order, RegionImage durable)
+  void retryFailed() {
+    failures.clear();
+  }
+
+  private Optional<String> obstacle(FileMerge merge, Predicate<Path> corrupt, long freeBytes) {
+    long neededBytes =
+        FREE_TIMES_MIN * merge.inputs().stream().mapToLong(SealedFile::lengthBytes).sum();
+    if (freeBytes < neededBytes) {
+      return Optional.of("a merge of its files needs " + neededBytes + " free bytes on the disk");
+    }
+    return merge.inputs().stream()
+        .map(SealedFile::path)
+        .filter(corrupt)
+        .findFirst()
+        .map(path -> "a merge of its files needs the corrupt file " + path)
+        .or(() -> Optional.ofNullable(failures.get(merge.index())));
+  }
+
+  private void execute(FileLayout.Step next, SealedFileMerger merger, Runnable step)
       throws IOException {
-    Set<String> devices =
-        order.devices().stream().map(PathPattern::toString).collect(Collectors.toSet());
-    for (SealedFile file : ExpiryPlan.expired(durable, order.files())) {
-      boolean rewritten = file.path().equals(folder.merged(file.end(), index));
-      // If a file cannot be read, the merge finds out why.
-      if (!rewritten
-          && FileDevices.of(file).map(held -> !Collections.disjoint(held, devices)).orElse(true)) {
-        new ExpiryMark(folder).cover(List.of(file));
-        return FileMerge.without(index, file, devices);
+    List<SealedFile> inputs = next.rewrite().map(FileMerge::inputs).orElse(next.removed());
+    if (inputs.isEmpty()) {
+      disk.finished(next.order());
+      return;
+    }
+    if (next.order().what() instanceof LogEntry.ExpiryOfPoints expiry) {
+      new ExpiryMark(folder).cover(inputs, expiry.beforeMs());
+    } else if (next.order().what() instanceof LogEntry.Expire expire) {
+      new ExpiryMark(folder).cover(inputs, expire.beforeMs());
+    }
+    step.run();
+    List<SealedFile> made =
+        next.rewrite().isPresent() ? rewrite(next.rewrite().get(), merger) : List.of();
+    step.run();
+    disk.swap(
+        new Change.FilesMerged(inputs.stream().map(SealedFile::end).toList(), made),
+        Optional.of(next.order()).filter(order -> next.finishes()),
+        step);
+    doubtful.clear();
+  }
+
+  private List<SealedFile> rewrite(FileMerge merge, SealedFileMerger merger) throws IOException {
+    try {
+      return make(merge, merger);
+    } catch (IOException | RuntimeException | Error e) {
+      failures.put(merge.index(), "a merge of its files has failed: " + FileTrouble.textOf(e));
+      throw e;
+    }
+  }
+
+  /** Without this, every failed attempt would keep its space until the next start. */
+  private void removeDoubtful() throws IOException {
+    if (!doubtful.isEmpty()) {
+      disk.repairManifest();
+      doubtful.removeAll(disk.image().files());
+      for (SealedFile file : doubtful) {
+        Files.deleteIfExists(file.path());
       }
-    }
-    return null;
-  }
-
-  /** Removes files by the same steps as a merge without a result. */
-  private void remove(List<SealedFile> files, Runnable step) throws IOException {
-    if (!files.isEmpty()) {
-      step.run();
-      List<Long> ends = files.stream().map(SealedFile::end).toList();
-      disk.swap(new Change.FilesMerged(ends, List.of()), step);
-    }
-  }
-
-  /** Old and merged files exist together for a while, which must not fill the disk. */
-  private void requireRoom(FileMerge merge) throws IOException {
-    long bytes = merge.inputs().stream().mapToLong(SealedFile::lengthBytes).sum();
-    if (Files.getFileStore(folder.files()).getUsableSpace() < FREE_TIMES_MIN * bytes) {
-      throw new SealedFileMerger.NoRoomException(bytes);
+      doubtful.clear();
     }
   }
 
@@ -163,10 +179,12 @@ final class FileMerges {
     List<SealedFile> made = new ArrayList<>();
     for (int i = 0; i < targets.size(); i++) {
       if (facts.get(i).isPresent()) {
-        SealedFile file = listed(merge.outputs().get(i), targets.get(i), facts.get(i).get());
-        Files.setLastModifiedTime(file.path(), oldest(merge, i));
-        made.add(file);
+        made.add(listed(merge.outputs().get(i), targets.get(i), facts.get(i).get()));
       }
+    }
+    doubtful.addAll(made);
+    for (SealedFile file : made) {
+      Files.setLastModifiedTime(file.path(), oldest(merge, file.route()));
     }
     return made;
   }
@@ -186,10 +204,10 @@ final class FileMerges {
   /**
    * The merged file gets the oldest time of its inputs, since pipes compute their delay from it.
    */
-  private static FileTime oldest(FileMerge merge, int output) throws IOException {
+  private static FileTime oldest(FileMerge merge, Route route) throws IOException {
     FileTime oldest = null;
     for (SealedFile input : merge.inputs()) {
-      if (input.route().equals(merge.outputs().get(output).route())) {
+      if (input.route().equals(route)) {
         FileTime written = Files.getLastModifiedTime(input.path());
         oldest = oldest == null || written.compareTo(oldest) < 0 ? written : oldest;
       }

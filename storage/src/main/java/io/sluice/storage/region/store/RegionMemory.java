@@ -6,10 +6,12 @@ import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.MemoryRows;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.AppliedWrites;
 import io.sluice.storage.region.image.Change;
 import io.sluice.storage.region.image.DeviceSchema;
 import io.sluice.storage.region.image.EntryRules;
+import io.sluice.storage.region.image.FileOrders;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.image.WritePart;
 import io.sluice.storage.region.memtable.WrittenPoints;
@@ -81,11 +83,21 @@ final class RegionMemory {
    */
   RegionMemory(RegionImage durable, MemoryBudget budget) {
     this.budget = budget;
-    this.image = durable;
+    this.image = durable.orders().equals(FileOrders.NONE) ? withDropsPending(durable) : durable;
     this.openStart = durable.index();
     this.writesBefore = durable.writes();
     this.streamed = new StreamedRanges(this::applied, open, budget.spare());
     countSchema();
+  }
+
+  /** Before feature level 4, a manifest records a drop but not whether its files were removed. */
+  private static RegionImage withDropsPending(RegionImage durable) {
+    return durable.withOrders(
+        new FileOrders(
+            0,
+            durable.unsentDrops().stream()
+                .map(drop -> new FileOrders.Order(durable.index(), new LogEntry.DropUnsent(drop)))
+                .toList()));
   }
 
   // ---------------------------------------------------------------- the applying thread
@@ -237,6 +249,14 @@ final class RegionMemory {
       replay(decided);
       advance(term, index, decision.changesData() ? index : image.lastDataIndex());
       stagedNames.addAll(staged);
+    }
+  }
+
+  /** Adds an order. The log keeps its entry until the range is durable. */
+  void ordered(long index, LogEntry.FileOrder order) {
+    synchronized (lock) {
+      pendingFrom(index);
+      image = image.withOrders(image.orders().with(index, order));
     }
   }
 
@@ -392,6 +412,12 @@ final class RegionMemory {
   void merged(Change.FilesMerged change) {
     synchronized (lock) {
       image = image.replay(change);
+    }
+  }
+
+  void finished(FileOrders.Order order) {
+    synchronized (lock) {
+      image = image.withOrders(image.orders().without(order));
     }
   }
 

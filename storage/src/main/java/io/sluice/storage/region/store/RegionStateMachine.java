@@ -5,7 +5,6 @@ import io.sluice.common.sync.Route;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.ApplyResult.Applied;
 import io.sluice.storage.region.ApplyResult.Refused;
-import io.sluice.storage.region.compact.MergeOrders;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.Change;
 import io.sluice.storage.region.image.DeviceSchema;
@@ -30,14 +29,13 @@ import java.util.concurrent.atomic.LongAdder;
 final class RegionStateMachine {
   private final RegionMemory memory;
   private final LoadedFiles loaded;
-  private final MergeOrders orders;
+
   private final SharedDevices shared = new SharedDevices();
   private final LongAdder ingestedPoints = new LongAdder();
 
-  RegionStateMachine(RegionMemory memory, LoadedFiles loaded, MergeOrders orders) {
+  RegionStateMachine(RegionMemory memory, LoadedFiles loaded) {
     this.memory = memory;
     this.loaded = loaded;
-    this.orders = orders;
   }
 
   /** Points that clients' entries brought since the region was opened. Any thread. */
@@ -182,7 +180,7 @@ final class RegionStateMachine {
         return brought(index, load, decision);
       }
     } else if (entry instanceof LogEntry.FileOrder order) {
-      orders.add(index, order);
+      memory.ordered(index, order);
     }
     return decision.result();
   }

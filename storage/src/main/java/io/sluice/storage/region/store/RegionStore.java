@@ -8,8 +8,9 @@ import io.sluice.storage.region.MemoryRows;
 import io.sluice.storage.region.RegionRefusedException;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
-import io.sluice.storage.region.compact.MergeOrders;
+import io.sluice.storage.region.core.FileLayout;
 import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.region.image.FileOrders;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.image.WritePart;
 import io.sluice.storage.region.manifest.Manifest;
@@ -25,7 +26,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * One region without Raft: applies the entries of its log in order, closes ranges and makes them
@@ -51,7 +54,7 @@ public final class RegionStore implements AutoCloseable {
     this.memory = new RegionMemory(opened.image(), budget);
     this.disk = new DurableRegion(folder, opened, writer, memory);
     this.loaded = new LoadedFiles(folder, missing, memory::pendingStaged);
-    this.entries = new RegionStateMachine(memory, loaded, disk.merges().orders());
+    this.entries = new RegionStateMachine(memory, loaded);
   }
 
   /** Creates the folder of an empty region; durable on return. */
@@ -204,9 +207,24 @@ public final class RegionStore implements AutoCloseable {
 
   // ---------------------------------------------------------------- merging files
 
-  /** Whether there are unfinished file orders. */
-  public boolean mergeOrdered() {
-    return !disk.merges().orders().isEmpty();
+  /** Returns the files and the orders that are pending for them. */
+  public FileLayout layout() {
+    return disk.merges().layout();
+  }
+
+  /** Returns why the pending orders cannot be executed, as {@link #mergeNext} has found. */
+  public Optional<String> mergesStalled() {
+    return disk.merges().stalled();
+  }
+
+  /** Lets {@link #mergeNext} attempt the merges again that have failed. */
+  public void retryFailedMerges() {
+    disk.merges().retryFailed();
+  }
+
+  /** Keeps pending orders out of the manifest while a peer that copies it cannot read them. */
+  public void storeOrdersIf(BooleanSupplier supported) {
+    disk.storeOrdersIf(supported);
   }
 
   /** Returns a timestamp above all points whose files this replica has removed as expired. */
@@ -219,27 +237,28 @@ public final class RegionStore implements AutoCloseable {
     return new ExpiryMark(folder).lastIndex();
   }
 
-  /** Whether the ranges of the next merge are durable here. */
+  /** Returns whether the oldest pending order is due. */
   public boolean mergeWaits() {
-    return disk.merges().due(durable());
+    List<FileOrders.Order> pending = memory.applied().orders().pending();
+    return !pending.isEmpty() && layout().isDue(pending.get(0));
   }
 
   /**
    * Executes one merge or removal that was ordered. May take long; {@link #beginClose} cancels it.
    * One thread at a time.
    *
+   * @param corrupt files that cannot be read; their orders stay pending
    * @param removed called for each removed file, on the thread that read it last
-   * @return false when nothing was due
+   * @return false if no order can be executed now
    * @throws IOException when it could not; nothing has changed, try again later
    */
-  public boolean mergeNext(SealedFileMerger merger, Consumer<Path> removed) throws IOException {
-    return mergeNext(merger, removed, () -> {});
-  }
-
-  /** Discards the next order, since it can never succeed; its files stay as they are. */
-  public void passOverMerge() {
-    MergeOrders orders = disk.merges().orders();
-    orders.done(orders.first());
+  public boolean mergeNext(SealedFileMerger merger, Predicate<Path> corrupt, Consumer<Path> removed)
+      throws IOException {
+    boolean executed = disk.mergeNext(merger, corrupt, removed, () -> {});
+    if (executed) {
+      listeners.forEach(Runnable::run);
+    }
+    return executed;
   }
 
   /**
@@ -247,7 +266,7 @@ public final class RegionStore implements AutoCloseable {
    */
   boolean mergeNext(SealedFileMerger merger, Consumer<Path> removed, Runnable step)
       throws IOException {
-    return disk.mergeNext(merger, removed, step);
+    return disk.mergeNext(merger, path -> false, removed, step);
   }
 
   /** Receives files of a peer that are to replace corrupt ones. */

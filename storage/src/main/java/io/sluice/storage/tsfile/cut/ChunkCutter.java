@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -101,15 +102,16 @@ public final class ChunkCutter implements TsFileCutter {
   @Override
   public Contents contents(Path file) throws IOException {
     List<SeriesInfo> found = new ArrayList<>();
-    TimeRange times = new TimeRange(Long.MAX_VALUE, Long.MIN_VALUE);
+    Map<String, TimeRange> times = new HashMap<>();
     try (OpenTsFile in = OpenTsFile.open(file)) {
       for (IDeviceID id : in.devices()) {
         DeviceIndex index = DeviceIndex.read(in, id);
         for (DeviceIndex.Series series : index.series()) {
           // A column without remaining points exists by name only.
           if (!series.chunks().isEmpty()) {
-            found.add(new SeriesInfo(DeviceIds.pathOf(id), index.aligned(), series.spec(in)));
-            times = times.span(timesOf(series));
+            String device = DeviceIds.pathOf(id);
+            found.add(new SeriesInfo(device, index.aligned(), series.spec(in)));
+            times.merge(device, timesOf(series), TimeRange::span);
           }
         }
       }

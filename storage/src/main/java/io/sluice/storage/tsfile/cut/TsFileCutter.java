@@ -8,6 +8,7 @@ import io.sluice.storage.tsfile.write.TsFileDialect;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -73,11 +74,16 @@ public interface TsFileCutter {
 
   /**
    * @param series with type, encoding, compression and alignment, by key
-   * @param times smallest and largest time stamp; an empty range without points
+   * @param deviceTimes the smallest and largest timestamp of each device
    */
-  record Contents(List<SeriesInfo> series, TimeRange times) {
+  record Contents(List<SeriesInfo> series, Map<String, TimeRange> deviceTimes) {
     public Contents {
       series = List.copyOf(series);
+    }
+
+    /** Returns the smallest and largest timestamp; an empty range without points. */
+    public TimeRange times() {
+      return deviceTimes.values().stream().reduce(TimeRange.NONE, TimeRange::span);
     }
   }
 }

@@ -31,18 +31,6 @@ public interface SealedFileMerger {
     }
   }
 
-  /** The disk has not enough room for a merge; nothing was written. */
-  final class NoRoomException extends IOException {
-    private static final long serialVersionUID = 1L;
-
-    /**
-     * @param bytes of the files to merge
-     */
-    public NoRoomException(long bytes) {
-      super("merging files of " + bytes + " bytes needs more room on the disk");
-    }
-  }
-
   /**
    * Merges the inputs' points; of two points at one time, the one in the later input wins. Inputs
    * are compared with their checksums first; targets are fsynced with their folder entries.

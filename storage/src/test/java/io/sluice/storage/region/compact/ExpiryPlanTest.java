@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.SealedFile;
-import io.sluice.storage.region.entry.LogEntry.Expire;
+import io.sluice.storage.region.entry.LogEntry.ExpirePoints;
 import io.sluice.storage.region.image.Change;
 import io.sluice.storage.region.image.RegionImage;
 import java.nio.file.Path;
@@ -35,12 +35,21 @@ class ExpiryPlanTest {
                 new Change.Advanced(1, end, 0)));
   }
 
-  private Optional<Expire> plan(long beforeMs) {
-    return ExpiryPlan.next(image, List.of(), Long.MAX_VALUE, beforeMs);
+  private Optional<ExpirePoints> removal(List<PipeFloor> floors, long settledIndex, long beforeMs) {
+    return ExpiryPlan.removal(
+        image.files(), ExpiryPlan.lastUnneeded(image, floors, settledIndex), beforeMs);
   }
 
-  private List<Long> expired(Expire order) {
-    return ExpiryPlan.expired(image, order).stream().map(SealedFile::end).toList();
+  private Optional<ExpirePoints> plan(long beforeMs) {
+    return removal(List.of(), Long.MAX_VALUE, beforeMs);
+  }
+
+  private List<Long> expired(long beforeMs, long last) {
+    return ExpiryPlan.expired(image.files(), beforeMs, last).stream().map(SealedFile::end).toList();
+  }
+
+  private Optional<ExpirePoints> rewrite(long nowMs) {
+    return ExpiryPlan.rewrite(image.files(), Long.MAX_VALUE, 400, nowMs);
   }
 
   @Test
@@ -49,9 +58,9 @@ class ExpiryPlanTest {
     file(100, 199);
     file(200, 300);
     assertThat(plan(99)).isEmpty();
-    assertThat(plan(100)).contains(new Expire(100, 30));
-    assertThat(expired(new Expire(100, 30))).containsExactly(10L);
-    assertThat(expired(new Expire(250, 30))).containsExactly(10L, 20L);
+    assertThat(plan(100)).contains(new ExpirePoints(-1, 10, 100));
+    assertThat(expired(100, 30)).containsExactly(10L);
+    assertThat(expired(250, 30)).containsExactly(10L, 20L);
     assertThat(plan(Long.MIN_VALUE)).isEmpty();
   }
 
@@ -59,8 +68,8 @@ class ExpiryPlanTest {
   void whatAReplicaMayAskForStays() {
     file(0, 99);
     file(100, 199);
-    assertThat(ExpiryPlan.next(image, List.of(), 9, 500)).isEmpty();
-    assertThat(ExpiryPlan.next(image, List.of(), 10, 500)).contains(new Expire(500, 10));
+    assertThat(removal(List.of(), 9, 500)).isEmpty();
+    assertThat(removal(List.of(), 10, 500)).contains(new ExpirePoints(-1, 10, 500));
   }
 
   @Test
@@ -69,8 +78,8 @@ class ExpiryPlanTest {
     file(60, 99);
     file(0, 49);
     file(20, 30);
-    assertThat(expired(new Expire(500, 40))).containsExactly(30L, 40L);
-    assertThat(expired(new Expire(601, 40))).containsExactly(10L, 20L, 30L, 40L);
+    assertThat(expired(500, 40)).containsExactly(30L, 40L);
+    assertThat(expired(601, 40)).containsExactly(10L, 20L, 30L, 40L);
   }
 
   @Test
@@ -80,12 +89,9 @@ class ExpiryPlanTest {
     file(200, 299);
     PipeFloor done = new PipeFloor(30, 30, false);
 
-    assertThat(ExpiryPlan.next(image, List.of(done, new PipeFloor(0, 20, false)), 30, 500))
-        .isEmpty();
-    assertThat(
-            ExpiryPlan.next(
-                image, List.of(done, new PipeFloor(30, 30, false, 19, Set.of())), 30, 500))
-        .contains(new Expire(500, 19));
+    assertThat(removal(List.of(done, new PipeFloor(0, 20, false)), 30, 500)).isEmpty();
+    assertThat(removal(List.of(done, new PipeFloor(30, 30, false, 19, Set.of())), 30, 500))
+        .contains(new ExpirePoints(-1, 10, 500));
   }
 
   @Test
@@ -114,5 +120,45 @@ class ExpiryPlanTest {
 
     assertThat(plan.files()).extracting(SealedFile::end).containsExactly(10L);
     assertThat(plan.drop(0, 0).concerns(1)).isFalse();
+  }
+
+  @Test
+  void fileWithAPointInTheFutureIsRewrittenSoThatLaterFilesExpire() {
+    file(100, 9_000);
+    file(110, 120);
+    assertThat(plan(200)).isEmpty();
+    assertThat(rewrite(599)).isEmpty();
+    assertThat(rewrite(600)).contains(new ExpirePoints(9, 10, 200));
+  }
+
+  @Test
+  void everyFileMayHaveAPointInTheFuture() {
+    file(9_000, 9_000);
+    file(100, 9_001);
+    file(250, 9_002);
+    assertThat(rewrite(699)).contains(new ExpirePoints(19, 20, 200));
+  }
+
+  @Test
+  void olderFileIsRewrittenBeforeTheOverdueOne() {
+    file(150, 300);
+    file(100, 9_000);
+    assertThat(rewrite(600)).contains(new ExpirePoints(9, 10, 200));
+  }
+
+  @Test
+  void ordinaryFileIsNotRewritten() {
+    file(0, 590);
+    assertThat(rewrite(600)).isEmpty();
+  }
+
+  @Test
+  void pointInTheFutureDoesNotKeepUnsentExpiredFilesOnAFullDisk() {
+    file(100, 9_000);
+    file(110, 120);
+    file(130, 140);
+    assertThat(ExpiryPlan.droppable(image.files(), 500, 30, 20))
+        .extracting(SealedFile::end)
+        .containsExactly(30L);
   }
 }

@@ -46,6 +46,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.UUID;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.file.metadata.enums.CompressionType;
@@ -235,8 +236,7 @@ class LogEntryBytesTest {
 
   @Test
   void expireDevicesHasTheDocumentedFields() throws Exception {
-    LogEntry entry =
-        new LogEntry.ExpireDevices(new Expire(7, 5), List.of(PathPattern.parse("root.d")));
+    LogEntry entry = new LogEntry.ExpireDevices(7, 5, new TreeSet<>(List.of("root.d")));
     byte[] bytes = LogEntryBytes.encode(entry);
     assertThat(HexFormat.of().formatHex(bytes))
         .contains("0000000000000007" + "0000000000000005" + "00000001" + "00000002");

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.Change;
+import io.sluice.storage.region.image.FileOrders;
 import io.sluice.storage.region.image.RegionImage;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -103,5 +106,16 @@ class RepairWindowTest {
         window(corrupt, image(9, file(-1, 5), corrupt), image(9, file(-1, 5))).orElseThrow();
     assertThat(window.ours()).containsExactly(corrupt);
     assertThat(window.theirs()).isEmpty();
+  }
+
+  @Test
+  void aPeerThatHasYetToExecuteOurMergeIsOfNoUse() {
+    SealedFile corrupt = file(-1, 9);
+    FileOrders pending = FileOrders.NONE.with(12, new LogEntry.Compact(-1, 9, true));
+    RegionImage here = image(30, corrupt).withOrders(new FileOrders(12, List.of()));
+    RegionImage there = image(30, file(-1, 5), file(5, 9));
+
+    assertThat(window(corrupt, here, there)).isEmpty();
+    assertThat(window(corrupt, here, there.withOrders(pending))).isEmpty();
   }
 }

@@ -24,6 +24,7 @@ import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.entry.LogEntry.Compact;
 import io.sluice.storage.region.entry.LogEntry.InsertRows;
 import io.sluice.storage.region.entry.LogEntry.Row;
+import io.sluice.storage.region.image.FileOrders;
 import io.sluice.storage.region.manifest.ManifestIdentity;
 import io.sluice.storage.tsfile.merge.SealedFileMerger;
 import io.sluice.storage.tsfile.merge.TsFileMerger;
@@ -35,9 +36,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -72,6 +75,7 @@ class FileMergesTest {
 
   private final List<LogEntry> log = new ArrayList<>();
   private final List<Long> deletions = new ArrayList<>();
+  private final Set<Path> corrupt = new HashSet<>();
   private Path folder;
   private RegionStore store;
   private AppliedPosition applied;
@@ -190,8 +194,16 @@ class FileMergesTest {
     closed = 0;
   }
 
+  private boolean mergeNext() throws IOException {
+    return store.mergeNext(MERGER, corrupt::contains, reader.files()::forget);
+  }
+
+  private boolean mergeOrdered() {
+    return !store.image().orders().pending().isEmpty();
+  }
+
   private void merge() throws IOException {
-    while (store.mergeNext(MERGER, reader.files()::forget)) {
+    while (mergeNext()) {
       assertThat(store.durable().files()).isNotEmpty();
     }
   }
@@ -342,13 +354,13 @@ class FileMergesTest {
     write("root.x.d1", 2, 2);
     long sealed = apply(new LogEntry.Seal());
     apply(new Compact(-1, sealed, true));
-    assertThat(store.mergeOrdered()).isTrue();
+    assertThat(mergeOrdered()).isTrue();
     assertThat(store.mergeWaits()).isFalse();
-    assertThat(store.mergeNext(MERGER, path -> {})).isFalse();
+    assertThat(mergeNext()).isFalse();
     flush();
     assertThat(store.mergeWaits()).isTrue();
     store.beginClose();
-    assertThat(store.mergeNext(MERGER, path -> {})).isFalse();
+    assertThat(mergeNext()).isFalse();
     reopen();
     flush();
     merge();
@@ -417,7 +429,7 @@ class FileMergesTest {
     check();
   }
 
-  /** The leader has skipped the merge for lack of space, and drops only the expired file. */
+  /** A leader of 0.3.0 has skipped the merge for lack of space, and drops only the expired file. */
   @Test
   void aReplicaKeepsUnexpiredPointsThatItHasMergedWithADroppedFile() throws Exception {
     write("root.x.d1", 900, 1);
@@ -437,18 +449,58 @@ class FileMergesTest {
   }
 
   @Test
-  void aCorruptFileIsNotMerged() throws Exception {
+  void aMergeWaitsForACorruptFileAlsoAfterARestart() throws Exception {
     long last = twelveFiles();
-    Path corrupt = store.durable().files().get(3).path();
-    byte[] bytes = Files.readAllBytes(corrupt);
+    Path damaged = store.durable().files().get(3).path();
+    byte[] intact = Files.readAllBytes(damaged);
+    byte[] bytes = intact.clone();
     bytes[bytes.length / 3] ^= 4;
-    Files.write(corrupt, bytes);
+    Files.write(damaged, bytes);
     apply(new Compact(-1, last, true));
-    assertThatThrownBy(() -> store.mergeNext(MERGER, path -> {}))
-        .hasMessageContaining(corrupt.getFileName().toString());
-    store.passOverMerge();
-    assertThat(store.mergeOrdered()).isFalse();
+    assertThatThrownBy(this::mergeNext).hasMessageContaining(damaged.getFileName().toString());
+    corrupt.add(damaged);
+    seal();
+    reopen();
+
+    assertThat(mergeNext()).isFalse();
+    assertThat(store.mergesStalled()).get().asString().contains(damaged.toString());
     checkFolder();
+
+    Files.write(damaged, intact);
+    corrupt.clear();
+    merge();
+    assertThat(store.durable().files()).hasSize(2);
+    check();
+  }
+
+  @Test
+  void ordersStayOutOfTheManifestWhileAnOlderNodeMayCopyIt() throws Exception {
+    store.storeOrdersIf(() -> false);
+    apply(new Compact(-1, twelveFiles(), true));
+    seal();
+    assertThat(store.durable().orders()).isEqualTo(FileOrders.NONE);
+    merge();
+    assertThat(store.durable().files()).hasSize(2);
+    assertThat(store.durable().orders()).isEqualTo(FileOrders.NONE);
+  }
+
+  /** The second deletion covers the first, which alone the merge may apply. */
+  @Test
+  void aLateMergeAppliesTheSameDeletionsAsAPromptOne() throws Exception {
+    write("root.x.d1", 1, 1);
+    write("root.x.d1", 2, 2);
+    seal();
+    write("root.x.d1", 3, 3);
+    seal();
+    delete("root.x.d1", 1, 1);
+    apply(new Compact(-1, store.durable().index(), true));
+    delete("root.x.d1", 1, 2);
+    seal();
+    reopen();
+    merge();
+    assertThat(store.durable().files())
+        .extracting(SealedFile::times)
+        .containsExactly(new TimeRange(2, 3));
   }
 
   @ParameterizedTest
@@ -472,7 +524,7 @@ class FileMergesTest {
         case 5 -> store.flushNext();
         case 6 -> order(random);
         case 7 -> {
-          while (random.nextInt(4) > 0 && store.mergeNext(MERGER, reader.files()::forget)) {
+          while (random.nextInt(4) > 0 && mergeNext()) {
             check();
           }
         }
@@ -502,7 +554,7 @@ class FileMergesTest {
   /** Proposes a merge of some neighbouring durable ranges, like a leader. */
   private void order(Random random) throws IOException {
     List<SealedFile> files = store.durable().files();
-    if (files.size() < 2 || store.mergeOrdered()) {
+    if (files.size() < 2 || mergeOrdered()) {
       return;
     }
     int from = random.nextInt(files.size() - 1);

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -135,7 +136,7 @@ class FileReplacementTest {
   private void merge(RegionStore store) throws IOException {
     boolean more = true;
     while (more) {
-      more = store.mergeNext(MERGER, reader.files()::forget);
+      more = store.mergeNext(MERGER, path -> false, reader.files()::forget);
     }
   }
 
@@ -167,9 +168,9 @@ class FileReplacementTest {
         Files.copy(entry.path(), target);
       }
     }
-    RepairWindow window =
-        RepairWindow.of(file, here.durable(), arriving.arrived(), other -> false).orElseThrow();
-    boolean done = here.replace(window, reader.files()::forget, step);
+    Optional<RepairWindow> window =
+        RepairWindow.of(file, here.durable(), arriving.arrived(), other -> false);
+    boolean done = window.isPresent() && here.replace(window.get(), reader.files()::forget, step);
     arriving.clear();
     return done;
   }

@@ -186,7 +186,7 @@ class IncomingImageTest {
     long expiredBeforeMs;
     try (RegionStore store = open(there)) {
       List<SealedFile> oldest = store.durable().files().subList(0, 2);
-      new ExpiryMark(new RegionFolder(there)).cover(oldest);
+      new ExpiryMark(new RegionFolder(there)).cover(oldest, Long.MAX_VALUE);
       expiredBeforeMs = oldest.get(1).times().last() + 1;
     }
     copyTo(incoming().begin());

@@ -182,6 +182,9 @@ public final class RegionSource implements SourceRegion {
 
   @Override
   public Optional<ReadyRange> openNextAfter(long index, Wanted wanted) throws IOException {
+    if (region.mustMergeBeforeSending(index)) {
+      return Optional.empty();
+    }
     selections.complete(wanted, this::propose);
     Optional<ReadyRange> streamed = rowsAfter(index, wanted);
     if (streamed.isPresent()) {
@@ -203,9 +206,22 @@ public final class RegionSource implements SourceRegion {
         ReadyRange range = open(view, index, next.get(), wanted);
         long skippedTo = Math.max(range.end(), endOfFilesAcrossHold(index, wanted));
         region.memoryRows().skip(wanted.pipeNumber(), index, skippedTo);
-        return Optional.of(range);
+        return Optional.of(dependingOnMerges(range, view));
       }
     }
+  }
+
+  /**
+   * A range that ends inside a merged file leaves that file's earlier points for later. The
+   * receiver must not continue there if a restore has undone the merge.
+   */
+  private ReadyRange dependingOnMerges(ReadyRange range, RegionView view) {
+    boolean insideFile =
+        view.files().stream()
+            .anyMatch(file -> file.start() < range.end() && range.end() < file.end());
+    long cutBy = Math.max(range.cutBy(), insideFile ? region.image().orders().lastIndex() : 0);
+    return new ReadyRange(
+        range.start(), range.end(), cutBy, range.via(), range.file(), range.rows());
   }
 
   private Optional<ReadyRange> rowsAfter(long index, Wanted wanted) throws IOException {

@@ -1,34 +1,21 @@
 package io.sluice.datanode.replication.replica;
 
+import io.sluice.common.feature.ClusterFeatures;
+import io.sluice.common.file.FileTrouble;
 import io.sluice.common.time.MonotonicClock;
-import io.sluice.common.time.WallClock;
-import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.region.SealedFile;
-import io.sluice.storage.region.UnsentDrop;
-import io.sluice.storage.region.compact.CompactionPlan;
-import io.sluice.storage.region.compact.DeviceExpiryPlan;
-import io.sluice.storage.region.compact.Excess;
-import io.sluice.storage.region.compact.ExpiryPlan;
+import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.compact.FileExpiry;
-import io.sluice.storage.region.compact.PipeFloor;
 import io.sluice.storage.region.compact.PipeFloors;
-import io.sluice.storage.region.compact.UnsentDropPlan;
 import io.sluice.storage.region.entry.LogEntry;
-import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.scrub.CorruptFileRegister;
-import io.sluice.storage.region.store.FileDevices;
 import io.sluice.storage.region.store.RegionStore;
-import io.sluice.storage.tsfile.cut.ChunkCutter;
-import io.sluice.storage.tsfile.cut.TsFileCutter;
 import io.sluice.storage.tsfile.merge.SealedFileMerger;
 import io.sluice.storage.tsfile.read.CorruptFileException;
-import io.sluice.storage.tsfile.write.SealOptions;
 import java.io.IOException;
-import java.util.HashSet;
-import java.util.List;
+import java.io.UncheckedIOException;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -37,23 +24,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A replica's files become fewer: every replica carries out what the log orders, and a leader
- * orders what its files and the pipes allow. One order at a time. Thread-safe; nothing here blocks.
+ * Executes the merges and removals that a region's log orders. At the leader it also proposes the
+ * next order, one at a time. Thread-safe; nothing here blocks.
  */
 public final class Compaction {
   private static final Logger LOG = LoggerFactory.getLogger(Compaction.class);
-
-  /** A merge that failed is tried again after this. */
-  private static final long RETRY_MS = 30_000;
-
-  private static final TsFileCutter SERIES_OF = new ChunkCutter(SealOptions.DEFAULT);
+  private static final long RETRY_MS = 10_000;
 
   private final UUID id;
   private final Leader leader;
   private final Supplier<RegionStore> store;
   private final Tools tools;
-  private final DeviceExpiryPlan expiredDevices =
-      new DeviceExpiryPlan(file -> FileDevices.of(file).orElse(Set.of()));
+  private final OrderPlanner planner;
 
   /** On one thread at most: the others are for other regions. */
   private final AtomicBoolean working = new AtomicBoolean();
@@ -63,10 +45,10 @@ public final class Compaction {
   /** There may be more to do than {@link #work} has seen. */
   private volatile boolean again;
 
-  private volatile long notBeforeMs = Long.MIN_VALUE;
+  private volatile long retryAtMs = Long.MIN_VALUE;
 
-  /** For merges alone: files that only go make the room that these lack. */
-  private volatile long mergesNotBeforeMs = Long.MIN_VALUE;
+  /** Why the last attempt left orders unexecuted; null if it did not. */
+  private volatile String failure;
 
   private volatile boolean closed;
 
@@ -80,6 +62,7 @@ public final class Compaction {
       FileTools files,
       PipeFloors floors,
       Supplier<FileExpiry> expiry,
+      Supplier<ClusterFeatures> features,
       CorruptFileRegister corrupt,
       Executor executor,
       MonotonicClock clock) {}
@@ -91,8 +74,7 @@ public final class Compaction {
     /** What every other member has committed, as far as is known. */
     long slowestCommit() throws IOException;
 
-    /** Into the log, done or not when it returns. */
-    void propose(LogEntry entry, Runnable done);
+    CompletableFuture<ApplyResult> propose(LogEntry entry);
   }
 
   Compaction(UUID id, Leader leader, Supplier<RegionStore> store, Tools tools) {
@@ -100,50 +82,30 @@ public final class Compaction {
     this.leader = leader;
     this.store = store;
     this.tools = tools;
+    this.planner = new OrderPlanner(id, tools);
   }
 
   void close() {
     closed = true;
   }
 
+  /** Returns why pending orders cannot be executed now. */
+  Optional<String> failure() {
+    return Optional.ofNullable(failure);
+  }
+
   /** An entry was applied that may have been an order. */
   void ordered() {
-    if (tools.files().merger() != null && store.get().mergeWaits()) {
+    if (failure == null && store.get().mergeWaits()) {
       look();
     }
-  }
-
-  /**
-   * Whether an order may be due, or one may wait. Of thousands of idle regions nearly all have
-   * nothing to do, and find that out on the thread that looks after them.
-   */
-  private boolean mayHaveWork() {
-    RegionStore now = store.get();
-    return now.mergeWaits()
-        || CompactionPlan.possible(now.durable())
-        || tools.floors().hasExcess(id)
-        || expired(now);
-  }
-
-  private boolean expired(RegionStore now) {
-    long firstTimeMs = firstTimeMs(now.durable(), now.identity().database());
-    for (SealedFile file : now.durable().files()) {
-      if (file.times().last() < firstTimeMs) {
-        return true;
-      }
-    }
-    return expiry(now.durable())
-        .byDevice(now.identity().database())
-        .filter(expiry -> !expiredDevices.candidates(now.durable(), expiry).isEmpty())
-        .isPresent();
   }
 
   /** The manifest has come further, or some time has passed. */
   void look() {
     if (tools.files().merger() == null
         || closed
-        || tools.clock().nowMs() < notBeforeMs
-        || !mayHaveWork()) {
+        || !(store.get().mergeWaits() || (leader.leads() && planner.mayHaveOrder(store.get())))) {
       return;
     }
     again = true;
@@ -173,116 +135,63 @@ public final class Compaction {
   private void workOnce() {
     try {
       RegionStore now = store.get();
-      while (now.mergeNext(tools.files().merger(), tools.files().removed())) {
+      if (tools.clock().nowMs() >= retryAtMs) {
+        now.retryFailedMerges();
+      }
+      while (now.mergeNext(
+          tools.files().merger(), tools.corrupt()::holds, tools.files().removed())) {
         LOG.debug("Region {}: {} files", id, now.durable().files().size());
       }
-      if (leader.leads() && !now.mergeOrdered() && proposing.compareAndSet(false, true)) {
+      setFailure(now.mergesStalled().orElse(null), null);
+      if (leader.leads() && proposing.compareAndSet(false, true)) {
         order(now);
       }
     } catch (SealedFileMerger.CalledOffException e) {
       LOG.debug("Region {}: is closing", id, e);
-    } catch (SealedFileMerger.NoRoomException e) {
-      mergesNotBeforeMs = tools.clock().nowMs() + RETRY_MS;
-      again = true;
-      LOG.warn("Region {}: {}; trying again in {} ms", id, e.getMessage(), RETRY_MS);
-    } catch (CorruptFileException e) {
-      tools.corrupt().suspect(e.path());
-      store.get().passOverMerge();
-      LOG.error("Region {}: {} is corrupt and stays as it is", id, e.path(), e);
     } catch (IOException | RuntimeException | Error e) {
-      notBeforeMs = tools.clock().nowMs() + RETRY_MS;
-      if (!closed) {
-        LOG.warn("Region {}: files could not be merged; trying again in {} ms", id, RETRY_MS, e);
+      Throwable cause = e instanceof UncheckedIOException unchecked ? unchecked.getCause() : e;
+      if (cause instanceof CorruptFileException corrupt) {
+        tools.corrupt().suspect(corrupt.path());
       }
+      retryAtMs = tools.clock().nowMs() + RETRY_MS;
+      setFailure("its files cannot be merged or removed: " + FileTrouble.textOf(cause), cause);
     }
   }
 
-  private Optional<? extends LogEntry.FileOrder> plan(
-      RegionImage durable, List<PipeFloor> floors, long settledIndex, long firstTimeMs) {
-    Optional<LogEntry.Expire> expire = ExpiryPlan.next(durable, floors, settledIndex, firstTimeMs);
-    if (expire.isPresent() || tools.clock().nowMs() < mergesNotBeforeMs) {
-      return expire;
+  /** Logs only the beginning of a series of failures. */
+  private void setFailure(String reason, Throwable cause) {
+    if (failure == null && reason != null && !closed) {
+      LOG.warn("Region {}: {}. It keeps trying.", id, reason, cause);
     }
-    Optional<LogEntry.Compact> merge =
-        CompactionPlan.next(
-            durable, floors, settledIndex, file -> tools.corrupt().holds(file.path()));
-    return merge.isPresent() ? merge : expireDevices(durable, floors, settledIndex);
-  }
-
-  /** A corrupt file cannot be rewritten, and newer files wait for it. */
-  private Optional<LogEntry.ExpireDevices> expireDevices(
-      RegionImage durable, List<PipeFloor> floors, long settledIndex) {
-    return expiry(durable)
-        .byDevice(store.get().identity().database())
-        .flatMap(
-            expiry -> {
-              long last =
-                  durable.files().stream()
-                      .filter(file -> tools.corrupt().holds(file.path()))
-                      .mapToLong(file -> file.end() - 1)
-                      .reduce(ExpiryPlan.lastUnneeded(durable, floors, settledIndex), Math::min);
-              return expiredDevices.next(durable, last, expiry);
-            });
-  }
-
-  /**
-   * What is left of a dropped database goes as a whole; another one of its name has other times.
-   */
-  private long firstTimeMs(RegionImage durable, String database) {
-    return expiry(durable).firstTimeMs(database, durable);
-  }
-
-  private FileExpiry expiry(RegionImage durable) {
-    return durable.dropped() ? FileExpiry.NEVER : tools.expiry().get();
-  }
-
-  /** Frees space by removing expired files or, if the operator has chosen that, the oldest ones. */
-  private Optional<LogEntry.DropUnsent> dropUnsent(
-      RegionImage durable, long settledIndex, long firstTimeMs) throws IOException {
-    Optional<Excess> excess = tools.floors().takeExcess(id);
-    UnsentDropPlan plan =
-        excess.map(one -> UnsentDropPlan.of(durable, settledIndex, one, firstTimeMs)).orElse(null);
-    if (plan == null) {
-      return Optional.empty();
-    }
-    Set<SeriesKey> series = new HashSet<>();
-    for (SealedFile file : plan.unsent()) {
-      SERIES_OF.series(file.path()).forEach(info -> series.add(info.key()));
-    }
-    UnsentDrop drop = plan.drop(series.size(), WallClock.SYSTEM.nowMs());
-    LOG.warn(
-        "Region {}: its {} oldest files go to make room; {} of them, {} bytes of {} series, before"
-            + " all pipes have sent them",
-        id,
-        plan.files().size(),
-        plan.unsent().size(),
-        drop.bytes(),
-        drop.series());
-    return Optional.of(new LogEntry.DropUnsent(drop));
+    failure = reason;
   }
 
   private void order(RegionStore now) throws IOException {
-    RegionImage durable = now.durable();
-    boolean proposed = false;
+    CompletableFuture<ApplyResult> proposed = CompletableFuture.completedFuture(null);
     try {
-      long settledIndex = Math.min(leader.slowestCommit(), durable.index());
-      long firstTimeMs = firstTimeMs(durable, now.identity().database());
-      Optional<? extends LogEntry.FileOrder> next = dropUnsent(durable, settledIndex, firstTimeMs);
-      if (next.isEmpty()) {
-        next =
-            tools
-                .floors()
-                .of(id)
-                .flatMap(floors -> plan(durable, floors, settledIndex, firstTimeMs));
-      }
-      if (next.isPresent()) {
-        proposed = true;
-        leader.propose(next.get(), () -> proposing.set(false));
+      if (now.image().orders().pending().isEmpty() || now.mergesStalled().isPresent()) {
+        long settledIndex = Math.min(leader.slowestCommit(), now.durable().index());
+        proposed = planner.next(now, settledIndex).map(this::propose).orElse(proposed);
       }
     } finally {
-      if (!proposed) {
-        proposing.set(false);
-      }
+      proposed.whenComplete(
+          (result, thrown) -> {
+            proposing.set(false);
+            if (result instanceof ApplyResult.Applied) {
+              look();
+            }
+          });
     }
+  }
+
+  /** An idle region seals the order, because it would otherwise keep the log from being purged. */
+  private CompletableFuture<ApplyResult> propose(LogEntry.FileOrder order) {
+    return leader
+        .propose(order)
+        .thenCompose(
+            result ->
+                result instanceof ApplyResult.Applied && !store.get().unsealed().data()
+                    ? leader.propose(new LogEntry.Seal())
+                    : CompletableFuture.completedFuture(result));
   }
 }

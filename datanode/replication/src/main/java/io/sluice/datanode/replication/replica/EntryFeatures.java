@@ -34,6 +34,9 @@ public final class EntryFeatures {
         || entry instanceof LogEntry.LoadProperties) {
       return unless(Feature.REPLICATED_PROPERTIES, cluster);
     }
+    if (entry instanceof LogEntry.ExpirePoints) {
+      return unless(Feature.DURABLE_FILE_ORDERS, cluster);
+    }
     if (entry instanceof LogEntry.ExpireDevices) {
       return unless(Feature.TTL_RULES, cluster);
     }

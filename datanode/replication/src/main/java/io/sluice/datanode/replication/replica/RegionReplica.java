@@ -1,5 +1,6 @@
 package io.sluice.datanode.replication.replica;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.datanode.replication.log.LogWriter;
 import io.sluice.datanode.replication.log.NewLeaderEntry;
 import io.sluice.datanode.replication.raft.EncodedEntry;
@@ -101,8 +102,7 @@ public final class RegionReplica implements LocalRegion {
     this.requests =
         new SealRequests(id, shared.limits().memtables(), shared.peers(), shared.copies());
     this.compaction = new Compaction(id, new Leader(), this::store, shared.merging());
-    store().onAdvance(this::advanced);
-    advanced();
+    reopened();
   }
 
   private void advanced() {
@@ -143,6 +143,7 @@ public final class RegionReplica implements LocalRegion {
   /** Its store has been opened anew. */
   public void reopened() {
     entries.drop();
+    store().storeOrdersIf(() -> shared.features().get().supports(Feature.DURABLE_FILE_ORDERS));
     store().onAdvance(this::advanced);
     advanced();
   }
@@ -206,8 +207,8 @@ public final class RegionReplica implements LocalRegion {
     }
 
     @Override
-    public void propose(LogEntry entry, Runnable done) {
-      proposals.submit(entry).whenComplete((result, failure) -> done.run());
+    public CompletableFuture<ApplyResult> propose(LogEntry entry) {
+      return proposals.submit(entry);
     }
   }
 
@@ -327,6 +328,16 @@ public final class RegionReplica implements LocalRegion {
   @Override
   public Optional<SealedFile> firstSealedAfter(long index) {
     return store().firstSealedAfter(index);
+  }
+
+  @Override
+  public boolean mustMergeBeforeSending(long position) throws IOException {
+    boolean waits = store().layout().mustMergeBeforeSending(position);
+    Optional<String> failure = compaction.failure();
+    if (waits && failure.isPresent()) {
+      throw new IOException("region " + id() + " cannot continue because " + failure.get());
+    }
+    return waits;
   }
 
   @Override

@@ -16,7 +16,6 @@ import io.sluice.storage.region.RegionMember;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.StoredPoints;
 import io.sluice.storage.region.compact.DeviceExpiry;
-import io.sluice.storage.region.compact.FileExpiry;
 import io.sluice.storage.region.compact.PipeFloor;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.tsfile.merge.TsFileMerger;
@@ -25,6 +24,7 @@ import io.sluice.storage.tsfile.write.TsFileSealer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,16 +38,19 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The leader removes expired files that no pipe needs, but not while they are being read. */
 @Tag("slow")
 class FileExpiryTest {
+  private static final long TTL_MS = 400;
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 
   @TempDir Path folder;
   private final StoredPoints reader = new StoredPoints();
   private final UUID id = UUID.randomUUID();
-  private volatile long firstTimeMs = Long.MIN_VALUE;
+  private volatile long firstTimeMs;
   private RegionHost host;
   private LocalRegion region;
 
@@ -68,7 +71,8 @@ class FileExpiryTest {
             new NoPeers());
     PipeFloor needsNoExpiredFile = new PipeFloor(0, 0, false, Long.MAX_VALUE, Set.of());
     host.mergeAsAllowedBy(any -> Optional.of(List.of(needsNoExpiredFile)));
-    host.expireBy(database -> database.equals("root.x") ? firstTimeMs : Long.MIN_VALUE);
+    DatabaseTtl ttl = new DatabaseTtl("root.x", TTL_MS, new TreeMap<>());
+    host.expireBy(database -> Optional.of(new DeviceExpiry(ttl, firstTimeMs + TTL_MS)));
   }
 
   @AfterEach
@@ -149,18 +153,7 @@ class FileExpiryTest {
         any -> Optional.of(List.of(new PipeFloor(0, 0, false, delivered, Set.of()))));
     DatabaseTtl ttl =
         new DatabaseTtl("root.x", 500, new TreeMap<>(Map.of("root.x.kept", DatabaseTtl.FOREVER)));
-    host.expireBy(
-        new FileExpiry() {
-          @Override
-          public long firstTimeMs(String database) {
-            return Long.MIN_VALUE;
-          }
-
-          @Override
-          public Optional<DeviceExpiry> byDevice(String database) {
-            return Optional.of(new DeviceExpiry(ttl, 1_000));
-          }
-        });
+    host.expireBy(database -> Optional.of(new DeviceExpiry(ttl, 1_000)));
     await().atMost(PATIENCE).until(() -> !points().contains("root.x.d.s 100"));
     assertThat(points()).as("not delivered yet").contains("root.x.d.s 200");
     assertThat(region.expiredBeforeMs()).isEqualTo(101);
@@ -173,6 +166,27 @@ class FileExpiryTest {
     assertThat(points())
         .containsExactlyInAnyOrder(
             "root.x.d.s 900", "root.x.kept.s 100", "root.x.kept.s 200", "root.x.kept.s 900");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aPointInTheFutureKeepsNoOtherPoint(boolean deviceTtl) throws Exception {
+    region.propose(row("root.x.d", "s", 99_000, 1)).get();
+    region.propose(row("root.x.kept", "s", 50, 1)).get();
+    writeFile(100);
+    writeFile(150);
+    Set<String> staying = new HashSet<>(Set.of("root.x.d.s 99000"));
+    if (deviceTtl) {
+      DatabaseTtl ttl =
+          new DatabaseTtl(
+              "root.x", TTL_MS, new TreeMap<>(Map.of("root.x.kept", DatabaseTtl.FOREVER)));
+      host.expireBy(database -> Optional.of(new DeviceExpiry(ttl, 1_000)));
+      staying.add("root.x.kept.s 50");
+    }
+    firstTimeMs = 600;
+
+    awaitFiles(1);
+    assertThat(points()).isEqualTo(staying);
   }
 
   private Set<String> points() throws Exception {

@@ -1,0 +1,191 @@
+package io.sluice.datanode.replication.replica;
+
+import io.sluice.common.feature.Feature;
+import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.WallClock;
+import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.UnsentDrop;
+import io.sluice.storage.region.compact.CompactionPlan;
+import io.sluice.storage.region.compact.DeviceExpiry;
+import io.sluice.storage.region.compact.DeviceExpiryPlan;
+import io.sluice.storage.region.compact.ExpiryPlan;
+import io.sluice.storage.region.compact.PipeFloor;
+import io.sluice.storage.region.compact.UnsentDropPlan;
+import io.sluice.storage.region.core.FileLayout;
+import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.region.image.RegionImage;
+import io.sluice.storage.region.store.RegionStore;
+import io.sluice.storage.tsfile.cut.ChunkCutter;
+import io.sluice.storage.tsfile.cut.TsFileCutter;
+import io.sluice.storage.tsfile.write.SealOptions;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Chooses the next merge or removal that the leader of a region writes to its log. */
+final class OrderPlanner {
+  private static final Logger LOG = LoggerFactory.getLogger(OrderPlanner.class);
+  private static final TsFileCutter INDEXES = new ChunkCutter(SealOptions.DEFAULT);
+
+  private final UUID id;
+  private final Compaction.Tools tools;
+  private final DeviceExpiryPlan expiredDevices = new DeviceExpiryPlan(OrderPlanner::devicesOf);
+
+  OrderPlanner(UUID id, Compaction.Tools tools) {
+    this.id = id;
+    this.tools = tools;
+  }
+
+  /**
+   * Returns whether {@link #next} may have an order. It reads no file, so idle regions cost little.
+   */
+  boolean mayHaveOrder(RegionStore store) {
+    RegionImage durable = store.durable();
+    return CompactionPlan.possible(durable)
+        || tools.floors().hasExcess(id)
+        || expiry(store).filter(expiry -> mayExpire(durable, expiry)).isPresent();
+  }
+
+  private boolean mayExpire(RegionImage durable, DeviceExpiry expiry) {
+    if (durable.files().isEmpty()) {
+      return false;
+    }
+    long beforeMs = expiry.firstTimeMs(durable);
+    return durable.files().stream().anyMatch(file -> file.times().first() < beforeMs)
+        || (!expiry.ttl().uniform() && expiredDevices.mayHaveOrder(durable.files(), expiry));
+  }
+
+  /** The TTL under the name of a dropped database belongs to another database. */
+  private Optional<DeviceExpiry> expiry(RegionStore store) {
+    return store.durable().dropped()
+        ? Optional.empty()
+        : tools.expiry().get().of(store.identity().database());
+  }
+
+  /**
+   * Returns the next order. Removals come first, because they need no disk space.
+   *
+   * @param settledIndex a loaded file above it may still be asked for by another replica
+   */
+  Optional<LogEntry.FileOrder> next(RegionStore store, long settledIndex) throws IOException {
+    RegionImage planned = store.layout().planned();
+    Optional<DeviceExpiry> expiry = expiry(store);
+    long beforeMs = expiry.map(one -> one.firstTimeMs(planned)).orElse(Long.MIN_VALUE);
+    Optional<UnsentDropPlan> drop =
+        tools
+            .floors()
+            .takeExcess(id)
+            .map(excess -> UnsentDropPlan.of(planned, settledIndex, excess, beforeMs));
+    if (drop.isPresent()) {
+      return Optional.of(dropOrder(drop.get(), store.durable()));
+    }
+    Optional<List<PipeFloor>> floors = tools.floors().of(id);
+    if (floors.isEmpty()) {
+      return Optional.empty();
+    }
+    long last = ExpiryPlan.lastUnneeded(planned, floors.get(), settledIndex);
+    Optional<LogEntry.FileOrder> removal =
+        ExpiryPlan.removal(planned.files(), last, beforeMs)
+            .map(order -> expiresPoints() ? order : new LogEntry.Expire(beforeMs, order.last()));
+    if (removal.isPresent() || lacksRoom(store)) {
+      return removal;
+    }
+    return CompactionPlan.next(planned, floors.get(), settledIndex, this::isUnreadable)
+        .<LogEntry.FileOrder>map(merge -> merge)
+        .or(() -> expiry.flatMap(one -> rewrite(planned, lastReadable(planned, last), one)));
+  }
+
+  /** More merges would only lengthen the queue. A corrupt file delays only its own merges. */
+  private boolean lacksRoom(RegionStore store) {
+    RegionImage applied = store.image();
+    return !applied.orders().pending().isEmpty()
+        && new FileLayout(store.durable(), applied)
+            .next(merge -> merge.inputs().stream().noneMatch(this::isUnreadable))
+            .isPresent();
+  }
+
+  /** A file without a path stands for the result of a pending merge. */
+  private boolean isUnreadable(SealedFile file) {
+    return file.path() == null || tools.corrupt().holds(file.path());
+  }
+
+  /**
+   * Expired points are removed from older files first, so newer files wait for an unreadable one.
+   */
+  private long lastReadable(RegionImage planned, long last) {
+    return planned.files().stream()
+        .filter(this::isUnreadable)
+        .mapToLong(file -> file.end() - 1)
+        .reduce(last, Math::min);
+  }
+
+  private boolean expiresPoints() {
+    return tools.features().get().supports(Feature.DURABLE_FILE_ORDERS);
+  }
+
+  private Optional<LogEntry.FileOrder> rewrite(
+      RegionImage planned, long last, DeviceExpiry expiry) {
+    if (!expiresPoints()) {
+      return Optional.empty();
+    }
+    Optional<LogEntry.ExpirePoints> overdue =
+        ExpiryPlan.rewrite(planned.files(), last, expiry.ttlMs(planned), expiry.nowMs());
+    if (overdue.isPresent()) {
+      warnOfFuturePoints(planned.firstFileAfter(overdue.get().after()).orElseThrow(), expiry);
+      return Optional.of(overdue.get());
+    }
+    return expiry.ttl().uniform()
+        ? Optional.empty()
+        : expiredDevices.next(planned.files(), last, expiry).map(order -> order);
+  }
+
+  private void warnOfFuturePoints(SealedFile file, DeviceExpiry expiry) {
+    if (file.times().last() > expiry.nowMs()) {
+      LOG.warn(
+          "Region {} of {} has a point at {}, which is in the future. Its file is rewritten so that the"
+              + " other points can expire. Check the clocks of the sensors, and delete the point.",
+          id,
+          expiry.ttl().database(),
+          Instant.ofEpochMilli(file.times().last()));
+    }
+  }
+
+  private LogEntry.DropUnsent dropOrder(UnsentDropPlan plan, RegionImage durable)
+      throws IOException {
+    long last = plan.files().get(plan.files().size() - 1).end();
+    Set<SeriesKey> series = new HashSet<>();
+    for (SealedFile file : durable.files()) {
+      boolean unsent = !plan.unsent().isEmpty() && plan.after() < file.end() && file.end() <= last;
+      if (unsent && !isUnreadable(file)) {
+        INDEXES.series(file.path()).forEach(info -> series.add(info.key()));
+      }
+    }
+    UnsentDrop drop = plan.drop(series.size(), WallClock.SYSTEM.nowMs());
+    LOG.warn(
+        "Region {}: its {} oldest files go to make room; {} of them, {} bytes of {} series, before"
+            + " all pipes have sent them",
+        id,
+        plan.files().size(),
+        plan.unsent().size(),
+        drop.bytes(),
+        drop.series());
+    return new LogEntry.DropUnsent(drop);
+  }
+
+  private static Map<String, TimeRange> devicesOf(SealedFile file) {
+    try {
+      return INDEXES.contents(file.path()).deviceTimes();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
