@@ -787,6 +787,10 @@ struct ReplicaState {
   8: optional string failure
   /** The estimated heap of the schemas of its regions; absent before 0.3.0. */
   9: optional i64 schemaBytes
+  /** Why it could not serve all requests as the leader; absent before 0.4.0. */
+  10: optional string impairment
+  /** During a change of members: the old ones, whose majority is needed too. Absent before 0.4.0. */
+  11: optional list<i32> formerMembers
 }
 
 struct HeartbeatResp {
@@ -1091,6 +1095,8 @@ struct SharedRegion {
 struct SharedRegionsResp {
   1: required Status status
   2: optional list<SharedRegion> regions
+  /** UUIDs of the regions that have ended; absent before 0.4.0. */
+  3: optional list<string> ended
 }
 struct RegionImageResp {
   1: required Status status
@@ -1262,6 +1268,8 @@ service DataNodeService {
   // The replicas of one region, to each other.
   /** All regions whose entries are in that log. */
   SharedRegionsResp sharedRegions(1: string logUuid)
+  /** How many regions of the log this node could not serve as its leader; the largest i32 for all. Since 0.4.0. */
+  i32 unservedRegions(1: string logUuid)
   /** Of a region, or of a shared log: that one's holds nothing but where the log begins. */
   RegionImageResp openRegionImage(1: string regionUuid)
   FileChunkResp readRegionImage(1: i64 imageId, 2: string name, 3: i64 offset, 4: i32 lengthMax)

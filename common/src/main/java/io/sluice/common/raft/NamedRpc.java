@@ -1,11 +1,11 @@
 package io.sluice.common.raft;
 
 import io.sluice.common.config.HostPort;
-import io.sluice.common.net.NodeTls;
 import io.sluice.common.tls.TlsFailure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Collection;
+import java.util.Set;
 import javax.net.ssl.SSLException;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
@@ -21,19 +21,26 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
+import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
+import org.apache.ratis.util.ProtoUtils;
 
 /** Ratis's gRPC services, told of peers by name instead of address; all else is passed on. */
 final class NamedRpc implements GrpcServices {
-  private final GrpcServicesImpl wrapped;
-  private final PeerAddresses addresses;
-  private final NodeTls tls;
+  /** Ratis cancels the requests of an election that has timed out. */
+  private static final Set<Status.Code> UNANSWERED =
+      Set.of(Status.Code.UNAVAILABLE, Status.Code.DEADLINE_EXCEEDED, Status.Code.CANCELLED);
 
-  NamedRpc(GrpcServicesImpl wrapped, PeerAddresses addresses, NodeTls tls) {
+  private final GrpcServicesImpl wrapped;
+  private final RaftServer server;
+  private final RaftTransport transport;
+
+  NamedRpc(GrpcServicesImpl wrapped, RaftServer server, RaftTransport transport) {
     this.wrapped = wrapped;
-    this.addresses = addresses;
-    this.tls = tls;
+    this.server = server;
+    this.transport = transport;
   }
 
   GrpcServicesImpl wrapped() {
@@ -46,6 +53,7 @@ final class NamedRpc implements GrpcServices {
   }
 
   private RaftPeer named(RaftPeer peer) {
+    PeerAddresses addresses = transport.addresses();
     addresses.heard(peer.getId(), HostPort.parse(peer.getAddress()));
     return RaftPeer.newBuilder(peer).setAddress(addresses.target(peer.getId())).build();
   }
@@ -101,12 +109,21 @@ final class NamedRpc implements GrpcServices {
    */
   @Override
   public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+    RaftPeerId peer = RaftPeerId.valueOf(request.getServerRequest().getReplyId());
+    RaftGroupId group = ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId());
+    transport.askingForVote(group);
+    if (!request.getPreVote()) {
+      transport.makeVoteDurable(server, group);
+    }
     try {
-      return wrapped.requestVote(request);
+      RequestVoteReplyProto reply = wrapped.requestVote(request);
+      transport.voteAnswered(peer, true);
+      return reply;
     } catch (StatusRuntimeException e) {
+      Status.Code code = e.getStatus().getCode();
+      transport.voteAnswered(peer, !UNANSWERED.contains(code));
       if (forItsProtection(e)) {
-        RaftPeerId peer = RaftPeerId.valueOf(request.getServerRequest().getReplyId());
-        tls.refused("no Raft connection to node " + peer + ": " + TlsFailure.reason(e));
+        transport.tls().refused("no Raft connection to node " + peer + ": " + TlsFailure.reason(e));
       }
       throw e;
     }

@@ -1,6 +1,5 @@
 package io.sluice.common.raft;
 
-import io.sluice.common.net.NodeTls;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.Parameters;
@@ -25,19 +24,17 @@ public final class NamedRpcType implements RpcType {
   /** One line says how often a peer was tried: it may be away for hours, or refuse each time. */
   private static final TimeDuration LOG_EVERY = TimeDuration.valueOf(1, TimeUnit.MINUTES);
 
-  private static final String ADDRESSES = "sluice.peer.addresses";
-  private static final String TLS = "sluice.node.tls";
+  /** A connection whose peer has vanished is closed after twice this time. */
+  private static final long KEEP_ALIVE_SECONDS = 30;
 
-  /**
-   * Has the server with these properties and parameters find its peers through {@code addresses},
-   * and speak to them as {@code tls} says.
-   */
-  public static Parameters use(RaftProperties properties, PeerAddresses addresses, NodeTls tls) {
+  private static final String TRANSPORT = "sluice.raft.transport";
+
+  /** Makes the server with these properties and the returned parameters use the transport. */
+  public static Parameters use(RaftProperties properties, RaftTransport transport) {
     RaftConfigKeys.Rpc.setType(properties, new NamedRpcType());
     GrpcConfigKeys.Server.setLogMessageBatchDuration(properties, LOG_EVERY);
     Parameters parameters = new Parameters();
-    parameters.put(ADDRESSES, addresses, PeerAddresses.class);
-    parameters.put(TLS, tls, NodeTls.class);
+    parameters.put(TRANSPORT, transport, RaftTransport.class);
     return parameters;
   }
 
@@ -52,30 +49,28 @@ public final class NamedRpcType implements RpcType {
   }
 
   private static final class Factory extends GrpcFactory {
-    private final PeerAddresses addresses;
-    private final NodeTls tls;
+    private final RaftTransport transport;
 
     Factory(Parameters parameters) {
       super(parameters);
-      this.addresses = parameters.getNonNull(ADDRESSES, PeerAddresses.class);
-      this.tls = parameters.getNonNull(TLS, NodeTls.class);
+      this.transport = parameters.getNonNull(TRANSPORT, RaftTransport.class);
     }
 
     @Override
     public GrpcServices newRaftServerRpc(RaftServer server) {
-      return new NamedRpc(services(server), addresses, tls);
-    }
-
-    private GrpcServicesImpl services(RaftServer server) {
-      if (!tls.takesTls()) {
-        return (GrpcServicesImpl) super.newRaftServerRpc(server);
-      }
-      RaftTls ends = new RaftTls(tls);
-      return GrpcServicesImpl.newBuilder()
-          .setServer(server)
-          .setCustomizer(ends)
-          .setServerSslContextForClient(ends.connecting())
-          .build();
+      RaftTls ends = new RaftTls(transport.tls());
+      GrpcServicesImpl services =
+          GrpcServicesImpl.newBuilder()
+              .setServer(server)
+              .setCustomizer(
+                  (builder, types) ->
+                      (transport.tls().takesTls() ? ends.customize(builder, types) : builder)
+                          .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
+                          .keepAliveTimeout(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
+                          .intercept(new DurableVotes(server, transport)))
+              .setServerSslContextForClient(ends.connecting())
+              .build();
+      return new NamedRpc(services, server, transport);
     }
 
     @Override

@@ -7,7 +7,7 @@ import io.sluice.confignode.controller.CatalogDelivery.Outcome;
 import io.sluice.confignode.core.command.DatabaseCommand;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.Region;
-import io.sluice.confignode.core.region.ReplicaSeen;
+import io.sluice.confignode.core.region.DeletionFence;
 import io.sluice.confignode.raft.NotLeadingException;
 import java.util.List;
 import java.util.Map;
@@ -105,30 +105,25 @@ final class DatabaseDeletion {
         .toList();
   }
 
-  /**
-   * Returns the silent nodes if a region has no reachable leader. A region whose replicas are
-   * stopped is no exception, because it accepts the writes of a silent node once they return.
-   */
   private Set<Integer> blockingNodes(List<Region> regions, CatalogDelivery probe) {
     ClusterImage now = image.get();
-    Set<Integer> silent = probe.nodes(Outcome.UNANSWERED);
-    Set<Integer> answering = probe.nodes(Outcome.DELIVERED, Outcome.FAILED);
-    boolean allLed =
-        withExistingLog(now, regions).stream()
-            .map(region -> ReplicaSeen.leader(health.replicas(now.databases().logOf(region))))
-            .allMatch(
-                leader -> leader.filter(one -> answering.contains(one.dataNode())).isPresent());
-    return allLed ? Set.of() : silent;
+    return fence(probe)
+        .blockingNodes(
+            withExistingLog(now, regions),
+            region -> health.replicas(now.databases().logOf(region)));
   }
 
-  /** Returns the nodes that may have the old catalog, if a region still accepts their writes. */
   private Set<Integer> possibleWriters(List<Region> regions, CatalogDelivery delivery) {
     ClusterImage now = image.get();
-    Set<Integer> outdated = delivery.nodes(Outcome.UNANSWERED, Outcome.FAILED);
-    return outdated.isEmpty()
-            || withExistingLog(now, regions).stream().allMatch(region -> isClosed(now, region))
-        ? Set.of()
-        : outdated;
+    return fence(delivery)
+        .possibleWriters(withExistingLog(now, regions), region -> isClosed(now, region));
+  }
+
+  /** Reads the silent nodes first, so that one which answers meanwhile is not missed. */
+  private static DeletionFence fence(CatalogDelivery delivery) {
+    Set<Integer> unanswered = delivery.nodes(Outcome.UNANSWERED);
+    return new DeletionFence(
+        delivery.nodes(Outcome.DELIVERED), delivery.nodes(Outcome.FAILED), unanswered);
   }
 
   private boolean isClosed(ClusterImage now, Region region) {

@@ -137,7 +137,9 @@ public final class NodeHealth {
                 state.isRunning(),
                 members,
                 state.getAppliedIndex(),
-                state.getFailure()));
+                state.getFailure(),
+                state.getImpairment(),
+                state.isSetFormerMembers() ? Set.copyOf(state.getFormerMembers()) : Set.of()));
       }
     }
     return replicas;

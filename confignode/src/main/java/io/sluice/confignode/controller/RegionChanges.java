@@ -224,7 +224,10 @@ final class RegionChanges {
     } else if (action instanceof Action.Replace replace) {
       CreateRegionReq request =
           new CreateRegionReq(
-              ImageConverter.region(now, region), ImageConverter.peers(now, region));
+              ImageConverter.region(now, region),
+              ImageConverter.peers(now, region).stream()
+                  .filter(peer -> replace.members().contains(peer.getId()))
+                  .toList());
       return call(now, replace.node(), client -> client.createRegion(request));
     } else if (action instanceof Action.ChangeMembers change) {
       ChangeRegionMembersReq request =

@@ -1,18 +1,24 @@
 package io.sluice.confignode.raft;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.file.DiskReserve;
 import io.sluice.common.raft.NamedRpcType;
-import io.sluice.common.raft.PeerAddresses;
+import io.sluice.common.raft.RaftTransport;
+import io.sluice.common.raft.core.RaftStatus;
 import io.sluice.common.raft.log.LogRecovery;
 import io.sluice.common.raft.log.Segment;
 import io.sluice.common.thread.DaemonThreads;
+import io.sluice.common.time.MonotonicClock;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.format.Proposal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.RaftGroup;
@@ -40,21 +46,16 @@ public final class MetadataGroup implements AutoCloseable {
   private final RaftPeer self;
   private final boolean initialMember;
   private final LeadershipListener leadership;
-  private final PeerAddresses addresses;
+  private final RaftTransport transport;
+  private final ScheduledExecutorService supervision =
+      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("metadata-supervisor"));
   private final MetadataMembers members;
   private final MetadataProposals proposals;
   private volatile Member member;
   private volatile long leadingTerm = NOT_LEADING;
   private volatile boolean closed;
-  private volatile boolean replacing;
-  private int restarts;
 
   private static final long NOT_LEADING = -1;
-
-  /** Times a member that failed is started again in the life of the process. */
-  private static final int RESTARTS_MAX = 20;
-
-  private static final long RESTART_PAUSE_MS = 500;
 
   /** The running member; another after a failure. */
   private record Member(RaftServer server, MetadataStateMachine machine) {}
@@ -86,7 +87,8 @@ public final class MetadataGroup implements AutoCloseable {
             .build();
     this.members = new MetadataMembers(this::server, groupId, self.getId());
     this.proposals = new MetadataProposals(this::server, groupId, self.getId());
-    this.addresses = PeerAddresses.open(this::address);
+    this.transport = new RaftTransport(this::address, options.tls());
+
     this.member = newMember();
   }
 
@@ -122,7 +124,7 @@ public final class MetadataGroup implements AutoCloseable {
             .setServerId(self.getId())
             .setGroup(initialMember ? RaftGroup.valueOf(groupId, self) : RaftGroup.valueOf(groupId))
             .setOption(RaftStorage.StartupOption.RECOVER)
-            .setParameters(NamedRpcType.use(properties, addresses, options.tls()))
+            .setParameters(NamedRpcType.use(properties, transport))
             .setProperties(properties)
             .setStateMachine(machine)
             .build();
@@ -136,10 +138,8 @@ public final class MetadataGroup implements AutoCloseable {
    */
   public void start() throws IOException {
     try {
-      member.server().start();
-      if (members.others()) {
-        RaftSettings.electAmongOthers(member.server().getProperties());
-      }
+      startMember();
+      supervise();
     } catch (IOException | RuntimeException e) {
       Throwable root = e;
       while (root.getCause() != null) {
@@ -155,36 +155,64 @@ public final class MetadataGroup implements AutoCloseable {
     }
   }
 
-  /**
-   * A failure inside Ratis closed the member while this node goes on: start it again from what is
-   * on disk. Seen with 3.3.0: a leader that steps down while an entry of its own is being applied.
-   */
-  private synchronized void restart(MetadataStateMachine failed) {
-    if (closed || member.machine() != failed) {
-      return;
+  private void startMember() throws IOException {
+    member.server().start();
+    if (members.others()) {
+      RaftSettings.electAmongOthers(member.server().getProperties());
     }
-    if (restarts++ == RESTARTS_MAX) {
-      LOG.error("the metadata group failed {} times: restart this ConfigNode", restarts);
-      return;
-    }
-    LOG.error("the metadata group failed, see above: it is started again");
-    replaceMember();
   }
 
-  private void replaceMember() {
-    try {
-      TimeUnit.MILLISECONDS.sleep(RESTART_PAUSE_MS);
-      replacing = true;
-      member.server().close();
-      Member fresh = newMember();
-      member = fresh;
-      fresh.server().start();
-    } catch (IOException e) {
-      LOG.error("the metadata group does not start: restart this ConfigNode", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } finally {
-      replacing = false;
+  @SuppressWarnings("FutureReturnValueIgnored") // The task never throws.
+  private void supervise() {
+    DiskReserve reserve =
+        new DiskReserve(options.folder().toAbsolutePath().getParent(), DiskReserve.NODE_BYTES);
+    var supervisor =
+        new MetadataSupervisor(new Supervised(), reserve, options.electionTimeoutMsMax());
+    supervision.scheduleWithFixedDelay(
+        () -> supervisor.observe(MonotonicClock.SYSTEM.nowMs()),
+        0,
+        MetadataSupervisor.OBSERVE_EVERY_MS,
+        TimeUnit.MILLISECONDS);
+  }
+
+  private final class Supervised implements MetadataSupervisor.Log {
+    /** Also replaces connections to peers that do not answer. */
+    @Override
+    public RaftStatus status() {
+      Member running = member;
+      if (running.machine().hasStopped()) {
+        return RaftStatus.CLOSED;
+      }
+      transport.replaceSilentConnections(running.server(), MonotonicClock.SYSTEM.nowMs());
+      return transport.status(running.server(), groupId);
+    }
+
+    @Override
+    public void stop() throws IOException {
+      synchronized (MetadataGroup.this) {
+        server().close();
+      }
+    }
+
+    @Override
+    public void reopen() throws IOException {
+      synchronized (MetadataGroup.this) {
+        if (!closed) {
+          member = newMember();
+          startMember();
+          LOG.warn("The metadata log was out of service and has been opened again");
+        }
+      }
+    }
+
+    @Override
+    public Set<Integer> followers() throws IOException {
+      return members.followerSilenceMs().keySet();
+    }
+
+    @Override
+    public void transferLeadership(int node) throws IOException {
+      members.transferLeadership(node);
     }
   }
 
@@ -239,10 +267,11 @@ public final class MetadataGroup implements AutoCloseable {
   @Override
   public void close() throws IOException {
     closed = true;
+    supervision.shutdown();
     leadingTerm = NOT_LEADING;
     synchronized (this) {
       member.server().close();
-      addresses.close();
+      transport.close();
     }
   }
 
@@ -282,9 +311,7 @@ public final class MetadataGroup implements AutoCloseable {
     @Override
     public void stopped() {
       leaderLost();
-      if (!closed && !replacing) {
-        DaemonThreads.named("metadata-restart").newThread(() -> restart(machine)).start();
-      }
+      proposals.logStopped();
     }
   }
 }

@@ -149,4 +149,12 @@ final class MetadataProposals {
       }
     }
   }
+
+  /** The log has failed or was closed, so that nothing more will be reached. */
+  void logStopped() {
+    awaited
+        .values()
+        .forEach(
+            mine -> mine.outcome().completeExceptionally(new IOException("the log has stopped")));
+  }
 }

@@ -30,6 +30,8 @@ import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.MD5FileUtil;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Replays log entries into the image. Applied on Ratis's updater thread; {@link #image()} may be
@@ -49,13 +51,16 @@ final class MetadataStateMachine extends BaseStateMachine {
 
     void leaderLost();
 
-    /** The member was closed, by us or by a failure inside Ratis. */
+    /** The member was closed, or its log cannot be written. */
     void stopped();
   }
+
+  private static final Logger LOG = LoggerFactory.getLogger(MetadataStateMachine.class);
 
   private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
   private final Listener listener;
   private volatile ClusterImage image = ClusterImage.EMPTY;
+  private volatile boolean stopped;
   private LogFolderSync names;
 
   MetadataStateMachine(Listener listener) {
@@ -189,8 +194,25 @@ final class MetadataStateMachine extends BaseStateMachine {
   }
 
   @Override
+  public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
+    if (!stopped) {
+      LOG.error("The metadata log cannot be written: {}", cause.toString());
+    }
+    stop();
+  }
+
+  boolean hasStopped() {
+    return stopped;
+  }
+
+  private void stop() {
+    stopped = true;
+    listener.stopped();
+  }
+
+  @Override
   public void close() throws IOException {
     super.close();
-    listener.stopped();
+    stop();
   }
 }

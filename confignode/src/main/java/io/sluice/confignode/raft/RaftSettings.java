@@ -63,6 +63,8 @@ final class RaftSettings {
     // A fresh process need not wait long: if there is a leader, its heartbeat or its vote says so.
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(p, ms(FIRST_ELECTION_MS_MIN));
     RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(p, ms(FIRST_ELECTION_MS_MAX));
+    RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
+        p, ms(options.electionTimeoutMsMax()));
     RaftServerConfigKeys.Rpc.setRequestTimeout(p, ms(options.electionTimeoutMsMax()));
   }
 

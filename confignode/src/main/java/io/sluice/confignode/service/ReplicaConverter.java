@@ -55,7 +55,7 @@ public final class ReplicaConverter {
           leader.map(l -> l.dataNode() == node).orElse(seen.isEmpty() && holders.size() == 1);
       views.add(
           new ReplicaView(log.id(), node, status(change, node, health.status(node), seen), leads)
-              .setMessage(ReplicaSeen.at(seen, node).map(ReplicaSeen::failure).orElse(null)));
+              .setMessage(ReplicaSeen.at(seen, node).map(ReplicaSeen::message).orElse(null)));
     }
     return views;
   }

@@ -285,6 +285,7 @@ public final class DataNode implements AutoCloseable {
         .withCaches(regions.files)
         .withScrub()
         .withSchema()
+        .withReplicas()
         .withUnknownRegions(unknown)
         .withPorts(clients)
         .withCertificate(

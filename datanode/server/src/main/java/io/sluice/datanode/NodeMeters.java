@@ -135,6 +135,16 @@ final class NodeMeters {
     return this;
   }
 
+  NodeMeters withReplicas() {
+    Gauge.builder(
+            "sluice.replicas.impaired",
+            host,
+            each -> each.logs().stream().filter(log -> log.impairment() != null).count())
+        .description("Raft logs on this node that are closed or could not serve all requests")
+        .register(registry);
+    return this;
+  }
+
   NodeMeters withUnknownRegions(UnknownRegions regions) {
     Gauge.builder("sluice.unknown.regions", regions::count).register(registry);
     return this;

@@ -103,6 +103,7 @@ record NodeOptions(Settings settings) {
         joined.clusterId(),
         joined.nodeId(),
         settings.folder(Parameters.DN_DATA_DIR),
+        settings.folder(Parameters.DN_SYSTEM_DIR).resolve("incarnations"),
         settings.get(Parameters.DN_INTERNAL_ADDRESS),
         settings.get(Parameters.DN_CONSENSUS_PORT),
         new RegionOptions(

@@ -73,8 +73,7 @@ final class RegionServices {
             host.schemaMemory().setLimit(fresh.get(Parameters.DN_SCHEMA_BYTES_MAX));
           }
         });
-    host.findSharedBy(
-        region -> catalog.index().sharedLog(region), cluster.freshness::refreshIfReachable);
+    host.findSharedBy(region -> catalog.index().sharedLog(region));
     resources.add(new SealAtStop(host, SealAtStop.WAIT_MAX));
     expectRegions(cluster.joined, host);
     resources.add(
@@ -85,6 +84,7 @@ final class RegionServices {
         new CorruptFileReplacement(reader, new ChunkCutter(SealOptions.DEFAULT), tools.merger());
     disk = node.options.diskSpace(node.clock);
     disk.keepRoomFor(new UnsealedRows(host));
+    host.handOverWhile(disk::full);
     new DiskMeters(disk, node.settings.folder(Parameters.DN_DATA_DIR))
         .bindTo(node.metrics.registry());
     local =

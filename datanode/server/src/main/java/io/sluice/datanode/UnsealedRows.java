@@ -8,7 +8,7 @@ import io.sluice.storage.region.replica.LocalRegion;
 record UnsealedRows(RegionHost host) implements DiskSpace.Memory {
   @Override
   public long bytes() {
-    return host.memtableBytes();
+    return host.promisedDiskBytes();
   }
 
   @Override

@@ -12,8 +12,10 @@ import java.util.UUID;
  * @param running false once its Raft server has ended, until it is started again
  * @param members the members in its log, with the Raft addresses known here; empty for a replica
  *     that waits to be added
+ * @param formerMembers the old members during a change; otherwise none
  * @param appliedIndex the last log index that readers see
  * @param durableIndex end of the last durable range, 0 before the first
+ * @param impairment why it could not serve all requests as the leader; null if it could
  */
 public record ReplicaState(
     UUID region,
@@ -21,5 +23,7 @@ public record ReplicaState(
     long term,
     boolean running,
     List<RegionMember> members,
+    List<Integer> formerMembers,
     long appliedIndex,
-    long durableIndex) {}
+    long durableIndex,
+    String impairment) {}

@@ -3,26 +3,24 @@ package io.sluice.storage.region;
 import io.sluice.storage.region.replica.PeerReplicas;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 
 /** A node without other nodes. */
 public class NoPeers implements PeerReplicas {
-  @Override
-  public void copyImage(UUID region, int fromNode, Path into) throws IOException {
+  public Image openImage(UUID region, int fromNode) throws IOException {
     throw unreachable(fromNode);
   }
 
   @Override
-  public List<SharedRegion> sharing(UUID log, int leader) throws IOException {
+  public Sharing sharing(UUID log, int leader) throws IOException {
     throw unreachable(leader);
   }
 
   @Override
-  public void copyPart(UUID region, int fromNode, Path into, PartOfImage part) throws IOException {
-    throw unreachable(fromNode);
+  public int unservedRegions(UUID log, int node) throws IOException {
+    throw unreachable(node);
   }
 
   @Override

@@ -116,6 +116,15 @@ public final class LogRecovery {
     }
   }
 
+  /** Removes all segments, the newest first, so that a crash leaves a prefix of the log. */
+  public static void dropAll(Path groupFolder) throws IOException {
+    List<Segment> segments = Segment.of(groupFolder);
+    for (int i = segments.size() - 1; i >= 0; i--) {
+      Files.delete(segments.get(i).file());
+      DurableFiles.syncFolder(Segment.folder(groupFolder));
+    }
+  }
+
   boolean run() throws IOException {
     End end = segments.isEmpty() ? End.WHOLE : End.EMPTY;
     while (end == End.EMPTY && !segments.isEmpty() && last().open()) {

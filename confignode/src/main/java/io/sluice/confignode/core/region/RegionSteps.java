@@ -37,7 +37,7 @@ public final class RegionSteps {
      * Of {@code node}, whose replica has failed: an empty one that is a member again. Only of two
      * members: the other one has every committed entry, and only it can be elected.
      */
-    record Replace(int node) implements Action {}
+    record Replace(int node, SortedSet<Integer> members) implements Action {}
 
     /** Of {@code leader}: exactly {@code members} take part, at the addresses recorded. */
     record ChangeMembers(int leader, SortedSet<Integer> members) implements Action {}
@@ -98,7 +98,8 @@ public final class RegionSteps {
     members.retainAll(leader.get().members().keySet());
     return seen.stream()
         .filter(replica -> members.contains(replica.dataNode()) && replica.running())
-        .max(Comparator.comparingLong(ReplicaSeen::appliedIndex))
+        .max(
+            Comparator.comparing(ReplicaSeen::canLead).thenComparingLong(ReplicaSeen::appliedIndex))
         .<Action>map(heir -> new Action.TransferLeader(change.from(), heir.dataNode()))
         .orElse(new Action.Wait("no other replica can lead"));
   }
@@ -110,14 +111,49 @@ public final class RegionSteps {
     return failed;
   }
 
-  /** Two members elect nobody while one has failed. */
+  /**
+   * Two members elect nobody while one has failed. They may be what is left of three during a
+   * rebuild, so the new replica gets the members of the log and not the recorded ones.
+   */
   private static Optional<Action> replaceOneOfTwo(List<ReplicaSeen> seen) {
-    SortedSet<Integer> failed = failed(seen);
-    return seen.stream()
-        .filter(other -> other.running() && !other.catchingUp() && other.members().size() == 2)
-        .filter(other -> failed.size() == 1 && other.members().containsKey(failed.first()))
-        .findFirst()
-        .map(other -> new Action.Replace(failed.first()));
+    for (ReplicaSeen survivor : seen) {
+      SortedSet<Integer> pair =
+          new TreeSet<>(
+              survivor.formerMembers().isEmpty()
+                  ? survivor.members().keySet()
+                  : survivor.formerMembers());
+      Optional<Integer> lost = pair.stream().filter(failed(seen)::contains).findFirst();
+      if (pair.size() == 2 && lost.isPresent() && hasEverything(survivor, pair, seen)) {
+        return Optional.of(new Action.Replace(lost.get(), pair));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** One of two takes part in every commit, until the addition of a third member is complete. */
+  private static boolean hasEverything(
+      ReplicaSeen survivor, Set<Integer> pair, List<ReplicaSeen> seen) {
+    Set<Integer> members = survivor.members().keySet();
+    return survivor.running()
+        && !survivor.catchingUp()
+        && pair.contains(survivor.dataNode())
+        && members.contains(survivor.dataNode())
+        && seen.stream()
+            .allMatch(
+                other -> isStillJoining(other) || other.appliedIndex() <= survivor.appliedIndex())
+        && members.stream()
+            .allMatch(
+                node ->
+                    pair.contains(node)
+                        || ReplicaSeen.at(seen, node)
+                            .filter(RegionSteps::isStillJoining)
+                            .isPresent());
+  }
+
+  private static boolean isStillJoining(ReplicaSeen replica) {
+    return replica.running()
+        && (!replica.members().containsKey(replica.dataNode())
+            || !replica.formerMembers().isEmpty());
   }
 
   /** One that has forgotten its log must not vote any more. */
@@ -194,7 +230,7 @@ public final class RegionSteps {
     boolean fit =
         running.contains(preferred)
             && ReplicaSeen.at(seen, preferred)
-                .filter(ReplicaSeen::running)
+                .filter(ReplicaSeen::canLead)
                 .filter(r -> leader.get().appliedIndex() - r.appliedIndex() <= LAG_ENTRIES_MAX)
                 .isPresent();
     return fit && leader.get().dataNode() != preferred

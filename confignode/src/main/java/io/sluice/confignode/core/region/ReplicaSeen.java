@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -18,6 +19,8 @@ import java.util.TreeMap;
  * @param appliedIndex of the last log entry it has applied
  * @param failure not running: why it cannot be opened; running: why it is still being copied from
  *     another replica; null when neither is so, or not known
+ * @param impairment why it could not serve all requests as the leader; null if it could
+ * @param formerMembers the old members while its log changes them; otherwise none
  */
 public record ReplicaSeen(
     int dataNode,
@@ -26,9 +29,23 @@ public record ReplicaSeen(
     boolean running,
     SortedMap<Integer, HostPort> members,
     long appliedIndex,
-    String failure) {
+    String failure,
+    String impairment,
+    Set<Integer> formerMembers) {
   public ReplicaSeen {
     members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
+  }
+
+  /** Without an impairment or a change of members. */
+  public ReplicaSeen(
+      int dataNode,
+      boolean leads,
+      long term,
+      boolean running,
+      SortedMap<Integer, HostPort> members,
+      long appliedIndex,
+      String failure) {
+    this(dataNode, leads, term, running, members, appliedIndex, failure, null, Set.of());
   }
 
   /** Without a failure. */
@@ -50,6 +67,16 @@ public record ReplicaSeen(
   /** It runs, and is still being given what the region holds. */
   public boolean catchingUp() {
     return running && failure != null;
+  }
+
+  /** Returns whether it could serve all requests as the leader. */
+  public boolean canLead() {
+    return running && impairment == null;
+  }
+
+  /** Returns what an operator should know about it, or null. */
+  public String message() {
+    return failure != null ? failure : impairment;
   }
 
   /** Who leads by what was seen. */

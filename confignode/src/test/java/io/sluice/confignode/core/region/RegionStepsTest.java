@@ -121,6 +121,41 @@ class RegionStepsTest {
         .isEqualTo(new Action.ChangeMembers(FIRST, new TreeSet<>(REGION.replicas())));
   }
 
+  private static ReplicaSeen leaderless(int node, Set<Integer> members, Set<Integer> former) {
+    TreeMap<Integer, HostPort> addresses = new TreeMap<>(seen(node, false, true, 0).members());
+    addresses.keySet().retainAll(members);
+    return new ReplicaSeen(node, false, 3, true, addresses, 10, null, null, former);
+  }
+
+  @Test
+  void aSecondLostReplicaIsReplacedIfTheSurvivorHasEverything() {
+    Set<Integer> two = Set.of(FIRST, SECOND);
+    Set<Integer> three = Set.of(FIRST, SECOND, THIRD);
+    Action replace = new Action.Replace(SECOND, new TreeSet<>(two));
+    ReplicaSeen adding = leaderless(FIRST, three, two);
+
+    assertThat(atRest(ALL, leaderless(FIRST, two, Set.of()), failed(SECOND), failed(THIRD)))
+        .isEqualTo(replace);
+    assertThat(atRest(ALL, adding, failed(SECOND), leaderless(THIRD, three, two)))
+        .isEqualTo(replace);
+  }
+
+  @Test
+  void aLostReplicaIsNotReplacedIfItMayHaveCommittedEntriesWithAThird() {
+    Set<Integer> two = Set.of(FIRST, SECOND);
+    Set<Integer> three = Set.of(FIRST, SECOND, THIRD);
+    ReplicaSeen adding = leaderless(FIRST, three, two);
+    ReplicaSeen removing = leaderless(FIRST, two, three);
+    ReplicaSeen third = leaderless(THIRD, three, Set.of());
+
+    assertThat(
+            List.of(
+                atRest(ALL, adding, failed(SECOND), third),
+                atRest(ALL, adding, failed(SECOND)),
+                atRest(ALL, removing, failed(SECOND), third)))
+        .containsOnly(new Action.Rest());
+  }
+
   @Test
   void whatLeavesOneNodeDoesNotGoToAnotherThatLeaves() {
     ClusterImage image = made(after(cluster(5), replicated("root.a", 3, 1, 2, 3)));

@@ -63,13 +63,15 @@ public final class RegionMessages {
       members.add(new RegionPeer(member.nodeId(), new Endpoint(member.host(), member.raftPort())));
     }
     return new io.sluice.common.rpc.ReplicaState(
-        state.region().toString(),
-        state.leads(),
-        state.term(),
-        state.running(),
-        members,
-        state.appliedIndex(),
-        state.durableIndex());
+            state.region().toString(),
+            state.leads(),
+            state.term(),
+            state.running(),
+            members,
+            state.appliedIndex(),
+            state.durableIndex())
+        .setImpairment(state.impairment())
+        .setFormerMembers(state.formerMembers());
   }
 
   public static RegionMember member(DataNodeLocation node) {

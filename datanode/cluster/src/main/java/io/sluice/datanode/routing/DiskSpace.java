@@ -40,6 +40,7 @@ public final class DiskSpace {
   private volatile String refusal;
 
   private volatile long freeBytes;
+  private volatile boolean full;
 
   /** The free space of a file system. */
   @FunctionalInterface
@@ -117,6 +118,12 @@ public final class DiskSpace {
     return refusal().isPresent();
   }
 
+  /** Returns whether writes are refused for lack of space, and not only because of a backlog. */
+  public boolean full() {
+    checkSometimes();
+    return full;
+  }
+
   /** Why writes are refused, as a message for clients; empty while they are accepted. */
   public Optional<String> refusal() {
     checkSometimes();
@@ -152,7 +159,7 @@ public final class DiskSpace {
       return;
     }
     long neededBytes = freeBytesMin + memory.bytes();
-    boolean full = freeBytes < neededBytes;
+    full = freeBytes < neededBytes;
     if (freeBytes < neededBytes + aheadBytes()) {
       memory.sealSoon();
     }

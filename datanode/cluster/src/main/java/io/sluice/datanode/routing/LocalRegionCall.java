@@ -43,16 +43,15 @@ public final class LocalRegionCall implements RegionCall {
 
   /** See {@link RegionAccess#propose}; not here is {@link StatusCode#REGION_NOT_HERE}. */
   CompletableFuture<ApplyResult> proposeLater(LogEntry entry, WriteId write) {
-    Optional<LocalRegion> region = led();
-    if (region.isEmpty()) {
-      return CompletableFuture.completedFuture(notHere());
-    }
+    // Checked first, so that a full disk creates no region.
     Optional<String> refusal = grows(entry) ? local.disk().refusal() : Optional.empty();
-    if (refusal.isPresent()) {
+    if (refusal.isPresent() && led(local.regions().look(id)).isPresent()) {
       return CompletableFuture.completedFuture(
           new Unavailable(StatusCode.READ_ONLY, refusal.get()));
     }
-    return bounded(region.get().propose(entry, write));
+    return led()
+        .map(region -> bounded(region.propose(entry, write)))
+        .orElseGet(() -> CompletableFuture.completedFuture(notHere()));
   }
 
   CompletableFuture<ApplyResult> flushLater() {

@@ -10,7 +10,6 @@ import io.sluice.storage.region.replica.PeerReplicas;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,8 +25,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Copies files between {@link RegionNode}s directly from directory to directory, instead of through
- * Thrift. It can inject faults, counts the copies, and leaves the check of a repaired file to the
- * receiving replica.
+ * Thrift. It can inject faults, and counts the copies.
  */
 public final class DirectPeers {
   /** Nodes that nobody can ask for a file. */
@@ -36,10 +34,13 @@ public final class DirectPeers {
   /** Nodes that never answer a request for a file. The caller notices an interrupt late. */
   public final Set<Integer> hanging = ConcurrentHashMap.newKeySet();
 
-  public final AtomicInteger imagesCopied = new AtomicInteger();
+  /** The copy of a sealed file fails once, after so many have succeeded. */
+  public final AtomicInteger filesBeforeFailure = new AtomicInteger(-1);
 
-  /** Files copied to replace corrupt ones. */
-  public final AtomicInteger partsCopied = new AtomicInteger();
+  public final AtomicInteger imagesOpened = new AtomicInteger();
+
+  /** Sealed files copied from images. */
+  public final AtomicInteger filesCopied = new AtomicInteger();
 
   /** Returns the other nodes as the given node sees them. */
   public PeerReplicas of(InProcessCluster<RegionNode> cluster, int node) {
@@ -69,64 +70,60 @@ public final class DirectPeers {
     }
 
     @Override
-    public List<SharedRegion> sharing(UUID log, int leader) throws IOException {
+    public Sharing sharing(UUID log, int leader) throws IOException {
       try {
-        return reached(leader).sharing(log).stream()
-            .map(region -> new SharedRegion(region.id(), region.database(), region.durableIndex()))
-            .toList();
+        return reached(leader).sharing(log);
       } catch (StatusException e) {
         throw new IOException(e);
       }
     }
 
     @Override
-    public void copyImage(UUID region, int fromNode, Path into) throws IOException {
-      try (DurableImage image =
-          reached(fromNode)
-              .openImage(region)
-              .orElseThrow(() -> new IOException("DataNode " + fromNode + " has no " + region))) {
-        for (DurableImage.Entry entry : image.entries()) {
-          copy(entry, into);
-        }
-      }
-      imagesCopied.incrementAndGet();
+    public int unservedRegions(UUID log, int node) throws IOException {
+      return reached(node).unservedRegions(log);
     }
 
     @Override
-    public void copyPart(UUID region, int fromNode, Path into, PartOfImage part)
-        throws IOException {
-      try (DurableImage image = peer(fromNode, region).openImage()) {
-        Map<String, DurableImage.Entry> files = new TreeMap<>();
-        for (DurableImage.Entry entry : image.entries()) {
-          if (entry.name().startsWith("files/")) {
-            files.put(entry.name(), entry);
-          } else {
-            copy(entry, into);
-          }
+    public Image openImage(UUID region, int fromNode) throws IOException {
+      DurableImage image =
+          reached(fromNode)
+              .openImage(region)
+              .orElseThrow(() -> new IOException("DataNode " + fromNode + " has no " + region));
+      imagesOpened.incrementAndGet();
+      Map<String, DurableImage.Entry> files = new TreeMap<>();
+      image.entries().forEach(entry -> files.put(entry.name(), entry));
+      return new Image() {
+        @Override
+        public Set<String> names() {
+          return files.keySet();
         }
-        for (String name : part.names()) {
-          if (!files.containsKey(name)) {
-            throw new NotGivenException("DataNode " + fromNode + " does not give " + name);
-          }
-          // Whoever puts it in place looks at its bytes.
-          Path target = into.resolve(name);
-          Files.createDirectories(target.getParent());
-          Files.copy(files.get(name).path(), target);
-          partsCopied.incrementAndGet();
-        }
-      }
-    }
 
-    private void copy(DurableImage.Entry entry, Path into) throws IOException {
-      Path target = into.resolve(entry.name());
-      Files.createDirectories(target.getParent());
-      copy(entry.path(), target, entry.lengthBytes(), entry.crc32c());
+        @Override
+        public void copy(String name, Path target) throws IOException {
+          reached(fromNode);
+          DurableImage.Entry entry = files.get(name);
+          if (entry == null) {
+            throw new IOException("DataNode " + fromNode + " has no intact " + name);
+          }
+          if (name.startsWith("files/") && filesBeforeFailure.getAndDecrement() == 0) {
+            throw new IOException("DataNode " + fromNode + " has closed the connection");
+          }
+          Peers.this.copy(entry.path(), target, entry.lengthBytes(), entry.crc32c());
+          filesCopied.addAndGet(name.startsWith("files/") ? 1 : 0);
+        }
+
+        @Override
+        public void close() {
+          image.close();
+        }
+      };
     }
 
     private void copy(Path from, Path target, long lengthBytes, int crc32c) throws IOException {
       Files.copy(from, target);
       DurableFiles.syncName(target);
       if (Files.size(target) != lengthBytes || DurableFiles.crc32c(target) != crc32c) {
+        Files.delete(target);
         throw new IOException(from + " is not what it should be");
       }
     }

@@ -229,7 +229,6 @@ public final class RegionGroups {
               long index = replica(leader.get().id, region).state().appliedIndex();
               return cluster.runningIds().stream()
                   .map(node -> replica(node, region).state())
-                  .filter(ReplicaState::running)
                   .allMatch(state -> state.appliedIndex() >= index);
             });
   }

@@ -95,8 +95,7 @@ public final class RegionNode extends LoopbackNode {
                     raftTls),
                 fileTools,
                 peersOf.apply(this)));
-    host.findSharedBy(
-        region -> catalog.index().sharedLog(region), () -> freshness.refreshIfReachable());
+    host.findSharedBy(region -> catalog.index().sharedLog(region));
     member = new RegionMember(id, "127.0.0.1", host.raftPort());
     SealedFileReader files = closing(new SealedFileReader(ReadCacheOptions.DEFAULT));
     route(

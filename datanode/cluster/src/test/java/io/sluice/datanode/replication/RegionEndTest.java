@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** A deleted region leaves its shared log, and no node begins it again. */
@@ -46,7 +45,7 @@ class RegionEndTest extends SharedLogFixture {
   }
 
   @Test
-  void aLeaderThatSkippedEntriesBeginsRegionsOnlyWithANewCatalog() throws Exception {
+  void aLeaderThatSkippedEntriesKnowsWhichRegionsHaveEnded() throws Exception {
     start(RegionNode.small(0), 3);
     UUID written = begin(1).get(0);
     UUID deleted = UUID.randomUUID();
@@ -64,22 +63,14 @@ class RegionEndTest extends SharedLogFixture {
     peers.mute.addAll(List.of(1, 2, 3));
     cluster.startNode(away);
     cluster.configNode.leads = false;
-    cluster.configNode.change(
-        catalog -> catalog.getRegions().removeIf(one -> one.getDatabase().equals("root.deleted")));
+
     peers.mute.clear();
     groups.handOverLog(log, away);
     RegionHost cutOff = cluster.node(away).host;
 
-    assertThat(peers.imagesCopied.get()).isPositive();
+    assertThat(peers.imagesOpened.get()).isPositive();
     assertThat(cutOff.use(deleted)).isEmpty();
-    cluster.configNode.leads = true;
-    cluster.refresh();
-    AtomicBoolean reachableOnce = new AtomicBoolean(true);
-    cutOff.findSharedBy(
-        cluster.node(away).catalog.index()::sharedLog, () -> reachableOnce.getAndSet(false));
-    await("a refresh in the background").atMost(RegionGroups.PATIENCE).untilFalse(reachableOnce);
-    await().atMost(RegionGroups.PATIENCE).until(() -> cutOff.use(kept).isPresent());
-    assertThat(cutOff.use(deleted)).isEmpty();
+    assertThat(cutOff.use(kept)).isPresent();
   }
 
   @Test

@@ -178,7 +178,7 @@ class RegionGroupTest {
     awaitPurge();
     cluster.node(2).host.join(id, "root.x");
     cluster.node(1).host.changeMembers(id, groups.members(1, 2));
-    assertThat(peers.imagesCopied.get()).isPositive();
+    assertThat(peers.imagesOpened.get()).isPositive();
     cluster.node(3).host.join(id, "root.x");
     cluster.node(1).host.changeMembers(id, groups.members(1, 2, 3));
     write(300, 400);
@@ -212,12 +212,39 @@ class RegionGroupTest {
     awaitPurge();
     cluster.startNode(away);
     groups.awaitEqual(id);
-    assertThat(peers.imagesCopied.get()).isPositive();
+    assertThat(peers.imagesOpened.get()).isPositive();
     write(300, 310);
     assertAllHold(310);
     cluster.node(away).stop();
     cluster.startNode(away);
     assertAllHold(310);
+  }
+
+  @Test
+  void aLeaderAppendsToAMemberThatEndsWhereItsOwnLogBegins() throws Exception {
+    startThree(0);
+    groups.create(id, 1, 2, 3);
+    groups.handOver(id, 1);
+    write(0, 10);
+    cluster.node(3).stop();
+    growLog();
+    awaitPurge();
+    long durableIndex = groups.replica(1, id).durableIndex();
+    await()
+        .atMost(RegionGroups.PATIENCE)
+        .until(() -> groups.replica(2, id).durableIndex() == durableIndex);
+    cluster.node(2).stop();
+    cluster.startNode(3);
+    write(10, 20);
+    groups.apply(id, LocalRegion::flush);
+    write(20, 30);
+    assertAllHold(30);
+    cluster.node(1).stop();
+    cluster.startNode(2);
+
+    write(30, 40);
+
+    assertAllHold(40);
   }
 
   @Test
@@ -230,7 +257,7 @@ class RegionGroupTest {
     growLog();
     cluster.startNode(away);
     assertAllHold(300);
-    assertThat(peers.imagesCopied.get()).isZero();
+    assertThat(peers.imagesOpened.get()).isZero();
   }
 
   @Test

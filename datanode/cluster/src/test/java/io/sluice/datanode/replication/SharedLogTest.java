@@ -164,13 +164,44 @@ class SharedLogTest extends SharedLogFixture {
     cluster.startNode(away);
     assertHold(List.of(regions.get(0), regions.get(1), begunMeanwhile), 20);
     assertHold(regions.subList(2, 4), 10);
-    assertThat(peers.imagesCopied.get()).isPositive();
+    assertThat(peers.imagesOpened.get()).isPositive();
     assertThat(cluster.node(away).host.find(endedMeanwhile)).isEmpty();
     write(regions.subList(2, 4), 10, 20);
     assertHold(regions, 20);
     cluster.node(away).stop();
     cluster.startNode(away);
     assertHold(regions, 20);
+  }
+
+  @Test
+  void aCopyTakesOnlyMissingFilesAndContinuesAfterAFailure() throws Exception {
+    start(RegionNode.small(0), 3);
+    List<UUID> regions = begin(2);
+    UUID region = regions.get(0);
+    int leader = groups.awaitLogLeader(log);
+    int away = leader % 3 + 1;
+    for (int row = 0; row < 12; row++) {
+      write(List.of(region), row, row + 1);
+      groups.apply(region, LocalRegion::flush);
+      if (row == 7) {
+        await()
+            .atMost(RegionGroups.PATIENCE)
+            .until(() -> groups.replica(away, region).image().files().size() == 8);
+        cluster.node(away).stop();
+      }
+    }
+    fillLog(regions.get(1));
+    groups.apply(region, LocalRegion::flush);
+    awaitFirstFileGone(leader);
+    awaitFirstFileGone(6 - leader - away);
+    int missing = 4 + groups.leading(regions.get(1)).image().files().size();
+    peers.filesBeforeFailure.set(2);
+
+    cluster.startNode(away);
+
+    assertHold(List.of(region), 12);
+    assertThat(peers.filesBeforeFailure).as("the failure has happened").hasValueLessThan(0);
+    assertThat(peers.filesCopied).hasValue(missing);
   }
 
   /** Seen to fail when a folder without a manifest was taken for one that was never made. */

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * A leader whose Raft server keeps something of an earlier change of members, seen in a storm that
  * moved replicas between nodes that died: every change failed for as long as it led, for hours if
- * nobody died. Without the new term in {@code RaftGroupServer.setMembers} the test here failed.
+ * nobody died. Without the new term in {@code RatisGroup.setMembers} the test here failed.
  */
 @Tag("slow")
 class StaleMembersTest {
@@ -41,8 +41,7 @@ class StaleMembersTest {
 
   /** As Ratis 3.3.0 leaves it when what feeds a member that left is still among its appenders. */
   private void leaveAChangeBehind(RegionHost host) throws Exception {
-    RaftServer server =
-        (RaftServer) field(((HostedReplicas) field(host, "replicas")).raft(), "server");
+    RaftServer server = (RaftServer) field(((HostMachine) field(host, "machine")).raft(), "server");
     Object role = field(server.getDivision(RaftGroupId.valueOf(id)), "role");
     Method leading = role.getClass().getDeclaredMethod("getLeaderState");
     leading.setAccessible(true);

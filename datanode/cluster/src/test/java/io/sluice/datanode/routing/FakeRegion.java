@@ -95,7 +95,15 @@ public final class FakeRegion implements LocalRegion {
   @Override
   public ReplicaState state() {
     return new ReplicaState(
-        id, leads, 1, true, List.of(new RegionMember(1, "10.0.0.9", 10_760)), entries.size(), 0);
+        id,
+        leads,
+        1,
+        true,
+        List.of(new RegionMember(1, "10.0.0.9", 10_760)),
+        List.of(),
+        entries.size(),
+        0,
+        null);
   }
 
   @Override
@@ -188,6 +196,11 @@ public final class FakeRegion implements LocalRegion {
 
   @Override
   public void sealSoon() {}
+
+  @Override
+  public CompletableFuture<ApplyResult> beginEpoch() {
+    return readBarrier();
+  }
 
   /** Returns rows that can only tell whether they are {@link #held}. */
   @Override

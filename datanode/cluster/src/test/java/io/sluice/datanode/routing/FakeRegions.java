@@ -6,6 +6,7 @@ import io.sluice.storage.region.RegionMember;
 import io.sluice.storage.region.ReplicaState;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.region.replica.LocalRegions;
+import io.sluice.storage.region.replica.PeerReplicas;
 import io.sluice.storage.region.replica.RegionScrub;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -64,8 +65,18 @@ public final class FakeRegions implements LocalRegions {
   }
 
   @Override
-  public List<LocalRegion> sharing(UUID log) {
-    return List.of();
+  public PeerReplicas.Sharing sharing(UUID log) {
+    return new PeerReplicas.Sharing(List.of(), Set.of());
+  }
+
+  @Override
+  public long schemaBytes(UUID log) {
+    return 0;
+  }
+
+  @Override
+  public int unservedRegions(UUID log) {
+    return 0;
   }
 
   @Override

@@ -102,8 +102,8 @@ final class FailedReplicas {
     Files.move(from, into.resolve(name + "-" + number), StandardCopyOption.ATOMIC_MOVE);
   }
 
-  /** There is a new replica: it runs, and is yet to catch up. */
-  void madeAnew(UUID id) {
+  /** The replica runs: it is a new one that has yet to catch up, or its disk has recovered. */
+  void opened(UUID id) {
     reasons.remove(id);
   }
 

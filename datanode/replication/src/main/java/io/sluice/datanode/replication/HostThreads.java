@@ -1,38 +1,27 @@
 package io.sluice.datanode.replication;
 
-import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.thread.DaemonThreads;
 import io.sluice.common.thread.ThreadPool;
 import io.sluice.common.time.MonotonicClock;
-import io.sluice.datanode.replication.group.ReplicatedLog;
-import io.sluice.datanode.replication.replica.Compaction;
-import io.sluice.datanode.replication.replica.FileTools;
-import io.sluice.datanode.replication.replica.Proposals;
-import io.sluice.datanode.replication.replica.ReplicaContext;
-import io.sluice.datanode.replication.replica.SchemaAdmission;
-import io.sluice.datanode.replication.replica.SealPace;
-import io.sluice.datanode.replication.replica.SpaceLimits;
-import io.sluice.storage.region.compact.FileExpiry;
-import io.sluice.storage.region.compact.PipeFloors;
-import io.sluice.storage.region.replica.FirstEntries;
-import io.sluice.storage.region.replica.PeerReplicas;
-import io.sluice.storage.region.scrub.CorruptFileRegister;
-import java.util.Collection;
+import io.sluice.datanode.replication.replica.HostRuntime;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongConsumer;
-import java.util.function.Supplier;
+import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The threads all regions of a node share. */
-final class HostThreads implements AutoCloseable {
+public final class HostThreads implements HostRuntime {
   private static final Logger LOG = LoggerFactory.getLogger(HostThreads.class);
-  private static final long TICK_MS = 50;
+
   private static final long STOP_WAIT_MS = 30_000;
 
   /** What depends on a write's outcome runs on these: short work, or it delays other writers. */
@@ -55,9 +44,6 @@ final class HostThreads implements AutoCloseable {
    */
   private static final int THREAD_IDLE_SECONDS = 5;
 
-  private final MonotonicClock clock;
-  private final SealPace sealPace = new SealPace();
-  private final Supplier<Collection<ReplicatedLog>> logs;
   private final ScheduledExecutorService chores =
       Executors.newSingleThreadScheduledExecutor(DaemonThreads.numbered("region-chores"));
   private final ExecutorService flusher =
@@ -69,86 +55,97 @@ final class HostThreads implements AutoCloseable {
           DaemonThreads.numbered("region-copies"), COPY_THREADS_MAX, COPY_THREAD_IDLE_SECONDS);
   private final ExecutorService mergers =
       atMost(MERGE_THREADS, DaemonThreads.numbered("region-merger").ofLowPriority());
-  private final ExecutorService replicaRestarter =
+  private final ExecutorService restarts =
       ThreadPool.started(DaemonThreads.numbered("region-restarts"), 1);
 
-  HostThreads(MonotonicClock clock, Supplier<Collection<ReplicatedLog>> logs) {
-    this.clock = clock;
-    this.logs = logs;
-  }
+  private final ScheduledExecutorService scrub =
+      Executors.newSingleThreadScheduledExecutor(
+          DaemonThreads.named("region-scrub").ofLowPriority());
 
   private static ExecutorService atMost(int threads, ThreadFactory made) {
     return ThreadPool.withQueue(made, threads, Integer.MAX_VALUE, THREAD_IDLE_SECONDS);
   }
 
-  ReplicaContext forReplica(
-      Proposals.Limits limits,
-      PeerReplicas peers,
-      CorruptFileRegister corrupt,
-      FileTools files,
-      PipeFloors floors,
-      Supplier<FileExpiry> expiry,
-      Supplier<SpaceLimits> quotas,
-      Supplier<ClusterFeatures> features,
-      FirstEntries firstEntries) {
-    return new ReplicaContext(
-        chores,
-        flusher,
-        answers,
-        copies,
-        limits,
-        new SchemaAdmission(limits.memtables().schema(), peers, copies, clock),
-        sealPace,
-        quotas,
-        peers,
-        corrupt,
-        new Compaction.Tools(files, floors, expiry, features, corrupt, mergers, clock),
-        features,
-        firstEntries,
-        clock);
+  @Override
+  public MonotonicClock clock() {
+    return MonotonicClock.SYSTEM;
   }
 
-  Executor replicaRestarter() {
-    return replicaRestarter;
+  @Override
+  public Executor chores() {
+    return chores;
   }
 
-  /**
-   * @param also run after each round of ticks
-   */
-  void start(LongConsumer also) {
-    chores.scheduleWithFixedDelay(() -> tickAll(also), TICK_MS, TICK_MS, TimeUnit.MILLISECONDS);
+  @Override
+  public Executor flusher() {
+    return flusher;
   }
 
-  /**
-   * Whatever is thrown is caught: the timer would never call again, and nothing would be sealed.
-   */
-  private void tickAll(LongConsumer also) {
-    long nowMs = clock.nowMs();
-    tickReplicas(nowMs);
+  @Override
+  public Executor answers() {
+    return answers;
+  }
+
+  @Override
+  public Executor copies() {
+    return copies;
+  }
+
+  @Override
+  public Executor mergers() {
+    return mergers;
+  }
+
+  @Override
+  public Executor restarts() {
+    return restarts;
+  }
+
+  @Override
+  public void repeat(long pauseMs, Runnable task) {
+    chores.scheduleWithFixedDelay(() -> runCaught(task), pauseMs, pauseMs, TimeUnit.MILLISECONDS);
+  }
+
+  @Override
+  public void scrub(LongSupplier step) {
+    scrubAfter(0, step);
+  }
+
+  private void scrubAfter(long pauseMs, LongSupplier step) {
     try {
-      also.accept(nowMs);
+      scrub.schedule(() -> scrubAfter(step.getAsLong(), step), pauseMs, TimeUnit.MILLISECONDS);
+    } catch (RejectedExecutionException e) {
+      LOG.debug("The host is closing", e);
+    }
+  }
+
+  /** The timer would not run a task again that has thrown. */
+  private static void runCaught(Runnable task) {
+    try {
+      task.run();
     } catch (RuntimeException | Error e) {
       LOG.warn("Looking after the regions failed", e);
     }
   }
 
-  private void tickReplicas(long nowMs) {
-    for (ReplicatedLog log : logs.get()) {
-      try {
-        log.tick(nowMs);
-      } catch (RuntimeException | Error e) {
-        LOG.warn("{}: looking after it failed", log, e);
-      }
+  @Override
+  public boolean await(CompletableFuture<?> future, long waitMs) throws InterruptedException {
+    try {
+      future.get(waitMs, TimeUnit.MILLISECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      LOG.trace("No result", e);
     }
+    return future.isDone();
   }
 
   @Override
   public void close() {
     // Nothing of theirs is worth waiting for: what did not arrive is fetched again.
+    scrub.shutdownNow();
     copies.shutdownNow();
-    replicaRestarter.shutdownNow();
+    restarts.shutdownNow();
     for (ExecutorService executor :
-        new ExecutorService[] {copies, replicaRestarter, chores, mergers, flusher, answers}) {
+        new ExecutorService[] {scrub, copies, restarts, chores, mergers, flusher, answers}) {
       executor.shutdown();
       try {
         if (!executor.awaitTermination(STOP_WAIT_MS, TimeUnit.MILLISECONDS)) {

@@ -1,35 +1,31 @@
 package io.sluice.datanode.replication;
 
-import io.sluice.common.config.HostPort;
-import io.sluice.common.file.FileTrouble;
+import io.sluice.common.file.DiskReserve;
+import io.sluice.datanode.replication.group.Damage;
 import io.sluice.datanode.replication.group.LogRemedy;
 import io.sluice.datanode.replication.group.ReplicatedLog;
-import io.sluice.datanode.replication.raft.LogStateMachine;
-import io.sluice.datanode.replication.raft.RaftGroupServer;
+import io.sluice.datanode.replication.replica.HostRuntime;
 import io.sluice.datanode.replication.replica.RegionReplica;
 import io.sluice.storage.region.OtherClusterException;
 import io.sluice.storage.region.RegionMember;
-import io.sluice.storage.region.RegionRefusedException;
-import io.sluice.storage.region.replica.PeerReplicas;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.ratis.statemachine.StateMachine;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The replicated logs of this node, with their regions: starts all of them when the node starts,
- * and one again whose group has ended. One that cannot be opened is given up, and the others go on.
+ * The replicated logs of this node, with their regions. Each is open, or closed and about to be
+ * opened again. One that cannot be opened is reported as failed, and the others continue.
  *
  * <p>A region's folder is made first, then its Raft group, and only when it leads the mark that it
  * is being made goes; it is removed in the reverse order under a mark of its own. So a crash leaves
- * either a whole region or something {@link #open} clears away.
+ * either a whole region or something {@link #openAll} clears away.
  *
  * <p>Looking up is thread-safe; whatever changes something comes one at a time.
  */
@@ -40,61 +36,87 @@ final class HostedReplicas {
   private static final long LEAD_WAIT_MS = 20_000;
 
   private static final long REPLAY_CHECK_MS = 200;
+  private static final long READERS_WAIT_MS = 3_000;
+  private static final long TASKS_WAIT_MS = 3_000;
 
-  /** Readers of a region that is removed have this long to finish. */
-  private static final long READERS_WAIT_MS = 5_000;
+  /** Attempts on a working disk after which a log that has run is reported as failed. */
+  private static final int ATTEMPTS_BEFORE_FAILED = 3;
 
-  private final RegionHostOptions options;
-  private final PeerReplicas peers;
   private final ReplicaFolders folders;
   private final ReplicaOpener opener;
   private final FailedReplicas failed;
-  private final Map<UUID, ReplicatedLog> opened = new ConcurrentHashMap<>();
-  private final Map<UUID, ReplicatedLog> running = new ConcurrentHashMap<>();
-  private RaftGroupServer raft;
+  private final DiskReserve reserve;
+  private final HostRuntime runtime;
+  private final Map<UUID, Slot> slots = new ConcurrentHashMap<>();
 
-  HostedReplicas(
-      RegionHostOptions options,
-      PeerReplicas peers,
-      ReplicaFolders folders,
-      ReplicaOpener opener,
-      FailedReplicas failed) {
-    this.options = options;
-    this.peers = peers;
-    this.folders = folders;
+  /** A log that belongs here. */
+  private static final class Slot {
+    /** Null while it is closed. */
+    volatile ReplicatedLog log;
+
+    /** Why it is closed. */
+    volatile String outage;
+
+    /** False while it is being created. */
+    volatile boolean complete = true;
+
+    boolean prepared;
+    int failures;
+  }
+
+  HostedReplicas(ReplicaOpener opener, FailedReplicas failed, DiskReserve reserve) {
+    this.folders = opener.folders();
     this.opener = opener;
     this.failed = failed;
+    this.reserve = reserve;
+    this.runtime = opener.shared().runtime();
   }
 
-  /** All that have a store, also those that are yet to replay their logs. */
-  Collection<ReplicatedLog> opened() {
-    return opened.values();
+  /** Returns the logs that belong here, whether they are open or not. */
+  List<UUID> ids() {
+    return slots.entrySet().stream()
+        .filter(slot -> slot.getValue().complete)
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
-  /** Those that serve. */
-  Collection<ReplicatedLog> running() {
-    return running.values();
+  boolean has(UUID id) {
+    return slots.containsKey(id);
   }
 
-  /** Null when it does not serve. */
-  ReplicatedLog running(UUID id) {
-    return running.get(id);
+  /** Returns the open logs. */
+  List<ReplicatedLog> running() {
+    List<ReplicatedLog> all = new ArrayList<>(slots.size());
+    slots.keySet().forEach(id -> running(id).ifPresent(all::add));
+    return all;
+  }
+
+  Optional<ReplicatedLog> running(UUID id) {
+    Slot slot = slots.get(id);
+    return slot == null || !slot.complete ? Optional.empty() : Optional.ofNullable(slot.log);
+  }
+
+  /** Returns why a log that belongs here is closed. */
+  Optional<String> outage(UUID id) {
+    return Optional.ofNullable(slots.get(id))
+        .filter(slot -> slot.log == null)
+        .map(slot -> slot.outage);
   }
 
   /** All regions that serve, whichever log they are in. */
   List<RegionReplica> regions() {
     List<RegionReplica> all = new ArrayList<>();
-    running.values().forEach(log -> all.addAll(log.regions()));
+    running().forEach(log -> all.addAll(log.regions()));
     return all;
   }
 
   Optional<RegionReplica> region(UUID id) {
-    ReplicatedLog own = running.get(id);
-    if (own != null) {
-      return own.region(id);
+    if (slots.containsKey(id)) {
+      return running(id).flatMap(own -> own.region(id));
     }
-    for (ReplicatedLog log : running.values()) {
-      Optional<RegionReplica> region = log.region(id);
+    for (Slot slot : slots.values()) {
+      ReplicatedLog log = slot.log;
+      Optional<RegionReplica> region = log == null ? Optional.empty() : log.region(id);
       if (region.isPresent()) {
         return region;
       }
@@ -102,40 +124,45 @@ final class HostedReplicas {
     return Optional.empty();
   }
 
-  /** Whether there is a store here, of one that serves or not. */
-  boolean has(UUID id) {
-    return opened.containsKey(id);
+  /** On the chores thread. */
+  void tick(long nowMs) {
+    for (Slot slot : slots.values()) {
+      ReplicatedLog log = slot.log;
+      try {
+        if (log != null) {
+          log.tick(nowMs);
+        }
+      } catch (RuntimeException | Error e) {
+        LOG.warn("{}: looking after it failed", log, e);
+      }
+    }
   }
 
-  /** Null before {@link #start}. */
-  RaftGroupServer raft() {
-    return raft;
-  }
+  // ---------------------------------------------------------------- opening
 
   /** Opens what earlier runs have left, and clears away what they left half done. */
-  void open() throws IOException {
-    // Port 0 stands for any free port. Members find each other by node id, not by a logged port.
-    RegionMember self =
-        new RegionMember(options.nodeId(), options.host(), Math.max(1, options.raftPort()));
+  void openAll() throws IOException {
     for (UUID id : folders.withFolder()) {
+      Slot slot = new Slot();
+      slots.put(id, slot);
       try {
-        opener.resetIfRequested(id, self);
-        if (folders.unfinished(id)) {
-          LOG.info("Region {}: was never made whole or is removed; clearing it away", id);
-          folders.removeLog(id);
-          folders.removeFolder(id);
-        } else {
-          opened.put(id, opener.open(id));
-        }
+        open(id, slot);
       } catch (OtherClusterException e) {
         throw e;
       } catch (IOException | RuntimeException e) {
-        failed.add(id, reason(e));
+        slot.outage = Damage.describe(e);
+        if (Damage.caused(e)) {
+          // The operator may be restoring its files, so it is not tried again.
+          slots.remove(id);
+          failed.add(id, slot.outage);
+        } else {
+          LOG.warn("Log {} cannot be opened yet", id, e);
+        }
       }
     }
     failed.readReplaced();
     for (UUID id : folders.withLog()) {
-      if (!opened.containsKey(id)) {
+      if (!slots.containsKey(id)) {
         failed.add(
             id,
             "its log is in %s, but it has no folder in %s. %s"
@@ -144,138 +171,60 @@ final class HostedReplicas {
     }
   }
 
-  private static String reason(Exception thrown) {
-    return thrown instanceof IOException ? FileTrouble.textOf(thrown) : thrown.toString();
+  private void open(UUID id, Slot slot) throws IOException {
+    if (!slot.prepared && !opener.prepare(id)) {
+      slots.remove(id);
+      return;
+    }
+    slot.prepared = true;
+    slot.log = opener.open(id);
+    slot.failures = 0;
   }
 
-  /** Starts the Raft server with the groups of all that were opened. */
-  void start() throws IOException {
-    startGroups();
-    for (ReplicatedLog replica : opened.values()) {
-      try {
-        if (raft.members().memberless(replica.id())
-            && !opener.initialMembers(replica.id()).isEmpty()) {
-          restart(replica);
-        }
-        raft.logs().requireOpen(replica.id());
-        replica.started();
-      } catch (IOException | RuntimeException e) {
-        fail(replica, e);
+  /** Returns when each log with a single member has replayed its entries, or is out of service. */
+  void awaitLeaders() throws InterruptedException {
+    for (ReplicatedLog log : running()) {
+      while (log.status().member()
+          && log.others().isEmpty()
+          && !runtime.await(log.firstLead(), REPLAY_CHECK_MS)) {
+        LOG.debug("{} is being replayed", log);
       }
     }
   }
 
-  /** Returns when the regions of one member lead. All serve from then on. */
-  void awaitLead() throws IOException, InterruptedException {
-    for (ReplicatedLog replica : opened.values()) {
-      if (!raft.members().single(replica.id())) {
-        running.put(replica.id(), replica);
-      }
+  /** Closes a log if it is open, and opens it again. After a failure it stays closed. */
+  void reopen(UUID id) throws InterruptedException {
+    Slot slot = slots.get(id);
+    if (slot == null) {
+      return;
     }
-    for (ReplicatedLog replica : opened.values()) {
-      try {
-        awaitLead(replica);
-        running.put(replica.id(), replica);
-      } catch (IOException e) {
-        fail(replica, e);
-      }
-    }
-  }
-
-  /**
-   * All logs at once, which is quick. When one of them cannot be opened, Ratis opens none: then one
-   * after the other, and those that can be run.
-   */
-  private void startGroups() throws IOException {
-    if (failed.all().isEmpty()) {
-      attach(
-          RaftGroupServer.withAllGroups(
-              options.nodeId(),
-              folders.logs(),
-              new HostPort(options.host(), options.raftPort()),
-              options.tls(),
-              peers,
-              this::stateMachine));
-      try {
-        raft.start();
-        return;
-      } catch (RegionRefusedException e) {
-        LOG.warn("The regions' logs are opened one after the other: {}", e.getMessage());
-        raft.close();
-      }
-    }
-    attach(
-        RaftGroupServer.withoutGroups(
-            options.nodeId(),
-            folders.logs(),
-            new HostPort(options.host(), options.raftPort()),
-            options.tls(),
-            peers,
-            this::stateMachine));
-    raft.start();
-    for (ReplicatedLog replica : opened.values()) {
-      try {
-        restart(replica);
-      } catch (IOException | RuntimeException e) {
-        fail(replica, e);
-      }
-    }
-  }
-
-  private void attach(RaftGroupServer server) throws IOException {
-    raft = server;
-    for (ReplicatedLog replica : opened.values()) {
-      server.expect(opener.initialMembers(replica.id()));
-      replica.attach(server);
-    }
-  }
-
-  /** The others go on without it. Its files stay as they are. */
-  void fail(ReplicatedLog replica, Exception why) {
-    UUID id = replica.id();
-    failed.add(id, reason(why));
-    running.remove(id);
-    opened.remove(id);
-    replica.beginClose();
     try {
-      raft.forget(id);
-    } catch (IOException e) {
-      LOG.warn("Region {}: its Raft server could not be ended", id, e);
-    }
-    replica.close();
-  }
-
-  /** With what is on disk, after its group's server has ended. */
-  void startAgain(ReplicatedLog replica) throws IOException {
-    restart(replica);
-    raft.logs().requireOpen(replica.id());
-  }
-
-  private void restart(ReplicatedLog replica) throws IOException {
-    UUID id = replica.id();
-    replica.release();
-    raft.forget(id);
-    replica.reopen();
-    opener.recoverLog(replica, raft.logs().folder(id));
-    raft.revive(id, opener.initialMembers(id));
-  }
-
-  /** A single member leads once it has replayed its log; with others somebody else may. */
-  private void awaitLead(ReplicatedLog replica) throws IOException, InterruptedException {
-    while (raft.members().single(replica.id()) && !replica.awaitLead(REPLAY_CHECK_MS)) {
-      if (!raft.runs(replica.id())) {
-        throw new RegionRefusedException(
-            "region " + replica.id() + " could not replay its log; see the log file for the entry");
+      if (slot.log != null) {
+        slot.outage = slot.log.outage().orElse("its Raft server has stopped working");
+        close(slot);
       }
+      reserve.probe();
+      openOnWorkingDisk(id, slot);
+    } catch (IOException | RuntimeException e) {
+      String outage = Damage.describe(e);
+      if (!outage.equals(slot.outage)) {
+        LOG.warn("Log {} cannot be opened yet: {}. This node keeps trying.", id, outage);
+      }
+      slot.outage = outage;
     }
   }
 
-  private StateMachine stateMachine(UUID id) {
-    ReplicatedLog replica = opened.get(id);
-    if (replica == null) {
-      throw new IllegalStateException("no region " + id);
+  private void openOnWorkingDisk(UUID id, Slot slot) throws IOException {
+    try {
+      open(id, slot);
+    } catch (IOException | RuntimeException e) {
+      if (++slot.failures >= ATTEMPTS_BEFORE_FAILED) {
+        failed.add(id, Damage.describe(e));
+      }
+      throw e;
     }
-    return new LogStateMachine(replica);
+    failed.opened(id);
+    LOG.info("Log {} has been opened again; it was closed because {}", id, slot.outage);
   }
 
   /**
@@ -286,64 +235,74 @@ final class HostedReplicas {
    */
   ReplicatedLog make(UUID id, String database, List<RegionMember> members)
       throws IOException, InterruptedException {
+    Slot slot = new Slot();
+    slot.complete = false;
+    slot.prepared = true;
+    slots.put(id, slot);
     folders.begin(id);
-    ReplicatedLog replica = opener.create(id, database, members);
-    replica.attach(raft);
-    opened.put(id, replica);
-    raft.add(id, members);
-    replica.started();
-    if (members.size() == 1 && !replica.awaitLead(LEAD_WAIT_MS)) {
-      throw new IOException("no leader after " + LEAD_WAIT_MS + " ms");
+    folders.removeLog(id);
+    ReplicatedLog log = opener.create(id, database, members);
+    slot.log = log;
+    if (members.size() == 1 && !(runtime.await(log.firstLead(), LEAD_WAIT_MS) && log.leads())) {
+      throw new IOException(log.outage().orElse("no leader after " + LEAD_WAIT_MS + " ms"));
     }
     folders.finish(id);
-    running.put(id, replica);
-    return replica;
+    slot.complete = true;
+    return log;
+  }
+
+  // ---------------------------------------------------------------- closing
+
+  private void close(Slot slot) throws IOException, InterruptedException {
+    ReplicatedLog log = slot.log;
+    if (log == null) {
+      return;
+    }
+    if (!runtime.await(log.stop(), TASKS_WAIT_MS)) {
+      throw new IOException("it waits for a copy from another node to end");
+    }
+    slot.log = null;
+    try {
+      log.awaitReaders(READERS_WAIT_MS);
+    } finally {
+      log.close();
+    }
+  }
+
+  /** Closes a log for good, if there is one. Its files stay as they are. */
+  void close(UUID id) throws IOException, InterruptedException {
+    Slot slot = slots.get(id);
+    if (slot != null) {
+      close(slot);
+      slots.remove(id);
+    }
   }
 
   /** Stops the replica, if there is one, and removes its files and log. */
-  void remove(UUID id) throws IOException {
+  void remove(UUID id) throws IOException, InterruptedException {
+    Slot slot = slots.computeIfAbsent(id, closed -> new Slot());
+    slot.complete = false;
+    close(slot);
     folders.begin(id);
-    running.remove(id);
-    ReplicatedLog replica = opened.get(id);
-    if (replica != null) {
-      replica.beginClose();
-    }
-    raft.remove(id);
     folders.removeLog(id);
-    if (replica != null) {
-      awaitReaders(replica);
-      replica.close();
-      opened.remove(id);
-    }
     folders.removeFolder(id);
+    slots.remove(id);
   }
 
-  private static void awaitReaders(ReplicatedLog replica) {
-    try {
-      if (!replica.awaitReaders(READERS_WAIT_MS)) {
-        LOG.warn("Region {}: removed under a reader", replica.id());
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
-  }
-
-  /** Stops all groups; what was acknowledged is in the logs. */
+  /** Lets go whatever waits in a log, so that the Raft server can end. */
   void beginClose() {
-    opened.values().forEach(ReplicatedLog::beginClose);
-    if (raft != null) {
-      try {
-        raft.close();
-      } catch (IOException e) {
-        LOG.warn("Closing the regions' Raft server failed", e);
-      }
-    }
+    slots.values().stream()
+        .map(slot -> slot.log)
+        .filter(Objects::nonNull)
+        .forEach(ReplicatedLog::beginClose);
   }
 
-  /** After whatever works for the replicas has ended. */
+  /** After the Raft server and whatever works for the replicas have ended. */
   void close() {
-    opened.values().forEach(ReplicatedLog::close);
-    running.clear();
-    opened.clear();
+    slots.values().stream()
+        .map(slot -> slot.log)
+        .filter(Objects::nonNull)
+        .forEach(ReplicatedLog::close);
+    slots.clear();
   }
 }

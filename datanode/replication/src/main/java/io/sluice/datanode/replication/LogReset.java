@@ -28,8 +28,10 @@ final class LogReset {
 
   private final ReplicaFolders folders;
   private final RegionStores stores;
+  private final Incarnations incarnations;
 
-  LogReset(ReplicaFolders folders, RegionStores stores) {
+  LogReset(ReplicaFolders folders, RegionStores stores, Incarnations incarnations) {
+    this.incarnations = incarnations;
     this.folders = folders;
     this.stores = stores;
   }
@@ -52,6 +54,7 @@ final class LogReset {
       DurableFiles.syncFolder(discarded);
     }
     SingleMemberLog.write(folders.log(id), start, self);
+    incarnations.forget(id);
     Files.delete(signal);
     DurableFiles.syncFolder(folder);
     LOG.warn(

@@ -3,18 +3,20 @@ package io.sluice.datanode.replication;
 import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.replication.group.ReplicatedLog;
 import io.sluice.datanode.replication.raft.MemberChange;
+import io.sluice.datanode.replication.replica.Compaction;
 import io.sluice.datanode.replication.replica.FileTools;
+import io.sluice.datanode.replication.replica.HostRuntime;
 import io.sluice.datanode.replication.replica.Proposals;
 import io.sluice.datanode.replication.replica.RegionReplica;
 import io.sluice.datanode.replication.replica.RegionStores;
 import io.sluice.datanode.replication.replica.ReplicaContext;
+import io.sluice.datanode.replication.replica.SchemaAdmission;
+import io.sluice.datanode.replication.replica.SealPace;
 import io.sluice.datanode.replication.replica.SpaceLimits;
-import io.sluice.datanode.replication.scrub.FileRepair;
 import io.sluice.datanode.replication.scrub.ScrubFigures;
-import io.sluice.datanode.replication.scrub.ScrubThread;
+import io.sluice.datanode.replication.scrub.Scrubber;
 import io.sluice.storage.region.DurableImage;
 import io.sluice.storage.region.RegionMember;
 import io.sluice.storage.region.RegionRefusedException;
@@ -36,42 +38,54 @@ import io.sluice.storage.region.store.SchemaMemory;
 import io.sluice.storage.tsfile.write.SealedFileWriter;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The regions of one DataNode: one Raft server for all of them, and a few threads. Thread-safe. */
 public final class RegionHost implements LocalRegions, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(RegionHost.class);
+  private static final long TICK_MS = 50;
+  private static final long SUPERVISE_EVERY_MS = 250;
+  private static final long DISK_CHECK_EVERY_MS = 1_000;
+
   private final RegionHostOptions options;
+  private final HostMachine machine;
   private final ReplicaFolders folders;
   private final HostedReplicas replicas;
   private final ReplicaLifecycle lifecycle;
+  private final ReplicaSupervisor supervisor;
   private final SharedLogs sharedLogs;
   private final Proposals.Limits limits;
-  private final HostThreads threads;
+  private final AtomicBoolean checkingDisk = new AtomicBoolean();
   private final CorruptFileRegister corrupt = new CorruptFileRegister();
-  private final ScrubThread scrub;
+  private final Scrubber scrubber;
   private final FailedReplicas failed;
   private final ReplicaRoom room = ReplicaRoom.ofThisProcess();
   private final LostRegions lost;
-  private MemberChange changes;
+
   private FolderLock lock;
   private volatile PipeFloors floors = PipeFloors.UNKNOWN;
   private volatile FileExpiry expiry = FileExpiry.NEVER;
   private volatile SpaceLimits quotas = SpaceLimits.NONE;
   private volatile Supplier<ClusterFeatures> features = () -> ClusterFeatures.ALL;
   private volatile FirstEntries firstEntries = FirstEntries.NONE;
-  private volatile boolean closed;
+  private volatile BooleanSupplier diskFull = () -> false;
 
-  private RegionHost(RegionHostOptions options, FileTools files, PeerReplicas peers) {
+  /** Creates the host. {@link #start} opens its regions. */
+  public RegionHost(
+      RegionHostOptions options, FileTools files, PeerReplicas peers, HostMachine machine) {
     this.options = options;
+    this.machine = machine;
     this.folders = ReplicaFolders.in(options.folder());
     this.failed =
         new FailedReplicas(folders.regions(), folders.logs(), options.folder().resolve("replaced"));
@@ -81,41 +95,38 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
                 options.region().memtableBytesMax(),
                 new SchemaMemory(Runtime.getRuntime().maxMemory())),
             new MemoryBudget(options.region().inFlightBytesMax()));
-    // Also those still opening: their replay may wait for a flush that has to be tried again.
-    this.threads = new HostThreads(MonotonicClock.SYSTEM, this::opened);
+    HostRuntime runtime = machine.runtime();
     ReplicaContext shared =
-        threads.forReplica(
+        new ReplicaContext(
+            runtime,
             limits,
+            new SchemaAdmission(
+                limits.memtables().schema(), peers, runtime.copies(), runtime.clock()),
+            new SealPace(),
+            () -> quotas,
             peers,
             corrupt,
-            files,
-            new CurrentFloors(),
-            () -> expiry,
-            () -> quotas,
+            new Compaction.Tools(
+                files,
+                new CurrentFloors(),
+                () -> expiry,
+                () -> features.get(),
+                corrupt,
+                runtime.mergers(),
+                runtime.clock()),
             () -> features.get(),
             database -> firstEntries.of(database));
+    Incarnations incarnations = new Incarnations(options.incarnations());
+    RegionStores stores = new RegionStores(options.clusterId(), files.writer(), limits.memtables());
     ReplicaOpener opener =
-        new ReplicaOpener(
-            new RegionStores(options.clusterId(), files.writer(), limits.memtables()),
-            options.region(),
-            folders,
-            shared);
-    this.replicas = new HostedReplicas(options, peers, folders, opener, failed);
-    this.lifecycle = new ReplicaLifecycle(replicas, failed);
-    this.sharedLogs = new SharedLogs(replicas);
-    this.lost = new LostRegions(replicas, peers, this::transferLeader, lifecycle::reportFailed);
-    this.scrub =
-        ScrubThread.of(
-            options.folder(),
-            replicas::regions,
-            sharedLogs::unwritten,
-            corrupt,
-            files,
-            new FileRepair(peers, corrupt, files.removed()));
-  }
-
-  private Collection<ReplicatedLog> opened() {
-    return replicas.opened();
+        new ReplicaOpener(options, folders, incarnations, stores, machine.raft(), shared);
+    this.replicas = new HostedReplicas(opener, failed, machine.reserve());
+    this.lifecycle = new ReplicaLifecycle(replicas, failed, incarnations);
+    this.supervisor =
+        new ReplicaSupervisor(replicas, lifecycle, peers, runtime, () -> diskFull.getAsBoolean());
+    this.sharedLogs = new SharedLogs(replicas, runtime);
+    this.lost = new LostRegions(replicas, lifecycle, peers, machine.reserve());
+    this.scrubber = Scrubber.of(options.folder(), replicas::regions, sharedLogs::unwritten, shared);
   }
 
   /**
@@ -140,10 +151,12 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
       PeerReplicas peers,
       Supplier<ClusterFeatures> features)
       throws IOException {
-    RegionHost host = new RegionHost(options, files, peers);
+    RegionHost host = new RegionHost(options, files, peers, HostMachine.of(options, peers));
     host.limitFeaturesTo(features);
     try {
-      host.openAll();
+      host.start();
+      host.replicas.awaitLeaders();
+
       return host;
     } catch (IOException | RuntimeException e) {
       host.close();
@@ -161,9 +174,9 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
     return open(options, FileTools.writing(writer), peers);
   }
 
-  /** Of rows that are in no file yet: sealing them takes as much room on disk, at most. */
-  public long memtableBytes() {
-    return limits.memtables().usedBytes();
+  /** Returns the free disk space that is spoken for: by rows in memory, and by the reserve. */
+  public long promisedDiskBytes() {
+    return limits.memtables().usedBytes() + machine.reserve().releasedBytes();
   }
 
   /** Returns the account of the schemas of all replicas on this node. */
@@ -199,14 +212,16 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
     }
   }
 
+  /** From now on regions without a log of their own are where {@code places} says. */
+  public void findSharedBy(Function<UUID, Optional<SharedLogPlace>> places) {
+    sharedLogs.findBy(places);
+  }
+
   /**
-   * From now on regions without a log of their own are where {@code places} says.
-   *
-   * @param refreshCatalog updates what {@code places} returns; false if no ConfigNode is reachable
+   * From now on this node hands over the logs that it leads while its disk is full. Must not block.
    */
-  public void findSharedBy(
-      Function<UUID, Optional<SharedLogPlace>> places, BooleanSupplier refreshCatalog) {
-    sharedLogs.findBy(places, refreshCatalog);
+  public void handOverWhile(BooleanSupplier full) {
+    diskFull = full;
   }
 
   /** Sets what a region of a shared log gets before its first write. */
@@ -231,12 +246,12 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
 
   /** From now on sealed files are looked at so often, and so fast. */
   public void scrub(ScrubOptions pace) {
-    scrub.scrubber().pace(pace);
+    scrubber.pace(pace);
   }
 
   @Override
   public RegionScrub scrubs() {
-    return scrub.scrubber();
+    return scrubber;
   }
 
   /** Somebody has read a sealed file and found it corrupt. Must not block. */
@@ -245,20 +260,23 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
   }
 
   public ScrubFigures scrubFigures() {
-    return scrub.scrubber().figures();
+    return scrubber.figures();
   }
 
-  private void openAll() throws IOException, InterruptedException {
+  /**
+   * Opens every log in the folder, without waiting for its replay. After a failure, close the host.
+   */
+  public void start() throws IOException {
     folders.make();
     lock = FolderLock.take(options.folder());
-    replicas.open();
-    replicas.start();
-    changes = new MemberChange(replicas.raft(), options.nodeId());
-    ReplicaRestarter restarter =
-        new ReplicaRestarter(replicas.raft(), lifecycle, threads.replicaRestarter());
-    threads.start(nowMs -> lookAfterGroups(restarter, nowMs));
-    replicas.awaitLead();
-    scrub.start();
+    machine.reserve().adjust();
+    machine.raft().start();
+    HostRuntime runtime = machine.runtime();
+    runtime.repeat(TICK_MS, () -> replicas.tick(runtime.clock().nowMs()));
+    replicas.openAll();
+    runtime.repeat(SUPERVISE_EVERY_MS, () -> supervisor.tick(runtime.clock().nowMs()));
+    runtime.repeat(DISK_CHECK_EVERY_MS, this::checkSurroundings);
+    runtime.scrub(scrubber::work);
   }
 
   @Override
@@ -279,7 +297,10 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
 
   @Override
   public Optional<String> catchingUp(UUID id) {
-    return failed.catchingUp(id);
+    return replicas
+        .running(id)
+        .flatMap(ReplicatedLog::copyProgress)
+        .or(() -> failed.catchingUp(id));
   }
 
   /**
@@ -287,7 +308,7 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
    * anybody asks for regions.
    */
   public void expect(UUID id) {
-    if (replicas.running(id) == null) {
+    if (!replicas.has(id)) {
       failed.add(
           id,
           "it has no folder in "
@@ -297,30 +318,36 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
     }
   }
 
-  private void lookAfterGroups(ReplicaRestarter replicaRestarter, long nowMs) {
-    for (ReplicatedLog log : replicas.running()) {
-      if (!closed) {
-        replicaRestarter.check(log.id(), nowMs);
+  private void checkSurroundings() {
+    HostRuntime runtime = machine.runtime();
+    machine.raft().replaceSilentConnections(runtime.clock().nowMs());
+    for (UUID id : failed.catchingUp()) {
+      if (replicas.running(id).filter(ReplicatedLog::caughtUp).isPresent()) {
+        failed.restored(id, runtime.restarts());
       }
     }
-    lost.tick(nowMs, threads.replicaRestarter());
-    sharedLogs.tick(nowMs, threads.replicaRestarter());
-    for (UUID id : failed.catchingUp()) {
-      ReplicatedLog log = replicas.running(id);
-      if (!closed && log != null && log.caughtUp()) {
-        failed.restored(id, threads.replicaRestarter());
-      }
+    if (checkingDisk.compareAndSet(false, true)) {
+      ReplicaContext.execute(runtime.flusher(), this::checkDisk);
+    }
+  }
+
+  private void checkDisk() {
+    try {
+      machine.reserve().adjust();
+      lost.check();
+    } finally {
+      checkingDisk.set(false);
     }
   }
 
   @Override
   public int replicasMax() {
-    return room.replicasMax(replicas.raft().logs().largeBuffers());
+    return room.replicasMax(machine.raft().largeBuffers());
   }
 
   /** The port the Raft server listens on, also when 0 was asked for. */
   public int raftPort() {
-    return replicas.raft().port();
+    return machine.raft().port();
   }
 
   @Override
@@ -346,22 +373,18 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
 
   @Override
   public void changeMembers(UUID id, List<RegionMember> members) throws StatusException {
-    led(id).checkRemoval(members);
-    changes.to(id, members);
+    ReplicatedLog log = led(id);
+    log.checkRemoval(members);
+    new MemberChange(id, log.group(), options.nodeId()).to(members);
   }
 
   @Override
   public void transferLeader(UUID id, int toNode) throws StatusException {
-    led(id);
-    changes.lead(id, toNode);
+    new MemberChange(id, led(id).group(), options.nodeId()).lead(toNode);
   }
 
   private ReplicatedLog led(UUID id) throws StatusException {
-    ReplicatedLog log = replicas.running(id);
-    if (log == null || !log.leads()) {
-      throw notLed(id);
-    }
-    return log;
+    return replicas.running(id).filter(ReplicatedLog::leads).orElseThrow(() -> notLed(id));
   }
 
   @Override
@@ -397,8 +420,21 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
   }
 
   @Override
-  public List<LocalRegion> sharing(UUID log) throws StatusException {
-    return sharedLogs.regions(log);
+  public PeerReplicas.Sharing sharing(UUID log) throws StatusException {
+    return sharedLogs.sharing(log);
+  }
+
+  @Override
+  public long schemaBytes(UUID log) {
+    return replicas.running(log).stream()
+        .flatMap(one -> one.regions().stream())
+        .mapToLong(region -> region.image().schemaHeapBytes())
+        .sum();
+  }
+
+  @Override
+  public int unservedRegions(UUID log) {
+    return supervisor.unservedRegions(log);
   }
 
   @Override
@@ -408,17 +444,35 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
 
   @Override
   public List<ReplicaState> logs() {
-    return replicas.running().stream()
-        .filter(log -> failed.reason(log.id()).isEmpty())
-        .map(ReplicatedLog::state)
+    return replicas.ids().stream()
+        .filter(id -> failed.reason(id).isEmpty())
+        .map(this::stateOf)
         .toList();
+  }
+
+  private ReplicaState stateOf(UUID log) {
+    return replicas
+        .running(log)
+        .map(ReplicatedLog::state)
+        .orElseGet(
+            () ->
+                new ReplicaState(
+                    log,
+                    false,
+                    0,
+                    false,
+                    List.of(),
+                    List.of(),
+                    0,
+                    0,
+                    replicas.outage(log).orElse(null)));
   }
 
   @Override
   public Optional<DurableImage> openImage(UUID id) throws IOException {
-    ReplicatedLog log = replicas.running(id);
-    if (log != null && log.sharing().isPresent()) {
-      return Optional.of(log.openImage());
+    Optional<ReplicatedLog> log = replicas.running(id);
+    if (log.flatMap(ReplicatedLog::sharing).isPresent()) {
+      return Optional.of(log.get().openImage());
     }
     Optional<RegionReplica> region = replicas.region(id);
     return region.isPresent() ? Optional.of(region.get().openImage()) : Optional.empty();
@@ -427,11 +481,15 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
   /** Stops everything; what was acknowledged is in the logs. */
   @Override
   public void close() {
-    closed = true;
     lifecycle.beginClose();
-    scrub.close();
+
     replicas.beginClose();
-    threads.close();
+    try {
+      machine.raft().close();
+    } catch (IOException e) {
+      LOG.warn("Closing the regions' Raft server failed", e);
+    }
+    machine.runtime().close();
     replicas.close();
     if (lock != null) {
       lock.close();

@@ -12,6 +12,7 @@ import java.util.UUID;
  * @param nodeId this DataNode's id
  * @param folder where everything is kept: {@code regions/} (manifests, files, staging) and {@code
  *     raft/} (logs)
+ * @param incarnations a directory that stays when {@code folder} is not mounted
  * @param host address the Raft server listens on
  * @param raftPort its port, 0 for any free one
  * @param region sealing and limits of each region
@@ -21,10 +22,23 @@ public record RegionHostOptions(
     UUID clusterId,
     int nodeId,
     Path folder,
+    Path incarnations,
     String host,
     int raftPort,
     RegionOptions region,
     NodeTls tls) {
+
+  /** Of a node that has a single directory. */
+  public RegionHostOptions(
+      UUID clusterId,
+      int nodeId,
+      Path folder,
+      String host,
+      int raftPort,
+      RegionOptions region,
+      NodeTls tls) {
+    this(clusterId, nodeId, folder, folder.resolve("incarnations"), host, raftPort, region, tls);
+  }
 
   /** Of a cluster that trusts its network. */
   public RegionHostOptions(

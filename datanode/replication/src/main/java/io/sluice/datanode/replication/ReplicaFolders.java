@@ -39,6 +39,9 @@ record ReplicaFolders(Path regions, Path logs) {
   void make() throws IOException {
     Files.createDirectories(regions);
     Files.createDirectories(logs);
+    Path node = regions.toAbsolutePath().getParent();
+    DurableFiles.syncFolder(node);
+    DurableFiles.syncFolder(node.getParent());
   }
 
   List<UUID> withFolder() throws IOException {

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * forgotten its log must not vote: it waits to be taken in by a leader. Of two members the other
  * one has every committed entry, and is the only one that can be elected.
  */
-final class ReplicaLifecycle implements ReplicaRestarter.Start {
+final class ReplicaLifecycle {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaLifecycle.class);
 
   /** Members named to a replica that waits to be taken in. */
@@ -34,13 +34,15 @@ final class ReplicaLifecycle implements ReplicaRestarter.Start {
 
   private final HostedReplicas replicas;
   private final FailedReplicas failed;
+  private final Incarnations incarnations;
 
   /** Of those who ask for a replica to be made or removed, one comes in. */
   private final Semaphore turn = new Semaphore(1, true);
 
   private boolean closed;
 
-  ReplicaLifecycle(HostedReplicas replicas, FailedReplicas failed) {
+  ReplicaLifecycle(HostedReplicas replicas, FailedReplicas failed, Incarnations incarnations) {
+    this.incarnations = incarnations;
     this.replicas = replicas;
     this.failed = failed;
   }
@@ -66,7 +68,7 @@ final class ReplicaLifecycle implements ReplicaRestarter.Start {
   }
 
   private Optional<ReplicatedLog> present(UUID id) {
-    return Optional.ofNullable(replicas.running(id)).filter(log -> failed.reason(id).isEmpty());
+    return replicas.running(id).filter(log -> failed.reason(id).isEmpty());
   }
 
   private void takeTurn(UUID id) throws StatusException {
@@ -92,7 +94,7 @@ final class ReplicaLifecycle implements ReplicaRestarter.Start {
     replaceFailed(id, members.size());
     try {
       ReplicatedLog made = replicas.make(id, database, members);
-      failed.madeAnew(id);
+      failed.opened(id);
       return made;
     } catch (IOException | RuntimeException e) {
       LOG.warn("Region {} of {} could not be made", id, database, e);
@@ -101,30 +103,38 @@ final class ReplicaLifecycle implements ReplicaRestarter.Start {
           StatusCode.INTERNAL_ERROR, "region " + id + " could not be made: " + e, e);
     } catch (InterruptedException e) {
       discard(id);
-      Thread.currentThread().interrupt();
-      throw new StatusException(
-          StatusCode.INTERNAL_ERROR, "interrupted while region " + id + " was made", e);
+      throw interrupted(id, e);
     }
+  }
+
+  private static StatusException interrupted(UUID id, InterruptedException e) {
+    Thread.currentThread().interrupt();
+    return new StatusException(
+        StatusCode.INTERNAL_ERROR, "interrupted while region " + id + " was changed", e);
   }
 
   private void replaceFailed(UUID id, int members) throws StatusException {
     Optional<String> reason = failed.reason(id);
     if (reason.isEmpty()) {
+      Optional<String> outage = replicas.outage(id).filter(why -> replicas.ids().contains(id));
+      if (outage.isPresent()) {
+        throw new StatusException(
+            StatusCode.INTERNAL_ERROR, "region " + id + " is being opened again: " + outage.get());
+      }
       return;
     }
     if (members != WAITS && members != 2) {
       throw new StatusException(
           StatusCode.INTERNAL_ERROR, "region " + id + " has failed: " + reason.get());
     }
-    ReplicatedLog running = replicas.running(id);
-    if (running != null) {
-      replicas.fail(running, new IOException(reason.get()));
-    }
     try {
+      replicas.close(id);
       failed.setAside(id);
     } catch (IOException e) {
       throw new StatusException(
           StatusCode.INTERNAL_ERROR, "region " + id + " could not be set aside: " + e, e);
+    } catch (InterruptedException e) {
+      throw interrupted(id, e);
     }
   }
 
@@ -132,7 +142,9 @@ final class ReplicaLifecycle implements ReplicaRestarter.Start {
     try {
       replicas.remove(id);
     } catch (IOException | RuntimeException e) {
-      LOG.warn("Region {}: what was made of it is cleared away at the next start", id, e);
+      LOG.warn("Region {}: what was made of it is cleared away later", id, e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 
@@ -154,9 +166,12 @@ final class ReplicaLifecycle implements ReplicaRestarter.Start {
     try {
       replicas.remove(id);
       failed.delete(id);
+      incarnations.forget(id);
     } catch (IOException e) {
       throw new StatusException(
           StatusCode.INTERNAL_ERROR, "region " + id + " could not be removed: " + e, e);
+    } catch (InterruptedException e) {
+      throw interrupted(id, e);
     }
   }
 
@@ -171,31 +186,21 @@ final class ReplicaLifecycle implements ReplicaRestarter.Start {
    * The replica is to be made anew. It takes part until the others have let it go, so that they do
    * not lose their majority by it; of two it ends at once, since there is no other way.
    */
-  synchronized void reportFailed(UUID id, String why) {
-    ReplicatedLog log = replicas.running(id);
-    if (log == null || closed) {
+  synchronized void reportFailed(UUID id, String why) throws IOException, InterruptedException {
+    Optional<ReplicatedLog> log = replicas.running(id);
+    if (log.isEmpty() || closed) {
       return;
     }
-    if (log.others().size() == 1) {
-      replicas.fail(log, new IOException(why));
-    } else {
-      failed.add(id, why);
+    if (log.get().others().size() == 1) {
+      replicas.close(id);
     }
+    failed.add(id, why);
   }
 
-  @Override
-  public synchronized void again(UUID id) throws IOException {
-    ReplicatedLog log = replicas.running(id);
-    if (log != null && !closed) {
-      replicas.startAgain(log);
-    }
-  }
-
-  @Override
-  public synchronized void hopeless(UUID id, Exception why) {
-    ReplicatedLog log = replicas.running(id);
-    if (log != null && !closed) {
-      replicas.fail(log, why);
+  /** See {@link HostedReplicas#reopen}. */
+  synchronized void reopen(UUID id) throws InterruptedException {
+    if (!closed && replicas.ids().contains(id)) {
+      replicas.reopen(id);
     }
   }
 

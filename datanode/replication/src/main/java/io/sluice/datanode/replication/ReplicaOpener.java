@@ -7,7 +7,7 @@ import io.sluice.common.raft.log.Segment;
 import io.sluice.datanode.replication.group.LogRemedy;
 import io.sluice.datanode.replication.group.ReplicatedLog;
 import io.sluice.datanode.replication.raft.InitialMembers;
-import io.sluice.datanode.replication.replica.RegionOptions;
+import io.sluice.datanode.replication.raft.RaftGroups;
 import io.sluice.datanode.replication.replica.RegionStores;
 import io.sluice.datanode.replication.replica.ReplicaContext;
 import io.sluice.storage.region.RegionMember;
@@ -16,32 +16,31 @@ import io.sluice.storage.region.store.IncomingImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Opens a replica's store and readies its log for Raft. What a peer's image or a crash left behind
- * in the log is put right first: Raft would refuse it, or take it for what was agreed.
+ * Opens a replica's stores and starts its log. It is the only way in which a log opens: at the
+ * start of the process, after a fault, and after a copied image. What these have left in the log is
+ * corrected first, because Raft would refuse it or take it for committed.
  */
-final class ReplicaOpener {
-  private final RegionStores stores;
-  private final RegionOptions options;
-  private final ReplicaFolders folders;
-  private final ReplicaContext shared;
-
-  ReplicaOpener(
-      RegionStores stores, RegionOptions options, ReplicaFolders folders, ReplicaContext shared) {
-    this.stores = stores;
-    this.options = options;
-    this.folders = folders;
-    this.shared = shared;
-  }
+record ReplicaOpener(
+    RegionHostOptions options,
+    ReplicaFolders folders,
+    Incarnations incarnations,
+    RegionStores stores,
+    RaftGroups raft,
+    ReplicaContext shared) {
+  private static final Logger LOG = LoggerFactory.getLogger(ReplicaOpener.class);
 
   /**
-   * Makes the folder of a new log and opens it.
+   * Creates a new log and starts it.
    *
    * @param database of its region; empty for a log that regions are to share
    * @param members none for one that waits to be taken in
@@ -52,45 +51,68 @@ final class ReplicaOpener {
     if (!members.isEmpty()) {
       InitialMembers.write(folder, members);
     }
-    return opened(id);
+    incarnations.begin(id, folder);
+    return start(id, true);
   }
 
   /**
-   * Resets the log if the operator has requested it. To be called before {@link #open}.
+   * Finishes what an earlier process or the operator has requested: a reset or a removal.
    *
-   * @param self this node
+   * @return false if the replica is gone
    */
-  void resetIfRequested(UUID id, RegionMember self) throws IOException {
-    new LogReset(folders, stores).runIfRequested(id, self);
+  boolean prepare(UUID id) throws IOException {
+    // Port 0 stands for any free port. Members find each other by node id, not by a logged port.
+    RegionMember self =
+        new RegionMember(options.nodeId(), options.host(), Math.max(1, options.raftPort()));
+    new LogReset(folders, stores, incarnations).runIfRequested(id, self);
+    if (!folders.unfinished(id)) {
+      return true;
+    }
+    LOG.info("Region {}: was never made whole or is removed; clearing it away", id);
+    folders.removeLog(id);
+    folders.removeFolder(id);
+    return false;
   }
 
   /**
-   * Opens what an earlier run has left.
+   * Opens what is on disk and starts it.
    *
    * @throws RegionRefusedException when the log is corrupt or contradicts a manifest
    */
   ReplicatedLog open(UUID id) throws IOException {
-    Path log = folders.log(id);
-    ReplicatedLog replica = opened(id);
+    return start(id, false);
+  }
+
+  private ReplicatedLog start(UUID id, boolean create) throws IOException {
+    var place = new ReplicatedLog.Place(id, options.nodeId(), folders.folder(id), folders.log(id));
+    ReplicatedLog replica =
+        new ReplicatedLog(place, raft.group(id), stores, options.region(), shared);
     try {
-      recoverLog(replica, log);
+      if (!create) {
+        incarnations.requireLatest(id, place.folder());
+        recoverLog(replica, place.raftFolder());
+      }
+      replica.start(InitialMembers.of(place.folder()), create);
       return replica;
     } catch (IOException | RuntimeException e) {
+      try {
+        var unused = replica.stop();
+      } catch (IOException alsoFailed) {
+        e.addSuppressed(alsoFailed);
+      }
       replica.close();
       throw e;
     }
   }
 
-  /** Before a Raft server opens it. */
-  void recoverLog(ReplicatedLog replica, Path log) throws IOException {
-    Path meta = Segment.folder(log).resolve("raft-meta");
-    if (!Files.isRegularFile(meta)) {
-      // Ratis would create an empty log. A running node tries again, since a disk may come back.
-      throw new IOException(
-          "There is no log: " + meta + " is missing. " + LogRemedy.of(replica.folder()));
-    }
+  private static void recoverLog(ReplicatedLog replica, Path log) throws IOException {
     try {
-      repair(replica, log);
+      Path meta = Segment.folder(log).resolve("raft-meta");
+      if (!Files.isRegularFile(meta)) {
+        // Ratis would create an empty log.
+        throw new RegionRefusedException("There is no log: " + meta + " is missing.");
+      }
+      repair(replica.durable(), replica.folder(), log);
       LogConsistency.check(log, replica);
     } catch (CorruptLogException e) {
       throw new RegionRefusedException(e.damage() + " " + LogRemedy.of(replica.folder()), e);
@@ -99,43 +121,35 @@ final class ReplicaOpener {
     }
   }
 
-  private void repair(ReplicatedLog replica, Path log) throws IOException {
-    long durableIndex = replica.durable().getIndex();
-    if (installed(replica) && !contains(log, replica.durable())) {
-      LogRecovery.dropUpTo(log, durableIndex);
+  private static void repair(TermIndex durable, Path folder, Path log) throws IOException {
+    long durableIndex = durable.getIndex();
+    if (IncomingImage.installedIndex(folder).equals(OptionalLong.of(durableIndex))) {
+      dropReplacedEntries(log, durable);
     }
     if (!LogRecovery.recover(log, durableIndex)) {
       // The replica is then as after a copied image: its log begins behind the manifest.
-      IncomingImage.noteInstalled(folders.folder(replica.id()), durableIndex);
+      IncomingImage.noteInstalled(folder, durableIndex);
       LogRecovery.dropUpTo(log, durableIndex);
     }
   }
 
-  /** Whether the region is what a peer was, and nothing more is durable since. */
-  private boolean installed(ReplicatedLog replica) throws IOException {
-    OptionalLong index = IncomingImage.installedIndex(folders.folder(replica.id()));
-    return index.isPresent() && index.getAsLong() == replica.durable().getIndex();
-  }
-
-  /** A log that has an image's last entry may have acknowledged later ones, so it must stay. */
-  private static boolean contains(Path log, TermIndex entry) throws IOException {
-    AtomicBoolean found = new AtomicBoolean();
+  /**
+   * A log that has the image's last entry stays, because it may have acknowledged later ones. One
+   * that has another entry at that index was never committed from there on.
+   */
+  private static void dropReplacedEntries(Path log, TermIndex image) throws IOException {
+    Set<Long> terms = new HashSet<>();
     LogEntries.forEach(
         log,
         (term, index, proto) -> {
-          if (term == entry.getTerm() && index == entry.getIndex()) {
-            found.set(true);
+          if (index == image.getIndex()) {
+            terms.add(term);
           }
         });
-    return found.get();
-  }
-
-  private ReplicatedLog opened(UUID id) throws IOException {
-    return new ReplicatedLog(id, folders.folder(id), stores, options, shared);
-  }
-
-  /** The members a group begins with when its log has none. */
-  List<RegionMember> initialMembers(UUID id) throws IOException {
-    return InitialMembers.of(folders.folder(id));
+    if (terms.isEmpty()) {
+      LogRecovery.dropUpTo(log, image.getIndex());
+    } else if (!terms.contains(image.getTerm())) {
+      LogRecovery.dropAll(log);
+    }
   }
 }

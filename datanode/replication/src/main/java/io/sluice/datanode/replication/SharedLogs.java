@@ -5,22 +5,15 @@ import io.sluice.common.status.StatusException;
 import io.sluice.datanode.replication.group.ReplicatedLog;
 import io.sluice.datanode.replication.group.SharedRegions;
 import io.sluice.datanode.replication.group.UnusedRegion;
-import io.sluice.datanode.replication.replica.ReplicaContext;
+import io.sluice.datanode.replication.replica.HostRuntime;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.SharedLogPlace;
 import io.sluice.storage.region.replica.LocalRegion;
-import io.sluice.storage.region.replica.LocalRegions;
-import java.util.List;
+import io.sluice.storage.region.replica.PeerReplicas;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,22 +21,18 @@ import org.slf4j.LoggerFactory;
 final class SharedLogs {
   private static final Logger LOG = LoggerFactory.getLogger(SharedLogs.class);
   private static final long ENTRY_MS_MAX = 10_000;
-  private static final long REFRESH_INTERVAL_MS = 5_000;
 
   private final HostedReplicas replicas;
+  private final HostRuntime runtime;
   private volatile Function<UUID, Optional<SharedLogPlace>> places = region -> Optional.empty();
-  private volatile BooleanSupplier refreshCatalog = () -> false;
 
-  /** Used only by the thread that calls {@link #tick}. */
-  private long nextRefreshMs = Long.MIN_VALUE;
-
-  SharedLogs(HostedReplicas replicas) {
+  SharedLogs(HostedReplicas replicas, HostRuntime runtime) {
     this.replicas = replicas;
+    this.runtime = runtime;
   }
 
-  void findBy(Function<UUID, Optional<SharedLogPlace>> places, BooleanSupplier refreshCatalog) {
-    this.places = places;
-    this.refreshCatalog = refreshCatalog;
+  void findBy(Function<UUID, Optional<SharedLogPlace>> catalog) {
+    places = catalog;
   }
 
   /** Empty for a region that is unknown or has a log of its own. */
@@ -53,12 +42,18 @@ final class SharedLogs {
 
   /** See {@link LocalRegions#use}. */
   Optional<LocalRegion> use(UUID id) {
-    return here(id).or(() -> begin(id, place -> !place.dropped()));
+    return here(id)
+        .or(
+            () ->
+                places
+                    .apply(id)
+                    .filter(place -> !place.dropped())
+                    .flatMap(place -> begin(id, place)));
   }
 
   /** See {@link LocalRegions#useToDrop}. */
   Optional<LocalRegion> useToDrop(UUID id) {
-    return here(id).or(() -> begin(id, place -> true));
+    return here(id).or(() -> places.apply(id).flatMap(place -> begin(id, place)));
   }
 
   /** See {@link LocalRegions#look}. */
@@ -71,19 +66,9 @@ final class SharedLogs {
   }
 
   /** It is part of its log when this returns, and will be on all replicas. */
-  private Optional<LocalRegion> begin(UUID id, Predicate<SharedLogPlace> allowed) {
-    Optional<SharedRegions> sharing =
-        logOf(id)
-            .flatMap(this::led)
-            .flatMap(ReplicatedLog::sharing)
-            .filter(regions -> regions.knowsAllEnds(refreshCatalog));
-    // A refresh of the catalog may have removed the region.
-    Optional<SharedLogPlace> place = places.apply(id).filter(allowed);
-    if (sharing.isEmpty() || place.isEmpty()) {
-      return Optional.empty();
-    }
+  private Optional<LocalRegion> begin(UUID id, SharedLogPlace place) {
     try {
-      await(place.get().log(), sharing.get().begin(id, place.get().database()));
+      await(place.log(), ledRegions(place.log()).begin(id, place.database()));
     } catch (StatusException e) {
       LOG.debug("region {} is not made here now", id, e);
       return Optional.empty();
@@ -91,52 +76,48 @@ final class SharedLogs {
     return here(id);
   }
 
-  /** Refreshes the catalog soon after a snapshot, so that a later outage delays no beginning. */
-  void tick(long nowMs, Executor background) {
-    if (nowMs < nextRefreshMs) {
-      return;
-    }
-    nextRefreshMs = nowMs + REFRESH_INTERVAL_MS;
-    replicas.running().stream()
-        .flatMap(log -> log.sharing().stream())
-        .filter(regions -> !regions.knowsAllEnds(() -> false))
-        .forEach(
-            regions ->
-                ReplicaContext.execute(background, () -> regions.knowsAllEnds(refreshCatalog)));
-  }
-
   private Optional<LocalRegion> unused(UUID id, SharedLogPlace place) {
-    return led(place.log())
-        .filter(log -> log.sharing().filter(all -> all.failed().containsKey(id)).isEmpty())
-        .map(log -> new UnusedRegion(id, place.database(), log));
+    Optional<ReplicatedLog> log = led(place.log());
+    // It may have begun since the caller looked for it.
+    return log.filter(one -> lacks(one, id))
+        .<LocalRegion>map(one -> new UnusedRegion(id, place.database(), one))
+        .or(() -> here(id));
   }
 
   /** Whether its log is here and has no entry of it yet. */
   boolean unwritten(UUID id) {
-    return here(id).isEmpty()
-        && places
-            .apply(id)
-            .map(place -> replicas.running(place.log()))
-            .flatMap(ReplicatedLog::sharing)
-            .filter(all -> !all.failed().containsKey(id))
-            .isPresent();
+    return logOf(id).flatMap(replicas::running).filter(log -> lacks(log, id)).isPresent();
+  }
+
+  private static boolean lacks(ReplicatedLog log, UUID region) {
+    return log.sharing().filter(all -> !all.exists(region)).isPresent();
   }
 
   private Optional<ReplicatedLog> led(UUID log) {
-    return Optional.ofNullable(replicas.running(log)).filter(ReplicatedLog::leads);
+    return replicas.running(log).filter(ReplicatedLog::leads);
+  }
+
+  private SharedRegions ledRegions(UUID log) throws StatusException {
+    return led(log).flatMap(ReplicatedLog::sharing).orElseThrow(() -> RegionHost.notLed(log));
   }
 
   /**
    * Ends a region on all replicas of its log: at another node than the leader this waits for that.
    *
    * @return false when no region of that id is in a shared log here
+   * @throws StatusException also while a log is closed, because it may have the region
    */
   boolean end(UUID id) throws StatusException {
     for (ReplicatedLog log : replicas.running()) {
       SharedRegions sharing = log.sharing().orElse(null);
-      if (sharing != null && (log.region(id).isPresent() || sharing.unopened().contains(id))) {
+      if (sharing != null && sharing.exists(id)) {
         await(log.id(), log.leads() ? sharing.end(id) : sharing.ended(id));
         return true;
+      }
+    }
+    for (UUID log : replicas.ids()) {
+      if (!replicas.has(id) && replicas.outage(log).isPresent()) {
+        throw RegionHost.notLed(log);
       }
     }
     return false;
@@ -144,40 +125,30 @@ final class SharedLogs {
 
   /** See {@link LocalRegions#end}. */
   void end(UUID id, UUID log) throws StatusException {
-    await(
-        log,
-        led(log).flatMap(ReplicatedLog::sharing).orElseThrow(() -> RegionHost.notLed(log)).end(id));
+    await(log, ledRegions(log).end(id));
   }
 
-  /**
-   * The regions whose entries are in that log.
-   *
-   * @throws StatusException REGION_NOT_HERE when the log or some regions are not open: a node that
-   *     copied the others would take those for ended, and delete its own
-   */
-  List<LocalRegion> regions(UUID log) throws StatusException {
-    ReplicatedLog here = replicas.running(log);
-    if (here == null
-        || here.sharing().filter(sharing -> !sharing.unopened().isEmpty()).isPresent()) {
-      throw RegionHost.notLed(log);
-    }
-    return List.copyOf(here.regions());
+  /** See {@link LocalRegions#sharing}. */
+  PeerReplicas.Sharing sharing(UUID log) throws StatusException {
+    return replicas
+        .running(log)
+        .flatMap(ReplicatedLog::sharing)
+        .flatMap(SharedRegions::listing)
+        .orElseThrow(() -> RegionHost.notLed(log));
   }
 
-  private static void await(UUID log, CompletableFuture<ApplyResult> entry) throws StatusException {
+  private void await(UUID log, CompletableFuture<ApplyResult> entry) throws StatusException {
     try {
-      if (entry.get(ENTRY_MS_MAX, TimeUnit.MILLISECONDS) instanceof ApplyResult.Applied) {
-        return;
+      if (!runtime.await(entry, ENTRY_MS_MAX)) {
+        throw new StatusException(
+            StatusCode.WRITE_REJECTED, "log " + log + " took no entry in " + ENTRY_MS_MAX + " ms");
       }
-    } catch (TimeoutException e) {
-      throw new StatusException(
-          StatusCode.WRITE_REJECTED, "log " + log + " took no entry in " + ENTRY_MS_MAX + " ms", e);
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("a log's answer is never exceptional", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new StatusException(StatusCode.WRITE_REJECTED, "interrupted while waiting to write", e);
     }
-    throw RegionHost.notLed(log);
+    if (!(entry.join() instanceof ApplyResult.Applied)) {
+      throw RegionHost.notLed(log);
+    }
   }
 }

@@ -2,9 +2,7 @@ package io.sluice.datanode.replication;
 
 import static org.awaitility.Awaitility.await;
 
-import io.sluice.common.time.MonotonicClock;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -13,9 +11,10 @@ class HostThreadsTest {
   @Test
   void regionsAreLookedAfterAlsoWhenThatFailed() {
     AtomicInteger rounds = new AtomicInteger();
-    try (HostThreads threads = new HostThreads(MonotonicClock.SYSTEM, List::of)) {
-      threads.start(
-          nowMs -> {
+    try (HostThreads threads = new HostThreads()) {
+      threads.repeat(
+          10,
+          () -> {
             if (rounds.incrementAndGet() == 1) {
               throw new InternalError("on purpose");
             }

@@ -56,7 +56,7 @@ public final class RegionThroughput {
     }
     UUID log = UUID.randomUUID();
     host.createShared(log, members);
-    host.findSharedBy(region -> Optional.of(new SharedLogPlace(log, "root.x", false)), () -> true);
+    host.findSharedBy(region -> Optional.of(new SharedLogPlace(log, "root.x", false)));
     long startMs = MonotonicClock.SYSTEM.nowMs();
     List<LocalRegion> regions = new ArrayList<>();
     for (int i = 0; i < sharing; i++) {

@@ -190,9 +190,12 @@ class RegionTroubleTest {
     Files.write(open, torn);
     Files.move(log.resolve("gone"), log.resolve("current"));
     // Started again by itself, as often as it takes.
-    await().atMost(Duration.ofSeconds(120)).until(region::leads);
-    assertThat(region.propose(row(DEVICE, "s", 5, 50)).get()).isInstanceOf(Applied.class);
-    assertThat(region.state().running()).isTrue();
+    await()
+        .atMost(Duration.ofSeconds(15))
+        .until(() -> host.find(id).filter(LocalRegion::leads).isPresent());
+    LocalRegion reopened = host.find(id).orElseThrow();
+    assertThat(reopened.propose(row(DEVICE, "s", 5, 50)).get()).isInstanceOf(Applied.class);
+    assertThat(reopened.state().running()).isTrue();
   }
 
   @Test
@@ -209,8 +212,9 @@ class RegionTroubleTest {
     }
     // Applying waits for the flusher, so this entry has no answer; no more has one of a failed log.
     CompletableFuture<ApplyResult> waiting = region.propose(row(DEVICE, "s", 9, 9));
-    ((ReplicatedLog) ((RegionReplica) region).log()).logFailed();
-    assertThat(waiting.get(PATIENCE_S, TimeUnit.SECONDS)).isInstanceOf(Unavailable.class);
+    ((ReplicatedLog) ((RegionReplica) region).log())
+        .failed("its log cannot be written", new IOException("Input/output error"));
+    assertThat(waiting).succeedsWithin(Duration.ofSeconds(10));
     assertThat(region.leads()).isFalse();
     assertThat(region.propose(row(DEVICE, "s", 9, 9)).get(PATIENCE_S, TimeUnit.SECONDS))
         .isInstanceOf(Unavailable.class);

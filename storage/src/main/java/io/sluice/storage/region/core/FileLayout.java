@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 /**
  * The files of a replica together with the orders that it has yet to execute.
  *
- * <p>The result is always that of executing the orders in log order. An order may overtake an
- * earlier one if that cannot change the result. A merge that lacks disk space therefore does not
+ * <p>The result is always that of executing the orders in log order. An order waits for the earlier
+ * ones in its range, except to remove whole files. A merge that lacks disk space therefore does not
  * delay the removals that free it.
  */
 public final class FileLayout {
@@ -37,11 +37,7 @@ public final class FileLayout {
       FileOrders.Order order,
       List<SealedFile> removed,
       Optional<FileMerge> rewrite,
-      boolean finishes) {
-    static Step done(FileOrders.Order order) {
-      return new Step(order, List.of(), Optional.empty(), true);
-    }
-  }
+      boolean finishes) {}
 
   /**
    * Creates the layout of a replica.
@@ -71,12 +67,18 @@ public final class FileLayout {
       if (!isDue(order)) {
         break;
       }
-      Optional<Step> step =
-          order.what() instanceof LogEntry.Compact merge
-              ? mergeStep(order, merge, waiting)
-              : removalStep(order, units(waitingMerges));
-      if (step.isPresent() && step.get().rewrite().map(possible::test).orElse(true)) {
-        return step;
+      List<SealedFile> removed = removedAtOnce(order, waitingMerges);
+      if (!removed.isEmpty()) {
+        return Optional.of(new Step(order, removed, Optional.empty(), false));
+      }
+      if (!waiting.overlap(order.what())) {
+        Step step =
+            order.what() instanceof LogEntry.Compact merge
+                ? mergeStep(order, merge)
+                : expiryStep(order);
+        if (step.rewrite().map(possible::test).orElse(true)) {
+          return Optional.of(step);
+        }
       }
       waiting.add(order.what());
       if (order.what() instanceof LogEntry.Compact) {
@@ -86,14 +88,11 @@ public final class FileLayout {
     return Optional.empty();
   }
 
-  private Optional<Step> mergeStep(FileOrders.Order order, LogEntry.Compact merge, Spans waiting) {
-    if (waiting.overlap(merge)) {
-      return Optional.empty();
-    }
+  private Step mergeStep(FileOrders.Order order, LogEntry.Compact merge) {
     Optional<FileMerge> rewrite = Optional.ofNullable(FileMerge.of(order.index(), merge, durable));
     boolean finishes =
         rewrite.map(one -> one.inputs().size() == inputsOf(merge).size()).orElse(true);
-    return Optional.of(new Step(order, List.of(), rewrite, finishes));
+    return new Step(order, List.of(), rewrite, finishes);
   }
 
   private List<SealedFile> inputsOf(LogEntry.Compact merge) {
@@ -101,29 +100,26 @@ public final class FileLayout {
   }
 
   /** Removes the inputs of an earlier merge only if the order removes all of them. */
-  private Optional<Step> removalStep(FileOrders.Order order, List<List<SealedFile>> units) {
+  private List<SealedFile> removedAtOnce(FileOrders.Order order, Spans waitingMerges) {
+    if (order.what() instanceof LogEntry.Compact) {
+      return List.of();
+    }
     Predicate<SealedFile> removes = removedBy(order.what());
-    List<SealedFile> removed =
-        units.stream()
-            .filter(unit -> unit.stream().allMatch(removes))
-            .flatMap(List::stream)
-            .toList();
-    if (!removed.isEmpty()) {
-      return Optional.of(new Step(order, removed, Optional.empty(), false));
-    }
-    Predicate<SealedFile> changes = file -> changes(order.what(), file);
-    Optional<List<SealedFile>> changed =
-        units.stream().filter(unit -> unit.stream().anyMatch(removes.or(changes))).findFirst();
-    if (changed.isEmpty()) {
-      return Optional.of(Step.done(order));
-    }
-    if (changed.get().size() > 1) {
-      return Optional.empty();
-    }
-    FileMerge rewrite = FileMerge.withoutExpired(order, changed.get().get(0));
+    return units(waitingMerges).stream()
+        .filter(unit -> unit.stream().allMatch(removes))
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  private Step expiryStep(FileOrders.Order order) {
+    Optional<FileMerge> rewrite =
+        durable.files().stream()
+            .filter(file -> changes(order.what(), file))
+            .findFirst()
+            .map(file -> FileMerge.withoutExpired(order, file));
     // The times of a file do not show whether single devices have been removed from it.
-    boolean finishes = order.what() instanceof LogEntry.ExpireDevices;
-    return Optional.of(new Step(order, List.of(), Optional.of(rewrite), finishes));
+    boolean finishes = rewrite.isEmpty() || order.what() instanceof LogEntry.ExpireDevices;
+    return new Step(order, List.of(), rewrite, finishes);
   }
 
   private Predicate<SealedFile> removedBy(LogEntry.FileOrder order) {

@@ -3,6 +3,7 @@
  * read no clock.
  *
  * <p>{@link io.sluice.storage.region.core.FileLayout} decides in which order a replica executes
- * merges and removals, and when it may send.
+ * merges and removals, and when it may send. {@link io.sluice.storage.region.core.CopyPlan} decides
+ * which files a replica copies from a peer.
  */
 package io.sluice.storage.region.core;

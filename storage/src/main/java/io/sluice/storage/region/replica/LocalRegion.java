@@ -55,6 +55,11 @@ public interface LocalRegion extends AutoCloseable {
     return propose(entry, null);
   }
 
+  /**
+   * Begins this leader's epoch in the region, unless it has begun. Completes like {@link #propose}.
+   */
+  CompletableFuture<ApplyResult> beginEpoch();
+
   /** A consistent view as of the last applied entry. It keeps its files until it is closed. */
   RegionView view();
 

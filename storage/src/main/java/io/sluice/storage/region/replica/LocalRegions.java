@@ -41,7 +41,16 @@ public interface LocalRegions {
   List<ReplicaState> logs();
 
   /** The regions in a shared log. Fails unless the log and all its regions are open here. */
-  List<LocalRegion> sharing(UUID log) throws StatusException;
+  PeerReplicas.Sharing sharing(UUID log) throws StatusException;
+
+  /** Returns the estimated heap of the schemas of a log's regions. */
+  long schemaBytes(UUID log);
+
+  /**
+   * Returns how many regions of a log this node could not serve as its leader; Integer.MAX_VALUE if
+   * it could serve none.
+   */
+  int unservedRegions(UUID log);
 
   /**
    * The durable image of a region, or the first state of a shared log, for a peer to copy; empty

@@ -2,6 +2,7 @@ package io.sluice.storage.region.replica;
 
 import io.sluice.storage.region.DurableImage;
 import io.sluice.storage.region.RegionMember;
+import io.sluice.storage.region.SealedFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,13 +16,44 @@ import java.util.function.BooleanSupplier;
  * takes and answer an interrupt with an IOException. Thread-safe.
  */
 public interface PeerReplicas {
+
   /**
-   * Copies a peer's durable image of a region, see {@link LocalRegion#openImage}.
-   *
-   * @param into an empty folder; names below it are the image's
-   * @throws IOException unless every byte, and every file name, was copied, checked and fsynced
+   * Opens a peer's durable image of a region or a shared log, see {@link LocalRegion#openImage}.
    */
-  void copyImage(UUID region, int fromNode, Path into) throws IOException;
+  Image openImage(UUID region, int fromNode) throws IOException;
+
+  /** A peer's image. The peer keeps its files, and the log after it, until it is closed. */
+  interface Image extends AutoCloseable {
+    /**
+     * Returns the names of its files, as in {@link DurableImage.Entry}. A corrupt file is not among
+     * them.
+     */
+    Set<String> names();
+
+    /**
+     * Copies one file. On return its content has been checked and synced.
+     *
+     * @param target does not exist, and is removed again if the copy fails
+     */
+    void copy(String name, Path target) throws IOException;
+
+    /** Copies the manifest, and everything else but the sealed files, into a directory. */
+    default void copyMetadata(Path into) throws IOException {
+      for (String name : names()) {
+        if (name.indexOf('/') < 0) {
+          copy(name, into.resolve(name));
+        }
+      }
+    }
+
+    /** Returns the name in an image of a file that its manifest lists. */
+    static String nameOf(SealedFile file) {
+      return "files/" + file.path().getFileName();
+    }
+
+    @Override
+    void close();
+  }
 
   /**
    * A region in a shared log, as its leader has it.
@@ -30,37 +62,14 @@ public interface PeerReplicas {
    */
   record SharedRegion(UUID id, String database, long durableIndex) {}
 
-  /** All regions whose entries are in that log. */
-  List<SharedRegion> sharing(UUID log, int leader) throws IOException;
+  /** The regions of a shared log: those that exist, and those that must never begin again. */
+  record Sharing(List<SharedRegion> regions, Set<UUID> ended) {}
 
-  /**
-   * Copies files of a peer's durable image, see {@link LocalRegion#openImage}: its manifest, then
-   * those of its files that are chosen when the manifest is there.
-   *
-   * @param into an empty folder; names below it are the image's
-   * @throws NotGivenException when one of them is corrupt at the peer
-   * @throws IOException unless every byte of the chosen files, and their names, was copied, checked
-   *     and fsynced
-   */
-  void copyPart(UUID region, int fromNode, Path into, PartOfImage part) throws IOException;
+  /** See {@link LocalRegions#sharing}. */
+  Sharing sharing(UUID log, int leader) throws IOException;
 
-  /** A file of an image is corrupt at the peer too. */
-  final class NotGivenException extends IOException {
-    private static final long serialVersionUID = 1L;
-
-    public NotGivenException(String message) {
-      super(message);
-    }
-  }
-
-  /** Chooses among the files of an image whose manifest has arrived. */
-  @FunctionalInterface
-  interface PartOfImage {
-    /**
-     * @return names as in {@link DurableImage.Entry}
-     */
-    Set<String> names() throws IOException;
-  }
+  /** Asks a node for its {@link LocalRegions#unservedRegions}; 0 for a node before 0.4.0. */
+  int unservedRegions(UUID log, int node) throws IOException;
 
   /**
    * Copies the file of a LoadFile entry from a peer that has it, see {@link LocalRegion#loadFile}.

@@ -17,8 +17,10 @@ import java.util.function.BiPredicate;
  * only: after a restart such a file is found again when it is read. Thread-safe.
  */
 public final class CorruptFileRegister {
-  /** A repair that failed is tried again after this. */
-  static final long RETRY_MS = 600_000;
+  /** The pause after a failed repair doubles, because a disk may have failed only briefly. */
+  private static final long RETRY_MS_MIN = 2_000;
+
+  private static final long RETRY_MS_MAX = 600_000;
 
   /** Further suspects are ignored: the next scrub finds them. */
   private static final int SUSPECTS_MAX = 1_000;
@@ -32,7 +34,12 @@ public final class CorruptFileRegister {
    * @param nowhereElse whether the last attempt found that no other replica has it
    */
   public record Corrupt(
-      UUID region, SealedFile file, String why, long tryAtMs, boolean nowhereElse) {}
+      UUID region,
+      SealedFile file,
+      String why,
+      long foundAtMs,
+      long tryAtMs,
+      boolean nowhereElse) {}
 
   /** A reader found a file corrupt. */
   public synchronized void suspect(Path file) {
@@ -52,7 +59,8 @@ public final class CorruptFileRegister {
    * @return whether it was not known to be corrupt
    */
   public synchronized boolean found(UUID region, SealedFile file, String why, long nowMs) {
-    return corrupt.putIfAbsent(file.path(), new Corrupt(region, file, why, nowMs, false)) == null;
+    return corrupt.putIfAbsent(file.path(), new Corrupt(region, file, why, nowMs, nowMs, false))
+        == null;
   }
 
   /** The corrupt file whose repair has been due for the longest time. */
@@ -78,8 +86,11 @@ public final class CorruptFileRegister {
   public synchronized void tried(SealedFile file, long nowMs, boolean nowhereElse) {
     corrupt.computeIfPresent(
         file.path(),
-        (path, one) ->
-            new Corrupt(one.region(), one.file(), one.why(), nowMs + RETRY_MS, nowhereElse));
+        (path, one) -> {
+          long pauseMs = Math.min(Math.max(RETRY_MS_MIN, nowMs - one.foundAtMs()), RETRY_MS_MAX);
+          return new Corrupt(
+              one.region(), one.file(), one.why(), one.foundAtMs(), nowMs + pauseMs, nowhereElse);
+        });
   }
 
   /** A region's corrupt files that no other replica has, by ascending end. */

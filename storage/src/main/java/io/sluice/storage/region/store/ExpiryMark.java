@@ -78,10 +78,10 @@ final class ExpiryMark {
         new DurableImage.Entry(NAME, link, Files.size(link), DurableFiles.crc32c(link)));
   }
 
-  /** Takes over the mark of a peer's image. Call this before the image's manifest is adopted. */
+  /**
+   * Raises the mark to that of a peer's image. Call this before the image's manifest is adopted.
+   */
   void adopt(Path image) throws IOException {
-    if (Files.exists(image.resolve(NAME))) {
-      DurableFiles.replace(file, Files.readAllBytes(image.resolve(NAME)));
-    }
+    raiseTo(read().max(new ExpiryMark(new RegionFolder(image)).read()));
   }
 }

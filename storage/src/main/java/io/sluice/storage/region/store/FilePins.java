@@ -5,8 +5,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -15,12 +14,15 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 final class FilePins {
   private final ReentrantLock lock = new ReentrantLock();
-  private final Condition none = lock.newCondition();
 
   /** Numbers of the active readers. */
   private final TreeSet<Long> reading = new TreeSet<>();
 
   private final Deque<Retired> retired = new ArrayDeque<>();
+
+  /** Completes when the last of the present readers ends. */
+  private CompletableFuture<Void> none = CompletableFuture.completedFuture(null);
+
   private long lastNumber;
   private boolean closed;
 
@@ -47,6 +49,9 @@ final class FilePins {
   Pin pin() {
     lock.lock();
     try {
+      if (reading.isEmpty()) {
+        none = new CompletableFuture<>();
+      }
       lastNumber++;
       reading.add(lastNumber);
       return new Pin(lastNumber);
@@ -61,7 +66,7 @@ final class FilePins {
     try {
       reading.remove(number);
       if (reading.isEmpty()) {
-        none.signalAll();
+        none.complete(null);
       }
       due = due();
     } finally {
@@ -94,15 +99,11 @@ final class FilePins {
     return due;
   }
 
-  /** Waits until there are no readers, at most {@code waitMs}; returns whether there are none. */
-  boolean awaitNone(long waitMs) throws InterruptedException {
-    long leftNs = TimeUnit.MILLISECONDS.toNanos(waitMs);
+  /** Returns a future that completes when there are no readers. */
+  CompletableFuture<Void> none() {
     lock.lock();
     try {
-      while (!reading.isEmpty() && leftNs > 0) {
-        leftNs = none.awaitNanos(leftNs);
-      }
-      return reading.isEmpty();
+      return none.copy();
     } finally {
       lock.unlock();
     }

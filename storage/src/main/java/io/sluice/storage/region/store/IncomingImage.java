@@ -5,21 +5,27 @@ import io.sluice.storage.region.RegionRefusedException;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.manifest.Manifest;
+import io.sluice.storage.region.manifest.ManifestListing;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Replaces a region's content by a peer's durable image. The image is copied to {@code arriving/}.
- * Renamed to {@code incoming/} it is complete, and from then on it counts as the region's content:
- * the next opening puts it in place, and repeats that after a crash.
+ * Replaces a region's content by a peer's durable image. The image is assembled in {@code
+ * arriving/}, from hard links to the region's own files and to those in {@code copied/}. Renamed to
+ * {@code incoming/} it is complete, and from then on it counts as the region's content: the next
+ * opening puts it in place, and repeats that after a crash.
  *
  * <p>In place means: its files are in {@code files/}, then its manifest is the newest one. Until
  * that last rename the old manifest is the newest, but the region is never opened without
@@ -41,11 +47,62 @@ public final class IncomingImage {
   /** Creates an empty folder to copy a peer's image into. */
   public Path begin() throws IOException {
     DurableFiles.deleteTree(folder.arriving());
-    return Files.createDirectories(folder.arriving());
+    Files.createDirectories(folder.arriving().resolve(RegionFolder.FILES));
+    return folder.arriving();
+  }
+
+  /** Returns the files in the region's own manifest; none if that cannot be read. */
+  public List<SealedFile> localFiles() {
+    try {
+      Optional<Path> manifest = Manifest.newestIn(folder.root());
+      return manifest.isEmpty()
+          ? List.of()
+          : ManifestListing.read(manifest.get(), folder.files()).files();
+    } catch (IOException e) {
+      LOG.debug("Region {}: none of its files can be reused", regionId, e);
+      return List.of();
+    }
+  }
+
+  /** Returns where a file of the peer is once it has been copied and checked. */
+  public Path copyOf(SealedFile file) {
+    return folder
+        .copied()
+        .resolve("%d-%d-%08x".formatted(file.end(), file.lengthBytes(), file.crc32c()));
+  }
+
+  /** Deletes what earlier attempts have copied, except for these files. */
+  public void keepCopiesOf(List<SealedFile> files) throws IOException {
+    Set<Path> wanted = files.stream().map(this::copyOf).collect(Collectors.toSet());
+    try (DirectoryStream<Path> copies =
+        Files.newDirectoryStream(Files.createDirectories(folder.copied()))) {
+      for (Path copy : copies) {
+        if (!wanted.contains(copy)) {
+          Files.delete(copy);
+        }
+      }
+    }
   }
 
   /**
-   * Checks every byte of the image in {@link #begin}'s folder and marks it as complete.
+   * Takes over the arrived record of expired points, before local files are removed on its account.
+   */
+  public void adoptExpiryMark() throws IOException {
+    new ExpiryMark(folder).adopt(folder.arriving());
+  }
+
+  /**
+   * Returns the log index of the image that waits to be put in place, or {@link
+   * RegionImage#NOTHING}.
+   */
+  public long publishedIndex() throws IOException {
+    return Manifest.existsIn(folder.incoming())
+        ? read(folder.incoming()).index()
+        : RegionImage.NOTHING;
+  }
+
+  /**
+   * Marks the image in {@link #begin}'s folder as complete. Its files have been checked one by one.
    *
    * @return the image
    * @throws IOException when it is another region's, or a file does not match the manifest
@@ -53,22 +110,21 @@ public final class IncomingImage {
   public RegionImage publish() throws IOException {
     RegionImage image = read(folder.arriving());
     for (SealedFile file : image.files()) {
-      if (!LoadedFiles.whole(file.path(), file.lengthBytes(), file.crc32c())) {
+      if (!Files.isRegularFile(file.path()) || Files.size(file.path()) != file.lengthBytes()) {
         throw new IOException(file.path() + " is not what the peer's manifest says");
       }
     }
-    Files.createDirectories(folder.arriving().resolve(RegionFolder.FILES));
     DurableFiles.syncFolder(folder.arriving().resolve(RegionFolder.FILES));
     DurableFiles.syncFolder(folder.arriving());
-    DurableFiles.deleteTree(folder.incoming());
+    discardIncoming();
     Files.move(folder.arriving(), folder.incoming(), StandardCopyOption.ATOMIC_MOVE);
     DurableFiles.syncFolder(folder.root());
     return image;
   }
 
-  /** Log index of the image in {@link #begin}'s folder. */
-  public long arrivedIndex() throws IOException {
-    return read(folder.arriving()).index();
+  /** Reads the manifest in {@link #begin}'s folder. */
+  public RegionImage arrived() throws IOException {
+    return read(folder.arriving());
   }
 
   private RegionImage read(Path from) throws IOException {
@@ -94,10 +150,21 @@ public final class IncomingImage {
     boolean placed = false;
     if (Manifest.existsIn(incoming)) {
       placed = place(incoming, step);
+      DurableFiles.deleteTree(folder.copied());
     }
     step.run();
-    DurableFiles.deleteTree(incoming);
+    discardIncoming();
     return placed;
+  }
+
+  /** The manifest goes first, because it makes the directory count as a complete image. */
+  private void discardIncoming() throws IOException {
+    Optional<Path> manifest = Manifest.newestIn(folder.incoming());
+    if (manifest.isPresent()) {
+      Files.delete(manifest.get());
+      DurableFiles.syncFolder(folder.incoming());
+    }
+    DurableFiles.deleteTree(folder.incoming());
   }
 
   private boolean place(Path incoming, Runnable step) throws IOException {

@@ -45,6 +45,11 @@ public record RegionFolder(Path root) {
     return root.resolve("arriving");
   }
 
+  /** Files of a peer's image that have been copied and checked. They outlast a failed attempt. */
+  Path copied() {
+    return root.resolve("copied");
+  }
+
   /** A complete image of a peer, to be put in place. */
   Path incoming() {
     return root.resolve("incoming");

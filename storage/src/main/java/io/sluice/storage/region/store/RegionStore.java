@@ -1,5 +1,6 @@
 package io.sluice.storage.region.store;
 
+import io.sluice.common.file.DurableFiles;
 import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.ApplyResult;
@@ -25,6 +26,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -201,6 +203,8 @@ public final class RegionStore implements AutoCloseable {
     }
     loaded.durable(stagedNames);
     new UnlistedFiles(folder).release(durable().files());
+    // A replica that follows its log again has no use for an unfinished copy.
+    DurableFiles.deleteTree(folder.copied());
     listeners.forEach(Runnable::run);
     return true;
   }
@@ -434,9 +438,9 @@ public final class RegionStore implements AutoCloseable {
     loaded.goLive();
   }
 
-  /** Waits until no files are being read, at most {@code waitMs}. */
-  public boolean awaitReaders(long waitMs) throws InterruptedException {
-    return disk.pins().awaitNone(waitMs);
+  /** Returns a future that completes when no files are being read. */
+  public CompletableFuture<Void> withoutReaders() {
+    return disk.pins().none();
   }
 
   /**

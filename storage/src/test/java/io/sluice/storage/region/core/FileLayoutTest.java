@@ -74,6 +74,12 @@ class FileLayoutTest {
   }
 
   @Test
+  void expiryWaitsForAMergeThatMovesExpiredPointsIntoItsRange() {
+    FileLayout layout = pending(new Compact(-1, 30, true), new ExpirePoints(29, 30, 50));
+    assertThat(layout.next(merge -> false)).isEmpty();
+  }
+
+  @Test
   void mergeOvertakesOnlyOrdersOfOtherFiles() {
     FileLayout layout =
         pending(new Compact(-1, 20, true), new Compact(10, 40, true), new Compact(40, 60, true));

@@ -244,6 +244,15 @@ class LogEntryBytesTest {
   }
 
   @Test
+  void expirePointsHasTheDocumentedFields() throws Exception {
+    LogEntry entry = new LogEntry.ExpirePoints(3, 5, 7);
+    byte[] bytes = LogEntryBytes.encode(entry);
+    assertThat(HexFormat.of().formatHex(bytes))
+        .contains("0000000000000003" + "0000000000000005" + "0000000000000007");
+    assertThat(LogEntryBytes.decode(ByteBuffer.wrap(bytes))).isEqualTo(entry);
+  }
+
+  @Test
   void aTabletIsDecodedWithoutCopying() throws Exception {
     byte[] bytes = LogEntryBytes.encode(Writes.tablet("root.x.d", 0, 10, 2));
     InsertTablet tablet = (InsertTablet) LogEntryBytes.decode(ByteBuffer.wrap(bytes));

@@ -27,14 +27,17 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.LinkedHashSet;
-import java.util.List;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
+import org.apache.thrift.TApplicationException;
 import org.apache.thrift.TException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -98,87 +101,92 @@ public final class ThriftPeers implements PeerReplicas, AutoCloseable {
   }
 
   @Override
-  public void copyImage(UUID region, int fromNode, Path into) throws IOException {
-    RegionImageResp image = openImage(region, fromNode);
-    try {
-      LOG.info(
-          "Region {}: copying {} files of DataNode {}", region, image.getFilesSize(), fromNode);
-      copyFiles(fromNode, image.getImageId(), image.getFiles(), into);
-    } finally {
-      closeImage(fromNode, image.getImageId());
-    }
-  }
-
-  @Override
-  public void copyPart(UUID region, int fromNode, Path into, PartOfImage part) throws IOException {
-    RegionImageResp image = openImage(region, fromNode);
-    try {
-      List<RegionFile> all = image.getFiles();
-      // What is not in a folder is the manifest.
-      copyFiles(
-          fromNode,
-          image.getImageId(),
-          all.stream().filter(file -> file.getName().indexOf('/') < 0).toList(),
-          into);
-      Set<String> wanted = part.names();
-      List<RegionFile> chosen =
-          all.stream().filter(file -> wanted.contains(file.getName())).toList();
-      if (chosen.size() != wanted.size()) {
-        throw new NotGivenException("DataNode " + fromNode + " does not give all of " + wanted);
-      }
-      copyFiles(fromNode, image.getImageId(), chosen, into);
-    } finally {
-      closeImage(fromNode, image.getImageId());
-    }
-  }
-
-  @Override
-  public List<SharedRegion> sharing(UUID log, int leader) throws IOException {
-    SharedRegionsResp answer =
-        raw(leader, whileWanted(() -> true), client -> client.sharedRegions(log.toString()));
-    check(leader, answer.getStatus());
-    return answer.getRegions().stream()
-        .map(
-            region ->
-                new SharedRegion(
-                    UUID.fromString(region.getUuid()),
-                    region.getDatabase(),
-                    region.getDurableIndex()))
-        .toList();
-  }
-
-  private RegionImageResp openImage(UUID region, int fromNode) throws IOException {
-    RegionImageResp image =
+  public Image openImage(UUID region, int fromNode) throws IOException {
+    RegionImageResp answer =
         raw(fromNode, whileWanted(() -> true), client -> client.openRegionImage(region.toString()));
-    check(fromNode, image.getStatus());
-    if (!image.isSetImageId() || !image.isSetFiles()) {
+    check(fromNode, answer.getStatus());
+    if (!answer.isSetImageId() || !answer.isSetFiles()) {
       throw new IOException("DataNode " + fromNode + " answered without an image");
+    }
+    RemoteImage image = new RemoteImage(fromNode, answer);
+    if (!image.names().stream().allMatch(RegionFileName::legal)) {
+      image.close();
+      throw new IOException("DataNode " + fromNode + " names a file that is none of a region");
     }
     return image;
   }
 
-  private void copyFiles(int fromNode, long imageId, List<RegionFile> files, Path into)
-      throws IOException {
-    Set<Path> folders = new LinkedHashSet<>();
-    for (RegionFile file : files) {
-      if (!RegionFileName.legal(file.getName())) {
-        throw new IOException("DataNode " + fromNode + " names a file that is none of a region");
+  private final class RemoteImage implements Image {
+    private final int node;
+    private final long id;
+    private final Map<String, RegionFile> files = new LinkedHashMap<>();
+
+    RemoteImage(int node, RegionImageResp answer) {
+      this.node = node;
+      this.id = answer.getImageId();
+      answer.getFiles().forEach(file -> files.put(file.getName(), file));
+    }
+
+    @Override
+    public Set<String> names() {
+      return Collections.unmodifiableSet(files.keySet());
+    }
+
+    @Override
+    public void copy(String name, Path target) throws IOException {
+      RegionFile file = files.get(name);
+      if (file == null) {
+        throw new IOException("DataNode " + node + " has no intact " + name);
       }
-      Path target = into.resolve(file.getName());
-      for (Path folder = target.getParent(); !folder.equals(into); folder = folder.getParent()) {
-        folders.add(folder);
-      }
-      Files.createDirectories(target.getParent());
-      copy(
-          new Whole(fromNode, file.getName(), file.getLengthBytes(), file.getCrc32c()),
-          (client, offset) ->
-              client.readRegionImage(imageId, file.getName(), offset, options.chunkBytes()),
+      ThriftPeers.this.copy(
+          new Whole(node, name, file.getLengthBytes(), file.getCrc32c()),
+          (client, offset) -> client.readRegionImage(id, name, offset, options.chunkBytes()),
           whileWanted(() -> true),
           target);
     }
-    folders.add(into);
-    for (Path folder : folders) {
-      DurableFiles.syncFolder(folder);
+
+    @Override
+    public void close() {
+      closeImage(node, id);
+    }
+  }
+
+  @Override
+  public Sharing sharing(UUID log, int leader) throws IOException {
+    SharedRegionsResp answer =
+        raw(leader, whileWanted(() -> true), client -> client.sharedRegions(log.toString()));
+    check(leader, answer.getStatus());
+    if (!answer.isSetEnded()) {
+      // The leader is older than 0.4.0, so only the catalog can tell which regions have ended.
+      refreshCatalog("the regions of log " + log + " are unknown to this node");
+    }
+    return new Sharing(
+        answer.getRegions().stream()
+            .map(
+                region ->
+                    new SharedRegion(
+                        UUID.fromString(region.getUuid()),
+                        region.getDatabase(),
+                        region.getDurableIndex()))
+            .toList(),
+        answer.isSetEnded()
+            ? answer.getEnded().stream().map(UUID::fromString).collect(Collectors.toSet())
+            : Set.of());
+  }
+
+  @Override
+  public int unservedRegions(UUID log, int node) throws IOException {
+    try {
+      return clients.callIdempotent(
+          located(node).getInternal(),
+          waitedMs -> waitedMs >= UNWANTED_MS_MAX,
+          client -> client.unservedRegions(log.toString()));
+    } catch (TException e) {
+      if (e instanceof TApplicationException older
+          && older.getType() == TApplicationException.UNKNOWN_METHOD) {
+        return 0;
+      }
+      throw new IOException("DataNode " + node + " did not report its condition", e);
     }
   }
 
@@ -359,15 +367,18 @@ public final class ThriftPeers implements PeerReplicas, AutoCloseable {
   private DataNodeLocation located(int node) throws IOException {
     Optional<DataNodeLocation> known = catalog.index().dataNode(node);
     if (known.isEmpty()) {
-      try {
-        catalog.refresh();
-      } catch (StatusException e) {
-        throw new IOException(
-            "DataNode " + node + " is unknown to this node, and no ConfigNode answers", e);
-      }
+      refreshCatalog("DataNode " + node + " is unknown to this node");
       known = catalog.index().dataNode(node);
     }
     return known.orElseThrow(() -> new IOException("there is no DataNode " + node));
+  }
+
+  private void refreshCatalog(String why) throws IOException {
+    try {
+      catalog.refresh();
+    } catch (StatusException e) {
+      throw new IOException(why + ", and no ConfigNode answers", e);
+    }
   }
 
   private static void check(int node, Status status) throws IOException {

@@ -4,7 +4,6 @@ import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.rpc.HeartbeatResp;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.rpc.ReplicaState;
-import io.sluice.common.status.StatusException;
 import io.sluice.datanode.request.RegionMessages;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.region.replica.LocalRegions;
@@ -46,8 +45,9 @@ record NodeState(InternalService.Identity identity, InternalService.Ports ports)
     List<ReplicaState> states = new ArrayList<>();
     for (io.sluice.storage.region.ReplicaState log : regions.logs()) {
       ReplicaState state =
-          RegionMessages.toWire(log).setSchemaBytes(schemaBytes(regions, log.region()));
-      regions.catchingUp(log.region()).ifPresent(state::setFailure);
+          RegionMessages.toWire(log).setSchemaBytes(regions.schemaBytes(log.region()));
+      // A failure of a replica that does not run would have it replaced.
+      regions.catchingUp(log.region()).filter(why -> log.running()).ifPresent(state::setFailure);
       states.add(state);
     }
     regions
@@ -58,16 +58,5 @@ record NodeState(InternalService.Identity identity, InternalService.Ports ports)
                     new ReplicaState(id.toString(), false, 0, false, List.of(), 0, 0)
                         .setFailure(why)));
     return states;
-  }
-
-  private static long schemaBytes(LocalRegions regions, UUID log) {
-    try {
-      return regions.sharing(log).stream()
-          .mapToLong(region -> region.image().schemaHeapBytes())
-          .sum();
-    } catch (StatusException e) {
-      // Some regions could not be opened, so this replica cannot be copied anyway.
-      return 0;
-    }
   }
 }

@@ -5,15 +5,16 @@ import io.sluice.common.rpc.FileChunkResp;
 import io.sluice.common.rpc.LoadFileRef;
 import io.sluice.common.rpc.RegionImageResp;
 import io.sluice.common.rpc.SharedRegion;
+import io.sluice.common.rpc.SharedRegionsResp;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.datanode.request.RegionMessages;
 import io.sluice.datanode.request.StagedName;
 import io.sluice.datanode.routing.RegionCall;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.region.replica.LocalRegions;
 import io.sluice.storage.region.replica.PeerReplicas;
 import java.io.IOException;
-import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
@@ -59,12 +60,17 @@ final class PeerFeeding implements AutoCloseable {
    * Returns the regions of a shared log. The log need not accept writes here yet, because its
    * leader may be waiting for the very member that asks.
    */
-  List<SharedRegion> sharing(String logUuid) throws StatusException {
-    return regions.sharing(UUID.fromString(logUuid)).stream()
-        .map(
-            region ->
-                new SharedRegion(region.id().toString(), region.database(), region.durableIndex()))
-        .toList();
+  SharedRegionsResp sharing(String logUuid) throws StatusException {
+    PeerReplicas.Sharing sharing = regions.sharing(UUID.fromString(logUuid));
+    return new SharedRegionsResp(RegionMessages.OK)
+        .setRegions(
+            sharing.regions().stream()
+                .map(
+                    region ->
+                        new SharedRegion(
+                            region.id().toString(), region.database(), region.durableIndex()))
+                .toList())
+        .setEnded(sharing.ended().stream().map(UUID::toString).toList());
   }
 
   FileChunkResp readImage(long imageId, String name, long offset, int lengthMax)

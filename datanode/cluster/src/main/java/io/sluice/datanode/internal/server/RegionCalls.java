@@ -248,10 +248,12 @@ abstract class RegionCalls implements DataNodeService.Iface, AutoCloseable {
 
   @Override
   public SharedRegionsResp sharedRegions(String logUuid) {
-    return answer(
-        "Shared log",
-        () -> new SharedRegionsResp(RegionMessages.OK).setRegions(feeding.sharing(logUuid)),
-        SharedRegionsResp::new);
+    return answer("Shared log", () -> feeding.sharing(logUuid), SharedRegionsResp::new);
+  }
+
+  @Override
+  public int unservedRegions(String logUuid) {
+    return local.regions().unservedRegions(UUID.fromString(logUuid));
   }
 
   @Override

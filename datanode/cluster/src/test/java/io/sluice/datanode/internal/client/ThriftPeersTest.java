@@ -21,6 +21,7 @@ import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.routing.FakeRegion;
 import io.sluice.storage.region.DurableImage;
 import io.sluice.storage.region.RegionMember;
+import io.sluice.storage.region.replica.PeerReplicas;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -28,7 +29,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import org.apache.thrift.TException;
 import org.junit.jupiter.api.AfterEach;
@@ -86,7 +86,12 @@ class ThriftPeersTest {
   }
 
   private void copyImage() throws IOException {
-    here.peers.copyImage(region.id, there.id, into);
+    try (PeerReplicas.Image image = here.peers.openImage(region.id, there.id)) {
+      Files.createDirectories(into.resolve("files"));
+      for (String name : image.names()) {
+        image.copy(name, into.resolve(name));
+      }
+    }
   }
 
   private <T> T call(InternalClients.Call<DataNodeService.Client, T> call) throws TException {
@@ -108,26 +113,17 @@ class ThriftPeersTest {
     assertThat(region.openImages).as("closed there").hasValue(0);
   }
 
-  @Test
-  void ofAnImageOnlyWhatIsChosenWhenItsManifestIsThere() throws Exception {
-    listed("manifest-7", 1_000);
+  void theMetadataOfAnImageIsCopiedWithoutItsSealedFiles() throws Exception {
+    DurableImage.Entry manifest = listed("manifest-7", 1_000);
     listed("files/1.tsfile", 100);
-    DurableImage.Entry chosen = listed("files/2.tsfile", 200);
-    here.peers.copyPart(
-        region.id,
-        there.id,
-        into,
-        () -> {
-          assertThat(into.resolve("manifest-7")).exists();
-          return Set.of(chosen.name());
-        });
-    assertThat(into.resolve(chosen.name())).hasSameBinaryContentAs(chosen.path());
-    assertThat(into.resolve("files/1.tsfile")).doesNotExist();
-    Path other = Files.createDirectories(folder.resolve("other"));
-    assertThatExceptionOfType(IOException.class)
-        .isThrownBy(
-            () -> here.peers.copyPart(region.id, there.id, other, () -> Set.of("files/3.tsfile")))
-        .withMessageContaining("files/3.tsfile");
+    try (PeerReplicas.Image image = here.peers.openImage(region.id, there.id)) {
+      image.copyMetadata(into);
+      assertThatExceptionOfType(IOException.class)
+          .isThrownBy(() -> image.copy("files/3.tsfile", into.resolve("3")))
+          .withMessageContaining("files/3.tsfile");
+    }
+    assertThat(into.resolve(manifest.name())).hasSameBinaryContentAs(manifest.path());
+    assertThat(into.resolve("files")).doesNotExist();
     assertThat(region.openImages).as("closed there").hasValue(0);
   }
 

@@ -190,14 +190,14 @@ class CompactionGroupTest {
     pipes = List.of(new PipeFloor(0, 0, true));
     trickle(3, 40);
     await().atMost(RegionGroups.PATIENCE).until(() -> isNowhere(loads.get(0)));
-    int copied = peers.imagesCopied.get();
+    int copied = peers.imagesOpened.get();
     start(away);
     AppliedPosition last = record;
     await()
         .atMost(RegionGroups.PATIENCE)
         .until(() -> last.equals(groups.replica(away, id).image().appliedPositions().get(SOURCE)));
     assertAllHold();
-    assertThat(peers.imagesCopied.get()).isGreaterThan(copied);
+    assertThat(peers.imagesOpened.get()).isGreaterThan(copied);
     trickle(40, 50);
     assertAllHold();
   }

@@ -148,7 +148,7 @@ class ScrubGroupTest {
       assertThat(cluster.node(node).host.scrubFigures().corrupt()).isZero();
     }
     // Replicas write the same bytes: each had no more than the one file.
-    assertThat(peers.partsCopied).hasValue(3);
+    assertThat(peers.filesCopied).hasValue(3);
     int away = groups.awaitLeader(id);
     cluster.node(away).stop();
     cluster.startNode(away);

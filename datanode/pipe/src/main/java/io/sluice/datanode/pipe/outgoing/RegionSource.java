@@ -41,6 +41,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -125,9 +126,7 @@ public final class RegionSource implements SourceRegion {
 
   @Override
   public void beginEpoch() throws IOException {
-    // In a shared log, the epoch precedes a leader's first entry. This one has no other effect,
-    // because no pipe has the number 0.
-    propose(new LogEntry.ForgetPipe(0));
+    await(region.beginEpoch());
   }
 
   @Override
@@ -503,9 +502,13 @@ public final class RegionSource implements SourceRegion {
   }
 
   private void propose(LogEntry entry) throws IOException {
+    await(region.propose(entry));
+  }
+
+  private void await(CompletableFuture<ApplyResult> outcome) throws IOException {
     ApplyResult result;
     try {
-      result = region.propose(entry).get(WRITE_MS_MAX, TimeUnit.MILLISECONDS);
+      result = outcome.get(WRITE_MS_MAX, TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       throw new IOException("region " + region.id() + " has not answered", e);
     } catch (InterruptedException e) {

@@ -88,11 +88,12 @@ public final class RegionSources implements SourceRegions {
       if (heard.add(region)) {
         region.onAdvance(() -> advanced(region.id()));
       }
-      if (region.leads()) {
-        RegionSource known = former.get(region.id());
+      RegionSource known = former.get(region.id());
+      // A region that was opened again sits out one round, so that the feeds of the closed one end.
+      if (region.leads() && (known == null || known.region() == region)) {
         now.put(
             region.id(),
-            known != null && known.region() == region
+            known != null
                 ? known
                 : new RegionSource(
                     region, cutter, reader, rejoins, baselines, order, pipes, outgoing, streaming));

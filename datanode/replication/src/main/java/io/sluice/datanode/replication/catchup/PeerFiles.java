@@ -2,9 +2,7 @@ package io.sluice.datanode.replication.catchup;
 
 import io.sluice.common.file.DurableFiles;
 import io.sluice.storage.region.entry.LogEntry;
-import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.replica.PeerReplicas;
-import io.sluice.storage.region.store.IncomingImage;
 import io.sluice.storage.region.store.MissingFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,9 +22,8 @@ import org.slf4j.LoggerFactory;
  * as nobody answers: the entry is in the log, so it can neither fail nor be passed over. {@link
  * #close} ends the wait.
  *
- * <p>Meanwhile this replica applies nothing, and may have been elected: then the region has no
- * leader. So nobody is waited for long at first; who needs longer to look for the file gets it in a
- * later round.
+ * <p>Meanwhile the region applies nothing, and this node may lead it. So nobody is waited for long
+ * at first; who needs longer to look for the file gets it in a later round.
  */
 public final class PeerFiles implements MissingFiles, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PeerFiles.class);
@@ -37,8 +34,8 @@ public final class PeerFiles implements MissingFiles, AutoCloseable {
 
   private static final long PATIENCE_MS_MAX = 60_000;
 
-  /** Every so many rounds without the file it is looked whether it is needed still. */
-  private static final int IMAGE_ROUNDS = 10;
+  /** From this round on, the peers may have merged the file away. */
+  private static final int IMAGE_ROUND_MIN = 3;
 
   /** Not a character of a staged name. */
   private static final String PARTIAL_SUFFIX = "~fetch";
@@ -46,22 +43,25 @@ public final class PeerFiles implements MissingFiles, AutoCloseable {
   private final UUID region;
   private final PeerReplicas peers;
   private final Supplier<List<Integer>> others;
-  private final Supplier<IncomingImage> images;
+  private final ImageSource images;
   private final PeerOrder order = new PeerOrder();
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition closing = lock.newCondition();
   private Thread fetching;
   private boolean closed;
 
+  /** Replaces the region by a peer's image. */
+  @FunctionalInterface
+  public interface ImageSource {
+    /** Returns true if the peer's image contains the entry and has been published. */
+    boolean copyPast(long index, int node) throws IOException;
+  }
+
   /**
    * @param others nodes that hold the region besides this one, the likeliest to answer first
-   * @param images where an image of theirs goes
    */
   public PeerFiles(
-      UUID region,
-      PeerReplicas peers,
-      Supplier<List<Integer>> others,
-      Supplier<IncomingImage> images) {
+      UUID region, PeerReplicas peers, Supplier<List<Integer>> others, ImageSource images) {
     this.region = region;
     this.peers = peers;
     this.others = others;
@@ -70,25 +70,34 @@ public final class PeerFiles implements MissingFiles, AutoCloseable {
 
   @Override
   public void fetch(long index, LogEntry.LoadFile load, Path target) throws IOException {
+    for (int round = 1; !tryFetch(index, load, target, round); round++) {
+      pause();
+    }
+  }
+
+  /**
+   * Asks each peer once, and returns whether the file has arrived.
+   *
+   * @param round counts the calls for this file, from 1
+   */
+  public boolean tryFetch(long index, LogEntry.LoadFile load, Path target, int round)
+      throws IOException {
     enter();
     try {
-      long patienceMs = PATIENCE_MS_MIN;
-      for (int round = 1; ; round++) {
-        List<Integer> nodes = order.of(others.get());
-        if (nodes.isEmpty()) {
-          MissingFiles.NOWHERE.fetch(index, load, target);
-        }
-        for (int node : nodes) {
-          if (fetched(node, index, load, target, patienceMs)) {
-            return;
-          }
-        }
-        patienceMs = Math.min(patienceMs * 2, PATIENCE_MS_MAX);
-        if (round % IMAGE_ROUNDS == 0) {
-          copyImagePast(index, nodes);
-        }
-        pause();
+      List<Integer> nodes = order.of(others.get());
+      if (nodes.isEmpty()) {
+        MissingFiles.NOWHERE.fetch(index, load, target);
       }
+      long patienceMs = Math.min(PATIENCE_MS_MIN << Math.min(round - 1, 8), PATIENCE_MS_MAX);
+      for (int node : nodes) {
+        if (fetched(node, index, load, target, patienceMs)) {
+          return true;
+        }
+      }
+      if (round >= IMAGE_ROUND_MIN) {
+        copyImagePast(index, nodes);
+      }
+      return false;
     } finally {
       leave();
     }
@@ -131,25 +140,19 @@ public final class PeerFiles implements MissingFiles, AutoCloseable {
    */
   private void copyImagePast(long index, List<Integer> nodes) throws IOException {
     for (int node : nodes) {
-      RegionImage image = null;
+      boolean copied = false;
       try {
-        IncomingImage incoming = images.get();
-        peers.copyImage(region, node, incoming.begin());
-        if (incoming.arrivedIndex() >= index) {
-          image = incoming.publish();
-        }
+        copied = images.copyPast(index, node);
       } catch (IOException e) {
         refuseWhenClosed();
         LOG.debug("Region {}: no image from DataNode {}", region, node, e);
       }
-      if (image != null) {
+      if (copied) {
         throw new IOException(
             "the file of log entry "
                 + index
-                + " is merged into others by now; starting anew from DataNode "
-                + node
-                + "'s image as of "
-                + image.index());
+                + " has been merged into others; the region continues from the image of DataNode "
+                + node);
       }
     }
   }
@@ -198,7 +201,7 @@ public final class PeerFiles implements MissingFiles, AutoCloseable {
     }
   }
 
-  public boolean closed() {
+  private boolean closed() {
     lock.lock();
     try {
       return closed;

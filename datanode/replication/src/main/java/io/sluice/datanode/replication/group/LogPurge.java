@@ -1,65 +1,86 @@
 package io.sluice.datanode.replication.group;
 
+import io.sluice.common.file.DurableFiles;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.replication.catchup.LogRetention;
-import io.sluice.datanode.replication.raft.RaftGroupServer;
-import io.sluice.storage.region.store.RegionStore;
 import java.io.IOException;
-import java.util.UUID;
-import java.util.function.Supplier;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Has a replica's log follow the manifest, as far as nobody needs it any more. */
+/**
+ * Deletes the segments of a log that neither its regions nor the other members need. Thread-safe.
+ */
 final class LogPurge {
   private static final Logger LOG = LoggerFactory.getLogger(LogPurge.class);
 
-  private final UUID id;
-  private final Supplier<RegionStore> store;
+  private final ReplicatedLog log;
+  private final LogRegions regions;
+  private final Path raftFolder;
+  private final LogStart start;
   private final LogRetention retention;
   private final long keptBytesMax;
   private final MonotonicClock clock;
-  private volatile boolean closed;
+  private volatile long lengthBytes;
+  private boolean failing;
 
   /**
    * @param keptBytesMax of the log behind the manifest that stays for slow members
    */
   LogPurge(
-      UUID id,
-      Supplier<RegionStore> store,
+      ReplicatedLog log,
+      LogRegions regions,
+      Path raftFolder,
+      LogStart start,
       LogRetention retention,
       long keptBytesMax,
       MonotonicClock clock) {
-    this.id = id;
-    this.store = store;
+    this.log = log;
+    this.regions = regions;
+    this.raftFolder = raftFolder;
+    this.start = start;
     this.retention = retention;
     this.keptBytesMax = keptBytesMax;
     this.clock = clock;
   }
 
-  void close() {
-    closed = true;
+  /** Returns the size of the log at the last run, so that metrics do not wait for the disk. */
+  long lengthBytes() {
+    return lengthBytes;
   }
 
   /** When it fails it is to be called again. */
-  synchronized void run(RaftGroupServer raft) {
-    if (!raft.runs(id)) {
-      return; // told when it runs again
+  synchronized void run() {
+    if (!log.status().running()) {
+      return;
     }
     try {
-      long durableIndex = store.get().durable().index();
-      long purgeIndex =
-          retention.purgeIndex(
-              durableIndex,
-              raft.members().slowestCommit(id),
-              LogRetention.closed(raft.logs().folder(id)),
-              keptBytesMax,
-              clock.nowMs());
-      raft.logs().followManifest(id, durableIndex, purgeIndex);
+      List<LogRetention.Closed> segments = LogRetention.closed(raftFolder);
+      regions.passDurably(segments);
+      long durableIndex = log.durable().getIndex();
+      // The last entry stays, because an empty log does not tell where it ended.
+      long index =
+          Math.min(
+              log.status().lastIndex() - 1,
+              retention.purgeIndex(
+                  durableIndex, log.slowestCommit(), segments, keptBytesMax, clock.nowMs()));
+      long last =
+          segments.stream()
+              .mapToLong(LogRetention.Closed::last)
+              .filter(end -> end <= index)
+              .max()
+              .orElse(-1);
+      log.group().term(last).ifPresent(term -> start.record(TermIndex.valueOf(term, last)));
+      log.group().followManifest(durableIndex, last);
+      lengthBytes = DurableFiles.bytesBelow(raftFolder);
+      failing = false;
     } catch (IOException | RuntimeException | Error e) {
-      if (!closed) {
-        LOG.warn("Region {}: its log could not be purged and will be later", id, e);
+      if (!failing && !log.isClosing()) {
+        LOG.warn("{} could not be purged, and will be later", log, e);
       }
+      failing = true;
     }
   }
 }

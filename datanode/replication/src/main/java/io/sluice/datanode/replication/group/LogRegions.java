@@ -1,9 +1,12 @@
 package io.sluice.datanode.replication.group;
 
+import io.sluice.datanode.replication.catchup.LogRetention;
 import io.sluice.datanode.replication.replica.RegionReplica;
 import io.sluice.storage.region.ApplyResult;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -17,7 +20,7 @@ interface LogRegions {
 
   Optional<RegionReplica> find(UUID region);
 
-  /** See {@link io.sluice.datanode.replication.raft.LogStateMachine.Host#apply}. */
+  /** See {@link io.sluice.datanode.replication.raft.RaftGroup.Host#apply}. */
   Message apply(TermIndex at, StateMachineLogEntryProto entry, Object proposed) throws IOException;
 
   /** An index of the log has nothing for any of them. */
@@ -26,18 +29,20 @@ interface LogRegions {
   /** This node leads the log; completes when an entry of its term is applied. */
   CompletableFuture<ApplyResult> beginTerm();
 
-  /** Copies what a peer has beside the log's own image, to be put in place by {@link #reopen}. */
-  void copyFrom(int leader) throws IOException;
+  /** Returns why regions do not serve although their log does. */
+  Map<UUID, String> failed();
 
-  /** Opens them as they are on disk. */
-  void reopen() throws IOException;
+  /** Copies their files from the leader, without making it keep its log. */
+  void copyAhead(int leader) throws IOException;
 
-  /** Releases threads that wait in them, so that the log's server can end. */
-  void release();
+  /** Copies what is left, so that the next opening of the log installs the leader's state. */
+  void copyAndPublish(int leader) throws IOException;
 
   /** Now and then, on the chores thread. */
   void tick(long nowMs);
 
   /** Before the log is purged: its manifest is to say up to where they need no more of it. */
-  void passDurably();
+  void passDurably(List<LogRetention.Closed> segments) throws IOException;
+
+  void close();
 }

@@ -1,6 +1,5 @@
 package io.sluice.datanode.replication.group;
 
-import io.sluice.common.file.DurableFiles;
 import io.sluice.common.raft.log.LogEntries;
 import io.sluice.datanode.replication.log.NewLeaderEntry;
 import io.sluice.datanode.replication.replica.EntryApplier;
@@ -16,9 +15,11 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
@@ -47,6 +48,7 @@ public final class LogSalvage {
   private final SharedFolders folders;
 
   private final Map<UUID, Region> regions = new HashMap<>();
+  private final Set<UUID> ended;
   private long termMax;
   private long indexMax;
 
@@ -60,7 +62,8 @@ public final class LogSalvage {
     this.stores = stores;
     this.logStore = logStore;
     boolean shared = logStore.identity().database().isEmpty();
-    this.folders = shared ? new SharedFolders(logStore.folder().root(), Runnable::run) : null;
+    this.folders = shared ? new SharedFolders(logStore.folder().root()) : null;
+    this.ended = new HashSet<>(shared ? folders.ended() : Set.of());
   }
 
   /**
@@ -72,7 +75,7 @@ public final class LogSalvage {
    */
   public static TermIndex run(UUID id, Path folder, Path log, RegionStores stores)
       throws IOException {
-    try (RegionStore logStore = stores.at(folder, id).open(MissingFiles.NOWHERE)) {
+    try (RegionStore logStore = stores.open(folder, id, MissingFiles.NOWHERE)) {
       LogSalvage salvage = new LogSalvage(stores, logStore);
       try {
         salvage.openRegions(id);
@@ -106,7 +109,7 @@ public final class LogSalvage {
   }
 
   private void open(UUID id) throws IOException {
-    RegionStore store = stores.at(folders.of(id), id).open(MissingFiles.NOWHERE);
+    RegionStore store = stores.open(folders.of(id), id, MissingFiles.NOWHERE);
     regions.put(id, new Region(store));
     see(store.durable().term(), store.durable().index());
   }
@@ -140,13 +143,19 @@ public final class LogSalvage {
       if (item.kind() == EntryBatch.Kind.ENTRY) {
         byRegion
             .computeIfAbsent(id, region -> new ArrayList<>())
-            .add(SharedRegion.logged(item, null));
-      } else if (item.kind() == EntryBatch.Kind.BEGIN && !regions.containsKey(id)) {
+            .add(EntryApplier.Logged.of(item, null));
+      } else if (item.kind() == EntryBatch.Kind.BEGIN
+          && !regions.containsKey(id)
+          && !ended.contains(id)) {
         stores.create(folders.of(id), id, item.database());
         open(id);
-      } else if (item.kind() == EntryBatch.Kind.END && regions.containsKey(id)) {
-        regions.remove(id).store().close();
-        DurableFiles.deleteTree(folders.of(id));
+      } else if (item.kind() == EntryBatch.Kind.END) {
+        ended.add(id);
+        Region region = regions.remove(id);
+        if (region != null) {
+          region.store().close();
+        }
+        folders.remove(id);
       }
     }
     for (Map.Entry<UUID, List<EntryApplier.Logged>> each : byRegion.entrySet()) {
@@ -180,7 +189,7 @@ public final class LogSalvage {
       flushed.put(each.getKey(), end.getIndex());
     }
     if (folders != null) {
-      folders.begun(flushed);
+      folders.record(flushed, ended);
       logStore.passDurably(end.getTerm(), end.getIndex());
     }
     return end;

@@ -1,12 +1,17 @@
 package io.sluice.datanode.replication.group;
 
+import io.sluice.datanode.replication.catchup.ImageCopy;
+import io.sluice.datanode.replication.catchup.LogRetention;
 import io.sluice.datanode.replication.raft.ResultMessage;
 import io.sluice.datanode.replication.replica.RegionReplica;
 import io.sluice.storage.region.ApplyResult;
+import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.image.WritePart;
+import io.sluice.storage.region.store.IncomingImage;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -15,17 +20,21 @@ import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.server.protocol.TermIndex;
 
-/** The one region of a log that carries no other: its store is the log's, which opens it. */
+/** The one region of a log that carries no other: its store is the log's. */
 final class OwnRegion implements LogRegions {
   /** Whether files are to be merged is looked at this often. */
   private static final long MERGES_CHECK_MS = 2_000;
 
   private final RegionReplica replica;
+  private final ImageCopy images;
+  private final IncomingImage incoming;
 
   /** Of the chores thread. */
   private long mergesCheckAtMs = Long.MIN_VALUE;
 
-  OwnRegion(RegionReplica replica) {
+  OwnRegion(RegionReplica replica, ImageCopy images, IncomingImage incoming) {
+    this.images = images;
+    this.incoming = incoming;
     this.replica = replica;
   }
 
@@ -63,18 +72,26 @@ final class OwnRegion implements LogRegions {
   }
 
   @Override
-  public void copyFrom(int leader) {
-    // The log's image is the region's.
+  public Map<UUID, String> failed() {
+    return Map.of();
   }
 
   @Override
-  public void reopen() {
-    replica.reopened();
+  public void copyAhead(int leader) throws IOException {
+    images.exclusively(
+        replica.id(),
+        () -> images.assemble(replica.id(), leader, incoming, Optional.of(replica.store())));
   }
 
   @Override
-  public void release() {
-    // Threads wait in the log's store only.
+  public void copyAndPublish(int leader) throws IOException {
+    images.copyPast(
+        RegionImage.NOTHING, replica.id(), leader, incoming, Optional.of(replica.store()));
+  }
+
+  @Override
+  public void close() {
+    replica.close();
   }
 
   @Override
@@ -89,7 +106,7 @@ final class OwnRegion implements LogRegions {
   }
 
   @Override
-  public void passDurably() {
+  public void passDurably(List<LogRetention.Closed> segments) {
     // The log's manifest is the region's, and says so already.
   }
 }

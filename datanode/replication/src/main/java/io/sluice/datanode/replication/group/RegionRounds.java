@@ -25,7 +25,7 @@ final class RegionRounds {
   private final Map<UUID, SharedRegion> members;
 
   /** Those with something that is in the log alone, and maybe others. */
-  private final Set<SharedRegion> active = ConcurrentHashMap.newKeySet();
+  private final Set<UUID> active = ConcurrentHashMap.newKeySet();
 
   private Iterator<SharedRegion> round = Collections.emptyIterator();
   private long nextRoundMs = Long.MIN_VALUE;
@@ -37,24 +37,14 @@ final class RegionRounds {
     this.members = members;
   }
 
-  /** After an entry of the region, and when its store was opened; any thread. */
-  void changed(SharedRegion region) {
+  /** After an entry of the region, and when it was opened; any thread. */
+  void changed(UUID region) {
     active.add(region);
   }
 
-  /** Those that were not idle when last looked at, or have changed since. */
-  Set<SharedRegion> active() {
-    return Collections.unmodifiableSet(active);
-  }
-
   void tick(long nowMs) {
-    for (SharedRegion region : active) {
-      try {
-        region.replica().tick(nowMs);
-      } catch (RuntimeException | Error e) {
-        LOG.warn("Region {}: sealing it in time failed", region.replica().id(), e);
-      }
-      leaveIfIdle(region);
+    for (UUID id : active) {
+      tick(id, nowMs);
     }
     if (!round.hasNext() && nowMs >= nextRoundMs) {
       nextRoundMs = nowMs + ROUND_MS;
@@ -65,15 +55,26 @@ final class RegionRounds {
     }
   }
 
-  private void leaveIfIdle(SharedRegion region) {
-    if (members.get(region.replica().id()) != region) {
-      active.remove(region);
-    } else if (region.idle()) {
-      active.remove(region);
+  private void tick(UUID id, long nowMs) {
+    SharedRegion region = members.get(id);
+    try {
+      if (region != null) {
+        region.replica().tick(nowMs);
+      }
+    } catch (RuntimeException | Error e) {
+      LOG.warn("Region {}: sealing it in time failed", id, e);
+    }
+    if (isIdle(id)) {
+      active.remove(id);
       // An entry may have come between.
-      if (!region.idle()) {
-        active.add(region);
+      if (!isIdle(id)) {
+        active.add(id);
       }
     }
+  }
+
+  private boolean isIdle(UUID id) {
+    SharedRegion region = members.get(id);
+    return region == null || region.replica().idle();
   }
 }

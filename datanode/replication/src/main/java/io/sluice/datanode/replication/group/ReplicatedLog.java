@@ -1,155 +1,203 @@
 package io.sluice.datanode.replication.group;
 
-import io.sluice.common.file.DurableFiles;
+import io.sluice.common.raft.core.RaftStatus;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.replication.catchup.ImageCopy;
 import io.sluice.datanode.replication.catchup.LogRetention;
+import io.sluice.datanode.replication.catchup.PeerFiles;
 import io.sluice.datanode.replication.catchup.PinnedSnapshot;
 import io.sluice.datanode.replication.catchup.SnapshotInstall;
 import io.sluice.datanode.replication.log.LeaderGate;
 import io.sluice.datanode.replication.log.LogWriter;
 import io.sluice.datanode.replication.log.OwnLogWriter;
-import io.sluice.datanode.replication.raft.GroupLogs;
-import io.sluice.datanode.replication.raft.GroupMembers;
-import io.sluice.datanode.replication.raft.LogStateMachine;
-import io.sluice.datanode.replication.raft.RaftGroupServer;
+import io.sluice.datanode.replication.raft.RaftGroup;
+import io.sluice.datanode.replication.replica.HostRuntime;
 import io.sluice.datanode.replication.replica.RegionLog;
 import io.sluice.datanode.replication.replica.RegionOptions;
 import io.sluice.datanode.replication.replica.RegionReplica;
 import io.sluice.datanode.replication.replica.RegionStores;
 import io.sluice.datanode.replication.replica.ReplicaContext;
-import io.sluice.datanode.replication.replica.ReplicaStore;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.DurableImage;
 import io.sluice.storage.region.RegionMember;
 import io.sluice.storage.region.ReplicaState;
 import io.sluice.storage.region.image.RegionImage;
-import io.sluice.storage.region.replica.PeerReplicas;
+import io.sluice.storage.region.image.WritePart;
+import io.sluice.storage.region.store.IncomingImage;
 import io.sluice.storage.region.store.RegionStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.Message;
-import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * This node's replica of a Raft group's log, and the regions whose entries it has: either one, of a
- * log of its own, or all that share it. Leadership, membership and what becomes of the log are the
- * same for all of them.
+ * log of its own, or all that share it. It is opened once and closed once. After a fault or a
+ * copied image it is replaced by a new instance, which starts from the disk like a new process.
  *
  * <p>A shared log has a store as a region has, which never holds rows: its manifest says up to
  * which index the log is needed no more.
  */
-public final class ReplicatedLog implements LogStateMachine.Host, RegionLog {
+public final class ReplicatedLog implements RaftGroup.Host, RegionLog, SnapshotInstall.Target {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicatedLog.class);
 
   /** The log behind the manifest is looked at this often when members may need it. */
   private static final long PURGE_CHECK_MS = 2_000;
 
+  private static final long NO_TERM = -1;
+
   private final UUID id;
-  private final ReplicaStore store;
-  private final String database;
-  private final ReplicaContext shared;
+  private final int nodeId;
+
+  private final RaftGroup group;
+
+  private final HostRuntime runtime;
+  private final RegionStore store;
+  private final LogRegions regions;
+  private final ImageCopy images;
+  private final SnapshotInstall install;
+  private final LogStart logStart;
+  private final LogPurge purge;
   private final LeaderGate gate = new LeaderGate();
   private final LogRetention retention = new LogRetention();
-  private final SnapshotInstall install;
-  private final LogPurge purge;
+  private final BackgroundWork work = new BackgroundWork();
+  private final PendingAnswers answers = new PendingAnswers();
+  private final CompletableFuture<Void> firstLead = new CompletableFuture<>();
 
-  private final LogRegions regions;
+  /** Why it must be opened again; null while it works. */
+  private final AtomicReference<String> outage = new AtomicReference<>();
 
-  /** The same; null for a region's own log. */
-  private final SharedRegions sharing;
+  /** The gate's term whose first entry has yet to be proposed. */
+  private final AtomicLong termToBegin = new AtomicLong(NO_TERM);
 
-  private final GroupStop stop;
-  private volatile RaftGroupServer raft;
   private volatile boolean started;
+  private volatile boolean closing;
   private volatile long lastIndexAtStart;
-
-  /** Somebody sends entries of an earlier version. */
-  private volatile boolean largeEntries;
-
-  private volatile boolean closed;
-  private long purgeCheckAtMs;
-
-  /** On disk when last looked at: metrics are not to wait for the disk. */
-  private volatile long lengthBytes;
+  private volatile String impairment;
+  private long purgeCheckAtMs = Long.MIN_VALUE;
 
   /**
-   * @param folder the log's: of its own region, or with those that share it inside
+   * Where a log is on this node.
+   *
+   * @param folder of its own region, or with those that share it inside
+   * @param raftFolder of its entries
    */
+  public record Place(UUID id, int nodeId, Path folder, Path raftFolder) {}
+
+  /** Opens the stores of the log and its regions. {@link #start} then joins the group. */
   public ReplicatedLog(
-      UUID id, Path folder, RegionStores stores, RegionOptions options, ReplicaContext shared)
+      Place place,
+      RaftGroup group,
+      RegionStores stores,
+      RegionOptions options,
+      ReplicaContext shared)
       throws IOException {
-    this.id = id;
-    this.shared = shared;
-    this.stop = new GroupStop(id, () -> raft.stop(id));
-    this.store = new ReplicaStore(id, stores.at(folder, id), shared.peers(), this::others);
-    this.database = store.now().identity().database();
-    if (database.isEmpty()) {
-      this.sharing = new SharedRegions(this, folder, stores, options, shared);
-      this.regions = sharing;
-    } else {
-      LogWriter writer = new OwnLogWriter(id, () -> raft, shared.answers());
-      this.regions = new OwnRegion(new RegionReplica(store, this, writer, options, shared));
-      this.sharing = null;
-    }
-    PeerReplicas peers = shared.peers();
-    this.install =
-        new SnapshotInstall(
+    this.id = place.id();
+    this.nodeId = place.nodeId();
+
+    this.group = group;
+
+    this.runtime = shared.runtime();
+    this.images =
+        new ImageCopy(shared.peers(), shared.corrupt()::holds, shared.merging().files().removed());
+    this.install = new SnapshotInstall(id, this, runtime.clock());
+    IncomingImage incoming = stores.incoming(place.folder(), id);
+    PeerFiles missing =
+        new PeerFiles(
             id,
-            store.incoming(),
-            peers,
-            shared.copies(),
-            shared.clock(),
-            this::files,
-            regions::copyFrom);
+            shared.peers(),
+            this::others,
+            (index, node) -> images.copyPast(index, id, node, incoming, Optional.empty()));
+    this.store = stores.open(place.folder(), id, missing);
+    if (isShared()) {
+      this.regions = new SharedRegions(this, place.folder(), stores, options, shared);
+    } else {
+      LogWriter writer = new OwnLogWriter(id, this::submit, runtime.answers());
+      this.regions =
+          new OwnRegion(
+              new RegionReplica(store, missing, this, writer, options, shared), images, incoming);
+    }
+    this.logStart = new LogStart(place.raftFolder());
     this.purge =
-        new LogPurge(id, this::manifest, retention, options.keptLogBytesMax(), shared.clock());
+        new LogPurge(
+            this,
+            regions,
+            place.raftFolder(),
+            logStart,
+            retention,
+            options.keptLogBytesMax(),
+            runtime.clock());
   }
 
-  /** Of the log: its own region's, or one without rows. */
-  RegionStore manifest() {
-    return store.now();
+  /** Joins the group. See {@link RaftGroup#start}. */
+  public void start(List<RegionMember> initialMembers, boolean create) throws IOException {
+    logStart.open(durable());
+    group.start(this, initialMembers, create);
+    lastIndexAtStart = group.status().lastIndex();
+    started = true;
   }
 
   public UUID id() {
     return id;
   }
 
+  private boolean isShared() {
+    return store.identity().database().isEmpty();
+  }
+
   @Override
   public String toString() {
-    return sharing == null ? "Region " + id + " of " + database : "Log " + id;
+    return isShared() ? "Log " + id : "Region " + id + " of " + store.identity().database();
   }
 
-  /** Before the group's server starts. */
-  public void attach(RaftGroupServer server) {
-    raft = server;
+  /** Of the log: its own region's, or one without rows. */
+  RegionStore manifest() {
+    return store;
   }
 
-  /** This node's copy of the log's files. */
-  GroupLogs files() {
-    return raft.logs();
+  public Path folder() {
+    return store.folder().root();
   }
 
-  /** The group's server has started. */
-  public void started() throws IOException {
-    lastIndexAtStart = raft.logs().lastIndex(id);
-    started = true;
+  public RaftGroup group() {
+    return group;
+  }
+
+  ImageCopy images() {
+    return images;
+  }
+
+  LeaderGate gate() {
+    return gate;
+  }
+
+  /** Returns an executor for tasks that must end before the log is opened again. */
+  Executor inBackground(Executor executor) {
+    return work.on(executor);
   }
 
   /** Whether all entries that the log had at its start have been applied. */
   boolean replayed() {
-    return started && manifest().image().index() >= lastIndexAtStart;
+    return started && store.image().index() >= lastIndexAtStart;
   }
 
   @Override
@@ -170,25 +218,26 @@ public final class ReplicatedLog implements LogStateMachine.Host, RegionLog {
 
   /** The regions that share it; empty for a region's own log. */
   public Optional<SharedRegions> sharing() {
-    return Optional.ofNullable(sharing);
+    return regions instanceof SharedRegions sharing ? Optional.of(sharing) : Optional.empty();
   }
 
   // ---------------------------------------------------------------- what Raft drives
 
   @Override
   public TermIndex durable() {
-    RegionImage durable = manifest().durable();
+    RegionImage durable = store.durable();
     return TermIndex.valueOf(durable.term(), durable.index());
   }
 
   @Override
-  public Path folder() {
-    return manifest().folder().root();
+  public Optional<TermIndex> beforeLog() {
+    return logStart.previous();
   }
 
   @Override
   public Message apply(TermIndex at, StateMachineLogEntryProto entry, Object proposed)
       throws IOException {
+    install.notNeeded();
     return regions.apply(at, entry, proposed);
   }
 
@@ -198,73 +247,81 @@ public final class ReplicatedLog implements LogStateMachine.Host, RegionLog {
   }
 
   @Override
-  public boolean closing() {
-    return store.released();
-  }
-
-  /** Whoever waits in a region is let go, so that the group's server can end. */
-  public void release() {
-    gate.shut();
-    store.release();
-    regions.release();
-  }
-
-  @Override
-  public synchronized void reopen() throws IOException {
-    if (closed) {
-      throw new IOException(this + " is closing");
-    }
-    store.reopen();
-    regions.reopen();
-    stop.forget();
-    install.taken();
-    if (closed) {
-      beginClose();
+  public void failed(String what, Throwable cause) {
+    if (requireReopening(what + ": " + Damage.describe(cause)) && !closing) {
+      LOG.error(
+          "{} is out of service because {}. It is opened again as soon as possible.",
+          this,
+          what,
+          cause);
     }
   }
 
+  /** Takes the log out of service. Returns false if it was already. */
+  boolean requireReopening(String why) {
+    boolean first = outage.compareAndSet(null, why);
+    gate.close();
+    firstLead.complete(null);
+    return first;
+  }
+
+  /**
+   * A log that ends just before the leader's needs the image too, because the leader can only
+   * append after an entry whose term it still knows.
+   */
   @Override
-  public CompletableFuture<TermIndex> becomeLike(int leader, TermIndex first) {
-    return install.from(leader, first);
+  public CompletableFuture<Void> needsImage(int leader, TermIndex first) {
+    try {
+      if (first.getIndex() == 0
+          || group.term(first.getIndex()).equals(OptionalLong.of(first.getTerm()))) {
+        return CompletableFuture.completedFuture(null);
+      }
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+    return install.start(leader, inBackground(runtime.copies()));
   }
 
   @Override
-  public void answerTaken() {
-    install.taken();
+  public void copyAhead(int leader) throws IOException {
+    regions.copyAhead(leader);
   }
 
   @Override
-  public void opensLog() throws IOException {
-    raft.logs().opens(id, largeEntries);
-  }
-
-  @Override
-  public void largeEntry() {
-    largeEntries = true;
-  }
-
-  @Override
-  public void logFailed() {
-    gate.shut();
-    stop.soon();
+  public void copyAndInstall(int leader) throws IOException {
+    regions.copyAndPublish(leader);
+    requireReopening("it is installing a copy from DataNode " + leader);
+    LOG.info("{}: the copy from DataNode {} is complete", this, leader);
   }
 
   // ---------------------------------------------------------------- leading
 
   @Override
   public void ready() {
-    long term = gate.begin();
-    ReplicaContext.execute(
-        shared.chores(), () -> regions.beginTerm().thenAccept(result -> open(term, result)));
+    termToBegin.set(gate.begin());
+    ReplicaContext.execute(runtime.chores(), this::beginTerm);
   }
 
-  /** An entry of this term is applied: then everything of the terms before is. */
-  private void open(long term, ApplyResult result) {
-    if (result instanceof ApplyResult.Applied) {
-      gate.open(term);
-    } else {
-      LOG.warn("{}: is not led from here after all: {}", this, result);
+  /**
+   * Once an entry of this term is applied, everything of the terms before is. A rejected one is
+   * repeated.
+   */
+  private void beginTerm() {
+    long term = termToBegin.getAndSet(NO_TERM);
+    if (term == NO_TERM || !gate.isCurrent(term) || closing) {
+      return;
     }
+    regions
+        .beginTerm()
+        .thenAccept(
+            result -> {
+              if (result instanceof ApplyResult.Applied) {
+                gate.open(term);
+                firstLead.complete(null);
+              } else {
+                termToBegin.compareAndSet(NO_TERM, term);
+              }
+            });
   }
 
   @Override
@@ -272,13 +329,14 @@ public final class ReplicatedLog implements LogStateMachine.Host, RegionLog {
     gate.shut();
   }
 
-  LeaderGate gate() {
-    return gate;
-  }
-
   @Override
   public boolean leads() {
     return gate.isOpen();
+  }
+
+  /** Completes when this replica leads for the first time, or is out of service. */
+  public CompletableFuture<Void> firstLead() {
+    return firstLead;
   }
 
   @Override
@@ -288,60 +346,37 @@ public final class ReplicatedLog implements LogStateMachine.Host, RegionLog {
 
   @Override
   public OptionalInt leader() {
-    return raft.members().leader(id);
+    return group.leader();
   }
 
   @Override
   public CompletableFuture<Boolean> readBarrier() {
-    if (!gate.isOpen() || others().isEmpty()) {
+    if (!gate.isOpen() || group.members().size() == 1) {
       return CompletableFuture.completedFuture(gate.isOpen());
     }
-    return raft.confirmLeader(id).handleAsync(this::confirmed, shared.answers());
+    return answers
+        .guard(group.confirmLeader())
+        .handleAsync((reply, failure) -> failure == null && gate.isOpen(), runtime.answers());
   }
 
-  private boolean confirmed(RaftClientReply reply, Throwable failure) {
-    if (failure != null) {
-      LOG.debug("{}: not sure to lead", this, failure);
-    }
-    return failure == null && reply.isSuccess() && gate.isOpen();
+  CompletableFuture<Message> submit(Message message, WritePart part) {
+    return answers.guard(group.submit(message, part));
   }
 
-  CompletableFuture<RaftClientReply> submit(Message message) {
-    return raft.submit(id, message);
-  }
-
+  /** Returns the other members, the leader first. */
   @Override
   public List<Integer> others() {
-    return raft.members().others(id);
+    int leader = group.leader().orElse(nodeId);
+    return group.members().stream()
+        .map(RegionMember::nodeId)
+        .filter(node -> node != nodeId)
+        .sorted(Comparator.comparing(node -> node != leader))
+        .toList();
   }
 
   @Override
   public long slowestCommit() throws IOException {
-    return raft.members().slowestCommit(id);
-  }
-
-  @Override
-  public ReplicaState state() {
-    GroupMembers.Seen seen = raft.members().seen(id);
-    return new ReplicaState(
-        id,
-        leads(),
-        seen.term(),
-        seen.running(),
-        seen.members(),
-        Math.max(0, manifest().image().index()),
-        Math.max(0, manifest().durable().index()));
-  }
-
-  /**
-   * Whether it takes part and has applied an entry of the present term: then it has every entry
-   * that was committed before that term.
-   */
-  public boolean caughtUp() {
-    GroupMembers.Seen seen = raft.members().seen(id);
-    return seen.running()
-        && raft.members().takesPart(id)
-        && manifest().image().term() == seen.term();
+    return group.slowestCommit();
   }
 
   /**
@@ -351,7 +386,7 @@ public final class ReplicatedLog implements LogStateMachine.Host, RegionLog {
    * @param remaining the members after the change
    */
   public void checkRemoval(List<RegionMember> remaining) throws StatusException {
-    List<UUID> behind = sharing().map(SharedRegions::behind).orElse(List.of());
+    Set<UUID> behind = sharing().map(SharedRegions::behind).orElse(Set.of());
     List<Integer> staying = remaining.stream().map(RegionMember::nodeId).toList();
     if (!behind.isEmpty() && !staying.containsAll(others())) {
       throw new StatusException(
@@ -364,6 +399,60 @@ public final class ReplicatedLog implements LogStateMachine.Host, RegionLog {
     }
   }
 
+  // ---------------------------------------------------------------- its condition
+
+  public RaftStatus status() {
+    return outage.get() == null ? group.status() : RaftStatus.CLOSED;
+  }
+
+  /** Returns why it must be opened again. */
+  public Optional<String> outage() {
+    return Optional.ofNullable(outage.get());
+  }
+
+  /** Describes the copy from the leader, if one is running or has failed. */
+  public Optional<String> copyProgress() {
+    return images.progress().or(install::state);
+  }
+
+  /** Returns why some of its regions could not serve all requests if this node led. */
+  public Map<UUID, String> impairedRegions() {
+    Map<UUID, String> all = new TreeMap<>(regions.failed());
+    regions
+        .all()
+        .forEach(region -> region.impairment().ifPresent(why -> all.putIfAbsent(region.id(), why)));
+    return all;
+  }
+
+  /** Sets the impairment that {@link #state} reports; null for none. */
+  public void reportImpairment(String reason) {
+    impairment = reason;
+  }
+
+  @Override
+  public ReplicaState state() {
+    RaftStatus status = status();
+    return new ReplicaState(
+        id,
+        leads(),
+        status.term(),
+        status.running(),
+        group.members(),
+        group.formerMembers(),
+        Math.max(0, store.image().index()),
+        Math.max(0, store.durable().index()),
+        outage().orElse(impairment));
+  }
+
+  /**
+   * Whether it takes part and has applied an entry of the present term: then it has every entry
+   * that was committed before that term.
+   */
+  public boolean caughtUp() {
+    RaftStatus status = status();
+    return status.member() && status.term() > 0 && store.image().term() == status.term();
+  }
+
   // ---------------------------------------------------------------- the log's length
 
   /**
@@ -372,77 +461,85 @@ public final class ReplicatedLog implements LogStateMachine.Host, RegionLog {
    */
   @Override
   public DurableImage openImage(RegionStore region, Predicate<String> corrupt) throws IOException {
-    long heldIndex = region == manifest() ? region.durable().index() : retention.newestHeld();
-    return PinnedSnapshot.open(region, heldIndex, retention, shared.clock(), corrupt);
+    long heldIndex = region == store ? region.durable().index() : retention.newestHeld();
+    return PinnedSnapshot.open(region, heldIndex, retention, runtime.clock(), corrupt);
   }
 
   /** Of a shared log: what it is to begin with where the images of its regions are. */
   public DurableImage openImage() throws IOException {
-    return openImage(manifest(), name -> false);
+    return openImage(store, name -> false);
   }
 
   @Override
   public long bytes() {
-    return lengthBytes;
+    return purge.lengthBytes();
   }
 
   @Override
   public void manifestAdvanced() {
-    if (sharing == null) {
-      purge.run(raft);
+    if (!isShared()) {
+      purge.run();
     }
   }
 
   /** Now and then, on the chores thread. */
   public void tick(long nowMs) {
-    if (install.forgotten(nowMs)) {
-      logFailed();
-    }
+    beginTerm();
     regions.tick(nowMs);
-    if (nowMs >= purgeCheckAtMs) {
+    if (started && nowMs >= purgeCheckAtMs) {
       purgeCheckAtMs = nowMs + PURGE_CHECK_MS;
-      if (started) {
-        ReplicaContext.execute(shared.flusher(), this::purge);
-      }
-    }
-  }
-
-  private void purge() {
-    if (sharing != null || !others().isEmpty()) {
-      regions.passDurably();
-      purge.run(raft);
-    }
-    try {
-      lengthBytes = DurableFiles.bytesBelow(raft.logs().folder(id));
-    } catch (IOException e) {
-      LOG.debug("{}: the log's size is not known", this, e);
+      ReplicaContext.execute(inBackground(runtime.flusher()), purge::run);
     }
   }
 
   // ---------------------------------------------------------------- closing
 
+  boolean isClosing() {
+    return closing;
+  }
+
   /** Takes no more writes and waits for no flush: what is committed can be applied quickly. */
   public void beginClose() {
-    closed = true;
-    purge.close();
+    closing = true;
     gate.close();
+    firstLead.complete(null);
+    images.cancel();
     regions.all().forEach(RegionReplica::beginClose);
-    store.release();
+    store.beginClose();
   }
 
-  /** Returns when no reader has files open, or after {@code waitMs}; false then. */
-  public boolean awaitReaders(long waitMs) throws InterruptedException {
-    boolean none = true;
-    for (RegionReplica region : regions.all()) {
-      none &= region.store().awaitReaders(waitMs);
-    }
-    return none;
-  }
-
-  /** Only the host closes it, after its group's server. */
-  public synchronized void close() {
+  /**
+   * Leaves the group and answers all waiting proposals. May be repeated.
+   *
+   * @return completes when its background tasks have ended
+   */
+  public CompletableFuture<Void> stop() throws IOException {
+    requireReopening("it is closed");
     beginClose();
-    regions.all().forEach(RegionReplica::close);
+    try {
+      group.close();
+    } finally {
+      answers.failAll();
+    }
+    return work.stop();
+  }
+
+  /** Gives running queries some time, because the next opening may delete files that they read. */
+  public void awaitReaders(long waitMs) throws InterruptedException {
+    long deadlineMs = runtime.clock().nowMs() + waitMs;
+    for (RegionReplica region : regions.all()) {
+      if (!runtime.await(
+          region.store().withoutReaders(), Math.max(0, deadlineMs - runtime.clock().nowMs()))) {
+        LOG.warn("Region {}: closed under a reader", region.id());
+      }
+    }
+  }
+
+  /** Closes the stores, after the group has stopped. */
+  public void close() {
+    beginClose();
+    answers.failAll();
+    regions.close();
     try {
       store.close();
     } catch (IOException e) {

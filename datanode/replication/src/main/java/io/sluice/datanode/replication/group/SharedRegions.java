@@ -2,20 +2,17 @@ package io.sluice.datanode.replication.group;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.datanode.replication.catchup.LogRetention;
+import io.sluice.datanode.replication.core.RegionLives;
 import io.sluice.datanode.replication.log.BatchWriter;
 import io.sluice.datanode.replication.log.SharedBatch;
-import io.sluice.datanode.replication.raft.GroupLogs;
+import io.sluice.datanode.replication.replica.EntryApplier;
 import io.sluice.datanode.replication.replica.RegionOptions;
 import io.sluice.datanode.replication.replica.RegionReplica;
 import io.sluice.datanode.replication.replica.RegionStores;
 import io.sluice.datanode.replication.replica.ReplicaContext;
 import io.sluice.storage.region.ApplyResult;
-import io.sluice.storage.region.ApplyResult.Applied;
-import io.sluice.storage.region.RegionRefusedException;
 import io.sluice.storage.region.entry.EntryBatch;
-import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.replica.PeerReplicas;
-import io.sluice.storage.region.store.IncomingImage;
 import io.sluice.storage.region.store.RegionStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -24,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +29,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -41,33 +38,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The regions that share a log, on this node. Each is there from the log entry that begins it to
- * the one that ends it. One thread applies; everything else is thread-safe.
+ * The regions that share a log, on this node. It executes the decisions of {@link RegionLives},
+ * whose monitor guards every change of state. One thread applies; everything else is thread-safe.
  */
 public final class SharedRegions implements LogRegions {
   private static final Logger LOG = LoggerFactory.getLogger(SharedRegions.class);
 
   private final ReplicatedLog log;
   private final SharedFolders folders;
-  private final RegionStores stores;
-  private final ReplicaContext shared;
   private final BatchWriter batches;
+  private final RegionLives lives;
   private final SharedRegionOpener opener;
-  private final Map<UUID, SharedRegion> members = new ConcurrentHashMap<>();
-  private final RegionRounds rounds = new RegionRounds(members);
+  private final RegionCatchUp catchUp;
+  private final RegionRemoval removal;
+  private final SharedLogCopy copy;
 
+  /** The open regions, and those that are behind but have a store. */
+  private final Map<UUID, SharedRegion> members = new ConcurrentHashMap<>();
+
+  private final RegionRounds rounds = new RegionRounds(members);
   private final Map<UUID, CompletableFuture<ApplyResult>> beginning = new ConcurrentHashMap<>();
 
-  private final EndedRegions ended = new EndedRegions();
+  /** Since the log was opened. */
+  private final AtomicLong appliedBytes = new AtomicLong();
 
-  /** Regions that could not be opened, and why. What the log has of them stays. */
-  private final Map<UUID, String> failed = new ConcurrentHashMap<>();
-
-  /** Regions without a directory that have not been logged as errors yet. */
-  private final Set<UUID> unreported = ConcurrentHashMap.newKeySet();
-
-  /** Since this node started. */
-  private volatile long appliedBytes;
+  /** Used by the chores thread only. */
+  private boolean reportedLost;
 
   SharedRegions(
       ReplicatedLog log,
@@ -77,12 +73,47 @@ public final class SharedRegions implements LogRegions {
       ReplicaContext shared)
       throws IOException {
     this.log = log;
-    this.folders = new SharedFolders(folder, shared.merging().executor());
-    this.stores = stores;
-    this.shared = shared;
-    this.batches = new BatchWriter(log::submit, shared.answers());
-    this.opener = new SharedRegionOpener(log, stores, options, shared, batches, () -> appliedBytes);
-    openNew();
+    this.folders = new SharedFolders(folder);
+    this.batches =
+        new BatchWriter(message -> log.submit(message, null), shared.runtime().answers());
+    this.lives = new RegionLives(folders.ended());
+    this.opener =
+        new SharedRegionOpener(log, folders, stores, options, shared, batches, appliedBytes::get);
+    this.catchUp = new RegionCatchUp(log, lives, members, rounds, opener, shared.runtime());
+    this.removal = new RegionRemoval(log, lives, folders, shared.runtime());
+    this.copy = new SharedLogCopy(log, this, folders, stores, shared.peers());
+    List<UUID> present = folders.present();
+    for (UUID id : folders.lost()) {
+      lives.damaged(id, "Its directory " + folders.of(id) + " is missing. " + LogRemedy.of(folder));
+    }
+    present.forEach(this::open);
+  }
+
+  private void open(UUID id) {
+    try {
+      add(id, opener.open(id, () -> 0));
+    } catch (IOException | RuntimeException e) {
+      if (Damage.caused(e)) {
+        lives.damaged(id, Damage.describe(e));
+      } else {
+        LOG.warn("{}: region {} cannot be opened yet; the other regions continue", log, id, e);
+        lives.notOpened(id, log.durable().getIndex(), Damage.describe(e));
+      }
+    }
+  }
+
+  private void add(UUID id, SharedRegion region) {
+    synchronized (lives) {
+      members.put(id, region);
+      lives.opened(id);
+    }
+    rounds.changed(id);
+  }
+
+  private <T> T ask(Function<RegionLives, T> question) {
+    synchronized (lives) {
+      return question.apply(lives);
+    }
   }
 
   // ---------------------------------------------------------------- which there are
@@ -99,41 +130,52 @@ public final class SharedRegions implements LogRegions {
     return Optional.ofNullable(members.get(id)).map(SharedRegion::replica);
   }
 
-  /** Those that could not be opened. */
-  public Set<UUID> unopened() {
-    return Set.copyOf(failed.keySet());
+  /** Returns whether the region has begun and not ended, whether it serves or not. */
+  public boolean exists(UUID id) {
+    return ask(all -> !all.isUnused(id) && !all.hasEnded(id));
+  }
+
+  /** Returns the regions that only a copy from another replica is likely to bring back. */
+  public Set<UUID> lost() {
+    return ask(RegionLives::lost);
   }
 
   /** Returns the regions that have yet to apply entries which the log has passed. */
-  List<UUID> behind() {
-    return members.values().stream()
-        .filter(SharedRegion::behind)
-        .map(member -> member.replica().id())
-        .toList();
+  Set<UUID> behind() {
+    return ask(RegionLives::behind);
   }
 
-  /** Why regions take no part: they could not be opened, or are behind. */
+  /** Returns why regions do not serve: they could not be opened, or are behind. */
+  @Override
   public Map<UUID, String> failed() {
-    Map<UUID, String> all = new HashMap<>(failed);
-    members.forEach(
-        (id, member) -> {
-          String why = member.why();
-          if (why != null) {
-            all.put(id, why);
-          }
-        });
-    return all;
+    return ask(RegionLives::reasons);
   }
 
   /**
-   * At the log's leader: the region is there when it completes, and will be on every replica of the
-   * log. One that has ended does not begin again, though a catalog may name it still.
+   * Lists the regions for a peer. Returns nothing if one is not open, because the peer would take
+   * it for ended.
    */
-  public synchronized CompletableFuture<ApplyResult> begin(UUID id, String database) {
-    if (members.containsKey(id)) {
-      return CompletableFuture.completedFuture(new Applied(0));
-    } else if (ended.contains(id)) {
-      return CompletableFuture.completedFuture(gone(id));
+  public Optional<PeerReplicas.Sharing> listing() {
+    synchronized (lives) {
+      List<PeerReplicas.SharedRegion> existing = new ArrayList<>();
+      for (UUID id : lives.existing()) {
+        SharedRegion member = members.get(id);
+        if (member == null) {
+          return Optional.empty();
+        }
+        existing.add(
+            new PeerReplicas.SharedRegion(
+                id, member.replica().database(), member.replica().durableIndex()));
+      }
+      return Optional.of(new PeerReplicas.Sharing(existing, lives.ended()));
+    }
+  }
+
+  /** At the leader: begins a region on all replicas, unless it exists or has ended. */
+  public CompletableFuture<ApplyResult> begin(UUID id, String database) {
+    if (!ask(all -> all.isUnused(id))) {
+      return CompletableFuture.completedFuture(
+          exists(id) ? new ApplyResult.Applied(0) : notHere(id));
     }
     // Many may use a new region at once.
     CompletableFuture<ApplyResult> begun =
@@ -143,95 +185,26 @@ public final class SharedRegions implements LogRegions {
     return begun.copy();
   }
 
-  /** Returns whether the catalog is recent enough to begin a region; may refresh it and block. */
-  public boolean knowsAllEnds(BooleanSupplier refreshCatalog) {
-    return ended.complete(refreshCatalog);
-  }
-
-  /** At the log's leader: the region is no more when it completes, and its files go. */
-  public synchronized CompletableFuture<ApplyResult> end(UUID id) {
-    // From now on, so that no beginning can follow the end in the log.
-    ended.add(id);
+  /** At the leader: ends a region on all replicas, for good. */
+  public CompletableFuture<ApplyResult> end(UUID id) {
     return batches.append(EntryBatch.Item.end(id));
   }
 
-  /** Elsewhere: completes when the entry is applied that ended the region. */
+  /** Completes when the region has ended here. */
   public CompletableFuture<ApplyResult> ended(UUID id) {
-    SharedRegion member = members.get(id);
-    return member == null
-        ? CompletableFuture.completedFuture(new Applied(0))
-        : member.ended().copy();
+    return removal.whenEnded(id);
   }
 
   @Override
   public CompletableFuture<ApplyResult> beginTerm() {
-    for (SharedRegion member : members.values()) {
-      // One that is behind may need a staged file for an entry that it has yet to read.
-      if (!member.behind()) {
-        member.replica().goLive();
-      }
-    }
+    // One that is behind may need a staged file for an entry that it has yet to read.
+    members.forEach(
+        (id, member) -> {
+          if (ask(all -> all.isOpen(id))) {
+            member.replica().goLive();
+          }
+        });
     return batches.beginTerm();
-  }
-
-  /** Opens what is on disk and not open; a region that cannot be opened is left out. */
-  private void openNew() throws IOException {
-    for (UUID id : folders.lost()) {
-      failed.put(
-          id, "Its directory " + folders.of(id) + " is missing. " + LogRemedy.of(log.folder()));
-      unreported.add(id);
-    }
-    for (UUID id : folders.present()) {
-      if (!members.containsKey(id)) {
-        try {
-          add(id, requireCurrent(opener.open(id, folders.of(id))));
-          failed.remove(id);
-        } catch (IOException | RuntimeException e) {
-          LOG.error("{}: region {} cannot be opened, the others go on without it", log, id, e);
-          failed.put(id, e instanceof RegionRefusedException ? e.getMessage() : e.toString());
-        }
-      }
-    }
-  }
-
-  /** Rejects a region that lacks entries which the log no longer replays. */
-  private SharedRegion requireCurrent(SharedRegion region) throws RegionRefusedException {
-    RegionReplica replica = region.replica();
-    long flushed = folders.flushedIndex(replica.id());
-    if (replica.durableIndex() < Math.min(flushed, log.durable().getIndex())) {
-      replica.close();
-      throw new RegionRefusedException(
-          ("The manifest in %s is at entry %d, but it had already reached entry %d. The directory"
-                  + " is older than its log. %s")
-              .formatted(
-                  folders.of(replica.id()),
-                  replica.durableIndex(),
-                  flushed,
-                  LogRemedy.of(log.folder())));
-    }
-    return region;
-  }
-
-  /**
-   * A deleted region has no directory either, and counts as lost until the entry that ended it has
-   * been replayed.
-   */
-  private void reportLost() {
-    if (unreported.isEmpty() || !log.replayed()) {
-      return;
-    }
-    for (UUID id : unreported) {
-      unreported.remove(id);
-      String why = failed.get(id);
-      if (why != null) {
-        LOG.error("{}: region {} is unavailable; the other regions continue. {}", log, id, why);
-      }
-    }
-  }
-
-  private void add(UUID id, SharedRegion region) {
-    members.put(id, region);
-    rounds.changed(region);
   }
 
   // ---------------------------------------------------------------- applying
@@ -239,26 +212,7 @@ public final class SharedRegions implements LogRegions {
   @Override
   public Message apply(TermIndex at, StateMachineLogEntryProto entry, Object proposed)
       throws IOException {
-    ByteBuffer bytes = entry.getLogData().asReadOnlyByteBuffer();
-    Message results = apply(at, entries(bytes, proposed));
-    passed(at);
-    return results;
-  }
-
-  private static List<SharedBatch.Entry> entries(ByteBuffer bytes, Object proposed)
-      throws IOException {
-    return proposed instanceof SharedBatch batch
-        ? batch.entries()
-        : EntryBatch.decode(bytes).stream().map(item -> new SharedBatch.Entry(item, null)).toList();
-  }
-
-  /** What is durable of the log as a whole has no rows: it is passed as soon as it is applied. */
-  @Override
-  public void passed(TermIndex at) {
-    log.manifest().passed(at.getTerm(), at.getIndex());
-  }
-
-  private Message apply(TermIndex at, List<SharedBatch.Entry> entries) throws IOException {
+    List<SharedBatch.Entry> entries = entries(entry.getLogData().asReadOnlyByteBuffer(), proposed);
     ApplyResult[] results = new ApplyResult[entries.size()];
     Map<UUID, List<Integer>> byRegion = new LinkedHashMap<>();
     long bytes = 0;
@@ -274,172 +228,186 @@ public final class SharedRegions implements LogRegions {
         results[places.get(i)] = of.get(i);
       }
     }
-    countBytes(bytes);
+    appliedBytes.addAndGet(bytes);
+    passed(at);
     return new SharedBatch.Results(List.of(results));
   }
 
-  /** Only the applying thread does. */
-  private void countBytes(long more) {
-    long all = appliedBytes + more;
-    appliedBytes = all;
+  private static List<SharedBatch.Entry> entries(ByteBuffer bytes, Object proposed)
+      throws IOException {
+    return proposed instanceof SharedBatch batch
+        ? batch.entries()
+        : EntryBatch.decode(bytes).stream().map(item -> new SharedBatch.Entry(item, null)).toList();
+  }
+
+  /** What is durable of the log as a whole has no rows: it is passed as soon as it is applied. */
+  @Override
+  public void passed(TermIndex at) {
+    log.manifest().passed(at.getTerm(), at.getIndex());
   }
 
   private List<ApplyResult> apply(TermIndex at, UUID id, List<SharedBatch.Entry> entries)
       throws IOException {
     EntryBatch.Item first = entries.get(0).item();
-    if (first.kind() == EntryBatch.Kind.BEGIN) {
-      return List.of(made(at, id, first.database()));
-    } else if (first.kind() == EntryBatch.Kind.END) {
-      return List.of(ended(at, id));
-    }
-    SharedRegion member = members.get(id);
-    if (member == null) {
-      return Collections.nCopies(entries.size(), gone(id));
-    }
-    List<ApplyResult> results = member.apply(at, entries, log.closing());
-    rounds.changed(member);
-    return results;
+    return switch (first.kind()) {
+      case BEGIN -> List.of(applyBegin(id, first.database(), at.getIndex()));
+      case END -> List.of(applyEnd(id, at.getIndex()));
+      case ENTRY -> applyEntries(id, at, entries);
+    };
   }
 
-  private ApplyResult gone(UUID id) {
-    String why = failed.get(id);
+  private ApplyResult applyBegin(UUID id, String database, long index) {
+    RegionLives.Effect effect = ask(all -> all.begin(id));
+    if (effect == RegionLives.Effect.CREATE) {
+      try {
+        opener.create(id, database);
+        SharedRegion region = opener.open(id, () -> 0);
+        region.replica().goLive();
+        add(id, region);
+      } catch (IOException | RuntimeException e) {
+        LOG.warn(
+            "Region {} of {} cannot be created yet; the other regions continue", id, database, e);
+        synchronized (lives) {
+          lives.notCreated(id, database, index, "it cannot be created yet: " + Damage.describe(e));
+        }
+      }
+    }
+    return effect == RegionLives.Effect.REJECT ? notHere(id) : new ApplyResult.Applied(index);
+  }
+
+  /** Ends a region. The log stays from {@code index} on until its directory is gone. */
+  ApplyResult applyEnd(UUID id, long index) {
+    SharedRegion member;
+    synchronized (lives) {
+      member = members.remove(id);
+      removal.end(id, index, Optional.ofNullable(member).map(SharedRegion::replica));
+    }
+    return new ApplyResult.Applied(index);
+  }
+
+  private List<ApplyResult> applyEntries(UUID id, TermIndex at, List<SharedBatch.Entry> entries)
+      throws IOException {
+    SharedRegion member =
+        ask(
+            all ->
+                all.entry(id, at.getIndex()) == RegionLives.Effect.APPLY ? members.get(id) : null);
+    if (member == null) {
+      return Collections.nCopies(entries.size(), notHere(id));
+    }
+    if (member.contains(at)) {
+      return Collections.nCopies(entries.size(), new ApplyResult.Applied(at.getIndex()));
+    }
+    long needed = Math.min(at.getIndex(), member.replica().firstPending());
+    try {
+      return member.apply(
+          at,
+          entries.stream().map(one -> EntryApplier.Logged.of(one.item(), one.proposed())).toList());
+    } catch (IOException | RuntimeException | Error e) {
+      if (log.isClosing()) {
+        throw e;
+      }
+      LOG.warn(
+          "Region {} of {} cannot apply log entry {} now; it does not serve until it can",
+          id,
+          member.replica().database(),
+          at.getIndex(),
+          e);
+      member.replica().serve(false);
+      synchronized (lives) {
+        lives.fellBehind(
+            id,
+            needed,
+            at.getIndex(),
+            "log entry " + at.getIndex() + " cannot be applied: " + Damage.describe(e));
+      }
+      return Collections.nCopies(entries.size(), notHere(id));
+    } finally {
+      rounds.changed(id);
+    }
+  }
+
+  private ApplyResult notHere(UUID id) {
+    String why = failed().get(id);
     return new ApplyResult.Unavailable(
         StatusCode.REGION_NOT_HERE,
         why == null ? "region " + id + " is not here (any more)" : "region " + id + ": " + why);
   }
 
-  private ApplyResult made(TermIndex at, UUID id, String database) throws IOException {
-    if (!members.containsKey(id) && !failed.containsKey(id) && !folders.isEnding(id)) {
-      stores.create(folders.of(id), id, database);
-      add(id, opener.open(id, folders.of(id)));
-      members.get(id).replica().goLive();
-    }
-    return new Applied(at.getIndex());
-  }
-
-  private ApplyResult ended(TermIndex at, UUID id) throws IOException {
-    ended.add(id);
-    failed.remove(id);
-    SharedRegion member = members.remove(id);
-    folders.end(id, at.getIndex(), member == null ? null : member.replica());
-    Applied result = new Applied(at.getIndex());
-    if (member != null) {
-      member.ended().complete(result);
-    }
-    return result;
-  }
-
-  // ---------------------------------------------------------------- how far the log is needed
-
-  /** The first index that a region here needs, should it be opened again. */
-  private long firstPending() {
-    // A region that could not be opened may be brought back, and go on from its manifest.
-    long first = failed.isEmpty() ? folders.firstEnding() : log.durable().getIndex() + 1;
-    for (SharedRegion member : members.values()) {
-      first = Math.min(first, member.firstPending());
-    }
-    return first;
-  }
+  // ---------------------------------------------------------------- in the background
 
   @Override
   public void tick(long nowMs) {
     if (log.isStarted()) {
-      catchUp(nowMs);
+      catchUp.tick(nowMs);
+      removal.tick(nowMs);
       reportLost();
     }
     rounds.tick(nowMs);
   }
 
-  /** Has regions read what they missed, when it is time to. Does not wait. */
-  private void catchUp(long nowMs) {
-    GroupLogs logs = log.files();
-    for (SharedRegion member : rounds.active()) {
-      if (member.due(nowMs)) {
-        ReplicaContext.execute(shared.copies(), () -> member.catchUp(log.id(), logs, nowMs));
-      }
+  /** A deleted region may look damaged too, until the entry that ended it has been replayed. */
+  private void reportLost() {
+    if (!reportedLost && log.replayed()) {
+      reportedLost = true;
+      Map<UUID, String> reasons = failed();
+      lost()
+          .forEach(
+              id ->
+                  LOG.error(
+                      "{}: region {} is unavailable; the other regions continue. {}",
+                      log,
+                      id,
+                      reasons.get(id)));
     }
   }
 
-  /**
-   * Has the log's manifest follow its regions', when that lets a file of the log go. On the
-   * flusher.
-   */
+  /** Advances the log's manifest as far as no region needs the log, if that frees a segment. */
   @Override
-  public void passDurably() {
+  public void passDurably(List<LogRetention.Closed> segments) throws IOException {
     RegionStore manifest = log.manifest();
-    GroupLogs logs = log.files();
-    // Looked at first: what is applied later stands behind it.
-    RegionImage applied = manifest.image();
-    long index = Math.min(applied.index(), firstPending() - 1);
     long durable = manifest.durable().index();
-    try {
-      boolean frees =
-          LogRetention.closed(logs.folder(log.id())).stream()
-              .anyMatch(file -> durable < file.last() && file.last() <= index);
-      if (frees) {
-        // Looked at after the index: what began before it is there, or has ended, or has failed.
-        Map<UUID, Long> begun = new HashMap<>();
-        failed.keySet().forEach(id -> begun.put(id, folders.flushedIndex(id)));
-        members.forEach((id, member) -> begun.put(id, member.replica().durableIndex()));
-        folders.begun(begun);
-        manifest.passDurably(logs.term(log.id(), index), index);
+    // Read first: what is applied later comes after it.
+    long applied = manifest.image().index();
+    long index;
+    Map<UUID, Long> existing = new HashMap<>();
+    Set<UUID> ended;
+    synchronized (lives) {
+      long needed = lives.firstNeeded(durable);
+      for (SharedRegion member : members.values()) {
+        needed = Math.min(needed, member.replica().firstPending());
       }
-    } catch (IOException | RuntimeException | Error e) {
-      LOG.warn("{}: how far it is needed could not be written, and will be later", log, e);
+      index = Math.min(applied, needed - 1);
     }
-  }
-
-  // ---------------------------------------------------------------- becoming what a peer is
-
-  /**
-   * Copies the images of all regions that are further there than here, to be put in place by {@link
-   * #reopen}. The log's own image was copied before: whatever it does not have, these have.
-   */
-  @Override
-  public void copyFrom(int leader) throws IOException {
-    List<PeerReplicas.SharedRegion> there = shared.peers().sharing(log.id(), leader);
-    Set<UUID> present = folders.present();
-    for (PeerReplicas.SharedRegion region : there) {
-      SharedRegion here = members.get(region.id());
-      if (here != null && here.replica().durableIndex() >= region.durableIndex()) {
-        continue;
-      }
-      if (!present.contains(region.id())) {
-        stores.create(folders.of(region.id()), region.id(), region.database());
-      }
-      IncomingImage incoming = stores.incoming(folders.of(region.id()), region.id());
-      shared.peers().copyImage(region.id(), leader, incoming.begin());
-      incoming.publish();
+    if (segments.stream().noneMatch(file -> durable < file.last() && file.last() <= index)) {
+      return;
     }
-    Map<UUID, Long> begun = new HashMap<>();
-    there.forEach(region -> begun.put(region.id(), region.durableIndex()));
-    ended.entriesSkipped();
-    folders.keepOnly(begun.keySet());
-    folders.begun(begun);
-  }
-
-  /** As they are on disk, with images that arrived put in place. */
-  @Override
-  public void reopen() throws IOException {
-    Set<UUID> present = folders.present();
-    // A region counts as failed until it is open, or a peer that copies would take it for ended.
-    Set<UUID> expected = new HashSet<>(folders.lost());
-    expected.addAll(present);
-    failed.keySet().retainAll(expected);
-    for (Map.Entry<UUID, SharedRegion> each : members.entrySet()) {
-      if (present.contains(each.getKey())) {
-        each.getValue().reopen();
-        rounds.changed(each.getValue());
-      } else {
-        ended(log.durable(), each.getKey());
-      }
+    synchronized (lives) {
+      lives
+          .existing()
+          .forEach(
+              id ->
+                  existing.put(
+                      id,
+                      find(id).map(RegionReplica::durableIndex).orElse(folders.flushedIndex(id))));
+      ended = lives.ended();
     }
-    openNew();
-    batches.reopened();
+    folders.record(existing, ended);
+    manifest.passDurably(log.group().term(index).orElseThrow(), index);
   }
 
   @Override
-  public void release() {
-    members.values().forEach(member -> member.replica().release());
+  public void copyAhead(int leader) throws IOException {
+    copy.copyChanged(leader);
+  }
+
+  @Override
+  public void copyAndPublish(int leader) throws IOException {
+    copy.copyAndPublish(leader);
+  }
+
+  @Override
+  public void close() {
+    all().forEach(RegionReplica::close);
+    removal.close();
   }
 }

@@ -121,6 +121,11 @@ public final class UnusedRegion implements LocalRegion {
   }
 
   @Override
+  public CompletableFuture<ApplyResult> beginEpoch() {
+    throw unused();
+  }
+
+  @Override
   public CompletableFuture<ApplyResult> flush() {
     throw unused();
   }

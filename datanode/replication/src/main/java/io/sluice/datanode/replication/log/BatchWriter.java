@@ -7,17 +7,13 @@ import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.entry.EntryBatch;
 import io.sluice.storage.region.image.WritePart;
 import io.sluice.storage.region.store.RegionStore;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -25,7 +21,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.apache.ratis.protocol.Message;
-import org.apache.ratis.protocol.RaftClientReply;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,7 +43,7 @@ public final class BatchWriter {
   /** Entries whose proposers one thread answers, one after the other. */
   private static final int ANSWERED_TOGETHER_MAX = 64;
 
-  private final Function<Message, CompletableFuture<RaftClientReply>> log;
+  private final Function<Message, CompletableFuture<Message>> log;
   private final Executor answers;
 
   /** Guards the queue and the count, for moments. */
@@ -56,8 +51,8 @@ public final class BatchWriter {
 
   private final Queue<Waiting> queue = new ArrayDeque<>();
 
-  /** Batches on their way, each itself. */
-  private final Set<List<Waiting>> inFlight = Collections.newSetFromMap(new IdentityHashMap<>());
+  /** Batches on their way. */
+  private int inFlight;
 
   /** Entries of the batch that was handed over last. */
   private int lastSize;
@@ -87,10 +82,10 @@ public final class BatchWriter {
   }
 
   /**
-   * @param log appends a message
+   * @param log appends a message; its result always completes
    * @param answers runs what depends on an entry's outcome
    */
-  public BatchWriter(Function<Message, CompletableFuture<RaftClientReply>> log, Executor answers) {
+  public BatchWriter(Function<Message, CompletableFuture<Message>> log, Executor answers) {
     this.log = log;
     this.answers = answers;
   }
@@ -100,8 +95,8 @@ public final class BatchWriter {
     return log.apply(new SharedBatch(List.of()))
         .handle(
             (reply, failure) ->
-                failure == null && reply.isSuccess()
-                    ? new ApplyResult.Applied(reply.getLogIndex())
+                reply instanceof SharedBatch.Results
+                    ? new ApplyResult.Applied(0)
                     : LogWriter.notLed(new UUID(0, 0)));
   }
 
@@ -171,11 +166,11 @@ public final class BatchWriter {
    */
   private boolean ready() {
     if (leftBehind) {
-      return inFlight.size() < UNJOINED_IN_FLIGHT_MAX;
+      return inFlight < UNJOINED_IN_FLIGHT_MAX;
     }
-    return inFlight.isEmpty()
+    return inFlight == 0
         ? !queue.isEmpty()
-        : inFlight.size() < IN_FLIGHT_MAX && queue.size() >= Math.max(1, lastSize);
+        : inFlight < IN_FLIGHT_MAX && queue.size() >= Math.max(1, lastSize);
   }
 
   /** Empty when nothing is to be written now. */
@@ -202,7 +197,7 @@ public final class BatchWriter {
       }
       lastSize = batch.size();
       leftBehind = !queue.isEmpty();
-      inFlight.add(batch);
+      inFlight++;
     }
     return batch;
   }
@@ -217,31 +212,16 @@ public final class BatchWriter {
     log.apply(new SharedBatch(batch.stream().map(Waiting::entry).toList()))
         .whenComplete(
             (reply, failure) -> {
-              boolean waitedFor;
               synchronized (lock) {
-                waitedFor = inFlight.remove(batch);
+                inFlight--;
               }
-              if (waitedFor) {
-                handOver();
-                answerLater(batch, reply, failure);
-              }
+              handOver();
+              answerLater(batch, reply, failure);
             });
   }
 
-  /** The log is opened anew: what was on its way may never be answered by the server before. */
-  public void reopened() {
-    List<List<Waiting>> lost;
-    synchronized (lock) {
-      lost = List.copyOf(inFlight);
-      inFlight.clear();
-    }
-    Exception why = new IOException("the log was opened anew");
-    lost.forEach(batch -> answerLater(batch, null, why));
-    handOver();
-  }
-
   /** Not by the thread that applies the log, which has more to do. */
-  private void answerLater(List<Waiting> batch, RaftClientReply reply, Throwable failure) {
+  private void answerLater(List<Waiting> batch, Message reply, Throwable failure) {
     for (int from = 0; from < batch.size(); from += ANSWERED_TOGETHER_MAX) {
       int first = from;
       int end = Math.min(batch.size(), from + ANSWERED_TOGETHER_MAX);
@@ -256,19 +236,17 @@ public final class BatchWriter {
 
   /** Applied means: committed, and applied here. Whatever else Raft says leaves it open. */
   private static void answer(
-      List<Waiting> batch, int from, int end, RaftClientReply reply, Throwable failure) {
-    boolean applied =
-        failure == null && reply.isSuccess() && reply.getMessage() instanceof SharedBatch.Results;
-    if (!applied) {
-      LOG.debug("a batch was not taken", failure != null ? failure : reply.getException());
+      List<Waiting> batch, int from, int end, Message reply, Throwable failure) {
+    if (failure != null) {
+      LOG.debug("a batch was not taken", failure);
     }
     for (int i = from; i < end; i++) {
       Waiting entry = batch.get(i);
       entry
           .result()
           .complete(
-              applied
-                  ? ((SharedBatch.Results) reply.getMessage()).all().get(i)
+              reply instanceof SharedBatch.Results results
+                  ? results.all().get(i)
                   : LogWriter.notLed(entry.entry().item().region()));
     }
   }

@@ -58,6 +58,11 @@ public final class LeaderGate {
     }
   }
 
+  /** Returns whether no other term has begun since this one, and it has not ended. */
+  public boolean isCurrent(long term) {
+    return term == terms;
+  }
+
   /** Another number in each term of this replica; while it is open, that of the present one. */
   long term() {
     return terms;

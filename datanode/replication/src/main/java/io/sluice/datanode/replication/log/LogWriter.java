@@ -10,6 +10,12 @@ import java.util.concurrent.CompletableFuture;
 /** Appends a region's entries to its log. Thread-safe. */
 public interface LogWriter {
   /**
+   * Completes when this leader's epoch is applied in the region, and writes it if necessary. Until
+   * then {@link #append} rejects entries.
+   */
+  CompletableFuture<ApplyResult> beginEpoch();
+
+  /**
    * Completes when the entry is applied here, on a thread for what depends on that. Unavailable
    * when it is not known whether it ever will be: this node ceased to lead.
    *

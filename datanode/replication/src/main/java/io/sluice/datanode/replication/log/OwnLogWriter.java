@@ -2,7 +2,6 @@ package io.sluice.datanode.replication.log;
 
 import io.sluice.datanode.replication.raft.EncodedEntry;
 import io.sluice.datanode.replication.raft.EntryEncoder;
-import io.sluice.datanode.replication.raft.RaftGroupServer;
 import io.sluice.datanode.replication.raft.ResultMessage;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.image.WritePart;
@@ -13,8 +12,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
-import java.util.function.Supplier;
-import org.apache.ratis.protocol.RaftClientReply;
+import java.util.function.BiFunction;
+import org.apache.ratis.protocol.Message;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +22,7 @@ public final class OwnLogWriter implements LogWriter {
   private static final Logger LOG = LoggerFactory.getLogger(OwnLogWriter.class);
 
   private final UUID id;
-  private final Supplier<RaftGroupServer> raft;
+  private final BiFunction<Message, WritePart, CompletableFuture<Message>> log;
   private final Executor answers;
 
   /** Held by one alone while it appends an entry in parts. */
@@ -32,12 +31,20 @@ public final class OwnLogWriter implements LogWriter {
   private final AtomicLong unsealedBytes = new AtomicLong();
 
   /**
+   * @param log appends a message; its result always completes
    * @param answers runs what depends on an entry's outcome
    */
-  public OwnLogWriter(UUID id, Supplier<RaftGroupServer> raft, Executor answers) {
+  public OwnLogWriter(
+      UUID id, BiFunction<Message, WritePart, CompletableFuture<Message>> log, Executor answers) {
     this.id = id;
-    this.raft = raft;
+    this.log = log;
     this.answers = answers;
+  }
+
+  /** The epoch is the first entry of a term, and no writer is admitted before it is applied. */
+  @Override
+  public CompletableFuture<ApplyResult> beginEpoch() {
+    return CompletableFuture.completedFuture(new ApplyResult.Applied(0));
   }
 
   /** Ratis has appended a message when it returns: nobody's comes between the parts of an entry. */
@@ -52,10 +59,8 @@ public final class OwnLogWriter implements LogWriter {
         EncodedEntry message = entry.messages().get(i);
         // The entry is applied with its last message, which says what write it belongs to.
         boolean named = part != null && i == entry.messages().size() - 1;
-        RaftGroupServer server = raft.get();
         CompletableFuture<ApplyResult> next =
-            (named ? server.submit(id, message, part) : server.submit(id, message))
-                .handle(this::outcome);
+            log.apply(message, named ? part : null).handle(this::outcome);
         all = all == null ? next : all.thenCombine(next, LogWriter::together);
       }
       return all.thenApplyAsync(result -> result, answers);
@@ -75,14 +80,11 @@ public final class OwnLogWriter implements LogWriter {
   }
 
   /** Applied means: committed, and applied here. Whatever else Raft says leaves it open. */
-  private ApplyResult outcome(RaftClientReply reply, Throwable failure) {
-    if (failure == null
-        && reply.isSuccess()
-        && reply.getMessage() instanceof ResultMessage message) {
+  private ApplyResult outcome(Message reply, Throwable failure) {
+    if (reply instanceof ResultMessage message) {
       return message.result();
     }
-    Object cause = failure != null ? failure : reply.getException();
-    LOG.debug("Region {}: an entry was not taken: {}", id, cause);
+    LOG.debug("Region {}: an entry was not taken", id, failure);
     return LogWriter.notLed(id);
   }
 }

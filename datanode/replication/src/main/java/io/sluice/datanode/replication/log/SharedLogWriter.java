@@ -1,96 +1,87 @@
 package io.sluice.datanode.replication.log;
 
 import io.sluice.common.feature.ClusterFeatures;
+import io.sluice.datanode.replication.core.LeaderEpoch;
 import io.sluice.datanode.replication.raft.EntryEncoder;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.image.WritePart;
+import io.sluice.storage.region.replica.FirstEntries;
 import io.sluice.storage.region.store.RegionStore;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * For one of the regions that share a log. The number of a new leader stands in front of the first
- * entry that it brings to the region, not at the beginning of its term: idle regions cost nothing.
+ * Appends the entries of one of the regions that share a log. A new leader writes its epoch before
+ * its first entry for the region and not at the beginning of its term, so idle regions cost
+ * nothing.
  */
 public final class SharedLogWriter implements LogWriter {
   private final UUID region;
   private final BatchWriter batches;
   private final LeaderGate gate;
-  private final Supplier<RegionStore> store;
+  private final RegionStore store;
   private final LongSupplier appliedBytes;
   private final Supplier<ClusterFeatures> features;
-  private final Supplier<List<LogEntry>> firstEntries;
+  private final FirstEntries firstEntries;
 
-  /** What the gate calls the last term in which the region had an entry from here. */
-  private volatile long begunTerm = -1;
+  private final LeaderEpoch epoch = new LeaderEpoch();
 
-  /** The entries that wait for the first ones of a term. Guarded by this. */
-  private final List<Held> held = new ArrayList<>();
+  /** The outcome of the latest epoch. Guarded, like {@link #epoch}, by this. */
+  private CompletableFuture<ApplyResult> begun;
 
   /** Of the log's bytes, when the region's open range began. */
   private volatile long unsealedFrom;
 
-  private record Held(
-      EntryEncoder.Prepared entry, WritePart part, CompletableFuture<ApplyResult> result) {}
-
   /**
    * @param appliedBytes of the log so far
-   * @param firstEntries written after the leader's number if the region has no data yet
+   * @param firstEntries written after the epoch if the region has no data yet
    */
   public SharedLogWriter(
-      UUID region,
       BatchWriter batches,
       LeaderGate gate,
-      Supplier<RegionStore> store,
+      RegionStore store,
       LongSupplier appliedBytes,
       Supplier<ClusterFeatures> features,
-      Supplier<List<LogEntry>> firstEntries) {
-    this.features = features;
-    this.firstEntries = firstEntries;
-    this.region = region;
+      FirstEntries firstEntries) {
+    this.region = store.identity().regionId();
     this.batches = batches;
     this.gate = gate;
     this.store = store;
     this.appliedBytes = appliedBytes;
+    this.features = features;
+    this.firstEntries = firstEntries;
+    this.unsealedFrom = appliedBytes.getAsLong();
   }
 
   @Override
-  public CompletableFuture<ApplyResult> append(EntryEncoder.Prepared entry, WritePart part) {
-    return begunTerm == gate.term() ? batches.append(region, entry, part) : hold(entry, part);
-  }
-
-  /**
-   * Appends an entry once the first entries of the term are applied. Ratis rejects those during a
-   * transfer of leadership, and may accept the next one if the transfer fails.
-   */
-  private synchronized CompletableFuture<ApplyResult> hold(
-      EntryEncoder.Prepared entry, WritePart part) {
+  public CompletableFuture<ApplyResult> beginEpoch() {
     long term = gate.term();
-    if (begunTerm == term) {
-      return batches.append(region, entry, part);
+    if (!gate.isOpen()) {
+      return CompletableFuture.completedFuture(LogWriter.notLed(region));
     }
-    CompletableFuture<ApplyResult> begun = held.isEmpty() ? appendFirstEntries() : null;
-    Held waiting = new Held(entry, part, new CompletableFuture<>());
-    held.add(waiting);
-    if (begun != null) {
-      var unused = begun.thenAccept(outcome -> release(term, outcome));
+    CompletableFuture<ApplyResult> outcome;
+    synchronized (this) {
+      if (!epoch.propose(term)) {
+        return begun;
+      }
+      outcome = new CompletableFuture<>();
+      begun = outcome;
     }
-    return waiting.result();
+    var unused = appendFirstEntries().thenAccept(result -> complete(term, outcome, result));
+    return outcome;
   }
 
   private CompletableFuture<ApplyResult> appendFirstEntries() {
-    RegionImage image = store.get().image();
+    RegionImage image = store.image();
     CompletableFuture<ApplyResult> all =
         batches.append(
             region, NewLeaderEntry.withNewEpoch(image.index() + 1, features.get()), null);
     if (image.lastDataIndex() == 0) {
-      for (LogEntry entry : firstEntries.get()) {
+      for (LogEntry entry : firstEntries.of(store.identity().database())) {
         all =
             all.thenCombine(
                 batches.append(region, EntryEncoder.prepareSmall(entry), null),
@@ -100,25 +91,27 @@ public final class SharedLogWriter implements LogWriter {
     return all;
   }
 
-  private void release(long term, ApplyResult outcome) {
-    List<Held> released;
+  private void complete(long term, CompletableFuture<ApplyResult> outcome, ApplyResult result) {
     synchronized (this) {
-      released = List.copyOf(held);
-      held.clear();
-      if (!(outcome instanceof ApplyResult.Unavailable) && term == gate.term()) {
-        released.forEach(
-            one ->
-                batches.append(region, one.entry(), one.part()).thenAccept(one.result()::complete));
-        begunTerm = term;
-        return;
-      }
+      epoch.completed(term, !(result instanceof ApplyResult.Unavailable));
     }
-    released.forEach(one -> one.result().complete(LogWriter.notLed(region)));
+    outcome.complete(result);
+  }
+
+  @Override
+  public CompletableFuture<ApplyResult> append(EntryEncoder.Prepared entry, WritePart part) {
+    return epochHasBegun()
+        ? batches.append(region, entry, part)
+        : CompletableFuture.completedFuture(LogWriter.notLed(region));
+  }
+
+  private synchronized boolean epochHasBegun() {
+    return epoch.hasBegun(gate.term());
   }
 
   /** On the applying thread, before an entry of the region. */
   public void applies() {
-    if (!store.get().unsealed().anything()) {
+    if (!store.unsealed().anything()) {
       unsealedFrom = appliedBytes.getAsLong();
     }
   }

@@ -1,24 +1,17 @@
 package io.sluice.datanode.replication.raft;
 
 import io.sluice.common.raft.log.LogFolderSync;
-import io.sluice.common.status.StatusCode;
-import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.image.RegionImage;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
-import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
-import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -27,19 +20,12 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
-import org.apache.ratis.util.LifeCycle;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * A replicated log as Ratis drives it. The snapshot is what is durable of the regions it carries;
- * what a peer needs of it the peer fetches itself. An entry is answered when it is in memory, never
- * later, since writers wait. An entry that this node cannot carry out is thrown: that closes the
- * log's server, and the entry is tried again at the next start.
+ * Connects Ratis to a {@link RaftGroup.Host}. The snapshot is the host's manifest. Ratis neither
+ * sends nor installs it: a member that needs it copies it, and is then opened again.
  */
-public final class LogStateMachine extends BaseStateMachine {
-  private static final Logger LOG = LoggerFactory.getLogger(LogStateMachine.class);
-
+final class LogStateMachine extends BaseStateMachine {
   /**
    * Ratis does not count the vote of a member whose log is empty: it might have forgotten entries.
    * Of two members the other one has every committed entry, and could never be elected then.
@@ -47,90 +33,41 @@ public final class LogStateMachine extends BaseStateMachine {
   private static final SnapshotInfo BEFORE_THE_FIRST =
       new DurableSnapshot(TermIndex.valueOf(1, RegionImage.NOTHING));
 
-  private final Host host;
+  private final RaftGroup.Host host;
+  private final boolean oneOfTwo;
+  private final Runnable opensLog;
+  private final Runnable largeEntry;
   private LogFolderSync names;
-  private volatile boolean oneOfTwo;
 
-  /** An entry could not be applied since the log is closing: nothing behind it is either. */
+  /** Whether an entry could not be applied, so that no later one may be. */
   private volatile boolean ended;
 
-  /** The log behind it. Called on Ratis's threads: only {@link #reopen} may block. */
-  public interface Host {
-    /** The last entry that nothing needs of the log any more. */
-    TermIndex durable();
-
-    /** Has the members that the log was made with. */
-    Path folder();
-
-    /**
-     * Carries out the entry at the next index.
-     *
-     * @param proposed what this process proposed it as; null for another's, and after a restart
-     * @return what became of it, for the proposer
-     * @throws IOException when it could not; nothing has changed
-     */
-    Message apply(TermIndex at, StateMachineLogEntryProto entry, Object proposed)
-        throws IOException;
-
-    /** There is no entry of a region at that index. */
-    void passed(TermIndex at);
-
-    /** Opens everything as it is on disk, a peer's image that arrived put in place. */
-    void reopen() throws IOException;
-
-    /** Whether threads that wait in a region were released, so that the log's server can end. */
-    boolean closing();
-
-    /** This replica leads and has applied everything before its term. */
-    void ready();
-
-    void lost();
-
-    /** This thread opens the log next. */
-    void opensLog() throws IOException;
-
-    /** An entry came that the log's buffer does not hold: the next one is to. */
-    void largeEntry();
-
-    /** Nothing can be written to the log any more, and what waits for it waits for ever. */
-    void logFailed();
-
-    /**
-     * The leader's log begins with {@code first}: fetches its image.
-     *
-     * @return completes with what arrived whole, null when the log here goes on to there anyway
-     */
-    CompletableFuture<TermIndex> becomeLike(int leader, TermIndex first);
-
-    /** Raft has seen what {@link #becomeLike} completed with. */
-    void answerTaken();
-  }
+  private volatile boolean leads;
 
   /**
-   * @param host named in log lines by its {@code toString}
+   * @param oneOfTwo whether the member was created as one of two
+   * @param opensLog run on the thread that opens the log next
+   * @param largeEntry run if an entry does not fit into the log's buffer
    */
-  public LogStateMachine(Host host) {
+  LogStateMachine(RaftGroup.Host host, boolean oneOfTwo, Runnable opensLog, Runnable largeEntry) {
     this.host = host;
-    goOn();
-  }
-
-  private void goOn() {
+    this.oneOfTwo = oneOfTwo;
+    this.opensLog = opensLog;
+    this.largeEntry = largeEntry;
     TermIndex durable = host.durable();
     if (durable.getIndex() != RegionImage.NOTHING) {
       setLastAppliedTermIndex(durable);
     }
-    ended = false;
   }
 
   @Override
   public void initialize(RaftServer raftServer, RaftGroupId groupId, RaftStorage storage)
       throws IOException {
     names = new LogFolderSync(storage.getStorageDir().getCurrentDir().toPath());
-    oneOfTwo = InitialMembers.of(host.folder()).size() == 2;
     getLifeCycle()
         .startAndTransition(
             () -> super.initialize(raftServer, groupId, storage), IOException.class);
-    host.opensLog();
+    opensLog.run();
   }
 
   /** Before the log is fsynced. */
@@ -148,56 +85,27 @@ public final class LogStateMachine extends BaseStateMachine {
         .build();
   }
 
+  /**
+   * Never throws, because Ratis can spin forever if it sees a failure while it is being closed. It
+   * counts the remaining entries as applied, but the next start continues from the manifest.
+   */
   @Override
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
     LogEntryProto raftEntry = transaction.getLogEntry();
     TermIndex at = TermIndex.valueOf(raftEntry);
-    if (ended) {
-      return notApplied();
-    }
-    try {
-      Message result =
-          host.apply(at, raftEntry.getStateMachineLogEntry(), transaction.getStateMachineContext());
-      updateLastAppliedTermIndex(at.getTerm(), at.getIndex());
-      return CompletableFuture.completedFuture(result);
-    } catch (IOException e) {
-      if (host.closing()) {
-        return end(at.getIndex(), e);
+    if (!ended) {
+      try {
+        Message result =
+            host.apply(
+                at, raftEntry.getStateMachineLogEntry(), transaction.getStateMachineContext());
+        updateLastAppliedTermIndex(at.getTerm(), at.getIndex());
+        return CompletableFuture.completedFuture(result);
+      } catch (IOException | RuntimeException | Error e) {
+        ended = true;
+        host.failed("log entry " + at.getIndex() + " cannot be applied", e);
       }
-      stop(at.getIndex());
-      throw new UncheckedIOException(e);
-    } catch (RuntimeException | Error e) {
-      stop(at.getIndex());
-      throw e;
     }
-  }
-
-  /**
-   * Ratis's updater must not see a failure while it is being stopped: it would spin for ever. It
-   * counts the entries from here on as applied, but nobody ever hears of it: the next start goes on
-   * from the manifest.
-   */
-  private CompletableFuture<Message> end(long index, IOException why) {
-    ended = true;
-    host.lost();
-    LOG.info(
-        "{} is closing; log entry {} is applied when it opens again: {}",
-        host,
-        index,
-        why.toString());
-    return notApplied();
-  }
-
-  private static CompletableFuture<Message> notApplied() {
-    return CompletableFuture.completedFuture(
-        new ResultMessage(
-            new ApplyResult.Unavailable(StatusCode.REGION_NOT_HERE, "the region is closing")));
-  }
-
-  /** Ratis logs what is thrown and closes the log's server; this says which one it was. */
-  private void stop(long index) {
-    LOG.error("{} stops: log entry {} cannot be applied", host, index);
-    host.lost();
+    return CompletableFuture.completedFuture(Message.EMPTY);
   }
 
   @Override
@@ -225,36 +133,13 @@ public final class LogStateMachine extends BaseStateMachine {
   public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(
       RoleInfoProto role, TermIndex first) {
     RaftPeerId leader = RaftPeerId.valueOf(role.getFollowerInfo().getLeaderInfo().getId().getId());
-    return host.becomeLike(PeerNames.nodeId(leader), first);
+    return host.needsImage(PeerNames.nodeId(leader), first).thenApply(notInstalled -> null);
   }
 
-  @Override
-  public void notifySnapshotInstalled(
-      InstallSnapshotResult result, long snapshotIndex, RaftPeer peer) {
-    host.answerTaken();
-  }
-
-  /** Ratis asks for this before {@link #reinitialize}. */
-  @Override
-  public void pause() {
-    getLifeCycle().transition(LifeCycle.State.PAUSING);
-    getLifeCycle().transition(LifeCycle.State.PAUSED);
-  }
-
-  @Override
-  public void reinitialize() throws IOException {
-    getLifeCycle()
-        .startAndTransition(
-            () -> {
-              host.reopen();
-              goOn();
-            },
-            IOException.class);
-  }
-
+  /** A leader is asked only for the entry that precedes its log. */
   @Override
   public SnapshotInfo getLatestSnapshot() {
-    TermIndex durable = host.durable();
+    TermIndex durable = host.beforeLog().filter(known -> leads).orElseGet(host::durable);
     if (durable.getIndex() == RegionImage.NOTHING) {
       return oneOfTwo ? BEFORE_THE_FIRST : null;
     }
@@ -280,32 +165,29 @@ public final class LogStateMachine extends BaseStateMachine {
     host.lost();
   }
 
-  /** Told again for each entry that was on its way. */
+  /** Called for each entry that was on its way. */
   @Override
   public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
     if (entry != null && entry.getSerializedSize() > LogBuffers.SMALL_ENTRY_BYTES_MAX) {
-      LOG.info(
-          "{}: a log entry of version 0.1.0 is larger than its buffer, which grows: {}",
-          host,
-          cause.toString());
-      host.largeEntry();
+      largeEntry.run();
+      host.failed("a log entry of version 0.1.0 needs a larger buffer", cause);
     } else {
-      LOG.error("{} stops: its log cannot be written; repair its disk", host, cause);
+      host.failed("its log cannot be written", cause);
     }
-    host.logFailed();
   }
 
   @Override
   public void notifyLeaderReady() {
-    if (ended) {
-      return; // staged files that a leader needs no more are needed still by what was not applied
+    // The entries that were not applied may need staged files, which a new leader deletes.
+    if (!ended) {
+      host.ready();
     }
-    host.ready();
   }
 
   @Override
   public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
-    if (!member.getPeerId().equals(leader)) {
+    leads = member.getPeerId().equals(leader);
+    if (!leads) {
       host.lost();
     }
   }

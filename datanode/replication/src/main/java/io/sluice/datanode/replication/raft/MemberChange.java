@@ -19,10 +19,12 @@ import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
  * the new leader goes on when it is asked the same.
  */
 public final class MemberChange {
-  private final RaftGroupServer raft;
+  private final RaftGroup raft;
+  private final UUID id;
   private final int self;
 
-  public MemberChange(RaftGroupServer raft, int self) {
+  public MemberChange(UUID id, RaftGroup raft, int self) {
+    this.id = id;
     this.raft = raft;
     this.self = self;
   }
@@ -32,46 +34,45 @@ public final class MemberChange {
    *
    * @throws StatusException REGION_NOT_HERE when this node does not lead, or leads no more
    */
-  public void to(UUID id, List<RegionMember> wanted) throws StatusException {
+  public void to(List<RegionMember> wanted) throws StatusException {
     if (wanted.isEmpty()) {
       throw new StatusException(StatusCode.ILLEGAL_PARAMETER, "a region needs a member");
     }
     try {
       for (RegionMember member : wanted) {
-        add(id, member);
+        add(member);
       }
-      for (RegionMember member : raft.members().seen(id).members()) {
+      for (RegionMember member : raft.members()) {
         if (member.nodeId() != self && !contains(wanted, member.nodeId())) {
-          remove(id, member.nodeId());
+          remove(member.nodeId());
         }
       }
       if (!contains(wanted, self)) {
         int heir = wanted.stream().map(RegionMember::nodeId).min(Comparator.naturalOrder()).get();
-        raft.transferLeader(id, heir);
+        raft.transferLeader(heir);
         throw new StatusException(
             StatusCode.REGION_NOT_HERE,
             "region " + id + " is led by DataNode " + heir + " now, which goes on with the change");
       }
       // Raft lists the new members before it has committed them, and fails this call until then.
-      raft.setMembers(id, wanted);
+      raft.setMembers(wanted);
     } catch (IOException e) {
-      throw refusal(id, e);
+      throw refusal(e);
     }
   }
 
-  private void add(UUID id, RegionMember member) throws IOException {
-    raft.members().heard(member);
-    List<RegionMember> members = new ArrayList<>(raft.members().seen(id).members());
+  private void add(RegionMember member) throws IOException {
+    List<RegionMember> members = new ArrayList<>(raft.members());
     if (!contains(members, member.nodeId())) {
       members.add(member);
-      raft.setMembers(id, members);
+      raft.setMembers(members);
     }
   }
 
-  private void remove(UUID id, int nodeId) throws IOException {
-    List<RegionMember> members = new ArrayList<>(raft.members().seen(id).members());
+  private void remove(int nodeId) throws IOException {
+    List<RegionMember> members = new ArrayList<>(raft.members());
     members.removeIf(member -> member.nodeId() == nodeId);
-    raft.setMembers(id, members);
+    raft.setMembers(members);
   }
 
   private static boolean contains(List<RegionMember> members, int nodeId) {
@@ -79,15 +80,15 @@ public final class MemberChange {
   }
 
   /** Returns once that member leads. */
-  public void lead(UUID id, int toNode) throws StatusException {
+  public void lead(int toNode) throws StatusException {
     try {
-      raft.transferLeader(id, toNode);
+      raft.transferLeader(toNode);
     } catch (IOException e) {
-      throw refusal(id, e);
+      throw refusal(e);
     }
   }
 
-  private static StatusException refusal(UUID id, IOException e) {
+  private StatusException refusal(IOException e) {
     boolean elsewhere =
         e instanceof NotLeaderException
             || e instanceof LeaderNotReadyException

@@ -80,7 +80,10 @@ final class RatisSettings {
 
   private static void elections(RaftProperties properties) {
     RaftServerConfigKeys.Rpc.setTimeoutMin(properties, ms(1_000));
-    RaftServerConfigKeys.Rpc.setTimeoutMax(properties, ms(2_000));
+    RaftServerConfigKeys.Rpc.setTimeoutMax(properties, ms(RaftGroup.ELECTION_TIMEOUT_MS));
+    // A deposed leader may be the only member that can be elected.
+    RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
+        properties, ms(RaftGroup.ELECTION_TIMEOUT_MS));
     firstElections(properties, 50, 150);
     RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
     // A member that says nothing for this long is not taken in.

@@ -33,7 +33,7 @@ public final class Compaction {
 
   private final UUID id;
   private final Leader leader;
-  private final Supplier<RegionStore> store;
+  private final RegionStore store;
   private final Tools tools;
   private final OrderPlanner planner;
 
@@ -77,7 +77,7 @@ public final class Compaction {
     CompletableFuture<ApplyResult> propose(LogEntry entry);
   }
 
-  Compaction(UUID id, Leader leader, Supplier<RegionStore> store, Tools tools) {
+  Compaction(UUID id, Leader leader, RegionStore store, Tools tools) {
     this.id = id;
     this.leader = leader;
     this.store = store;
@@ -96,7 +96,7 @@ public final class Compaction {
 
   /** An entry was applied that may have been an order. */
   void ordered() {
-    if (failure == null && store.get().mergeWaits()) {
+    if (failure == null && store.mergeWaits()) {
       look();
     }
   }
@@ -105,7 +105,7 @@ public final class Compaction {
   void look() {
     if (tools.files().merger() == null
         || closed
-        || !(store.get().mergeWaits() || (leader.leads() && planner.mayHaveOrder(store.get())))) {
+        || !(store.mergeWaits() || (leader.leads() && planner.mayHaveOrder(store)))) {
       return;
     }
     again = true;
@@ -134,17 +134,17 @@ public final class Compaction {
 
   private void workOnce() {
     try {
-      RegionStore now = store.get();
+
       if (tools.clock().nowMs() >= retryAtMs) {
-        now.retryFailedMerges();
+        store.retryFailedMerges();
       }
-      while (now.mergeNext(
+      while (store.mergeNext(
           tools.files().merger(), tools.corrupt()::holds, tools.files().removed())) {
-        LOG.debug("Region {}: {} files", id, now.durable().files().size());
+        LOG.debug("Region {}: {} files", id, store.durable().files().size());
       }
-      setFailure(now.mergesStalled().orElse(null), null);
+      setFailure(store.mergesStalled().orElse(null), null);
       if (leader.leads() && proposing.compareAndSet(false, true)) {
-        order(now);
+        order();
       }
     } catch (SealedFileMerger.CalledOffException e) {
       LOG.debug("Region {}: is closing", id, e);
@@ -166,12 +166,12 @@ public final class Compaction {
     failure = reason;
   }
 
-  private void order(RegionStore now) throws IOException {
+  private void order() throws IOException {
     CompletableFuture<ApplyResult> proposed = CompletableFuture.completedFuture(null);
     try {
-      if (now.image().orders().pending().isEmpty() || now.mergesStalled().isPresent()) {
-        long settledIndex = Math.min(leader.slowestCommit(), now.durable().index());
-        proposed = planner.next(now, settledIndex).map(this::propose).orElse(proposed);
+      if (store.image().orders().pending().isEmpty() || store.mergesStalled().isPresent()) {
+        long settledIndex = Math.min(leader.slowestCommit(), store.durable().index());
+        proposed = planner.next(store, settledIndex).map(this::propose).orElse(proposed);
       }
     } finally {
       proposed.whenComplete(
@@ -190,7 +190,7 @@ public final class Compaction {
         .propose(order)
         .thenCompose(
             result ->
-                result instanceof ApplyResult.Applied && !store.get().unsealed().data()
+                result instanceof ApplyResult.Applied && !store.unsealed().data()
                     ? leader.propose(new LogEntry.Seal())
                     : CompletableFuture.completedFuture(result));
   }

@@ -3,6 +3,7 @@ package io.sluice.datanode.replication.replica;
 import io.sluice.common.status.StatusCode;
 import io.sluice.datanode.replication.raft.EncodedEntry;
 import io.sluice.storage.region.ApplyResult;
+import io.sluice.storage.region.entry.EntryBatch;
 import io.sluice.storage.region.entry.EntryParts;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.entry.LogEntryBytes;
@@ -39,7 +40,15 @@ public final class EntryApplier {
    * @param proposed what this process made it of; null for another's, and after a restart
    * @param part of a write; null for none
    */
-  public record Logged(ByteBuffer bytes, EncodedEntry proposed, WritePart part) {}
+  public record Logged(ByteBuffer bytes, EncodedEntry proposed, WritePart part) {
+    /** Returns the entry in an item of a shared log. */
+    public static Logged of(EntryBatch.Item item, EncodedEntry proposed) {
+      return new Logged(
+          item.bytes(),
+          proposed,
+          item.client() == null ? null : WritePart.of(item.client(), item.callId()));
+    }
+  }
 
   /**
    * The first log index that is needed to open the region again; Long.MAX_VALUE for none. An entry
@@ -61,8 +70,8 @@ public final class EntryApplier {
     return firstPart != NONE;
   }
 
-  /** What was gathered is void: the log is read again, or another entry came. */
-  void drop() {
+  /** What was gathered is void, because another entry came. */
+  private void drop() {
     parts.drop();
     firstPart = NONE;
   }

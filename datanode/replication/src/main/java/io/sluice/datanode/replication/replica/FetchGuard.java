@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  * if no later write can overlap it, and holds back other entries during this check. Thread-safe.
  */
 final class FetchGuard {
-  private final Supplier<RegionStore> store;
+  private final RegionStore store;
   private final Supplier<CompletableFuture<ApplyResult>> barrier;
   private final long waitMs;
   private final ReadWriteLock order = new ReentrantReadWriteLock();
@@ -31,8 +31,7 @@ final class FetchGuard {
    *
    * @param barrier appends an entry, whose result shows that all earlier ones are applied
    */
-  FetchGuard(
-      Supplier<RegionStore> store, Supplier<CompletableFuture<ApplyResult>> barrier, long waitMs) {
+  FetchGuard(RegionStore store, Supplier<CompletableFuture<ApplyResult>> barrier, long waitMs) {
     this.store = store;
     this.barrier = barrier;
     this.waitMs = waitMs;
@@ -68,8 +67,8 @@ final class FetchGuard {
     if (!(passed instanceof ApplyResult.Applied)) {
       return passed;
     }
-    RegionStore region = store.get();
-    try (RegionView view = region.view()) {
+
+    try (RegionView view = store.view()) {
       boolean overlaps =
           view.files().stream()
                   .anyMatch(
@@ -78,7 +77,7 @@ final class FetchGuard {
               || view.memory().stream().anyMatch(memory -> overlaps(memory, load));
       return overlaps
           ? new ApplyResult.AppliedPositionMismatch(
-              region.image().appliedPositions().get(load.source()))
+              store.image().appliedPositions().get(load.source()))
           : passed;
     }
   }

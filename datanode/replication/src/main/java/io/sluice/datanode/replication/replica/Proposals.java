@@ -20,6 +20,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -47,7 +50,7 @@ public final class Proposals {
   private final SchemaAdmission schema;
   private final Supplier<SpaceLimits> quotas;
   private final StagedFileReplication spread;
-  private final Supplier<RegionStore> store;
+  private final RegionStore store;
   private final Supplier<ClusterFeatures> features;
   private final WritesUnderWay writes;
   private final AliasGuard aliases;
@@ -78,7 +81,7 @@ public final class Proposals {
       SchemaAdmission schema,
       Supplier<SpaceLimits> quotas,
       StagedFileReplication spread,
-      Supplier<RegionStore> store,
+      RegionStore store,
       Supplier<ClusterFeatures> features) {
     this.id = id;
     this.options = options;
@@ -90,8 +93,8 @@ public final class Proposals {
     this.spread = spread;
     this.store = store;
     this.features = features;
-    this.writes = new WritesUnderWay(() -> store.get().image());
-    this.aliases = new AliasGuard(() -> store.get().image(), options.writeWaitMs());
+    this.writes = new WritesUnderWay(store::image);
+    this.aliases = new AliasGuard(store::image, options.writeWaitMs());
     this.fetches = new FetchGuard(store, () -> submit(new LogEntry.Seal()), options.writeWaitMs());
   }
 
@@ -126,7 +129,7 @@ public final class Proposals {
 
   private CompletableFuture<ApplyResult> proposeAllowed(LogEntry entry, WriteId write)
       throws StatusException, IOException, InterruptedException {
-    SchemaGrowth growth = SchemaGrowth.of(store.get().image(), entry);
+    SchemaGrowth growth = SchemaGrowth.of(store.image(), entry);
     return growth.heapBytes() > 0
         ? proposeGrowing(entry, write, growth)
         : proposeAdmitted(entry, write);
@@ -167,14 +170,14 @@ public final class Proposals {
   @SuppressWarnings("FutureReturnValueIgnored") // Only its place in the log matters.
   private void sealBeforeFirstDeadband(LogEntry.CreateSeries create) {
     if (create.series().stream().anyMatch(series -> !series.properties().deadband().isEmpty())
-        && store.get().memoryRows().held()
-        && store.get().unsealed().memtableBytes() > 0) {
+        && store.memoryRows().held()
+        && store.unsealed().memtableBytes() > 0) {
       submit(new LogEntry.Seal());
     }
   }
 
   private Unavailable admit(LogEntry entry) throws InterruptedException {
-    if (!log.awaitLead(options.writeWaitMs())) {
+    if (!log.awaitLead(options.writeWaitMs()) || !awaitEpoch()) {
       return notHere();
     }
     boolean points = RegionStore.Insert.is(entry);
@@ -184,7 +187,7 @@ public final class Proposals {
         return new Unavailable(StatusCode.READ_ONLY, full.get());
       }
     }
-    if (points && !store.get().awaitFlusher(options.writeWaitMs())) {
+    if (points && !store.awaitFlusher(options.writeWaitMs())) {
       return new Unavailable(
           StatusCode.WRITE_REJECTED,
           "rows of " + id + " come faster than they can be written to files: try again later");
@@ -199,12 +202,23 @@ public final class Proposals {
     return null;
   }
 
+  private boolean awaitEpoch() throws InterruptedException {
+    try {
+      return !(writer.beginEpoch().get(options.writeWaitMs(), TimeUnit.MILLISECONDS)
+          instanceof Unavailable);
+    } catch (TimeoutException e) {
+      return false;
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("a log's answer is never exceptional", e);
+    }
+  }
+
   private String database() {
-    return store.get().identity().database();
+    return store.identity().database();
   }
 
   private long memtableBytes() {
-    return store.get().memtableBytes();
+    return store.memtableBytes();
   }
 
   Unavailable notHere() {
@@ -216,11 +230,10 @@ public final class Proposals {
   /** The entry must find its file when it is applied, on whichever replica: null when it will. */
   private ApplyResult beforeLoading(LogEntry.LoadFile load)
       throws IOException, InterruptedException {
-    RegionStore here = store.get();
-    if (load.set().equals(here.image().appliedPositions().get(load.source()))) {
-      return new Applied(here.image().index());
+    if (load.set().equals(store.image().appliedPositions().get(load.source()))) {
+      return new Applied(store.image().index());
     }
-    if (!here.staged(load)) {
+    if (!store.staged(load)) {
       return new Unavailable(
           StatusCode.INTERNAL_ERROR,
           "staged file " + load.stagedName() + " is not here whole: stage it again");
@@ -286,7 +299,8 @@ public final class Proposals {
   /** An entry of the replica's own: past gate and limits. */
   CompletableFuture<ApplyResult> submit(LogEntry entry) {
     try {
-      return writer.append(EntryEncoder.prepare(entry).get(0), null);
+      EntryEncoder.Prepared prepared = EntryEncoder.prepare(entry).get(0);
+      return writer.beginEpoch().thenCompose(epoch -> writer.append(prepared, null));
     } catch (StatusException e) {
       return CompletableFuture.completedFuture(new ApplyResult.Refused(e.code(), e.getMessage()));
     }
@@ -300,7 +314,6 @@ public final class Proposals {
 
   /** See {@link io.sluice.storage.region.replica.LocalRegion#readBarrier}. */
   CompletableFuture<ApplyResult> readBarrier() {
-    return log.readBarrier()
-        .thenApply(led -> led ? new Applied(store.get().image().index()) : notHere());
+    return log.readBarrier().thenApply(led -> led ? new Applied(store.image().index()) : notHere());
   }
 }

@@ -1,6 +1,7 @@
 package io.sluice.datanode.replication.replica;
 
 import io.sluice.common.feature.Feature;
+import io.sluice.datanode.replication.catchup.PeerFiles;
 import io.sluice.datanode.replication.log.LogWriter;
 import io.sluice.datanode.replication.log.NewLeaderEntry;
 import io.sluice.datanode.replication.raft.EncodedEntry;
@@ -28,25 +29,24 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A region's replica on this node: its store, and its part of the log. The store changes when the
- * replica becomes what a peer is, or is started again after its log's server has ended; the replica
- * stays.
+ * A region's replica on this node: its store, and its part of the log. A region that is opened
+ * again gets a new instance.
  */
 public final class RegionReplica implements LocalRegion {
   private static final Logger LOG = LoggerFactory.getLogger(RegionReplica.class);
 
   private final ManifestIdentity identity;
-  private final ReplicaStore store;
+  private final RegionStore store;
+  private final PeerFiles missing;
   private final RegionLog log;
   private final LogWriter writer;
   private final ReplicaContext shared;
-  private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+
   private final EntryApplier entries = new EntryApplier();
   private final Proposals proposals;
   private final Sealing sealing;
@@ -60,21 +60,27 @@ public final class RegionReplica implements LocalRegion {
   /** False while it lacks entries that its log has had. */
   private volatile boolean serves = true;
 
+  /** Whether a pipe has waited for a merge that is not possible. */
+  private volatile boolean blocksPipe;
+
   /**
    * @param store the replica's to close
+   * @param missing fetches files for the store; the replica's to close
    * @param writer appends the region's entries to {@code log}
    */
   public RegionReplica(
-      ReplicaStore store,
+      RegionStore store,
+      PeerFiles missing,
       RegionLog log,
       LogWriter writer,
       RegionOptions options,
       ReplicaContext shared) {
     this.store = store;
+    this.missing = missing;
     this.log = log;
     this.writer = writer;
     this.shared = shared;
-    this.identity = store().identity();
+    this.identity = store.identity();
     UUID id = id();
     this.proposals =
         new Proposals(
@@ -85,8 +91,8 @@ public final class RegionReplica implements LocalRegion {
             shared.limits(),
             shared.schema(),
             shared.quotas(),
-            new StagedFileReplication(id, shared.peers(), shared.copies()),
-            this::store,
+            new StagedFileReplication(id, shared.peers(), shared.runtime()),
+            store,
             shared.features());
     this.sealing =
         new Sealing(
@@ -95,25 +101,27 @@ public final class RegionReplica implements LocalRegion {
             proposals,
             writer,
             shared.limits().memtables(),
-            this::store,
-            shared.flusher(),
-            shared.answers(),
+            store,
+            shared.runtime().flusher(),
+            shared.runtime().answers(),
             this::manifestAdvanced);
     this.requests =
-        new SealRequests(id, shared.limits().memtables(), shared.peers(), shared.copies());
-    this.compaction = new Compaction(id, new Leader(), this::store, shared.merging());
-    reopened();
+        new SealRequests(
+            id, shared.limits().memtables(), shared.peers(), shared.runtime().copies());
+    this.compaction = new Compaction(id, new Leader(), store, shared.merging());
+    store.storeOrdersIf(() -> shared.features().get().supports(Feature.DURABLE_FILE_ORDERS));
+    store.onAdvance(this::advanced);
+    advanced();
   }
 
   private void advanced() {
-    sealing.durable(store().durable().index());
-    listeners.forEach(Runnable::run);
+    sealing.durable(store.durable().index());
   }
 
   // ---------------------------------------------------------------- the store
 
   public RegionStore store() {
-    return store.now();
+    return store;
   }
 
   /** The log that has its entries, of its own or shared. */
@@ -121,31 +129,9 @@ public final class RegionReplica implements LocalRegion {
     return log;
   }
 
-  /** Releases threads that wait in the store, so that the log's server can end. */
-  public void release() {
-    store.release();
-  }
-
-  /** Opens the store as it is on disk. */
-  public synchronized void reopen() throws IOException {
-    if (closed) {
-      throw new IOException("region " + id() + " is closing");
-    }
-    store.reopen();
-    reopened();
-  }
-
   /** Whether it takes part at all, wherever its log is led. */
   public void serve(boolean now) {
     serves = now;
-  }
-
-  /** Its store has been opened anew. */
-  public void reopened() {
-    entries.drop();
-    store().storeOrdersIf(() -> shared.features().get().supports(Feature.DURABLE_FILE_ORDERS));
-    store().onAdvance(this::advanced);
-    advanced();
   }
 
   // ---------------------------------------------------------------- applying
@@ -160,11 +146,11 @@ public final class RegionReplica implements LocalRegion {
   /** What the next index of a shared log has for it. */
   public List<ApplyResult> apply(TermIndex at, List<EntryApplier.Logged> logged)
       throws IOException {
-    long closedTo = store().closedTo();
-    List<ApplyResult> results = entries.apply(store(), at, logged);
+    long closedTo = store.closedTo();
+    List<ApplyResult> results = entries.apply(store, at, logged);
     EncodedEntry known = logged.get(0).proposed();
     boolean insert = known != null && known.entry() != null && RegionStore.Insert.is(known.entry());
-    if (!insert || store().closedTo() != closedTo) {
+    if (!insert || store.closedTo() != closedTo) {
       sealing.rangeClosed();
       compaction.ordered();
     }
@@ -180,13 +166,13 @@ public final class RegionReplica implements LocalRegion {
       if (at.getTerm() > image().term()) {
         termStart = at.getIndex();
       }
-      store().passed(at.getTerm(), at.getIndex());
+      store.passed(at.getTerm(), at.getIndex());
     }
   }
 
   /** The first log index that is needed to open it again; Long.MAX_VALUE for none. */
   public long firstPending() {
-    return entries.firstPending(store());
+    return entries.firstPending(store);
   }
 
   private void manifestAdvanced() {
@@ -223,7 +209,7 @@ public final class RegionReplica implements LocalRegion {
   /** Before anybody stages a file here: what is left in the staging folder goes. */
   public void goLive() {
     try {
-      store().goLive();
+      store.goLive();
     } catch (IOException e) {
       LOG.warn("Region {}: leftovers in the staging folder stay", id(), e);
     }
@@ -253,8 +239,10 @@ public final class RegionReplica implements LocalRegion {
         whole.term(),
         whole.running(),
         whole.members(),
-        Math.max(0, store().image().index()),
-        durableIndex());
+        whole.formerMembers(),
+        Math.max(0, store.image().index()),
+        durableIndex(),
+        whole.impairment());
   }
 
   // ---------------------------------------------------------------- proposing and sealing
@@ -264,6 +252,19 @@ public final class RegionReplica implements LocalRegion {
     return serves
         ? proposals.propose(entry, write)
         : CompletableFuture.completedFuture(LogWriter.notLed(id()));
+  }
+
+  @Override
+  public CompletableFuture<ApplyResult> beginEpoch() {
+    return writer.beginEpoch().copy();
+  }
+
+  /** Returns why this replica could not serve all requests as the leader, although it is open. */
+  public Optional<String> impairment() {
+    if (compaction.failure().isEmpty()) {
+      blocksPipe = false;
+    }
+    return sealing.failure().or(() -> compaction.failure().filter(reason -> blocksPipe));
   }
 
   @Override
@@ -278,12 +279,23 @@ public final class RegionReplica implements LocalRegion {
 
   @Override
   public MemoryRows memoryRows() {
-    return store().memoryRows();
+    return store.memoryRows();
+  }
+
+  /** Writes the closed ranges on this thread. */
+  public void flushNow() throws IOException {
+    boolean any = false;
+    while (store.flushNext()) {
+      any = true;
+    }
+    if (any) {
+      manifestAdvanced();
+    }
   }
 
   /** Whether all it has is in files: then {@link #tick} has nothing to do. */
   public boolean idle() {
-    return store().idle();
+    return store.idle();
   }
 
   /** Now and then, on the chores thread. */
@@ -291,10 +303,10 @@ public final class RegionReplica implements LocalRegion {
     if (leads()) {
       sealing.tick(nowMs);
     } else if (log.isStarted()) {
-      requests.tick(store().unsealed().memtableBytes(), leader());
+      requests.tick(store.unsealed().memtableBytes(), leader());
     }
     if (sealing.retryDue(nowMs)) {
-      ReplicaContext.execute(shared.flusher(), sealing::flushWaiting);
+      ReplicaContext.execute(shared.runtime().flusher(), sealing::flushWaiting);
     }
   }
 
@@ -317,24 +329,25 @@ public final class RegionReplica implements LocalRegion {
 
   @Override
   public RegionImage image() {
-    return store().image();
+    return store.image();
   }
 
   @Override
   public RegionView view() {
-    return store().view();
+    return store.view();
   }
 
   @Override
   public Optional<SealedFile> firstSealedAfter(long index) {
-    return store().firstSealedAfter(index);
+    return store.firstSealedAfter(index);
   }
 
   @Override
   public boolean mustMergeBeforeSending(long position) throws IOException {
-    boolean waits = store().layout().mustMergeBeforeSending(position);
+    boolean waits = store.layout().mustMergeBeforeSending(position);
     Optional<String> failure = compaction.failure();
     if (waits && failure.isPresent()) {
+      blocksPipe = true;
       throw new IOException("region " + id() + " cannot continue because " + failure.get());
     }
     return waits;
@@ -342,39 +355,39 @@ public final class RegionReplica implements LocalRegion {
 
   @Override
   public Optional<DeletionAt> firstDeletionAfter(long index, UUID receiver) {
-    return ClientDeletions.firstAfter(store().image(), index, receiver);
+    return ClientDeletions.firstAfter(store.image(), index, receiver);
   }
 
   @Override
   public long durableIndex() {
-    return Math.max(0, store().durable().index());
+    return Math.max(0, store.durable().index());
   }
 
   @Override
   public void onAdvance(Runnable listener) {
-    listeners.add(listener);
+    store.onAdvance(listener);
   }
 
   @Override
   public Path stagingFolder() {
-    return store().folder().staging();
+    return store.folder().staging();
   }
 
   @Override
   public RegionFigures figures() {
-    List<SealedFile> files = store().durable().files();
+    List<SealedFile> files = store.durable().files();
     return new RegionFigures(
-        store().memtableBytes(),
+        store.memtableBytes(),
         log.bytes(),
-        files.size() + store().unsealed().loadedFiles(),
+        files.size() + store.unsealed().loadedFiles(),
         files.stream().mapToLong(SealedFile::lengthBytes).sum(),
         store.ingestedPoints());
   }
 
   @Override
   public DurableImage openImage() throws IOException {
-    Path files = store().folder().root();
-    return log.openImage(store(), name -> shared.corrupt().holds(files.resolve(name)));
+    Path files = store.folder().root();
+    return log.openImage(store, name -> shared.corrupt().holds(files.resolve(name)));
   }
 
   @Override
@@ -384,23 +397,23 @@ public final class RegionReplica implements LocalRegion {
 
   @Override
   public long lastExpiredIndex() throws IOException {
-    return store().lastExpiredIndex();
+    return store.lastExpiredIndex();
   }
 
   @Override
   public long expiredBeforeMs() throws IOException {
-    return store().expiredBeforeMs();
+    return store.expiredBeforeMs();
   }
 
   @Override
   public List<SealedFile> corrupt() {
-    List<SealedFile> listed = store().durable().files();
+    List<SealedFile> listed = store.durable().files();
     return shared.corrupt().nowhereElse(id()).stream().filter(listed::contains).toList();
   }
 
   @Override
   public Path replaceCorrupt(SealedFile corrupt, Optional<SealedFile> made) throws IOException {
-    Path kept = store().replaceCorrupt(corrupt, made, shared.merging().files().removed());
+    Path kept = store.replaceCorrupt(corrupt, made, shared.merging().files().removed());
     shared.corrupt().gone(corrupt.path());
     return kept;
   }
@@ -408,7 +421,7 @@ public final class RegionReplica implements LocalRegion {
   @Override
   public Optional<Path> loadFile(String stagedName, long lengthBytes, int crc32c)
       throws IOException {
-    return store().loadFile(stagedName, lengthBytes, crc32c);
+    return store.loadFile(stagedName, lengthBytes, crc32c);
   }
 
   /** Takes no more writes and waits for no flush: what is committed can be applied quickly. */
@@ -417,7 +430,8 @@ public final class RegionReplica implements LocalRegion {
     proposals.close();
     compaction.close();
     sealing.close();
-    store.release();
+    missing.close();
+    store.beginClose();
   }
 
   /** Only its log closes a replica. */

@@ -16,21 +16,18 @@ import java.util.UUID;
  * @param memtables counts their rows' bytes
  */
 public record RegionStores(UUID clusterId, SealedFileWriter writer, MemoryBudget memtables) {
-  /** Opens a store as it is on disk. */
-  public interface Opening {
-    /**
-     * @param missing asked for files that are not here
-     */
-    RegionStore open(MissingFiles missing) throws IOException;
-  }
-
   /** Makes an empty region's folder; durable on return. */
   public void create(Path folder, UUID id, String database) throws IOException {
     RegionStore.create(folder, new ManifestIdentity(clusterId, id, database));
   }
 
-  public Opening at(Path folder, UUID id) {
-    return missing -> RegionStore.open(folder, clusterId, id, writer, memtables, missing);
+  /**
+   * Opens a store as it is on disk.
+   *
+   * @param missing asked for files that are not here
+   */
+  public RegionStore open(Path folder, UUID id, MissingFiles missing) throws IOException {
+    return RegionStore.open(folder, clusterId, id, writer, memtables, missing);
   }
 
   /** Where a peer's image of the region arrives. */

@@ -1,7 +1,6 @@
 package io.sluice.datanode.replication.replica;
 
 import io.sluice.common.feature.ClusterFeatures;
-import io.sluice.common.time.MonotonicClock;
 import io.sluice.storage.region.replica.FirstEntries;
 import io.sluice.storage.region.replica.PeerReplicas;
 import io.sluice.storage.region.scrub.CorruptFileRegister;
@@ -11,19 +10,9 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * What all replicas of a node share.
- *
- * @param chores short work that may wait for the log, never for the flusher
- * @param flusher makes ranges durable
- * @param answers runs what depends on a proposal's outcome
- * @param copies blocking calls to other nodes
- */
+/** What all replicas of a node share. */
 public record ReplicaContext(
-    Executor chores,
-    Executor flusher,
-    Executor answers,
-    Executor copies,
+    HostRuntime runtime,
     Proposals.Limits limits,
     SchemaAdmission schema,
     SealPace sealPace,
@@ -32,11 +21,10 @@ public record ReplicaContext(
     CorruptFileRegister corrupt,
     Compaction.Tools merging,
     Supplier<ClusterFeatures> features,
-    FirstEntries firstEntries,
-    MonotonicClock clock) {
+    FirstEntries firstEntries) {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaContext.class);
 
-  /** On one of the executors above; not at all once the host closes them. */
+  /** Runs a task on an executor of the runtime; not at all once the host closes them. */
   public static void execute(Executor executor, Runnable task) {
     try {
       executor.execute(task);

@@ -1,5 +1,6 @@
 package io.sluice.datanode.replication.replica;
 
+import io.sluice.common.file.FileTrouble;
 import io.sluice.datanode.replication.log.LogWriter;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.ApplyResult.Applied;
@@ -7,12 +8,12 @@ import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.store.MemoryBudget;
 import io.sluice.storage.region.store.RegionStore;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +29,7 @@ final class Sealing {
   private final Proposals proposals;
   private final LogWriter log;
   private final MemoryBudget memtables;
-  private final Supplier<RegionStore> store;
+  private final RegionStore store;
   private final Executor flusher;
   private final Executor answers;
   private final Runnable advanced;
@@ -39,6 +40,9 @@ final class Sealing {
 
   /** There may be more to flush than that thread has seen. */
   private volatile boolean again;
+
+  /** Why the last flush has failed; null if it succeeded. */
+  private volatile String failure;
 
   private volatile boolean closed;
 
@@ -52,7 +56,7 @@ final class Sealing {
       Proposals proposals,
       LogWriter log,
       MemoryBudget memtables,
-      Supplier<RegionStore> store,
+      RegionStore store,
       Executor flusher,
       Executor answers,
       Runnable advanced) {
@@ -83,8 +87,8 @@ final class Sealing {
   }
 
   private CompletableFuture<ApplyResult> sealed() {
-    RegionStore.Unsealed unsealed = store.get().unsealed();
-    Applied lastData = new Applied(store.get().image().lastDataIndex());
+    RegionStore.Unsealed unsealed = store.unsealed();
+    Applied lastData = new Applied(store.image().lastDataIndex());
     CompletableFuture<ApplyResult> sealed =
         unsealed.data()
             ? proposals.submit(new LogEntry.Seal())
@@ -110,7 +114,7 @@ final class Sealing {
 
   /** At the leader, now and then: proposes a seal when it is time for one. */
   void tick(long nowMs) {
-    RegionStore.Unsealed unsealed = store.get().unsealed();
+    RegionStore.Unsealed unsealed = store.unsealed();
     if (timer.due(nowMs, unsealed, log.unsealedBytes(), pressure())) {
       log.sealed();
       proposals.submit(new LogEntry.Seal()).whenComplete((result, failure) -> timer.sealed());
@@ -129,7 +133,7 @@ final class Sealing {
 
   /** After an entry that may have closed a range. */
   void rangeClosed() {
-    if (store.get().flushWaits()) {
+    if (store.flushWaits()) {
       try {
         flusher.execute(this::flushWaiting);
       } catch (RejectedExecutionException e) {
@@ -158,20 +162,28 @@ final class Sealing {
   private void flushAll() {
     try {
       boolean any = false;
-      RegionStore now = store.get();
-      while (now.flushNext()) {
+
+      while (store.flushNext()) {
         any = true;
       }
       if (any) {
         advanced.run();
       }
       timer.flushed();
+      failure = null;
     } catch (IOException | RuntimeException | Error e) {
       if (!closed) {
         timer.flushFailed();
-        LOG.warn("Region {}: a flush failed and will be tried again", id, e);
+        if (failure == null) {
+          LOG.warn("Region {}: a flush failed and will be tried again", id, e);
+        }
+        failure = "its rows cannot be written to a file: " + FileTrouble.textOf(e);
       }
     }
+  }
+
+  Optional<String> failure() {
+    return Optional.ofNullable(failure);
   }
 
   boolean retryDue(long nowMs) {

@@ -5,11 +5,11 @@ import io.sluice.storage.region.replica.PeerReplicas;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executor;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -23,15 +23,12 @@ final class StagedFileReplication {
 
   private final UUID region;
   private final PeerReplicas peers;
-  private final Executor copies;
+  private final HostRuntime runtime;
 
-  /**
-   * @param copies runs one blocking call each
-   */
-  StagedFileReplication(UUID region, PeerReplicas peers, Executor copies) {
+  StagedFileReplication(UUID region, PeerReplicas peers, HostRuntime runtime) {
     this.region = region;
     this.peers = peers;
-    this.copies = copies;
+    this.runtime = runtime;
   }
 
   /**
@@ -48,32 +45,27 @@ final class StagedFileReplication {
     if (needed == 0) {
       return true;
     }
-    int spare = others.size() - needed;
-    CountDownLatch staged = new CountDownLatch(needed);
-    CountDownLatch failed = new CountDownLatch(spare + 1);
-    CountDownLatch decided = new CountDownLatch(1);
-    BooleanSupplier wanted = () -> decided.getCount() > 0;
+    AtomicInteger missing = new AtomicInteger(needed);
+    AtomicInteger spare = new AtomicInteger(others.size() - needed);
+    CompletableFuture<Boolean> majority = new CompletableFuture<>();
+    Consumer<Boolean> count =
+        staged -> {
+          if (staged ? missing.decrementAndGet() == 0 : spare.decrementAndGet() < 0) {
+            majority.complete(staged);
+          }
+        };
     for (int node : others) {
       try {
-        copies.execute(
-            () -> {
-              CountDownLatch counted = staged(node, load, wanted) ? staged : failed;
-              counted.countDown();
-              if (staged.getCount() == 0 || failed.getCount() == 0) {
-                decided.countDown();
-              }
-            });
+        runtime.copies().execute(() -> count.accept(staged(node, load, () -> !majority.isDone())));
       } catch (RejectedExecutionException e) {
         LOG.debug("Region {}: no thread is free to have a file staged", region, e);
-        failed.countDown();
+        count.accept(false);
       }
     }
     try {
-      return failed.getCount() > 0
-          && decided.await(waitMs, TimeUnit.MILLISECONDS)
-          && staged.getCount() == 0;
+      return runtime.await(majority, waitMs) && majority.join();
     } finally {
-      decided.countDown();
+      majority.complete(false);
     }
   }
 

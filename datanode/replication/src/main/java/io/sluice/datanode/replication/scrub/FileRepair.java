@@ -1,7 +1,6 @@
 package io.sluice.datanode.replication.scrub;
 
 import io.sluice.storage.region.SealedFile;
-import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.replica.PeerReplicas;
 import io.sluice.storage.region.scrub.CorruptFileRegister;
 import io.sluice.storage.region.scrub.RepairWindow;
@@ -9,14 +8,12 @@ import io.sluice.storage.region.store.FileReplacement;
 import io.sluice.storage.region.store.RegionStore;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,7 +73,7 @@ public final class FileRepair {
           return new Outcome(node, null, false);
         }
         refusals.add("DataNode " + node + ": its files do not reach so far yet");
-      } catch (PeerReplicas.NotGivenException e) {
+      } catch (NotGivenException e) {
         without++;
         refusals.add("DataNode " + node + ": " + e.getMessage());
       } catch (IOException e) {
@@ -98,21 +95,21 @@ public final class FileRepair {
   private boolean from(int node, RegionStore store, SealedFile file) throws IOException {
     FileReplacement arriving = store.replacement();
     Path into = arriving.begin();
-    try {
-      AtomicReference<Optional<RepairWindow>> chosen = new AtomicReference<>(Optional.empty());
-      peers.copyPart(
-          store.identity().regionId(),
-          node,
-          into,
-          () -> {
-            RegionImage theirs = arriving.arrived();
-            chosen.set(
-                RepairWindow.of(file, store.durable(), theirs, our -> corrupt.holds(our.path())));
-            return chosen.get().map(window -> names(into, window)).orElse(Set.of());
-          });
-      Optional<RepairWindow> window = chosen.get();
+    try (PeerReplicas.Image source = peers.openImage(store.identity().regionId(), node)) {
+      source.copyMetadata(into);
+      Optional<RepairWindow> window =
+          RepairWindow.of(
+              file, store.durable(), arriving.arrived(), our -> corrupt.holds(our.path()));
       if (window.isEmpty()) {
         return false;
+      }
+      for (SealedFile theirs : window.get().theirs()) {
+        String name = PeerReplicas.Image.nameOf(theirs);
+        if (!source.names().contains(name)) {
+          throw new NotGivenException("its " + name + " is corrupt too");
+        }
+        Files.createDirectories(theirs.path().getParent());
+        source.copy(name, theirs.path());
       }
       if (!store.replace(window.get(), removed)) {
         throw new IOException("files were merged meanwhile");
@@ -124,11 +121,10 @@ public final class FileRepair {
     }
   }
 
-  private static Set<String> names(Path into, RepairWindow window) {
-    Set<String> names = new HashSet<>();
-    for (SealedFile file : window.theirs()) {
-      names.add(into.relativize(file.path()).toString().replace('\\', '/'));
+  /** A file is corrupt at the peer too. */
+  private static final class NotGivenException extends IOException {
+    NotGivenException(String message) {
+      super(message);
     }
-    return names;
   }
 }

@@ -4,6 +4,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.replication.replica.RegionReplica;
+import io.sluice.datanode.replication.replica.ReplicaContext;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.replica.RegionScrub;
 import io.sluice.storage.region.scrub.CorruptFileRegister;
@@ -14,6 +15,7 @@ import io.sluice.storage.region.store.RegionStore;
 import io.sluice.storage.tsfile.read.FileKey;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -41,6 +44,8 @@ public final class Scrubber implements RegionScrub {
 
   /** The place in a round is written this often. */
   private static final long WRITE_PLACE_MS = 30_000;
+
+  private static final long AFTER_FAILURE_MS = 10_000;
 
   private final Supplier<Collection<RegionReplica>> replicas;
   private final Predicate<UUID> unwritten;
@@ -93,6 +98,28 @@ public final class Scrubber implements RegionScrub {
     this.jobs = new ScrubJobs(times.clock());
   }
 
+  /**
+   * Creates the scrubber of a node.
+   *
+   * @param folder where the place in a round is kept
+   * @param unwritten whether a region is hosted here and has no replica because it has no rows yet
+   */
+  public static Scrubber of(
+      Path folder,
+      Supplier<Collection<RegionReplica>> replicas,
+      Predicate<UUID> unwritten,
+      ReplicaContext shared) {
+    Consumer<Path> removed = shared.merging().files().removed();
+    return new Scrubber(
+        replicas,
+        unwritten,
+        shared.corrupt(),
+        new FileRepair(shared.peers(), shared.corrupt(), removed),
+        removed,
+        new ScrubCheckpoint(folder.resolve("scrub-place")),
+        new Times(WallClock.SYSTEM, shared.runtime().clock(), TimeUnit.MILLISECONDS::sleep));
+  }
+
   public void pace(ScrubOptions fresh) {
     options = fresh;
   }
@@ -111,6 +138,18 @@ public final class Scrubber implements RegionScrub {
   @Override
   public Progress await(long scrub, long waitMs) throws StatusException {
     return jobs.await(scrub, waitMs);
+  }
+
+  /** Calls {@link #step}, and returns the pause before the next call. Never throws. */
+  public long work() {
+    try {
+      return step();
+    } catch (InterruptedIOException | ClosedByInterruptException e) {
+      LOG.debug("The host is closing", e);
+    } catch (IOException | RuntimeException | Error e) {
+      LOG.warn("Cannot check sealed files; trying again in {} ms", AFTER_FAILURE_MS, e);
+    }
+    return AFTER_FAILURE_MS;
   }
 
   /**
@@ -207,13 +246,14 @@ public final class Scrubber implements RegionScrub {
     return true;
   }
 
-  private boolean repairs() throws InterruptedIOException {
+  /** Reads the file again first, because the error may have passed. */
+  private boolean repairs() throws IOException {
     CorruptFileRegister.Corrupt due = corrupt.due(times.clock().nowMs()).orElse(null);
     RegionReplica replica = due == null ? null : replica(due.region());
     if (replica == null) {
       return false;
     }
-    repaired(replica, due.file(), due.why());
+    lookAndRepair(replica, due.file());
     return true;
   }
 

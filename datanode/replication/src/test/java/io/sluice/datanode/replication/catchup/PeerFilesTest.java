@@ -31,7 +31,7 @@ class PeerFilesTest {
     List<Integer> asked = new ArrayList<>();
     var peers = giving((from, patienceMs) -> asked.add(from) && from != GONE);
     try (PeerFiles files =
-        new PeerFiles(new UUID(1, 1), peers, () -> List.of(GONE, THERE), () -> null)) {
+        new PeerFiles(new UUID(1, 1), peers, () -> List.of(GONE, THERE), (index, node) -> false)) {
       for (int index = 1; index <= 3; index++) {
         Path target = folder.resolve("file-" + index);
         files.fetch(index, load("piece-" + index), target);
@@ -50,7 +50,7 @@ class PeerFilesTest {
     List<Long> patience = new ArrayList<>();
     var peers = giving((from, patienceMs) -> patience.add(patienceMs) && patience.size() >= 4);
     try (PeerFiles files =
-        new PeerFiles(new UUID(1, 1), peers, () -> List.of(GONE, THERE), () -> null)) {
+        new PeerFiles(new UUID(1, 1), peers, () -> List.of(GONE, THERE), (index, node) -> false)) {
       files.fetch(1, load("piece-1"), folder.resolve("file"));
     }
     assertThat(patience).containsExactly(1_000L, 1_000L, 2_000L, 2_000L);

@@ -21,7 +21,6 @@ import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.protocol.Message;
-import org.apache.ratis.protocol.RaftClientReply;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,11 +31,11 @@ class SharedLogWriterTest {
   @TempDir Path folder;
   private final List<LogEntry> offered = new ArrayList<>();
 
-  private final Queue<CompletableFuture<RaftClientReply>> unanswered = new ArrayDeque<>();
+  private final Queue<CompletableFuture<Message>> unanswered = new ArrayDeque<>();
 
-  private CompletableFuture<RaftClientReply> offer(Message batch) {
+  private CompletableFuture<Message> offer(Message batch) {
     ((SharedBatch) batch).entries().forEach(entry -> offered.add(entry.proposed().entry()));
-    var reply = new CompletableFuture<RaftClientReply>();
+    var reply = new CompletableFuture<Message>();
     unanswered.add(reply);
     return reply;
   }
@@ -60,19 +59,22 @@ class SharedLogWriterTest {
             new PointsFileWriter(),
             new MemoryBudget(1 << 20),
             MissingFiles.NOWHERE)) {
+      LeaderGate gate = new LeaderGate();
+      gate.open(gate.begin());
       var writer =
           new SharedLogWriter(
-              REGION,
               new BatchWriter(this::offer, Runnable::run),
-              new LeaderGate(),
-              () -> store,
+              gate,
+              store,
               () -> 0,
               () -> ClusterFeatures.ALL,
-              () -> List.of(first));
+              database -> List.of(first));
       for (int attempt = 0; attempt < 2; attempt++) {
         offered.clear();
+        var epoch = writer.beginEpoch();
         var result = writer.append(EntryEncoder.prepareSmall(row), null);
         rejectAll();
+        assertThat(epoch.getNow(null)).isInstanceOf(ApplyResult.Unavailable.class);
 
         assertThat(result.getNow(null)).isInstanceOf(ApplyResult.Unavailable.class);
         assertThat(offered).hasSize(2).endsWith(first);

@@ -6,12 +6,12 @@ import static org.awaitility.Awaitility.await;
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Source;
 import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.replication.HostThreads;
 import io.sluice.storage.region.NoPeers;
 import io.sluice.storage.region.entry.LogEntry;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -28,10 +28,9 @@ class StagedFileReplicationTest {
   private static final int DOWN = 3;
   private static final long WAIT_MS = 20_000;
 
-  private final ThreadPoolExecutor copies =
-      new ThreadPoolExecutor(0, 2, 60, TimeUnit.SECONDS, new SynchronousQueue<>());
+  private final HostThreads threads = new HostThreads();
   private final StagedFileReplication spread =
-      new StagedFileReplication(UUID.randomUUID(), new Peers(), copies);
+      new StagedFileReplication(UUID.randomUUID(), new Peers(), threads);
 
   /** One of them is tried for as long as it is wanted. */
   private static final class Peers extends NoPeers {
@@ -51,7 +50,7 @@ class StagedFileReplicationTest {
 
   @AfterEach
   void close() {
-    copies.shutdownNow();
+    threads.close();
   }
 
   private static LogEntry.LoadFile file(int index) {
@@ -67,7 +66,7 @@ class StagedFileReplicationTest {
   }
 
   private void awaitFree() {
-    await().until(() -> copies.getActiveCount() == 0);
+    await().until(() -> ((ThreadPoolExecutor) threads.copies()).getActiveCount() == 0);
   }
 
   @Test

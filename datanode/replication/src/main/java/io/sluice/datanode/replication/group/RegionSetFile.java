@@ -2,6 +2,7 @@ package io.sluice.datanode.replication.group;
 
 import io.sluice.common.file.ChecksummedText;
 import io.sluice.common.file.DurableFiles;
+import io.sluice.storage.region.RegionRefusedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,18 +12,15 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/**
- * The regions of a shared log whose beginning the log may have no more, in a file beside their
- * folders: one of them without a folder has lost it. Thread-safe.
- */
-final class BegunRegions {
+/** A set of regions in a checksummed text file. Thread-safe. */
+final class RegionSetFile {
   private final Path file;
   private Set<UUID> written;
 
   /**
    * @throws IOException when the file is not what was written
    */
-  BegunRegions(Path file) throws IOException {
+  RegionSetFile(Path file) throws IOException {
     this.file = file;
     this.written = Files.exists(file) ? read(file) : Set.of();
   }
@@ -30,7 +28,7 @@ final class BegunRegions {
   private static Set<UUID> read(Path file) throws IOException {
     String body =
         ChecksummedText.open(Files.readString(file))
-            .orElseThrow(() -> new IOException(file + " is corrupt"));
+            .orElseThrow(() -> new RegionRefusedException(file + " is corrupt"));
     return body.lines().map(UUID::fromString).collect(Collectors.toCollection(TreeSet::new));
   }
 

@@ -1,0 +1,50 @@
+package io.sluice.datanode.replication.group;
+
+import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.protocol.Message;
+
+/**
+ * The answers that a log owes. Raft never gives those that are pending when its log fails.
+ * Thread-safe.
+ */
+final class PendingAnswers {
+  private final Set<CompletableFuture<Message>> pending = new LinkedHashSet<>();
+  private boolean failed;
+
+  /** Returns a future that completes like the answer, or fails at {@link #failAll}. */
+  CompletableFuture<Message> guard(CompletableFuture<Message> answer) {
+    CompletableFuture<Message> guarded = answer.copy();
+    if (add(guarded)) {
+      var unused = guarded.whenComplete((message, failure) -> remove(guarded));
+    } else {
+      fail(guarded);
+    }
+    return guarded;
+  }
+
+  private synchronized boolean add(CompletableFuture<Message> answer) {
+    return !failed && pending.add(answer);
+  }
+
+  private synchronized void remove(CompletableFuture<Message> answer) {
+    pending.remove(answer);
+  }
+
+  /** Fails all pending and later answers. */
+  void failAll() {
+    List<CompletableFuture<Message>> all;
+    synchronized (this) {
+      failed = true;
+      all = List.copyOf(pending);
+    }
+    all.forEach(PendingAnswers::fail);
+  }
+
+  private static void fail(CompletableFuture<Message> answer) {
+    answer.completeExceptionally(new IOException("the log is closed"));
+  }
+}
