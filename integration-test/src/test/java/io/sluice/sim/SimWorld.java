@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Random;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -58,12 +59,21 @@ public final class SimWorld<F extends Enum<F>> {
    * run.
    */
   public void runUntil(long untilMs) {
-    while (!queue.isEmpty() && queue.peek().atMs() <= untilMs) {
+    runUntil(() -> false, untilMs);
+  }
+
+  /** Runs events until a condition holds or a time is reached, and returns the condition. */
+  public boolean runUntil(BooleanSupplier done, long untilMs) {
+    while (!done.getAsBoolean()) {
+      if (queue.isEmpty() || queue.peek().atMs() > untilMs) {
+        nowMs = Math.max(nowMs, untilMs);
+        return done.getAsBoolean();
+      }
       Due due = queue.remove();
       nowMs = Math.max(nowMs, due.atMs());
       due.what().run();
     }
-    nowMs = Math.max(nowMs, untilMs);
+    return true;
   }
 
   public long between(long from, long to) {

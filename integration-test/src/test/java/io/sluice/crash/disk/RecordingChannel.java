@@ -13,12 +13,14 @@ final class RecordingChannel extends FileChannel {
   private static final int COPY_BYTES = 1 << 16;
 
   private final FileChannel file;
+  private final String name;
   private final boolean appends;
   private final int handle;
   private final Recorder recorder;
 
-  RecordingChannel(FileChannel file, boolean appends, int handle, Recorder recorder) {
+  RecordingChannel(FileChannel file, String name, boolean appends, int handle, Recorder recorder) {
     this.file = file;
+    this.name = name;
     this.appends = appends;
     this.handle = handle;
     this.recorder = recorder;
@@ -26,6 +28,7 @@ final class RecordingChannel extends FileChannel {
 
   @Override
   public int write(ByteBuffer from) throws IOException {
+    FileFault.before("write", name, true);
     synchronized (recorder) {
       long offset = appends ? file.size() : file.position();
       ByteBuffer view = from.duplicate();
@@ -37,6 +40,7 @@ final class RecordingChannel extends FileChannel {
 
   @Override
   public int write(ByteBuffer from, long offset) throws IOException {
+    FileFault.before("write", name, true);
     synchronized (recorder) {
       ByteBuffer view = from.duplicate();
       int written = file.write(from, offset);
@@ -66,6 +70,7 @@ final class RecordingChannel extends FileChannel {
   public FileChannel truncate(long lengthBytes) throws IOException {
     synchronized (recorder) {
       if (lengthBytes < file.size()) {
+        FileFault.before("truncate", name, false);
         recorder.add(() -> new DiskEvent.Truncated(handle, lengthBytes));
       }
       file.truncate(lengthBytes);
@@ -79,6 +84,7 @@ final class RecordingChannel extends FileChannel {
    */
   @Override
   public void force(boolean metadata) throws IOException {
+    FileFault.before("sync", name, true);
     int begunAt = recorder.count();
     file.force(metadata);
     recorder.add(() -> new DiskEvent.Synced(handle, begunAt));

@@ -58,13 +58,16 @@ public final class RecordingProvider extends FileSystemProvider {
     }
     synchronized (Recorder.HERE) {
       boolean there = Files.exists(plain(path));
+      if (!there) {
+        FileFault.before("create", name, true);
+      }
       // Truncates an existing file; both options are refused together with APPEND.
       boolean emptied = there && options.contains(StandardOpenOption.TRUNCATE_EXISTING);
       FileChannel file = machine.newFileChannel(plain(path), options, attributes);
       int handle = Recorder.HERE.newHandle();
       Recorder.HERE.add(() -> new DiskEvent.Opened(handle, name, !there, emptied));
       boolean appends = options.contains(StandardOpenOption.APPEND);
-      return new RecordingChannel(file, appends, handle, Recorder.HERE);
+      return new RecordingChannel(file, name, appends, handle, Recorder.HERE);
     }
   }
 
@@ -85,6 +88,9 @@ public final class RecordingProvider extends FileSystemProvider {
   @Override
   public void createDirectory(Path folder, FileAttribute<?>... attributes) throws IOException {
     synchronized (Recorder.HERE) {
+      if (!Files.exists(plain(folder))) {
+        FileFault.before("mkdir", below(folder), true);
+      }
       machine.createDirectory(plain(folder), attributes);
       String name = below(folder);
       if (name != null) {
@@ -96,6 +102,7 @@ public final class RecordingProvider extends FileSystemProvider {
   @Override
   public void createLink(Path link, Path existing) throws IOException {
     synchronized (Recorder.HERE) {
+      FileFault.before("link", below(link), true);
       machine.createLink(plain(link), plain(existing));
       String name = below(link);
       if (name != null) {
@@ -107,6 +114,9 @@ public final class RecordingProvider extends FileSystemProvider {
   @Override
   public void delete(Path path) throws IOException {
     synchronized (Recorder.HERE) {
+      if (Files.exists(plain(path))) {
+        FileFault.before("delete", below(path), false);
+      }
       machine.delete(plain(path));
       String name = below(path);
       if (name != null) {
@@ -118,6 +128,7 @@ public final class RecordingProvider extends FileSystemProvider {
   @Override
   public void move(Path source, Path target, CopyOption... options) throws IOException {
     synchronized (Recorder.HERE) {
+      FileFault.before("rename", below(source), true);
       machine.move(plain(source), plain(target), options);
       String from = below(source);
       if (from != null) {

@@ -10,8 +10,8 @@ import io.sluice.datanode.pipe.incoming.StreamedPart;
 import io.sluice.datanode.pipe.incoming.TargetCalls;
 import io.sluice.datanode.pipe.incoming.TsFilePart;
 import io.sluice.datanode.pipe.outgoing.DeletionChangeset;
+import io.sluice.sim.disk.SimDisk;
 import io.sluice.sim.sync.SendingRegion.Deleted;
-import io.sluice.sim.sync.disk.SimDisk;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.region.Deletion;
 import io.sluice.storage.tsfile.write.SealedFileWriter.Facts;
@@ -91,7 +91,7 @@ final class NodeTargets implements TargetCluster, ChangesetSplitter {
   public List<ChangesetPart> split(
       Path file, long lengthBytes, int crc32c, String database, Predicate<UUID> wanted)
       throws CorruptChangesetException, IOException {
-    byte[] content = ((SimDisk) file.getFileSystem().provider()).file(file).bytes();
+    byte[] content = SimDisk.file(file).bytes();
     if (content.length != lengthBytes || Crc.of(content) != crc32c) {
       throw new CorruptChangesetException("not what was announced", null);
     }
@@ -134,7 +134,7 @@ final class NodeTargets implements TargetCluster, ChangesetSplitter {
   @Override
   public List<ChangesetPart> splitDeletion(
       Path file, int crc32c, String database, Predicate<UUID> wanted) {
-    Deleted deleted = Deleted.read(((SimDisk) file.getFileSystem().provider()).file(file).bytes());
+    Deleted deleted = Deleted.read(SimDisk.file(file).bytes());
     UUID target = cluster.targetOf(deleted.series());
     if (!wanted.test(target)) {
       return List.of();

@@ -9,7 +9,7 @@ import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.FrameDecoder;
 import io.sluice.common.sync.frame.FrameEncoder;
 import io.sluice.sim.SimWorld;
-import io.sluice.sim.sync.disk.SimDisk;
+import io.sluice.sim.disk.SimDisk;
 import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import io.sluice.sync.receiver.net.ReceiverConnection;
 import io.sluice.sync.receiver.net.SessionHost;
@@ -44,7 +44,14 @@ final class ReceivingNode {
     this.cluster = cluster;
     this.world = cluster.world;
     this.address = new HostPort("cloud-" + number, 6667);
-    this.disk = new SimDisk(this::effect);
+    this.disk =
+        new SimDisk(
+            false,
+            (access, path) -> {
+              if (access != SimDisk.Access.READ) {
+                effect();
+              }
+            });
     // Sometimes there is hardly any space for staged files.
     long stagingBytesMax = world.random.nextInt(4) == 0 ? 600 : 1 << 20;
     this.options = new SyncReceiverOptions(100, stagingBytesMax, 1, 30_000, 1_000, 8_000);

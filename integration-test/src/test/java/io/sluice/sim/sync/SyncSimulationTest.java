@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import io.sluice.sim.Histories;
 import io.sluice.sim.sync.ReceivingRegion.Scheme;
-import java.util.Collections;
-import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
@@ -93,32 +91,9 @@ class SyncSimulationTest {
     return history.world.faults;
   }
 
-  /** Runs histories and returns their faults; fails with the list of failed seeds. */
   private static Map<SyncFault, Long> histories(
       long seeds, LongFunction<Map<SyncFault, Long>> history) {
-    Map<SyncFault, Long> faults = Collections.synchronizedMap(new EnumMap<>(SyncFault.class));
-    Map<Long, Throwable> failures = new ConcurrentSkipListMap<>();
-    LongStream.rangeClosed(FIRST, FIRST + seeds - 1)
-        .parallel()
-        .forEach(
-            seed -> {
-              try {
-                history
-                    .apply(seed)
-                    .forEach((fault, count) -> faults.merge(fault, count, Long::sum));
-              } catch (AssertionError | RuntimeException e) {
-                failures.put(seed, e);
-              }
-            });
-    System.out.println(seeds + " histories from seed " + FIRST + ", faults " + faults);
-    failures.forEach(
-        (seed, failure) -> {
-          throw new AssertionError(
-              "seeds %s failed; -Dsluice.sync.seed=%d replays the first: %s"
-                  .formatted(failures.keySet(), seed, failure.getMessage()),
-              failure);
-        });
-    return faults;
+    return Histories.run(FIRST, seeds, "sluice.sync.seed", history);
   }
 
   /** Runs one history and returns its faults. */

@@ -8,7 +8,7 @@ import io.sluice.common.sync.SourceHistory;
 import io.sluice.datanode.request.RegionRequest;
 import io.sluice.datanode.request.SyncStateRequest;
 import io.sluice.datanode.routing.RegionAccess;
-import io.sluice.sim.sync.disk.SimDisk;
+import io.sluice.sim.disk.SimDisk;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.ScanRequest;
 import io.sluice.storage.region.ApplyResult;
@@ -63,7 +63,7 @@ final class TargetAccess implements RegionAccess {
   @Override
   public void stage(Path file, String stagedName) throws StatusException {
     node.effect();
-    cluster.stage(id, stagedName, ((SimDisk) file.getFileSystem().provider()).file(file));
+    cluster.stage(id, stagedName, SimDisk.file(file));
   }
 
   @Override

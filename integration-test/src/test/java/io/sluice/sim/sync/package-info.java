@@ -5,9 +5,9 @@
  *
  * <p>Production code, as it is: the sender's {@code FeedCore}; the wire's encoder and decoder; the
  * receiver's {@code ReceiverConnection}, {@code ReceiverSession} and all below them down to the
- * staging area, which runs on a {@link io.sluice.sim.sync.disk.SimDisk}; a part on its way to its
- * target ({@code TsFilePart}, {@code DeletionPart}, {@code RoutedTarget}); the rules and the image
- * of a region ({@code EntryRules}, {@code RegionImage}), at both ends. Modelled: a region's log and
+ * staging area, which runs on a {@link io.sluice.sim.disk.SimDisk}; a part on its way to its target
+ * ({@code TsFilePart}, {@code DeletionPart}, {@code RoutedTarget}); the rules and the image of a
+ * region ({@code EntryRules}, {@code RegionImage}), at both ends. Modelled: a region's log and
  * points ({@link io.sluice.sim.sync.SendingRegion}, {@link io.sluice.sim.sync.ReceivingRegion}),
  * the cable, the call to a region's leader ({@link io.sluice.sim.sync.TargetAccess}), the sender's
  * shell ({@link io.sluice.sim.sync.SimFeed}).

@@ -1,4 +1,4 @@
-package io.sluice.sim.sync.disk;
+package io.sluice.sim.disk;
 
 import java.nio.file.FileStore;
 import java.nio.file.FileSystem;
@@ -8,12 +8,13 @@ import java.nio.file.PathMatcher;
 import java.nio.file.WatchService;
 import java.nio.file.attribute.UserPrincipalLookupService;
 import java.nio.file.spi.FileSystemProvider;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 
 /** The file system that the paths of a {@link SimDisk} belong to. */
 final class SimFileSystem extends FileSystem {
-  private final SimDisk disk;
+  final SimDisk disk;
 
   SimFileSystem(SimDisk disk) {
     this.disk = disk;
@@ -21,12 +22,17 @@ final class SimFileSystem extends FileSystem {
 
   @Override
   public FileSystemProvider provider() {
-    return disk;
+    return SimProvider.INSTANCE;
   }
 
   @Override
   public Path getPath(String first, String... more) {
-    return new SimPath(this, first);
+    String text = more.length == 0 ? first : first + "/" + String.join("/", more);
+    List<String> names =
+        text.indexOf('/') < 0
+            ? List.of(text)
+            : Arrays.stream(text.split("/")).filter(name -> !name.isEmpty()).toList();
+    return new SimPath(this, text.startsWith("/"), names);
   }
 
   /** Uses the patterns of the real file system. */
@@ -38,7 +44,7 @@ final class SimFileSystem extends FileSystem {
 
   @Override
   public boolean isOpen() {
-    return true;
+    return disk.isMounted(this);
   }
 
   @Override
@@ -53,7 +59,7 @@ final class SimFileSystem extends FileSystem {
 
   @Override
   public Iterable<Path> getRootDirectories() {
-    return List.of(new SimPath(this, ""));
+    return List.of(getPath("/"));
   }
 
   // ---------------------------------------------------------------- not asked for

@@ -2,4 +2,4 @@
  * An in-memory disk, as a JDK file system on which production code runs unchanged. In a crash, data
  * that was not synced may be lost, torn or zeroed, and names may be lost or reappear.
  */
-package io.sluice.sim.sync.disk;
+package io.sluice.sim.disk;

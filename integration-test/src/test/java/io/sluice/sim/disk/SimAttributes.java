@@ -1,10 +1,10 @@
-package io.sluice.sim.sync.disk;
+package io.sluice.sim.disk;
 
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 
 /** The attributes of a file; times are not simulated. */
-record SimAttributes(long size) implements BasicFileAttributes {
+record SimAttributes(SimInode inode) implements BasicFileAttributes {
   private static final FileTime NEVER = FileTime.fromMillis(0);
 
   @Override
@@ -24,12 +24,17 @@ record SimAttributes(long size) implements BasicFileAttributes {
 
   @Override
   public boolean isRegularFile() {
-    return true;
+    return inode instanceof SimFile;
+  }
+
+  @Override
+  public long size() {
+    return inode.size();
   }
 
   @Override
   public boolean isDirectory() {
-    return false;
+    return inode instanceof SimDirectory;
   }
 
   @Override

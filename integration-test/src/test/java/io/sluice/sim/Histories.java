@@ -1,0 +1,46 @@
+package io.sluice.sim;
+
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
+
+/** Runs many histories of a simulation on all cores. */
+public final class Histories {
+  private Histories() {}
+
+  /**
+   * Runs histories and returns the sum of their faults.
+   *
+   * @param property the system property that replays one seed
+   * @throws AssertionError with the seeds that have failed
+   */
+  public static <F extends Enum<F>> Map<F, Long> run(
+      long first, long count, String property, LongFunction<Map<F, Long>> history) {
+    Map<F, Long> faults = new ConcurrentSkipListMap<>();
+    NavigableMap<Long, Throwable> failures = new ConcurrentSkipListMap<>();
+    LongStream.range(first, first + count)
+        .parallel()
+        .forEach(
+            seed -> {
+              try {
+                history
+                    .apply(seed)
+                    .forEach((fault, times) -> faults.merge(fault, times, Long::sum));
+              } catch (AssertionError | RuntimeException e) {
+                failures.put(seed, e);
+                System.out.println(
+                    "seed " + seed + " has failed: " + e.toString().replace('\n', ' '));
+              }
+            });
+    System.out.println(count + " histories from seed " + first + ", faults " + faults);
+    if (!failures.isEmpty()) {
+      throw new AssertionError(
+          "seeds %s failed; -D%s=%d replays the first"
+              .formatted(failures.keySet(), property, failures.firstKey()),
+          failures.firstEntry().getValue());
+    }
+    return faults;
+  }
+}

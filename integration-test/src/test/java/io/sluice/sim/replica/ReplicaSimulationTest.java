@@ -1,0 +1,48 @@
+package io.sluice.sim.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.sim.Histories;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Random histories of the replicas of one log, each determined by a seed.
+ *
+ * <p>{@code -Dsluice.replica.seed=N} runs one seed and prints what happens. {@code mvn verify
+ * -Pfuzz -Dseeds=N} runs that many, from {@code -Dfirst.seed=M} on.
+ */
+@Tag("slow")
+@ExtendWith(QuietLogs.class)
+class ReplicaSimulationTest {
+  private static final long SEEDS = Long.getLong("seeds", 2_000);
+  private static final long FIRST = Long.getLong("first.seed", 1);
+
+  @Test
+  void replicasAgreeAndServiceReturnsWhateverHappens() {
+    if (QuietLogs.TRACED_SEED != null) {
+      ReplicaHistory.random(QuietLogs.TRACED_SEED, true);
+      return;
+    }
+    Map<ReplicaFault, Long> faults =
+        Histories.run(
+            FIRST,
+            SEEDS,
+            "sluice.replica.seed",
+            seed -> ReplicaHistory.random(seed, false).world.faults);
+    assertThat(faults).containsOnlyKeys(ReplicaFault.values());
+  }
+
+  @Test
+  void aSeedIsOneHistory() {
+    for (long seed = 1; seed <= 20; seed++) {
+      ReplicaHistory one = ReplicaHistory.random(seed, false);
+      ReplicaHistory two = ReplicaHistory.random(seed, false);
+      assertThat(two.world.nowMs()).isEqualTo(one.world.nowMs());
+      assertThat(two.world.faults).isEqualTo(one.world.faults);
+      assertThat(two.world.random.nextLong()).isEqualTo(one.world.random.nextLong());
+    }
+  }
+}
