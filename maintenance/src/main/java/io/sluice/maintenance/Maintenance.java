@@ -4,6 +4,7 @@ import io.sluice.common.file.FileTrouble;
 import io.sluice.common.time.WallClock;
 import io.sluice.maintenance.Arguments.UsageException;
 import io.sluice.maintenance.backup.Backup;
+import io.sluice.maintenance.checksum.RegionChecksums;
 import io.sluice.maintenance.home.NodeHome;
 import io.sluice.maintenance.identity.NewIdentity;
 import io.sluice.maintenance.restore.BackupCheck;
@@ -41,6 +42,8 @@ public record Maintenance(
             BackupCheck.run(new Arguments(words, "--from").requiredPath("--from"), out);
         case "restore" ->
             restore(new Arguments(words, "--home", "--conf", "--from", "--backup", "--node"));
+        case "checksums" ->
+            RegionChecksums.run(node(new Arguments(words, "--home", "--conf")), out);
         case "new-identity" -> NewIdentity.run(node(new Arguments(words, "--home", "--conf")), out);
         default -> throw new UsageException("unknown command " + command);
       }

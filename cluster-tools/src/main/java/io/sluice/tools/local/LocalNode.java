@@ -94,12 +94,13 @@ public final class LocalNode implements AutoCloseable {
   }
 
   /** Runs a command such as {@code backup} on this node's directories, and fails if it does. */
-  public void maintain(String... arguments) throws IOException, InterruptedException {
+  public String maintain(String... arguments) throws IOException, InterruptedException {
     Process command = launch(arguments).start();
     String output = new String(command.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (command.waitFor() != 0) {
       throw new IOException(arguments[0] + " of " + home + " failed: " + output.strip());
     }
+    return output;
   }
 
   private ProcessBuilder launch(String... arguments) {

@@ -4,6 +4,7 @@ import io.sluice.cli.time.ElapsedClock;
 import io.sluice.tools.local.LocalNode;
 import io.sluice.tools.local.ScratchFolder;
 import io.sluice.tools.proxy.ProxyNetwork;
+import io.sluice.tools.storm.cluster.Disks;
 import io.sluice.tools.storm.cluster.Topology;
 import io.sluice.tools.storm.operation.Activity;
 import io.sluice.tools.storm.operation.Mix;
@@ -109,6 +110,11 @@ public final class Storm implements Callable<Integer> {
   private boolean weather;
 
   @CommandLine.Option(
+      names = "--full-disks",
+      description = "Always mix in full disks; needs root on Linux.")
+  private boolean fullDisks;
+
+  @CommandLine.Option(
       names = "--moves",
       description = "Move replicas of regions between DataNodes all the while.")
   private boolean moves;
@@ -200,6 +206,12 @@ public final class Storm implements Callable<Integer> {
     }
     if (weather) {
       activities.addAll(List.of(Activity.PAUSE, Activity.PARTITION));
+    }
+    if (fullDisks) {
+      activities.add(Activity.FULL_DISK);
+    }
+    if (activities.contains(Activity.FULL_DISK) && !Disks.missing().isEmpty()) {
+      throw usageError("Cannot fill disks: " + Disks.missing() + ".");
     }
     String missing = ProxyNetwork.missing();
     if (!missing.isEmpty() && activities.remove(Activity.PARTITION) && (weather || mix != null)) {

@@ -46,7 +46,13 @@ final class StormRun {
     out.println(plan.replayCommand());
     boolean partitions = plan.activities().contains(Activity.PARTITION);
     try (Deployment deployment =
-        new Deployment(plan.topology(), partitions, plan.protocols(), folder, launcher)) {
+        new Deployment(
+            plan.topology(),
+            partitions,
+            plan.protocols(),
+            plan.activities().contains(Activity.FULL_DISK),
+            folder,
+            launcher)) {
       deployment.start();
       try {
         perform(steps, deployment);
@@ -54,6 +60,7 @@ final class StormRun {
         return true;
       } catch (ViolationException e) {
         printErrors(deployment);
+        deployment.keepFiles();
         out.println("VIOLATION in the last step of seed " + plan.seed() + ": " + e.getMessage());
         out.println("replay it with: " + plan.replayCommand());
         return false;
@@ -80,6 +87,9 @@ final class StormRun {
       }
       clients.finish(out);
       driver.perform(steps.get(steps.size() - 1));
+      for (Operation check : StormScript.finalChecks(plan.topology())) {
+        driver.perform(check);
+      }
       deployment.requireAlive();
     }
     if (refusals.slowestMs() > ANSWER_MS_MAX) {

@@ -27,6 +27,7 @@ public final class Deployment implements AutoCloseable {
   private final Path folder;
   private final FreePorts ports = new FreePorts();
   private final Optional<ProxyNetwork> network;
+  private final Optional<Disks> disks;
   private final Map<Side, LocalCluster> clusters = new EnumMap<>(Side.class);
 
   /**
@@ -34,16 +35,19 @@ public final class Deployment implements AutoCloseable {
    *
    * @param partitionable whether the nodes reach each other through proxies that can be cut
    * @param listeners whether the DataNodes of the edge also serve MQTT and HTTP
+   * @param fillable whether each node gets a disk that can be made full
    */
   public Deployment(
       Topology topology,
       boolean partitionable,
       boolean listeners,
+      boolean fillable,
       Path folder,
       LocalNode.Launcher launcher)
       throws IOException {
     this.topology = topology;
     this.listeners = listeners;
+    this.disks = fillable ? Optional.of(new Disks()) : Optional.empty();
     this.folder = folder;
     this.network = partitionable ? Optional.of(new ProxyNetwork()) : Optional.empty();
     Place.Network places = partitionable ? network() : Place.LOOPBACK;
@@ -57,7 +61,10 @@ public final class Deployment implements AutoCloseable {
   /** Starts both clusters side by side, and returns when all nodes serve. */
   public void start() throws IOException, InterruptedException {
     for (int i = 0; i < topology.configNodes(); i++) {
-      start(List.of(cluster(Side.EDGE).addConfigNode(), cluster(Side.CLOUD).addConfigNode()));
+      start(
+          List.of(
+              withDisk(cluster(Side.EDGE).addConfigNode()),
+              withDisk(cluster(Side.CLOUD).addConfigNode())));
     }
     for (int i = 0; i < topology.dataNodes(); i++) {
       start(List.of(addDataNode(Side.EDGE), addDataNode(Side.CLOUD)));
@@ -73,10 +80,17 @@ public final class Deployment implements AutoCloseable {
     }
   }
 
-  private LocalNode addDataNode(Side side) throws IOException {
+  private LocalNode withDisk(LocalNode node) throws IOException, InterruptedException {
+    if (disks.isPresent()) {
+      disks.get().mount(node);
+    }
+    return node;
+  }
+
+  private LocalNode addDataNode(Side side) throws IOException, InterruptedException {
     LocalCluster cluster = cluster(side);
     LocalNode node = topology.configNodes() == 0 ? cluster.addStandalone() : cluster.addDataNode();
-    trustClock(node);
+    trustClock(withDisk(node));
     if (listeners && side == Side.EDGE) {
       List<Integer> free = ports.take(2);
       node.set("enable_mqtt_service", "true");
@@ -128,6 +142,17 @@ public final class Deployment implements AutoCloseable {
     return names.stream().map(this::node).toList();
   }
 
+  Disks disks() {
+    return disks.orElseThrow();
+  }
+
+  /** Makes the nodes' files outlast {@link #close}, if they are on disks in memory. */
+  public void keepFiles() throws IOException, InterruptedException {
+    if (disks.isPresent()) {
+      disks.get().keep();
+    }
+  }
+
   ProxyNetwork network() {
     return network.orElseThrow();
   }
@@ -160,6 +185,9 @@ public final class Deployment implements AutoCloseable {
     }
     if (network.isPresent()) {
       network.get().close();
+    }
+    if (disks.isPresent()) {
+      disks.get().close();
     }
     ports.close();
   }

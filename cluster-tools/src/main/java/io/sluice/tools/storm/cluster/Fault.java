@@ -1,13 +1,21 @@
 package io.sluice.tools.storm.cluster;
 
+import io.sluice.cli.time.ElapsedClock;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.tools.local.LocalNode;
 import io.sluice.tools.storm.model.Side;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.apache.iotdb.rpc.IoTDBConnectionException;
+import org.apache.iotdb.rpc.StatementExecutionException;
 
 /** A failure of nodes or of the network, with a beginning and an end. */
 public sealed interface Fault {
@@ -85,7 +93,11 @@ public sealed interface Fault {
       }
       for (LocalNode node : configNodesLast) {
         node.kill9();
-        DurableFiles.deleteTree(node.home().resolve("data"));
+        try (DirectoryStream<Path> roles = Files.newDirectoryStream(Disks.of(node))) {
+          for (Path role : roles) {
+            DurableFiles.deleteTree(role);
+          }
+        }
       }
     }
 
@@ -117,6 +129,58 @@ public sealed interface Fault {
     @Override
     public String describe() {
       return "back up the " + side + ", destroy it and restore it";
+    }
+  }
+
+  /** A disk that has only so many free bytes. The node must recover without a restart. */
+  record FullDisk(NodeName node, long freeBytes) implements Fault {
+    /** Twice the promise of the manual, because the storm overloads its machine. */
+    private static final long RETURN_MS_MAX = 30_000;
+
+    /** Longer than a heartbeat takes to report the node's state. */
+    private static final long POLL_MS = 1_500;
+
+    @Override
+    public void begin(Deployment deployment) throws IOException, InterruptedException {
+      deployment.disks().fill(deployment.node(node), freeBytes);
+    }
+
+    @Override
+    public void end(Deployment deployment) throws IOException, InterruptedException {
+      deployment.disks().free(deployment.node(node));
+      long deadlineMs = ElapsedClock.SYSTEM.nowMs() + RETURN_MS_MAX;
+      Optional<String> obstacle;
+      do {
+        TimeUnit.MILLISECONDS.sleep(POLL_MS);
+        obstacle = obstacle(deployment);
+      } while (obstacle.isPresent() && ElapsedClock.SYSTEM.nowMs() < deadlineMs);
+      if (obstacle.isPresent()) {
+        throw new IOException("service has not returned: " + obstacle.get());
+      }
+    }
+
+    private Optional<String> obstacle(Deployment deployment) {
+      NodeName via = deployment.topology().dataNodesOf(node.side()).get(0);
+      try (StormClient client = StormClient.at(deployment.node(via).clientAddress())) {
+        // Writes to the metadata log, and changes nothing that the model knows.
+        client.execute("ALTER USER root SET PASSWORD 'root'");
+        return client.rows("SHOW REGIONS").stream()
+            .filter(row -> Set.of("Unknown", "ReadOnly").contains(row.get("Status")))
+            .findFirst()
+            .map(Object::toString);
+      } catch (IoTDBConnectionException | StatementExecutionException | RuntimeException e) {
+        return Optional.of(e.toString());
+      }
+    }
+
+    @Override
+    public boolean affectsEdge() {
+      return node.side() == Side.EDGE;
+    }
+
+    @Override
+    public String describe() {
+      return "leave " + freeBytes + " free bytes on the disk of " + node;
     }
   }
 

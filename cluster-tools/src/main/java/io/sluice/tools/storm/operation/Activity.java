@@ -32,7 +32,9 @@ public enum Activity {
   LINGER(Scope.NO_FAULT, 1),
   DEVICE_TTL(Scope.ANY_FAULT, 1),
   LOAD(Scope.ANY_FAULT, 2),
-  RESTORE(Scope.NO_FAULT, 1);
+  RESTORE(Scope.NO_FAULT, 1),
+  /** Only if the command line asks for it, because it needs root. */
+  FULL_DISK(Scope.NO_FAULT, 3);
 
   /** The worst conditions under which the model can predict an activity, from best to worst. */
   enum Scope {
@@ -79,6 +81,7 @@ public enum Activity {
       case KILL -> List.of(Disruption.drawKill(mix));
       case PAUSE -> List.of(Disruption.drawPause(mix));
       case PARTITION -> List.of(Disruption.drawPartition(mix));
+      case FULL_DISK -> List.of(Disruption.drawFullDisk(mix));
       case NEW_DATABASE -> ReadPoints.drawInNewDatabase(mix);
       case ALTER_PIPE -> ChangePipe.drawAlteration(mix);
       case MOVE_SINK -> List.of(new ChangePipe.MoveSink(mix.edgeNode(), mix.cloudNode()));

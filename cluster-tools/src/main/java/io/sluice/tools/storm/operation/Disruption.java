@@ -40,6 +40,14 @@ record Disruption(Fault fault, int delayMs, int durationMs, List<Operation> mean
     return draw(mix, new Fault.Pause(mix.inTurn(mix.topology().nodes())), durationMs(mix));
   }
 
+  static Disruption drawFullDisk(Mix mix) {
+    return draw(
+        mix,
+        new Fault.FullDisk(
+            mix.inTurn(mix.topology().nodes()), mix.oneOf(List.of(0, 0, 100_000, 2_000_000))),
+        durationMs(mix));
+  }
+
   /** Draws an outage between the clusters, an isolated node, or a cut in one direction. */
   static Disruption drawPartition(Mix mix) {
     NodeName node = mix.inTurn(mix.topology().nodes());

@@ -73,7 +73,8 @@ public final class Mix {
   public static Set<Activity> activitiesOf(long seed) {
     Set<Activity> activities = EnumSet.of(Activity.WRITE);
     for (Activity activity : Activity.values()) {
-      if (randomOf(seed, activity.toString()).nextInt(100) < ACTIVITY_PERCENT) {
+      if (activity != Activity.FULL_DISK
+          && randomOf(seed, activity.toString()).nextInt(100) < ACTIVITY_PERCENT) {
         activities.add(activity);
       }
     }

@@ -1,5 +1,6 @@
 package io.sluice.tools.storm.operation;
 
+import io.sluice.tools.storm.cluster.Topology;
 import io.sluice.tools.storm.model.Interval;
 import io.sluice.tools.storm.model.StormModel;
 import io.sluice.tools.storm.model.WriteBatch;
@@ -46,6 +47,11 @@ public final class StormScript {
     }
     steps.add(CompareSides.draw(mix));
     return List.copyOf(steps);
+  }
+
+  /** Returns the steps that follow those of {@link #draw}, when no other client is left. */
+  public static List<Operation> finalChecks(Topology topology) {
+    return topology.replicas() > 1 ? List.of(new CompareReplicas()) : List.of();
   }
 
   /** Returns how many times the steps send SIGKILL. */

@@ -39,7 +39,7 @@ class StormScriptTest {
   void everyActivityIsInSomeSeedsAndAbsentFromOthers() {
     List<Set<Activity>> mixes = LongStream.range(0, 50).mapToObj(Mix::activitiesOf).toList();
 
-    for (Activity activity : EnumSet.complementOf(EnumSet.of(Activity.WRITE))) {
+    for (Activity activity : EnumSet.complementOf(EnumSet.of(Activity.WRITE, Activity.FULL_DISK))) {
       assertThat(mixes).anyMatch(mix -> mix.contains(activity));
       assertThat(mixes).anyMatch(mix -> !mix.contains(activity));
     }

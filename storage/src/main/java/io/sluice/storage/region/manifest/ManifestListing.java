@@ -2,6 +2,7 @@ package io.sluice.storage.region.manifest;
 
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.image.Change;
+import io.sluice.storage.region.image.RegionImage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,12 +14,23 @@ import java.util.List;
  *
  * @param lengthBytes the length of the manifest up to the end of its last complete group
  * @param baseIndex the log index of the manifest's base
- * @param index the log index of its last complete group
- * @param files the region's files as of {@code index}
+ * @param image the region as of its last complete group
  * @param loaded every file from a pipe that the manifest has added, even if it was merged later
  */
 public record ManifestListing(
-    long lengthBytes, long baseIndex, long index, List<SealedFile> files, List<SealedFile> loaded) {
+    long lengthBytes,
+    long baseIndex,
+    ManifestIdentity identity,
+    RegionImage image,
+    List<SealedFile> loaded) {
+  public long index() {
+    return image.index();
+  }
+
+  public List<SealedFile> files() {
+    return image.files();
+  }
+
   /**
    * Reads a manifest.
    *
@@ -41,8 +53,8 @@ public record ManifestListing(
     return new ManifestListing(
         contents.goodBytes(),
         indexes.get(0),
-        contents.image().index(),
-        contents.image().files(),
+        contents.identity(),
+        contents.image(),
         List.copyOf(loaded));
   }
 }

@@ -1,6 +1,5 @@
 package io.sluice.storage.region.store;
 
-import io.sluice.common.file.DurableFiles;
 import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.ApplyResult;
@@ -203,8 +202,8 @@ public final class RegionStore implements AutoCloseable {
     }
     loaded.durable(stagedNames);
     new UnlistedFiles(folder).release(durable().files());
-    // A replica that follows its log again has no use for an unfinished copy.
-    DurableFiles.deleteTree(folder.copied());
+    new IncomingImage(folder.root(), identity().clusterId(), identity().regionId())
+        .discardUpTo(durable().index());
     listeners.forEach(Runnable::run);
     return true;
   }
@@ -316,7 +315,12 @@ public final class RegionStore implements AutoCloseable {
 
   /** The view of a region before its first entry. */
   public static RegionView emptyView() {
-    return new StoreView(RegionImage.EMPTY, List.of(), new FilePins().pin());
+    return viewOf(RegionImage.EMPTY);
+  }
+
+  /** Returns a view of the files in a manifest. It does not keep them from being removed. */
+  public static RegionView viewOf(RegionImage image) {
+    return new StoreView(image, List.of(), new FilePins().pin());
   }
 
   /** Whether everything that was applied is durable. */
