@@ -67,7 +67,8 @@ public final class NamedRpcType implements RpcType {
                       (transport.tls().takesTls() ? ends.customize(builder, types) : builder)
                           .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                           .keepAliveTimeout(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
-                          .intercept(new DurableVotes(server, transport)))
+                          .intercept(new DurableVotes(server, transport))
+                          .intercept(new StartedGroupsOnly(server)))
               .setServerSslContextForClient(ends.connecting())
               .build();
       return new NamedRpc(services, server, transport);

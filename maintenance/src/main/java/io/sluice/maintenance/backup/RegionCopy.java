@@ -23,7 +23,14 @@ final class RegionCopy {
 
   /** The node writes these before it advances the manifest, so they are read after it. */
   private static final Set<String> STATE_FILES =
-      Set.of("founders", "installed", "expired-before", "begun", "ended-regions", "flushed");
+      Set.of(
+          "founders",
+          "incarnation",
+          "installed",
+          "expired-before",
+          "begun",
+          "ended-regions",
+          "flushed");
 
   private final RegionFolder folder;
   private final String name;

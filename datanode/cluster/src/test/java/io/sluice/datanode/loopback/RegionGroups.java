@@ -119,9 +119,14 @@ public final class RegionGroups {
     return IntStream.of(nodes).mapToObj(node -> cluster.node(node).member()).toList();
   }
 
-  /** Returns a node's replica of a region. */
+  /** Returns a node's replica of a region. Waits while its log is being opened again. */
   public LocalRegion replica(int node, UUID region) {
-    return cluster.node(node).host.find(region).orElseThrow();
+    return Awaitility.await()
+        .atMost(PATIENCE)
+        .pollInSameThread()
+        .pollDelay(Duration.ZERO)
+        .until(() -> cluster.node(node).host.find(region), Optional::isPresent)
+        .orElseThrow();
   }
 
   /** Waits for a leader and returns its replica. */

@@ -3,8 +3,10 @@
  * io.sluice.datanode.replication.RegionHost} is asked for them, {@link
  * io.sluice.datanode.replication.ReplicaLifecycle} makes, restarts, replaces and removes their
  * replicas, {@link io.sluice.datanode.replication.ReplicaOpener} opens one, also after a crash.
+ * {@link io.sluice.datanode.replication.ReplicaSupervisor} keeps each in service.
  *
  * <ul>
+ *   <li>{@code core}: the pure rules for the life of a region and the epoch of a leader
  *   <li>{@code raft}: the Raft server, what it applies entries to, who takes part in a group
  *   <li>{@code catchup}: how a replica that is behind gets what it lacks
  *   <li>{@code log}: the way of an entry into a log: a region's own, or one that regions share

@@ -34,6 +34,9 @@ import org.slf4j.LoggerFactory;
 public final class IncomingImage {
   private static final Logger LOG = LoggerFactory.getLogger(IncomingImage.class);
 
+  /** Keeps a flush from discarding an image that has just replaced an outdated one. */
+  private static final Object PUBLISHING = new Object();
+
   private final RegionFolder folder;
   private final UUID clusterId;
   private final UUID regionId;
@@ -116,10 +119,25 @@ public final class IncomingImage {
     }
     DurableFiles.syncFolder(folder.arriving().resolve(RegionFolder.FILES));
     DurableFiles.syncFolder(folder.arriving());
-    discardIncoming();
-    Files.move(folder.arriving(), folder.incoming(), StandardCopyOption.ATOMIC_MOVE);
+    synchronized (PUBLISHING) {
+      discardIncoming();
+      Files.move(folder.arriving(), folder.incoming(), StandardCopyOption.ATOMIC_MOVE);
+    }
     DurableFiles.syncFolder(folder.root());
     return image;
+  }
+
+  /** Frees the space of abandoned copies, once the region has reached an index through its log. */
+  void discardUpTo(long index) throws IOException {
+    DurableFiles.deleteTree(folder.arriving());
+    DurableFiles.deleteTree(folder.copied());
+    if (Files.exists(folder.incoming())) {
+      synchronized (PUBLISHING) {
+        if (publishedIndex() <= index) {
+          discardIncoming();
+        }
+      }
+    }
   }
 
   /** Reads the manifest in {@link #begin}'s folder. */

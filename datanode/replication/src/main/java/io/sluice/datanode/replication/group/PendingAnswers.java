@@ -30,6 +30,7 @@ final class PendingAnswers {
     return !failed && pending.add(answer);
   }
 
+  @SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity.
   private synchronized void remove(CompletableFuture<Message> answer) {
     pending.remove(answer);
   }
