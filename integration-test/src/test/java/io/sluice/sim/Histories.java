@@ -17,10 +17,11 @@ public final class Histories {
    * @throws AssertionError with the seeds that have failed
    */
   public static <F extends Enum<F>> Map<F, Long> run(
-      long first, long count, String property, LongFunction<Map<F, Long>> history) {
+      LongStream seeds, String property, LongFunction<Map<F, Long>> history) {
     Map<F, Long> faults = new ConcurrentSkipListMap<>();
     NavigableMap<Long, Throwable> failures = new ConcurrentSkipListMap<>();
-    LongStream.range(first, first + count)
+    long[] all = seeds.toArray();
+    LongStream.of(all)
         .parallel()
         .forEach(
             seed -> {
@@ -34,7 +35,7 @@ public final class Histories {
                     "seed " + seed + " has failed: " + e.toString().replace('\n', ' '));
               }
             });
-    System.out.println(count + " histories from seed " + first + ", faults " + faults);
+    System.out.println(all.length + " histories from seed " + all[0] + ", faults " + faults);
     if (!failures.isEmpty()) {
       throw new AssertionError(
           "seeds %s failed; -D%s=%d replays the first"

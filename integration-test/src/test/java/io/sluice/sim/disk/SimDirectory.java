@@ -1,11 +1,11 @@
 package io.sluice.sim.disk;
 
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** A directory. */
 final class SimDirectory extends SimInode {
-  final Map<String, SimInode> entries = new TreeMap<>();
+  final Map<String, SimInode> entries = new LinkedHashMap<>();
 
   /** Removes the name if the target is null. */
   void set(String name, SimInode target) {

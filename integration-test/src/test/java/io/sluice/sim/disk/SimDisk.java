@@ -141,7 +141,14 @@ public final class SimDisk {
   }
 
   private static boolean overlap(List<NameChange> some, List<NameChange> others) {
-    return some.stream().anyMatch(one -> others.stream().anyMatch(one::touches));
+    for (NameChange one : some) {
+      for (NameChange other : others) {
+        if (one.touches(other)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /** Makes the affected changes of names durable, with the earlier ones that they depend on. */
@@ -149,8 +156,10 @@ public final class SimDisk {
     List<NameChange> durable = new ArrayList<>();
     for (int i = unsynced.size() - 1; i >= 0; i--) {
       List<NameChange> changes = unsynced.get(i);
-      if (changes.stream()
-              .anyMatch(one -> one.directory() == inode || (syncsNames && one.after() == inode))
+      NameChange first = changes.get(0);
+      if (first.directory() == inode
+          || changes.get(changes.size() - 1).directory() == inode
+          || (syncsNames && first.after() == inode)
           || overlap(changes, durable)) {
         durable.addAll(unsynced.remove(i));
       }

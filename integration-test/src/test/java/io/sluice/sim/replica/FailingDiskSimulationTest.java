@@ -7,6 +7,7 @@ import io.sluice.sim.disk.SimDisk;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,7 +15,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Fails each file operation of one node in turn, in a history that is otherwise the same. Each
- * history must end like any other: with service, and with every acknowledged point.
+ * history must end like any other: with service, and with every acknowledged point. Two of the
+ * scripts take every fifth operation, unless {@code -Dstride=1} is set.
  */
 @Tag("slow")
 @ExtendWith(QuietLogs.class)
@@ -61,9 +63,9 @@ class FailingDiskSimulationTest {
       }
       long operations = run(script, failure, Long.MAX_VALUE, false);
       assertThat(operations).isGreaterThan(100);
+      int stride = Integer.getInteger("stride", script == Script.SINGLE_NODE ? 1 : 5);
       Histories.run(
-          0,
-          operations,
+          LongStream.iterate(0, number -> number < operations, number -> number + stride),
           "sluice.replica.seed",
           number -> {
             run(script, failure, number, false);

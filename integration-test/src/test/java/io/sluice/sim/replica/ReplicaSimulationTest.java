@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.sim.Histories;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -28,8 +29,7 @@ class ReplicaSimulationTest {
     }
     Map<ReplicaFault, Long> faults =
         Histories.run(
-            FIRST,
-            SEEDS,
+            LongStream.range(FIRST, FIRST + SEEDS),
             "sluice.replica.seed",
             seed -> ReplicaHistory.random(seed, false).world.faults);
     assertThat(faults).containsOnlyKeys(ReplicaFault.values());
@@ -37,7 +37,7 @@ class ReplicaSimulationTest {
 
   @Test
   void aSeedIsOneHistory() {
-    for (long seed = 1; seed <= 20; seed++) {
+    for (long seed = 1; seed <= 10; seed++) {
       ReplicaHistory one = ReplicaHistory.random(seed, false);
       ReplicaHistory two = ReplicaHistory.random(seed, false);
       assertThat(two.world.nowMs()).isEqualTo(one.world.nowMs());

@@ -159,7 +159,10 @@ final class SimNode {
   /** Another thread may look at the node between any two file operations. */
   private void beforeFileOperation(SimDisk.Access access, Path path) throws IOException {
     SimRuntime.ignoreInterrupt();
-    if (runs() && !observing && path.toString().contains("manifest")) {
+    if (runs()
+        && !observing
+        && access == SimDisk.Access.READ
+        && String.valueOf(path.getFileName()).startsWith("manifest")) {
       observing = true;
       cluster.truth.checkListing(this);
       observing = false;

@@ -81,8 +81,16 @@ final class SendingRegion {
     }
   }
 
-  /** A durable range, with its points as they were when its file was written. */
-  private record Sealed(long start, long end, List<Point> points) {}
+  /**
+   * A durable range, with its points as they were when its file was written.
+   *
+   * @param cutBy the newest deletion whose points a merge has left out; 0 for none
+   */
+  private record Sealed(long start, long end, List<Point> points, long cutBy) {
+    Sealed(long start, long end, List<Point> points) {
+      this(start, end, points, 0);
+    }
+  }
 
   /** The next changeset; empty {@code content} if the range has nothing to send. */
   record Ready(long start, long end, long cutBy, byte[] content, Frame.Content kind) {}
@@ -234,8 +242,13 @@ final class SendingRegion {
     Map<Place, Point> merged = new LinkedHashMap<>();
     visible(first).forEach(point -> merged.put(point.place(), point));
     visible(second).forEach(point -> merged.put(point.place(), point));
+    boolean cut =
+        visible(first).size() + visible(second).size()
+            < first.points().size() + second.points().size();
+    long cutBy = cut ? image.lastDeletion() : Math.max(first.cutBy(), second.cutBy());
     sealed.remove(first.end());
-    sealed.put(second.end(), new Sealed(first.start(), second.end(), List.copyOf(merged.values())));
+    sealed.put(
+        second.end(), new Sealed(first.start(), second.end(), List.copyOf(merged.values()), cutBy));
     return true;
   }
 
@@ -318,7 +331,7 @@ final class SendingRegion {
       range = new Sealed(index, heldStart, List.of());
     }
     Collection<QuarantinedSeries> held = held(pipe);
-    long deleted = deletions ? image.lastDeletion() : 0;
+    long deleted = deletions ? image.lastDeletion() : range.cutBy();
     long cutBy = held.isEmpty() ? deleted : logEnd();
     Optional<DeletionAt> deletion =
         deletions ? ClientDeletions.firstAfter(image, index, null) : Optional.empty();

@@ -93,7 +93,7 @@ class SyncSimulationTest {
 
   private static Map<SyncFault, Long> histories(
       long seeds, LongFunction<Map<SyncFault, Long>> history) {
-    return Histories.run(FIRST, seeds, "sluice.sync.seed", history);
+    return Histories.run(LongStream.range(FIRST, FIRST + seeds), "sluice.sync.seed", history);
   }
 
   /** Runs one history and returns its faults. */
