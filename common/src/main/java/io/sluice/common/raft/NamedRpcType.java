@@ -12,6 +12,7 @@ import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
@@ -32,6 +33,8 @@ public final class NamedRpcType implements RpcType {
   /** Makes the server with these properties and the returned parameters use the transport. */
   public static Parameters use(RaftProperties properties, RaftTransport transport) {
     RaftConfigKeys.Rpc.setType(properties, new NamedRpcType());
+    // Composed appends take a request for a duplicate if only its first index is the same.
+    RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
     GrpcConfigKeys.Server.setLogMessageBatchDuration(properties, LOG_EVERY);
     Parameters parameters = new Parameters();
     parameters.put(TRANSPORT, transport, RaftTransport.class);
@@ -67,7 +70,7 @@ public final class NamedRpcType implements RpcType {
                       (transport.tls().takesTls() ? ends.customize(builder, types) : builder)
                           .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
                           .keepAliveTimeout(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
-                          .intercept(new DurableVotes(server, transport))
+                          .intercept(new DurableReplies(server, transport))
                           .intercept(new StartedGroupsOnly(server)))
               .setServerSslContextForClient(ends.connecting())
               .build();

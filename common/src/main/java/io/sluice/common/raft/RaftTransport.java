@@ -1,13 +1,12 @@
 package io.sluice.common.raft;
 
 import io.sluice.common.config.HostPort;
-import io.sluice.common.file.DurableFiles;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.raft.core.RaftStatus;
+import io.sluice.common.raft.log.VoteAndMembers;
 import io.sluice.common.thread.DaemonThreads;
 import io.sluice.common.time.MonotonicClock;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -23,13 +22,14 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The connections of one Raft server to its peers. It adds what Ratis 3.3 lacks: peers are found by
- * name, a silent connection is replaced, and a vote is durable before it leaves the node.
- * Thread-safe.
+ * name, a silent connection is replaced, and votes and acknowledgements are durable before they
+ * leave the node. Thread-safe.
  */
 public final class RaftTransport implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RaftTransport.class);
@@ -42,7 +42,7 @@ public final class RaftTransport implements AutoCloseable {
 
   private final PeerAddresses addresses;
   private final NodeTls tls;
-  private final DirectorySync sync;
+  private final VoteStore votes;
   private final Map<RaftGroupId, AtomicLong> voteRequests = new ConcurrentHashMap<>();
 
   /** Since when each peer has left requests for its vote unanswered. */
@@ -50,10 +50,10 @@ public final class RaftTransport implements AutoCloseable {
 
   private final Map<RaftPeerId, Long> replacedAtMs = new ConcurrentHashMap<>();
 
-  /** Makes the names in a directory durable. */
+  /** Makes a vote durable. Tests let it fail. */
   @FunctionalInterface
-  interface DirectorySync {
-    void run(Path directory) throws IOException;
+  interface VoteStore {
+    void keep(VoteAndMembers files) throws IOException;
   }
 
   /**
@@ -62,13 +62,13 @@ public final class RaftTransport implements AutoCloseable {
    * @param known the address that the cluster has recorded for a peer; must not block
    */
   public RaftTransport(Function<RaftPeerId, Optional<HostPort>> known, NodeTls tls) {
-    this(known, tls, DurableFiles::syncFolder);
+    this(known, tls, VoteAndMembers::keepVote);
   }
 
-  RaftTransport(Function<RaftPeerId, Optional<HostPort>> known, NodeTls tls, DirectorySync sync) {
+  RaftTransport(Function<RaftPeerId, Optional<HostPort>> known, NodeTls tls, VoteStore votes) {
     this.addresses = PeerAddresses.open(known);
     this.tls = tls;
-    this.sync = sync;
+    this.votes = votes;
   }
 
   public PeerAddresses addresses() {
@@ -118,7 +118,11 @@ public final class RaftTransport implements AutoCloseable {
 
   /** Ratis renames {@code raft-meta} into place, but does not sync the directory. */
   void makeVoteDurable(RaftServer server, RaftGroupId group) throws IOException {
-    sync.run(server.getDivision(group).getRaftStorage().getStorageDir().getCurrentDir().toPath());
+    RaftStorage storage = server.getDivision(group).getRaftStorage();
+    // A candidate asks all peers at once.
+    synchronized (storage) {
+      votes.keep(new VoteAndMembers(storage.getStorageDir().getRoot().toPath()));
+    }
   }
 
   void askingForVote(RaftGroupId group) {

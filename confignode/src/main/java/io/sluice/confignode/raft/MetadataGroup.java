@@ -2,11 +2,14 @@ package io.sluice.confignode.raft;
 
 import io.sluice.common.config.HostPort;
 import io.sluice.common.file.DiskReserve;
+import io.sluice.common.raft.GroupClosing;
 import io.sluice.common.raft.NamedRpcType;
 import io.sluice.common.raft.RaftTransport;
 import io.sluice.common.raft.core.RaftStatus;
+import io.sluice.common.raft.log.LiveLog.Position;
 import io.sluice.common.raft.log.LogRecovery;
 import io.sluice.common.raft.log.Segment;
+import io.sluice.common.raft.log.VoteAndMembers;
 import io.sluice.common.thread.DaemonThreads;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.confignode.core.metadata.ClusterImage;
@@ -58,7 +61,7 @@ public final class MetadataGroup implements AutoCloseable {
   private static final long NOT_LEADING = -1;
 
   /** The running member; another after a failure. */
-  private record Member(RaftServer server, MetadataStateMachine machine) {}
+  private record Member(RaftServer server, MetadataStateMachine machine, GroupClosing closing) {}
 
   /**
    * Does not start it.
@@ -96,7 +99,7 @@ public final class MetadataGroup implements AutoCloseable {
   public static boolean isStoredIn(Path folder, UUID groupUuid) throws IOException {
     Path groupFolder = folder.resolve(groupUuid.toString());
     return !Segment.of(groupFolder).isEmpty()
-        || MetadataStateMachine.snapshotIndex(groupFolder) >= 0;
+        || MetadataStateMachine.snapshotEnd(groupFolder).index() >= 0;
   }
 
   /** Where the facts say that a member is; they are of the disk's state while it starts. */
@@ -111,10 +114,11 @@ public final class MetadataGroup implements AutoCloseable {
 
   private Member newMember() throws IOException {
     Path groupFolder = options.folder().resolve(groupId.getUuid().toString());
-    long snapshotIndex = MetadataStateMachine.snapshotIndex(groupFolder);
-    if (!LogRecovery.recover(groupFolder, snapshotIndex)) {
-      LogRecovery.dropUpTo(groupFolder, snapshotIndex);
+    Position snapshot = MetadataStateMachine.snapshotEnd(groupFolder);
+    if (!LogRecovery.recover(groupFolder, snapshot.index())) {
+      LogRecovery.dropUpTo(groupFolder, snapshot.index());
     }
+    new VoteAndMembers(groupFolder).restore(snapshot.term());
     Events events = new Events();
     MetadataStateMachine machine = new MetadataStateMachine(events);
     events.machine = machine;
@@ -128,7 +132,7 @@ public final class MetadataGroup implements AutoCloseable {
             .setProperties(properties)
             .setStateMachine(machine)
             .build();
-    return new Member(server, machine);
+    return new Member(server, machine, new GroupClosing(server, groupId, server));
   }
 
   /**
@@ -189,9 +193,7 @@ public final class MetadataGroup implements AutoCloseable {
 
     @Override
     public void stop() throws IOException {
-      synchronized (MetadataGroup.this) {
-        server().close();
-      }
+      closeMember();
     }
 
     @Override
@@ -199,6 +201,7 @@ public final class MetadataGroup implements AutoCloseable {
       synchronized (MetadataGroup.this) {
         if (!closed) {
           member = newMember();
+
           startMember();
           LOG.warn("The metadata log was out of service and has been opened again");
         }
@@ -214,6 +217,10 @@ public final class MetadataGroup implements AutoCloseable {
     public void transferLeadership(int node) throws IOException {
       members.transferLeadership(node);
     }
+  }
+
+  private synchronized void closeMember() throws IOException {
+    member.closing().run();
   }
 
   private RaftServer server() {
@@ -269,8 +276,9 @@ public final class MetadataGroup implements AutoCloseable {
     closed = true;
     supervision.shutdown();
     leadingTerm = NOT_LEADING;
-    synchronized (this) {
-      member.server().close();
+    try {
+      closeMember();
+    } finally {
       transport.close();
     }
   }

@@ -3,6 +3,7 @@ package io.sluice.confignode.raft;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.raft.log.LiveLog.Position;
 import io.sluice.common.raft.log.LogFolderSync;
+import io.sluice.common.raft.log.VoteAndMembers;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.format.Proposal;
 import io.sluice.confignode.format.SnapshotBytes;
@@ -15,6 +16,7 @@ import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
@@ -62,6 +64,7 @@ final class MetadataStateMachine extends BaseStateMachine {
   private volatile ClusterImage image = ClusterImage.EMPTY;
   private volatile boolean stopped;
   private LogFolderSync names;
+  private VoteAndMembers stored;
 
   MetadataStateMachine(Listener listener) {
     this.listener = listener;
@@ -74,6 +77,7 @@ final class MetadataStateMachine extends BaseStateMachine {
   @Override
   public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage raftStorage)
       throws IOException {
+    stored = new VoteAndMembers(raftStorage.getStorageDir().getRoot().toPath());
     names = new LogFolderSync(raftStorage.getStorageDir().getCurrentDir().toPath());
     getLifeCycle()
         .startAndTransition(
@@ -82,6 +86,15 @@ final class MetadataStateMachine extends BaseStateMachine {
               storage.init(raftStorage);
               loadSnapshot();
             });
+  }
+
+  @Override
+  public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto members) {
+    try {
+      stored.keepMembers(term, index, members);
+    } catch (IOException e) {
+      notifyLogFailed(e, null);
+    }
   }
 
   /** Before the log is fsynced. */
@@ -106,9 +119,9 @@ final class MetadataStateMachine extends BaseStateMachine {
     }
   }
 
-  /** Of a group that is not open: up to which log index its latest snapshot goes; -1 for none. */
-  static long snapshotIndex(Path groupFolder) throws IOException {
-    return StoredMetadata.latestSnapshot(groupFolder).orElse(Position.NONE).index();
+  /** Of a group that is not open: where its latest snapshot ends, or {@link Position#NONE}. */
+  static Position snapshotEnd(Path groupFolder) throws IOException {
+    return StoredMetadata.latestSnapshot(groupFolder).orElse(Position.NONE);
   }
 
   private void loadSnapshot() throws IOException {
@@ -163,7 +176,8 @@ final class MetadataStateMachine extends BaseStateMachine {
   @Override
   public long takeSnapshot() throws IOException {
     TermIndex last = getLastAppliedTermIndex();
-    if (last == null || last.getIndex() < 0) {
+    // After a failure, the log may hold the only record of the members.
+    if (stopped || last == null || last.getIndex() < 0) {
       return -1;
     }
     File file = storage.getSnapshotFile(last.getTerm(), last.getIndex());

@@ -124,6 +124,20 @@ class MetadataGroupTest {
   }
 
   @Test
+  void itOpensAfterAFullDiskHasEmptiedTheFileOfItsVote() throws Exception {
+    long term;
+    try (MetadataGroup group = started()) {
+      term = group.leadingTerm().getAsLong();
+    }
+    Path log = Segment.folder(folder.resolve("raft").resolve(CLUSTER.toString()));
+    Files.write(log.resolve("raft-meta"), new byte[0]);
+
+    try (MetadataGroup again = started()) {
+      assertThat(again.leadingTerm().getAsLong()).isGreaterThan(term);
+    }
+  }
+
+  @Test
   void onlyAHalfWrittenLastLogEntryIsDiscarded() throws Exception {
     try (MetadataGroup group = started()) {
       assertThat(group.proposals().propose(sink("a", group.leadingTerm().getAsLong(), 0), 5_000))

@@ -98,6 +98,11 @@ final class RaftLogCopy implements AutoCloseable {
 
   private byte[] copy(String file) throws IOException {
     byte[] content = Files.readAllBytes(current.resolve(file));
+    if (content.length == 0) {
+      throw new IOException(
+          current.resolve(file)
+              + " is empty after a failed write. The node restores it when it opens the log again; repeat the backup then.");
+    }
     files.put(name + file, copier.copy(ByteBuffer.wrap(content)));
     return content;
   }

@@ -105,6 +105,28 @@ class FailedReplicaTest {
   }
 
   @Test
+  void voteAndMembersReturnAfterAFullDiskHasEmptiedTheirFiles() throws Exception {
+    cluster.startNode(1);
+    cluster.startNode(2);
+    groups.create(id, 1, 2);
+    write(id, 1);
+    groups.awaitEqual(id);
+    cluster.node(1).stop();
+    cluster.node(2).stop();
+    Path members = log(1).resolveSibling("raft-meta.conf");
+    byte[] stored = Files.readAllBytes(members);
+    Files.write(members, new byte[0]);
+    Files.write(members.resolveSibling("raft-meta"), new byte[0]);
+
+    cluster.startNode(1);
+
+    assertThat(members).hasBinaryContent(stored);
+    cluster.startNode(2);
+    write(id, 2);
+    assertHolds(1, id, 1L, 2L);
+  }
+
+  @Test
   void oneOfThreeIsTakenInAnewAndGivenEverything() throws Exception {
     for (int node = 1; node <= 3; node++) {
       cluster.startNode(node);

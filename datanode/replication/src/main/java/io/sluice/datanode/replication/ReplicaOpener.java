@@ -4,6 +4,7 @@ import io.sluice.common.raft.log.CorruptLogException;
 import io.sluice.common.raft.log.LogEntries;
 import io.sluice.common.raft.log.LogRecovery;
 import io.sluice.common.raft.log.Segment;
+import io.sluice.common.raft.log.VoteAndMembers;
 import io.sluice.datanode.replication.group.LogRemedy;
 import io.sluice.datanode.replication.group.ReplicatedLog;
 import io.sluice.datanode.replication.raft.InitialMembers;
@@ -113,6 +114,7 @@ record ReplicaOpener(
         throw new RegionRefusedException("There is no log: " + meta + " is missing.");
       }
       repair(replica.durable(), replica.folder(), log);
+      new VoteAndMembers(log).restore(replica.durable().getTerm());
       LogConsistency.check(log, replica);
     } catch (CorruptLogException e) {
       throw new RegionRefusedException(e.damage() + " " + LogRemedy.of(replica.folder()), e);

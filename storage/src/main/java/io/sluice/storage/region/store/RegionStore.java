@@ -53,7 +53,12 @@ public final class RegionStore implements AutoCloseable {
       throws IOException {
     this.folder = folder;
     this.memory = new RegionMemory(opened.image(), budget);
-    this.disk = new DurableRegion(folder, opened, writer, memory);
+    try {
+      this.disk = new DurableRegion(folder, opened, writer, memory);
+    } catch (IOException | RuntimeException e) {
+      memory.close();
+      throw e;
+    }
     this.loaded = new LoadedFiles(folder, missing, memory::pendingStaged);
     this.entries = new RegionStateMachine(memory, loaded);
   }

@@ -1,12 +1,15 @@
 package io.sluice.datanode.replication.raft;
 
 import io.sluice.common.raft.log.LogFolderSync;
+import io.sluice.common.raft.log.VoteAndMembers;
 import io.sluice.storage.region.image.RegionImage;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -38,6 +41,8 @@ final class LogStateMachine extends BaseStateMachine {
   private final Runnable opensLog;
   private final Runnable largeEntry;
   private LogFolderSync names;
+  private VoteAndMembers stored;
+  private volatile RaftServer.Division member;
 
   /** Whether an entry could not be applied, so that no later one may be. */
   private volatile boolean ended;
@@ -63,11 +68,28 @@ final class LogStateMachine extends BaseStateMachine {
   @Override
   public void initialize(RaftServer raftServer, RaftGroupId groupId, RaftStorage storage)
       throws IOException {
+    member = raftServer.getDivision(groupId);
+    stored = new VoteAndMembers(storage.getStorageDir().getRoot().toPath());
     names = new LogFolderSync(storage.getStorageDir().getCurrentDir().toPath());
     getLifeCycle()
         .startAndTransition(
             () -> super.initialize(raftServer, groupId, storage), IOException.class);
     opensLog.run();
+  }
+
+  /** Returns the member, once Ratis has locked its directory. */
+  Optional<RaftServer.Division> member() {
+    return Optional.ofNullable(member);
+  }
+
+  @Override
+  public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto members) {
+    try {
+      stored.keepMembers(term, index, members);
+    } catch (IOException e) {
+      ended = true;
+      host.failed("its members cannot be stored", e);
+    }
   }
 
   /** Before the log is fsynced. */
@@ -185,8 +207,8 @@ final class LogStateMachine extends BaseStateMachine {
   }
 
   @Override
-  public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
-    leads = member.getPeerId().equals(leader);
+  public void notifyLeaderChanged(RaftGroupMemberId self, RaftPeerId leader) {
+    leads = self.getPeerId().equals(leader);
     if (!leads) {
       host.lost();
     }

@@ -1,6 +1,7 @@
 package io.sluice.datanode.replication.raft;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.raft.GroupClosing;
 import io.sluice.common.raft.LeadershipTransfer;
 import io.sluice.common.raft.core.RaftStatus;
 import io.sluice.storage.region.RegionMember;
@@ -43,17 +44,22 @@ final class RatisGroup implements RaftGroup {
   private final RaftGroupId groupId;
   private final RaftGroupServer node;
   private final RaftServer server;
+  private final GroupClosing closing;
   private final ClientId client = ClientId.randomId();
   private final AtomicLong calls = new AtomicLong();
 
   /** False before the start and after the end, when the id may belong to another instance. */
   private volatile boolean current;
 
+  /** Whether its next instance needs a large buffer for an entry that it could not write. */
+  private volatile boolean needsLargeBuffer;
+
   RatisGroup(UUID id, RaftGroupServer node) {
     this.id = id;
     this.groupId = RaftGroupId.valueOf(id);
     this.node = node;
     this.server = node.server;
+    this.closing = new GroupClosing(server, groupId, this::leave);
   }
 
   @Override
@@ -67,13 +73,16 @@ final class RatisGroup implements RaftGroup {
       node.largeEntries.add(id);
     }
     boolean large = node.largeEntries.contains(id);
-    node.starting.put(
-        id,
+    var machine =
         new LogStateMachine(
             host,
             initialMembers.size() == 2,
             () -> node.settings.opening(large),
-            () -> node.largeEntries.add(id)));
+            () -> {
+              needsLargeBuffer = true;
+              node.largeEntries.add(id);
+            });
+    node.starting.put(id, machine);
     var group =
         org.apache.ratis.protocol.RaftGroup.valueOf(
             groupId, initialMembers.stream().map(PeerNames::peer).toList());
@@ -83,6 +92,8 @@ final class RatisGroup implements RaftGroup {
           server.groupManagement(
               GroupManagementRequest.newAdd(client, server.getId(), nextCall(), group, create)));
     } catch (IOException | RuntimeException e) {
+      // Ratis forgets such a member without closing it, and its directory would stay locked.
+      machine.member().ifPresent(RaftServer.Division::close);
       throw new IOException(
           "its log in " + folder + " cannot be opened: " + RaftGroupServer.rootText(e), e);
     } finally {
@@ -254,6 +265,14 @@ final class RatisGroup implements RaftGroup {
     if (!current) {
       return;
     }
+    closing.run();
+    current = false;
+    if (!needsLargeBuffer) {
+      node.largeEntries.remove(id);
+    }
+  }
+
+  private void leave() throws IOException {
     for (RaftGroupId present : server.getGroupIds()) {
       if (present.equals(groupId)) {
         check(
@@ -262,7 +281,6 @@ final class RatisGroup implements RaftGroup {
                     client, server.getId(), nextCall(), groupId, false, false)));
       }
     }
-    current = false;
   }
 
   private long nextCall() {

@@ -117,6 +117,9 @@ final class RatisSettings {
     // The budget of bytes in flight is ours; these only must not be lower.
     RaftServerConfigKeys.Write.setElementLimit(properties, 1 << 17);
     RaftServerConfigKeys.Write.setByteLimit(properties, SizeInBytes.valueOf("1GB"));
+    // Behind a disk that hangs, a full queue would block the log's lock and thus its supervisor.
+    RaftServerConfigKeys.Log.setQueueElementLimit(properties, 1 << 18);
+    RaftServerConfigKeys.Log.setQueueByteLimit(properties, SizeInBytes.valueOf("1536MB"));
     RaftServerConfigKeys.ThreadPool.setClientCached(properties, true);
     RaftServerConfigKeys.ThreadPool.setClientSize(properties, CLIENT_THREADS_MAX);
     RaftServerConfigKeys.ThreadPool.setServerCached(properties, true);
