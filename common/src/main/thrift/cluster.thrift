@@ -1268,7 +1268,7 @@ service DataNodeService {
   // The replicas of one region, to each other.
   /** All regions whose entries are in that log. */
   SharedRegionsResp sharedRegions(1: string logUuid)
-  /** How many regions of the log this node could not serve as its leader; the largest i32 for all. Since 0.4.0. */
+  /** How many regions of the log this node could not serve as its leader; the largest i32 if the log is not open. Since 0.4.0. */
   i32 unservedRegions(1: string logUuid)
   /** Of a region, or of a shared log: that one's holds nothing but where the log begins. */
   RegionImageResp openRegionImage(1: string regionUuid)

@@ -28,4 +28,7 @@ public interface RaftWorld {
 
   /** Receives each committed entry from each member, before the member applies it. */
   void committed(UUID group, LogEntryProto entry);
+
+  /** Records that the product has broken a rule of Raft. */
+  void violated(String what);
 }

@@ -28,6 +28,7 @@ final class SimLeader {
   private final Map<Integer, Follower> followers = new TreeMap<>();
   private final Map<Long, Proposal> proposals = new TreeMap<>();
   private boolean ready;
+  private boolean changing;
   private int heir = SimLog.NOBODY;
 
   private record Proposal(Message message, CompletableFuture<Message> answer) {}
@@ -197,12 +198,13 @@ final class SimLeader {
   // ---------------------------------------------------------------- members
 
   void setMembers(Set<Integer> wanted) throws IOException {
-    if (!ready || !member.hasSettledMembers()) {
+    if (!ready || changing || !member.hasSettledMembers()) {
       throw new IOException("a change of members is in progress");
     }
     if (wanted.equals(member.voters())) {
       return;
     }
+    changing = true;
     try {
       long committed = member.committed;
       follow(wanted);
@@ -216,6 +218,7 @@ final class SimLeader {
       appendMembers(new Membership(wanted, member.voters()));
       await(member::hasSettledMembers);
     } finally {
+      changing = false;
       followers.keySet().retainAll(member.membership().all());
     }
   }

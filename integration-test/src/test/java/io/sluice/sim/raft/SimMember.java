@@ -77,6 +77,9 @@ final class SimMember implements RaftGroup {
     committed = host.durable().getIndex();
     applied = committed;
     log = new SimLog(server.folder.resolve(group.toString()), committed, create);
+    if (!create && log.nextIndex() <= server.closedAt.getOrDefault(group, -1L)) {
+      server.around.violated("has discarded the committed entry " + log.nextIndex());
+    }
     running = true;
     server.members.put(group, this);
     electionAtMs = world.nowMs() + (voters().size() == 1 ? 10 : electionTimeoutMs());
@@ -486,6 +489,7 @@ final class SimMember implements RaftGroup {
   @Override
   public void close() {
     if (server.members.remove(group, this)) {
+      server.closedAt.put(group, committed);
       running = false;
       leader = SimLog.NOBODY;
       host.lost();

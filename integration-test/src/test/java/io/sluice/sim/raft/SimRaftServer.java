@@ -19,6 +19,9 @@ public final class SimRaftServer implements RaftGroups {
   final Path folder;
   final Map<UUID, SimMember> members = new TreeMap<>();
 
+  /** The last committed entry that each log had when it was closed. */
+  final Map<UUID, Long> closedAt = new TreeMap<>();
+
   /** Creates a server that keeps a log for each group in a directory. */
   public SimRaftServer(int id, Path folder, RaftWorld around) {
     this.id = id;

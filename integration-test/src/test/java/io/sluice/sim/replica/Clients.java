@@ -55,6 +55,8 @@ final class Clients {
                 region -> world.after(world.between(0, 100), () -> use(region))));
     if (cluster.scenario.sharedLog()) {
       cluster.every(4_000, this::changeDatabases);
+      cluster.configNode.onDeletion =
+          region -> world.after(world.between(0, 10), () -> use(region));
     }
   }
 

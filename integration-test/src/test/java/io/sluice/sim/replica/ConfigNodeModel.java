@@ -29,6 +29,8 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -42,6 +44,12 @@ final class ConfigNodeModel {
   private static final long LEAD_PAUSE_MS = 10_000;
 
   final MetadataLog metadata;
+
+  /** Learns of a region that has just left the catalog. */
+  Consumer<RegionModel> onDeletion = region -> {};
+
+  /** Learns of a leader that is about to change the members. */
+  Consumer<SimNode> onChangeOfMembers = leader -> {};
 
   private final ReplicaCluster cluster;
   private final SimWorld<ReplicaFault> world;
@@ -260,17 +268,33 @@ final class ConfigNodeModel {
     } else if (action instanceof Action.Replace replace) {
       return call(replace.node(), host -> create(host, replace.members()));
     } else if (action instanceof Action.ChangeMembers wanted) {
-      boolean changed =
-          call(
-              wanted.leader(),
-              host -> host.changeMembers(cluster.log, addressesOf(wanted.members())));
-      if (changed) {
-        cluster.truth.checkMembersCommitted(wanted.members());
-      }
+      onChangeOfMembers.accept(cluster.node(wanted.leader()));
+      AtomicBoolean running = new AtomicBoolean(true);
+      // As after a timeout, the call is repeated while it is still running.
+      world.after(
+          world.between(1, 200),
+          () -> {
+            if (running.get() && cluster.mayBlock()) {
+              changeMembers(wanted);
+            }
+          });
+      boolean changed = changeMembers(wanted);
+      running.set(false);
       return changed;
     }
     Action.TransferLeader transfer = (Action.TransferLeader) action;
     return call(transfer.leader(), host -> host.transferLeader(cluster.log, transfer.to()));
+  }
+
+  private boolean changeMembers(Action.ChangeMembers wanted) {
+    boolean changed =
+        call(
+            wanted.leader(),
+            host -> host.changeMembers(cluster.log, addressesOf(wanted.members())));
+    if (changed) {
+      cluster.truth.checkMembersCommitted(wanted.members());
+    }
+    return changed;
   }
 
   // ---------------------------------------------------------------- statements
@@ -319,6 +343,7 @@ final class ConfigNodeModel {
     }
     world.trace(() -> "the ConfigNode deletes " + region.database);
     catalog.remove(region.id);
+    onDeletion.accept(region);
     DeletionFence fence = deliverCatalog();
     if (fence.possibleWriters(regions, log -> end(region.id)).isEmpty()) {
       world.count(ReplicaFault.DATABASE_DELETED);

@@ -16,6 +16,7 @@ import static io.sluice.sim.replica.ReplicaFault.MIGRATION;
 import static io.sluice.sim.replica.ReplicaFault.NO_ROOM_TO_MERGE;
 import static io.sluice.sim.replica.ReplicaFault.OLD_DISK_RETURNS;
 import static io.sluice.sim.replica.ReplicaFault.ONE_WAY_CUT;
+import static io.sluice.sim.replica.ReplicaFault.OUTDATED_AT_DELETION;
 import static io.sluice.sim.replica.ReplicaFault.POWER_CUT;
 import static io.sluice.sim.replica.ReplicaFault.SECOND_LOST_DISK;
 import static io.sluice.sim.replica.ReplicaFault.SLOW_COPIES;
@@ -48,11 +49,13 @@ final class Faults {
           ISOLATION,
           ONE_WAY_CUT,
           CONFIG_NODE_CUT,
+          OUTDATED_AT_DELETION,
           SLOW_COPIES,
           FULL_DISK,
           FULL_DISK,
           IO_ERRORS,
           IO_ERRORS,
+          NO_ROOM_TO_MERGE,
           NO_ROOM_TO_MERGE,
           FULL_CONFIG_NODE,
           LOST_DISK,
@@ -93,6 +96,16 @@ final class Faults {
             begin(pick(kinds), victim, world.between(100, random.nextBoolean() ? 4_000 : 25_000));
           }
         });
+    cluster.configNode.onChangeOfMembers =
+        leader -> {
+          if (!world.calm && random.nextInt(4) == 0) {
+            cut(
+                leader,
+                cluster.nodes.stream().map(node -> node.id).toList(),
+                world.between(500, 5_000));
+          }
+        };
+    cluster.onSent = this::handOverToUnmerged;
     cluster.every(
         4_000,
         () -> {
@@ -157,7 +170,8 @@ final class Faults {
       case ONE_WAY_CUT -> cutOneWay(node, pick(cluster.nodes), durationMs);
       case CONFIG_NODE_CUT -> withholdCatalog(node, durationMs);
       case SLOW_COPIES -> set(slow -> node.copiesSlowly = slow, List.of(node), durationMs);
-      case NO_ROOM_TO_MERGE -> set(full -> node.lacksRoomToMerge = full, List.of(), durationMs);
+      case OUTDATED_AT_DELETION -> deleteBehindItsBack(leader().orElse(node), durationMs);
+      case NO_ROOM_TO_MERGE -> preventMerges(node, durationMs);
       case CLOUD_OUTAGE -> set(out -> cluster.cloud.reachable = !out, List.of(), durationMs);
       case FULL_DISK -> fill(node.disk, List.of(node), durationMs);
       case FULL_CONFIG_NODE -> fill(configNode.metadata.disk, List.of(), durationMs);
@@ -207,7 +221,38 @@ final class Faults {
     }
   }
 
+  /** The other nodes may be down meanwhile, so that the database seems to have no writer. */
+  private void deleteBehindItsBack(SimNode node, long durationMs) {
+    withholdCatalog(node, durationMs);
+    if (random.nextBoolean()) {
+      cluster.nodes.stream()
+          .filter(other -> other.id != node.id)
+          .forEach(other -> down(other, SimNode::kill, world.between(200, 900)));
+    }
+    List<RegionModel> regions = cluster.truth.regions;
+    if (regions.size() > 1) {
+      RegionModel newest = regions.get(regions.size() - 1);
+      cluster.configNode.run(() -> cluster.configNode.deleteDatabase(newest));
+    }
+  }
+
   // ---------------------------------------------------------------- disks
+
+  /** During the outage of the cloud, the other nodes merge files that have not been sent. */
+  private void preventMerges(SimNode node, long durationMs) {
+    set(full -> node.lacksRoomToMerge = full, List.of(), durationMs);
+    begin(CLOUD_OUTAGE, node, durationMs / 2);
+  }
+
+  /** Stops the pipe at its position, and lets a node lead whose files end elsewhere. */
+  private void handOverToUnmerged(SimNode sender) {
+    for (SimNode node : cluster.running()) {
+      if (node.lacksRoomToMerge && node.id != sender.id && !world.calm && random.nextInt(4) == 0) {
+        begin(CLOUD_OUTAGE, node, 600);
+        begin(LEADER_TRANSFER, node, 0);
+      }
+    }
+  }
 
   private void crashAtFileOperation(SimNode node, long durationMs) {
     int[] left = {random.nextInt(120)};

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /** The machines of a history and the network between them. */
@@ -30,6 +31,9 @@ final class ReplicaCluster {
 
   /** The time by which points expire; by default the simulation's. */
   LongSupplier expiryClock;
+
+  /** Learns of a node whose pipe has advanced. */
+  Consumer<SimNode> onSent = node -> {};
 
   private int backgroundTasks;
 

@@ -72,4 +72,9 @@ final class SimProcess implements RaftWorld {
       cluster.truth.committed(id, entry);
     }
   }
+
+  @Override
+  public void violated(String what) {
+    cluster.truth.violated("node " + id + " " + what);
+  }
 }

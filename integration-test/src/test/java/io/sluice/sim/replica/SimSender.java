@@ -187,6 +187,7 @@ final class SimSender implements PipeFloors {
                       + "]");
               position = range.end();
               source.releaseRows(PIPE, position);
+              cluster.onSent.accept(node);
               if (equals(feeds.get(region.id()))) {
                 step();
               }

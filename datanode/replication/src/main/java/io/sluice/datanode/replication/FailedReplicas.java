@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -77,7 +76,7 @@ final class FailedReplicas {
    * Moves what is left of a failed replica out of the way, so that a new one can be made. Durable
    * on return; after a failure it may be called again.
    */
-  void setAside(UUID id) throws IOException {
+  synchronized void setAside(UUID id) throws IOException {
     Path folder = replaced.resolve(id.toString());
     Files.createDirectories(folder);
     move(regions.resolve(id.toString()), folder, "region");
@@ -120,22 +119,19 @@ final class FailedReplicas {
   }
 
   /**
-   * The new replica has everything.
-   *
-   * @param remover removes what the old one was, which may take a while; what it does not come to
-   *     is removed after the next start
+   * Removes the old files of a replica whose successor has everything. It is reported as catching
+   * up until the removal is durable, because it would be again after a power cut, possibly without
+   * a leader to catch up with.
    */
-  void restored(UUID id, Executor remover) {
-    LOG.info("Region {}: is restored from another replica; its old files are removed", id);
-    keptFor.remove(id);
-    remover.execute(
-        () -> {
-          try {
-            DurableFiles.deleteTree(replaced.resolve(id.toString()));
-          } catch (IOException e) {
-            LOG.warn("Region {}: its old files stay until the next start", id, e);
-          }
-        });
+  synchronized void restored(UUID id) {
+    try {
+      DurableFiles.deleteTree(replaced.resolve(id.toString()));
+      DurableFiles.syncFolder(replaced);
+      keptFor.remove(id);
+      LOG.info("Region {}: is restored from another replica; its old files are removed", id);
+    } catch (IOException e) {
+      LOG.warn("Region {}: its old files cannot be removed yet: {}", id, e.toString());
+    }
   }
 
   /** The region is to leave this node, with all that was ever kept of it. */

@@ -60,6 +60,7 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
 
   private final RegionHostOptions options;
   private final HostMachine machine;
+  private final PeerReplicas peers;
   private final ReplicaFolders folders;
   private final HostedReplicas replicas;
   private final ReplicaLifecycle lifecycle;
@@ -86,6 +87,7 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
       RegionHostOptions options, FileTools files, PeerReplicas peers, HostMachine machine) {
     this.options = options;
     this.machine = machine;
+    this.peers = peers;
     this.folders = ReplicaFolders.in(options.folder());
     this.failed =
         new FailedReplicas(folders.regions(), folders.logs(), options.folder().resolve("replaced"));
@@ -321,11 +323,7 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
   private void checkSurroundings() {
     HostRuntime runtime = machine.runtime();
     machine.raft().replaceSilentConnections(runtime.clock().nowMs());
-    for (UUID id : failed.catchingUp()) {
-      if (replicas.running(id).filter(ReplicatedLog::caughtUp).isPresent()) {
-        failed.restored(id, runtime.restarts());
-      }
-    }
+
     if (checkingDisk.compareAndSet(false, true)) {
       ReplicaContext.execute(runtime.flusher(), this::checkDisk);
     }
@@ -335,6 +333,11 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
     try {
       machine.reserve().adjust();
       lost.check();
+      for (UUID id : failed.catchingUp()) {
+        if (replicas.running(id).filter(ReplicatedLog::caughtUp).isPresent()) {
+          failed.restored(id);
+        }
+      }
     } finally {
       checkingDisk.set(false);
     }
@@ -375,12 +378,12 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
   public void changeMembers(UUID id, List<RegionMember> members) throws StatusException {
     ReplicatedLog log = led(id);
     log.checkRemoval(members);
-    new MemberChange(id, log.group(), options.nodeId()).to(members);
+    new MemberChange(id, log.group(), options.nodeId(), peers).to(members);
   }
 
   @Override
   public void transferLeader(UUID id, int toNode) throws StatusException {
-    new MemberChange(id, led(id).group(), options.nodeId()).lead(toNode);
+    new MemberChange(id, led(id).group(), options.nodeId(), peers).lead(toNode);
   }
 
   private ReplicatedLog led(UUID id) throws StatusException {

@@ -5,6 +5,7 @@ import io.sluice.common.raft.core.RaftStatus;
 import io.sluice.datanode.replication.group.ReplicatedLog;
 import io.sluice.datanode.replication.raft.RaftGroup;
 import io.sluice.datanode.replication.replica.HostRuntime;
+import io.sluice.storage.region.replica.LocalRegions;
 import io.sluice.storage.region.replica.PeerReplicas;
 import java.io.IOException;
 import java.util.HashSet;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ReplicaSupervisor {
   /** A node that cannot serve any region of a log. */
-  static final int ALL_REGIONS = Integer.MAX_VALUE;
+  static final int ALL_REGIONS = LocalRegions.NO_REPLICA - 1;
 
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaSupervisor.class);
 
@@ -59,8 +60,11 @@ final class ReplicaSupervisor {
     this.diskFull = diskFull;
   }
 
-  /** See {@link io.sluice.storage.region.replica.LocalRegions#unservedRegions}. */
+  /** See {@link LocalRegions#unservedRegions}. */
   int unservedRegions(UUID log) {
+    if (replicas.running(log).isEmpty()) {
+      return LocalRegions.NO_REPLICA;
+    }
     Supervised supervised = logs.get(log);
     return supervised == null ? ALL_REGIONS : supervised.unservedRegions;
   }

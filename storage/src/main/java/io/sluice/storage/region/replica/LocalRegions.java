@@ -46,9 +46,12 @@ public interface LocalRegions {
   /** Returns the estimated heap of the schemas of a log's regions. */
   long schemaBytes(UUID log);
 
+  /** The result of {@link #unservedRegions} for a log that is not open. */
+  int NO_REPLICA = Integer.MAX_VALUE;
+
   /**
-   * Returns how many regions of a log this node could not serve as its leader; Integer.MAX_VALUE if
-   * it could serve none.
+   * Returns how many regions of a log this node could not serve as its leader: {@link #NO_REPLICA}
+   * if the log is not open here, and one less if it is open but could serve none.
    */
   int unservedRegions(UUID log);
 

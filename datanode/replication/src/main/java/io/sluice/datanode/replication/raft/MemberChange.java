@@ -3,6 +3,8 @@ package io.sluice.datanode.replication.raft;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.storage.region.RegionMember;
+import io.sluice.storage.region.replica.LocalRegions;
+import io.sluice.storage.region.replica.PeerReplicas;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,8 +24,10 @@ public final class MemberChange {
   private final RaftGroup raft;
   private final UUID id;
   private final int self;
+  private final PeerReplicas peers;
 
-  public MemberChange(UUID id, RaftGroup raft, int self) {
+  public MemberChange(UUID id, RaftGroup raft, int self, PeerReplicas peers) {
+    this.peers = peers;
     this.id = id;
     this.raft = raft;
     this.self = self;
@@ -69,10 +73,27 @@ public final class MemberChange {
     }
   }
 
-  private void remove(int nodeId) throws IOException {
+  /** Raft would begin a removal that it cannot commit, and then elect nobody. */
+  private void remove(int nodeId) throws IOException, StatusException {
     List<RegionMember> members = new ArrayList<>(raft.members());
     members.removeIf(member -> member.nodeId() == nodeId);
+    List<Integer> absent =
+        members.stream().map(RegionMember::nodeId).filter(this::isAbsent).toList();
+    if (2 * absent.size() >= members.size()) {
+      throw new StatusException(
+          StatusCode.EXECUTE_ERROR,
+          "Cannot remove the replica of log %s on DataNode %d yet, because the replicas on DataNodes %s do not run and the others would have no majority."
+              .formatted(id, nodeId, absent));
+    }
     raft.setMembers(members);
+  }
+
+  private boolean isAbsent(int node) {
+    try {
+      return node != self && peers.unservedRegions(id, node) == LocalRegions.NO_REPLICA;
+    } catch (IOException e) {
+      return true;
+    }
   }
 
   private static boolean contains(List<RegionMember> members, int nodeId) {
