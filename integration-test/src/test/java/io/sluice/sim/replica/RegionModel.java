@@ -2,7 +2,6 @@ package io.sluice.sim.replica;
 
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Source;
-import io.sluice.sim.replica.PointFiles.Key;
 import io.sluice.storage.region.SelectionStep;
 import io.sluice.storage.region.UnsentDrop;
 import io.sluice.storage.region.entry.LogEntry;
@@ -30,7 +29,7 @@ final class RegionModel {
   final String database;
 
   /** The points of the files that clients have staged, by name. */
-  final Map<String, Map.Entry<Key, Long>> staged = new HashMap<>();
+  final Map<String, Map.Entry<PointFiles.Key, Long>> staged = new HashMap<>();
 
   /** Every value that has been committed. No two writes have the same. */
   final Set<Long> values = new HashSet<>();
@@ -42,7 +41,7 @@ final class RegionModel {
   boolean deleted;
 
   /** The writes to each point since its last deletion. */
-  private final SortedMap<Key, List<Write>> points = new TreeMap<>();
+  private final SortedMap<PointFiles.Key, List<Write>> points = new TreeMap<>();
 
   private final Map<Source, AppliedPosition> positions = new HashMap<>();
   private final List<UnsentDrop> drops = new ArrayList<>();
@@ -72,7 +71,11 @@ final class RegionModel {
       insert
           .rows()
           .forEach(
-              row -> write(new Key(row.device(), row.time()), index, (Long) row.values().get(0)));
+              row ->
+                  write(
+                      new PointFiles.Key(row.device(), row.time()),
+                      index,
+                      (Long) row.values().get(0)));
     } else if (entry instanceof LogEntry.LoadFile load
         && Objects.equals(load.expect(), positions.get(load.source()))) {
       positions.put(load.source(), load.set());
@@ -93,7 +96,7 @@ final class RegionModel {
         : Optional.empty();
   }
 
-  private void write(Key key, long index, long value) {
+  private void write(PointFiles.Key key, long index, long value) {
     values.add(value);
     points.computeIfAbsent(key, first -> new ArrayList<>()).add(new Write(index, value));
   }
@@ -102,15 +105,15 @@ final class RegionModel {
    * Compares points with the model. A point that has expired or was dropped may be missing, or have
    * an earlier value.
    */
-  Optional<String> difference(SortedMap<Key, Long> actual, long expiredBeforeMs) {
-    for (Map.Entry<Key, Long> found : actual.entrySet()) {
+  Optional<String> difference(SortedMap<PointFiles.Key, Long> actual, long expiredBeforeMs) {
+    for (Map.Entry<PointFiles.Key, Long> found : actual.entrySet()) {
       if (points.getOrDefault(found.getKey(), List.of()).stream()
           .noneMatch(write -> write.value() == found.getValue())) {
         return Optional.of("has " + found + ", which was deleted or never written");
       }
     }
-    for (Map.Entry<Key, List<Write>> point : points.entrySet()) {
-      Key key = point.getKey();
+    for (Map.Entry<PointFiles.Key, List<Write>> point : points.entrySet()) {
+      PointFiles.Key key = point.getKey();
       Write last = point.getValue().get(point.getValue().size() - 1);
       if (!Objects.equals(actual.get(key), last.value())
           && key.time() >= expiredBeforeMs
@@ -122,7 +125,7 @@ final class RegionModel {
   }
 
   /** With several routes, a merged file can have points from before the preceding file's end. */
-  private boolean wasDropped(Key key, Write write) {
+  private boolean wasDropped(PointFiles.Key key, Write write) {
     return drops.stream()
         .anyMatch(
             drop ->

@@ -155,7 +155,7 @@ final class RatisGroup implements RaftGroup {
   @Override
   public long slowestCommit() throws IOException {
     RaftServer.Division division = division();
-    long others = division.getRaftConf().getCurrentPeers().size() - 1;
+    long others = division.getRaftConf().getCurrentPeers().size() - 1L;
     long slowest = Long.MAX_VALUE;
     for (CommitInfoProto info : division.getCommitInfos()) {
       RaftPeerId peer = RaftPeerId.valueOf(info.getServer().getId());
