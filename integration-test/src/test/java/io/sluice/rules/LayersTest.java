@@ -118,7 +118,7 @@ class LayersTest {
         .should()
         .dependOnClassesThat(
             resideInAnyPackage("io.sluice.common..")
-                .and(not(resideInAnyPackage("io.sluice.common.iotdb"))))
+                .and(not(resideInAnyPackage("io.sluice.common.iotdb", "io.sluice.common.value"))))
         .check(SLUICE);
   }
 

@@ -14,6 +14,9 @@ import org.antlr.v4.runtime.Token;
 final class BoundedLexer extends SqlLexer {
   static final int DEPTH_MAX = 64;
 
+  /** Exact arithmetic takes quadratic time. The longest DOUBLE has fewer digits. */
+  static final int NUMBER_CHARS_MAX = 2_000;
+
   /**
    * Tokens that a parse tree may hold, some ten megabytes. Rows of an INSERT count one at a time,
    * since each leaves the tree once it is read.
@@ -39,10 +42,20 @@ final class BoundedLexer extends SqlLexer {
     if (++treeTokens > TREE_TOKENS_MAX) {
       throw refusal(token, "more than " + TREE_TOKENS_MAX + " words in one statement or row");
     }
+    if (isNumber(token) && token.getStopIndex() - token.getStartIndex() >= NUMBER_CHARS_MAX) {
+      throw refusal(token, "a number has more than " + NUMBER_CHARS_MAX + " characters");
+    }
     if (token.getType() == RPAREN && depth > 0) {
       depth--;
     }
     return token;
+  }
+
+  private static boolean isNumber(Token token) {
+    return switch (token.getType()) {
+      case INT, DECIMAL, EXPONENT, DURATION, DATETIME -> true;
+      default -> false;
+    };
   }
 
   /** The tokens read so far have left the tree. */

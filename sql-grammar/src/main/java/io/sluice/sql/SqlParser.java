@@ -1,6 +1,7 @@
 package io.sluice.sql;
 
 import io.sluice.sql.builder.StatementBuilder;
+import io.sluice.sql.expression.Expression;
 import io.sluice.sql.grammar.SqlGrammar;
 import io.sluice.sql.refusal.FirstErrorStops;
 import io.sluice.sql.refusal.MistypedWord;
@@ -8,9 +9,12 @@ import io.sluice.sql.refusal.ParseRefusal;
 import io.sluice.sql.refusal.SqlException;
 import io.sluice.sql.refusal.TerseErrors;
 import io.sluice.sql.refusal.UnsupportedStatements;
+import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.Statement;
 import io.sluice.sql.time.TimeContext;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.List;
 import java.util.Optional;
 import org.antlr.v4.runtime.CharStreams;
 import org.antlr.v4.runtime.UnbufferedTokenStream;
@@ -22,6 +26,27 @@ public final class SqlParser {
   public static final int STATEMENT_CHARS_MAX = 16 << 20;
 
   private SqlParser() {}
+
+  /**
+   * Returns a node of a path as a statement must spell it, with backquotes only if it needs them.
+   */
+  public static String spelling(String node) {
+    return node.startsWith("`") || selects(node) ? node : "`" + node + "`";
+  }
+
+  /** A node such as 1m, time or true means something else in a SELECT clause. */
+  private static boolean selects(String node) {
+    try {
+      TimeContext moment = new TimeContext(ZoneOffset.UTC, 0);
+      return parse("select " + node + " from root.d." + node, moment, PredictionMode.SLL, null)
+              instanceof Select select
+          && !select.last()
+          && select.columns().size() == 1
+          && select.columns().get(0).value().equals(new Expression.Path(List.of(node)));
+    } catch (ParseRefusal refusal) {
+      return false;
+    }
+  }
 
   /**
    * Reads one statement; semicolons after it are allowed.

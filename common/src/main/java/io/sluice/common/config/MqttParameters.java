@@ -50,6 +50,14 @@ public final class MqttParameters {
           "root",
           "The path to which the levels of an MQTT topic are appended. With root, the first level"
               + " names the database.");
+  public static final Parameter<Boolean> CONFINED =
+      of(
+          "mqtt_confine_to_prefix",
+          Parameter.flag(),
+          "false",
+          "Whether a message may write only below mqtt_path_prefix and the path of its own topic,"
+              + " whatever its format. The access rules of a broker then also protect the series.");
+
   public static final Parameter<Optional<BrokerUrl>> BROKER_URL =
       of(
           "mqtt_broker_url",
@@ -100,6 +108,7 @@ public final class MqttParameters {
           FORMAT,
           MESSAGE_BYTES_MAX,
           PATH_PREFIX,
+          CONFINED,
           BROKER_URL,
           BROKER_TOPICS,
           BROKER_CLIENT_ID,

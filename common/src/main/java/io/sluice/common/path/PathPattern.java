@@ -1,7 +1,9 @@
 package io.sluice.common.path;
 
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.RandomAccess;
 import java.util.regex.Pattern;
 
 /**
@@ -21,14 +23,14 @@ public final class PathPattern {
   private final List<String> nodes;
 
   private PathPattern(List<String> nodes) {
-    this.nodes = List.copyOf(nodes);
+    this.nodes = nodes;
     if (this.nodes.isEmpty()) {
       throw new IllegalArgumentException("a path has at least one node");
     }
   }
 
   public static PathPattern of(List<String> nodes) {
-    return new PathPattern(nodes);
+    return new PathPattern(List.copyOf(nodes));
   }
 
   /**
@@ -37,7 +39,7 @@ public final class PathPattern {
    * @throws IllegalArgumentException when a node is empty or a back-quote is not closed
    */
   public static PathPattern parse(String text) {
-    return new PathPattern(split(text));
+    return of(split(text));
   }
 
   /** The nodes of {@code text}, back-quotes kept. See {@link #parse} for errors. */
@@ -86,6 +88,36 @@ public final class PathPattern {
     return nodes;
   }
 
+  /** Appends a node. The result shares the other nodes, so its size does not depend on them. */
+  public PathPattern child(String node) {
+    return new PathPattern(new Appended(nodes, node));
+  }
+
+  /** Replaces the last node, and shares the others. */
+  public PathPattern sibling(String node) {
+    return new PathPattern(new Appended(nodes.subList(0, nodes.size() - 1), node));
+  }
+
+  private static final class Appended extends AbstractList<String> implements RandomAccess {
+    private final List<String> first;
+    private final String last;
+
+    Appended(List<String> first, String last) {
+      this.first = first;
+      this.last = last;
+    }
+
+    @Override
+    public String get(int index) {
+      return index == first.size() ? last : first.get(index);
+    }
+
+    @Override
+    public int size() {
+      return first.size() + 1;
+    }
+  }
+
   public String lastNode() {
     return nodes.get(nodes.size() - 1);
   }
@@ -105,7 +137,29 @@ public final class PathPattern {
 
   /** Whether this pattern matches the whole of {@code path}. */
   public boolean matches(List<String> path) {
-    return matches(0, path, 0);
+    int at = 0;
+    int from = 0;
+    // After a mismatch, the last ** takes one more node. Earlier ones never need to.
+    int retryAt = -1;
+    int retryFrom = 0;
+    while (from < path.size()) {
+      String node = at < nodes.size() ? nodes.get(at) : null;
+      if (ANY_NODES.equals(node)) {
+        retryAt = ++at;
+        retryFrom = ++from;
+      } else if (node != null
+          && !path.get(from).equals(ANY_NODES)
+          && nodeMatches(node, path.get(from))) {
+        at++;
+        from++;
+      } else if (retryAt >= 0) {
+        at = retryAt;
+        from = ++retryFrom;
+      } else {
+        return false;
+      }
+    }
+    return at == nodes.size();
   }
 
   /** Whether this pattern matches {@code path}, a text of nodes. */
@@ -115,31 +169,28 @@ public final class PathPattern {
 
   /** Whether this pattern matches every path that {@code other} matches; false when unsure. */
   public boolean includes(PathPattern other) {
-    return matches(0, other.nodes, 0);
+    return matches(other.nodes);
   }
 
   /** Whether some path could match both; true when unsure. */
   public boolean overlaps(PathPattern other) {
-    return overlaps(0, other, 0, new boolean[nodes.size()][other.nodes.size()]);
-  }
-
-  /**
-   * @param seen pairs of positions that are being compared, or were without success
-   */
-  private boolean overlaps(int at, PathPattern other, int from, boolean[][] seen) {
-    if (at == nodes.size() || from == other.nodes.size()) {
-      return at == nodes.size() && from == other.nodes.size();
+    // reached[i]: some path leads both to the current node here and to node i of the other.
+    int count = other.nodes.size();
+    boolean[] reached = new boolean[count + 1];
+    reached[0] = true;
+    for (String mine : nodes) {
+      boolean[] next = new boolean[count + 1];
+      for (int i = 0; i < count; i++) {
+        String theirs = other.nodes.get(i);
+        if (reached[i] && nodesOverlap(mine, theirs)) {
+          next[i + 1] = true;
+          next[i] |= theirs.equals(ANY_NODES);
+          reached[i + 1] |= mine.equals(ANY_NODES);
+        }
+      }
+      reached = next;
     }
-    if (seen[at][from]) {
-      return false;
-    }
-    seen[at][from] = true;
-    String mine = nodes.get(at);
-    String theirs = other.nodes.get(from);
-    return nodesOverlap(mine, theirs)
-        && (overlaps(at + 1, other, from + 1, seen)
-            || mine.equals(ANY_NODES) && overlaps(at, other, from + 1, seen)
-            || theirs.equals(ANY_NODES) && overlaps(at + 1, other, from, seen));
+    return reached[count];
   }
 
   private static boolean nodesOverlap(String one, String other) {
@@ -159,42 +210,15 @@ public final class PathPattern {
 
   /** Whether some path that starts with {@code prefix} (or is it) could match. */
   public boolean couldMatchBelow(List<String> prefix) {
-    return couldMatchBelow(0, prefix, 0);
-  }
-
-  /** Nodes of {@code path} may be wildcards themselves: then they are matched by wider ones. */
-  private boolean matches(int at, List<String> path, int from) {
-    if (at == nodes.size()) {
-      return from == path.size();
-    }
-    if (from == path.size()) {
-      return false;
-    }
-    String node = nodes.get(at);
-    if (node.equals(ANY_NODES)) {
-      for (int next = from + 1; next <= path.size(); next++) {
-        if (matches(at + 1, path, next)) {
-          return true;
-        }
+    for (int i = 0; i < prefix.size(); i++) {
+      if (i == nodes.size() || !nodeMatches(nodes.get(i), prefix.get(i))) {
+        return false;
       }
-      return false;
+      if (nodes.get(i).equals(ANY_NODES)) {
+        break;
+      }
     }
-    String other = path.get(from);
-    return !other.equals(ANY_NODES) && nodeMatches(node, other) && matches(at + 1, path, from + 1);
-  }
-
-  private boolean couldMatchBelow(int at, List<String> prefix, int from) {
-    if (from == prefix.size()) {
-      return true;
-    }
-    if (at == nodes.size()) {
-      return false;
-    }
-    String node = nodes.get(at);
-    if (node.equals(ANY_NODES)) {
-      return true;
-    }
-    return nodeMatches(node, prefix.get(from)) && couldMatchBelow(at + 1, prefix, from + 1);
+    return true;
   }
 
   private static boolean nodeMatches(String pattern, String node) {
@@ -204,24 +228,25 @@ public final class PathPattern {
     if (pattern.startsWith("`") || pattern.indexOf('*') < 0) {
       return false;
     }
-    return globMatches(pattern, 0, node, 0);
+    return globMatches(pattern, node);
   }
 
-  private static boolean globMatches(String glob, int at, String text, int from) {
-    if (at == glob.length()) {
-      return from == text.length();
-    }
-    if (glob.charAt(at) == '*') {
-      for (int next = from; next <= text.length(); next++) {
-        if (globMatches(glob, at + 1, text, next)) {
-          return true;
-        }
-      }
+  private static boolean globMatches(String glob, String text) {
+    int star = glob.indexOf('*');
+    if (!text.regionMatches(0, glob, 0, star)) {
       return false;
     }
-    return from < text.length()
-        && glob.charAt(at) == text.charAt(from)
-        && globMatches(glob, at + 1, text, from + 1);
+    int from = star;
+    for (int next = glob.indexOf('*', star + 1); next >= 0; next = glob.indexOf('*', star + 1)) {
+      from = text.indexOf(glob.substring(star + 1, next), from);
+      if (from < 0) {
+        return false;
+      }
+      from += next - star - 1;
+      star = next;
+    }
+    String end = glob.substring(star + 1);
+    return text.length() - end.length() >= from && text.endsWith(end);
   }
 
   @Override

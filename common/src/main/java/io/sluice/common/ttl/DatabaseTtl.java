@@ -45,15 +45,16 @@ public record DatabaseTtl(String database, long databaseMs, NavigableMap<String,
   private static long nearest(
       String path, int prefixCharsMin, NavigableMap<String, Long> rules, long otherwiseMs) {
     // A dot inside back quotes yields a prefix with an open quote, which no rule has.
-    for (int dot = path.lastIndexOf('.');
-        dot >= prefixCharsMin;
-        dot = path.lastIndexOf('.', dot - 1)) {
-      Long ttlMs = rules.get(path.substring(0, dot) + ".**");
-      if (ttlMs != null) {
-        return ttlMs;
+    long nearestMs = otherwiseMs;
+    for (int dot = path.indexOf('.', prefixCharsMin); dot >= 0; dot = path.indexOf('.', dot + 1)) {
+      String above = path.substring(0, dot + 1);
+      String next = rules.ceilingKey(above);
+      if (next == null || !next.startsWith(above)) {
+        break;
       }
+      nearestMs = rules.getOrDefault(above + "**", nearestMs);
     }
-    return otherwiseMs;
+    return nearestMs;
   }
 
   /** Returns the paths of the rules that are inside this database. */

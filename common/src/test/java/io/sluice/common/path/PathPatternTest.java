@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -101,5 +103,36 @@ class PathPatternTest {
         .allMatch(PathPattern::plain);
     assertThat(List.of("", "12", "a b", "a.b", "a*", "`a`", "a/b", "温 度", "é!"))
         .noneMatch(PathPattern::plain);
+  }
+
+  @Test
+  @Timeout(10)
+  void manyWildcardsAndLevelsNeedNeitherExponentialTimeNorADeepStack() {
+    PathPattern deep = PathPattern.parse("root" + ".a".repeat(50_000));
+
+    assertThat(PathPattern.parse("root" + ".**".repeat(30) + ".b").includes(deep)).isFalse();
+    assertThat(PathPattern.parse("root.**.a").overlaps(deep)).isTrue();
+    assertThat(deep.includes(deep.sibling("a"))).isTrue();
+    assertThat(PathPattern.parse("*a".repeat(30) + "*b").matches("a".repeat(500))).isFalse();
+  }
+
+  @Test
+  void matchingAgreesWithRegularExpressions() {
+    List<String> nodes = List.of("a", "ab", "aba", "*", "**", "a*", "*a", "a*a", "*b*");
+    Random random = new Random(1);
+    for (int i = 0; i < 20_000; i++) {
+      List<String> pattern =
+          random.ints(1 + random.nextInt(4), 0, nodes.size()).mapToObj(nodes::get).toList();
+      List<String> path = random.ints(1 + random.nextInt(5), 0, 3).mapToObj(nodes::get).toList();
+      boolean expected =
+          String.join("/", path)
+              .matches(String.join("/", pattern).replace("**", ".+").replace("*", "[^/]*"));
+
+      assertThat(PathPattern.of(pattern).matches(path))
+          .as("%s %s", pattern, path)
+          .isEqualTo(expected);
+      assertThat(PathPattern.of(pattern).overlaps(PathPattern.of(path))).isEqualTo(expected);
+      assertThat(PathPattern.of(path).overlaps(PathPattern.of(pattern))).isEqualTo(expected);
+    }
   }
 }

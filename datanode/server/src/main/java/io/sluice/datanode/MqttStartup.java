@@ -58,6 +58,13 @@ final class MqttStartup {
               node.certificates::port);
       LOG.info("Serving MQTT on port {}", port);
     }
+    if (broker.filter(options -> options.atSluice().user().equals("root")).isPresent()
+        && !settings.get(MqttParameters.CONFINED)) {
+      LOG.warn(
+          "The subscription to the MQTT broker writes as root, so every device that may publish"
+              + " there can overwrite any series. Set mqtt_confine_to_prefix=true, or set"
+              + " mqtt_broker_write_user to a user with fewer privileges.");
+    }
     broker.ifPresent(
         options -> service.subscribe(options, () -> node.certificates.identity().connecting()));
   }
@@ -79,6 +86,7 @@ final class MqttStartup {
           PayloadParser.Format.valueOf(
               settings.get(MqttParameters.FORMAT).toUpperCase(Locale.ROOT)),
           settings.get(MqttParameters.PATH_PREFIX),
+          settings.get(MqttParameters.CONFINED),
           ZoneId.systemDefault(),
           lines);
     } catch (StatusException e) {

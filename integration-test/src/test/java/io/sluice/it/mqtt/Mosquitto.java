@@ -21,12 +21,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** A Mosquitto broker on loopback with a plain and a TLS port, and the program that publishes. */
-final class Mosquitto implements AutoCloseable {
+public final class Mosquitto implements AutoCloseable {
   private final Path folder;
   private Process process;
 
   /** How a run of {@code mosquitto_pub} ended. */
-  record Run(int exitCode, String output) {}
+  public record Run(int exitCode, String output) {}
 
   /** Writes the configuration. The broker presents the key in {@code keyStore}. */
   Mosquitto(Path folder, int plainPort, int tlsPort, Path keyStore)
@@ -65,7 +65,7 @@ final class Mosquitto implements AutoCloseable {
   }
 
   /** Skips the test if Mosquitto is not installed, except in CI, where it fails. */
-  static void assumeInstalled() {
+  public static void assumeInstalled() {
     boolean installed = find("mosquitto").isPresent() && find("mosquitto_pub").isPresent();
     assumeTrue(
         installed || Boolean.parseBoolean(System.getenv("CI")),
@@ -109,7 +109,7 @@ final class Mosquitto implements AutoCloseable {
    *
    * @param options separated by blanks; must include {@code -s} or {@code -l} to send the input
    */
-  static Run publish(int port, String options, String input)
+  public static Run publish(int port, String options, String input)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of("mosquitto_pub", "-h", "127.0.0.1", "-p"));
     command.add(Integer.toString(port));

@@ -118,7 +118,9 @@ final class SelectBuilder {
   }
 
   private static void requireNoFullPath(Expression expression) {
-    if (expression instanceof Expression.Path path && path.nodes().get(0).equals("root")) {
+    if (expression instanceof Expression.Path path
+        && path.nodes().size() > 1
+        && path.nodes().get(0).equals("root")) {
       throw ParseRefusal.semantic("Path can not start with root in select clause.");
     }
     expression.parts().forEach(SelectBuilder::requireNoFullPath);

@@ -23,6 +23,9 @@ public sealed interface Literal {
    */
   record Number(String text, boolean whole) implements Literal {}
 
+  /** An integer that a client has sent with an integer type. It is never rounded. */
+  record Exact(long value) implements Literal {}
+
   /** A quoted string, without its quotes. */
   record Text(String value) implements Literal {}
 

@@ -1,11 +1,11 @@
 package io.sluice.storage.point;
 
+import io.sluice.common.value.Conversions;
 import org.apache.tsfile.enums.TSDataType;
 
 /**
- * Conversions of values to a series' type when that can represent all of them: whole numbers in
- * wider numeric types, FLOAT in DOUBLE, texts in each other's types, INT64 and TIMESTAMP in each
- * other. Stateless.
+ * Conversions of typed values to a series' type: whole numbers in wider numeric types, FLOAT in
+ * DOUBLE, texts in each other's types, INT64 and TIMESTAMP in each other. Stateless.
  */
 public final class WiderType {
   private WiderType() {}
@@ -31,15 +31,19 @@ public final class WiderType {
    * with its digits, so that 21.3 stays 21.3.
    *
    * @param value of a type that {@code to} takes
+   * @throws IllegalArgumentException for an integer that would be rounded
    */
   public static Object value(TSDataType to, Object value) {
     return switch (to) {
       case INT64, TIMESTAMP -> ((Number) value).longValue();
-      case FLOAT -> ((Number) value).floatValue();
+      case FLOAT ->
+          value instanceof Float same ? same : Conversions.toFloat(((Number) value).longValue());
       case DOUBLE ->
           value instanceof Float number
               ? (Object) Double.parseDouble(number.toString())
-              : (Object) ((Number) value).doubleValue();
+              : value instanceof Double
+                  ? value
+                  : (Object) Conversions.toDouble(((Number) value).longValue());
       default -> value;
     };
   }

@@ -1,8 +1,10 @@
 package io.sluice.storage.region;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimeRange;
+import io.sluice.storage.point.ListingMeter;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
@@ -20,6 +22,12 @@ public interface RegionView extends AutoCloseable {
 
   /** Series that any of the patterns matches, by path or alias, ordered by key. */
   List<SeriesInfo> series(List<PathPattern> patterns);
+
+  /** Like {@link #series(List)}, for patterns that may match more than fits into memory. */
+  default List<SeriesInfo> listSeries(List<PathPattern> patterns, ListingMeter meter)
+      throws StatusException {
+    return series(patterns);
+  }
 
   /** Those of them whose tags are as wanted. */
   List<SeriesInfo> series(List<PathPattern> patterns, TagFilter filter);

@@ -30,6 +30,9 @@ import java.util.UUID;
  * modified. The next version shares all unchanged parts.
  */
 public final class CatalogIndex {
+  /** The ConfigNode accepts no longer name for a database. */
+  private static final int NAME_CHARS_MAX = 1_024;
+
   private final Catalog catalog;
   private final PersistentMap<String, Database> databases;
   private final PersistentMap<Integer, RegionInfo> regions;
@@ -226,12 +229,7 @@ public final class CatalogIndex {
     Set<String> names = new TreeSet<>();
     for (PathPattern pattern : patterns) {
       List<String> fixed = pattern.fixedNodes();
-      for (int size = 1; size <= fixed.size(); size++) {
-        String above = String.join(".", fixed.subList(0, size));
-        if (databases.containsKey(above)) {
-          names.add(above);
-        }
-      }
+      databaseOf(String.join(".", fixed)).ifPresent(above -> names.add(above.info().getName()));
       String below = fixed.isEmpty() ? "" : String.join(".", fixed) + ".";
       for (Map.Entry<String, Database> next : databases.from(below)) {
         if (!next.getKey().startsWith(below)) {
@@ -283,7 +281,7 @@ public final class CatalogIndex {
   /** The database that is a prefix of the device's nodes, or the device itself. */
   public Optional<Database> databaseOf(String device) {
     boolean quoted = false;
-    for (int i = 0; i < device.length(); i++) {
+    for (int i = 0; i < Math.min(device.length(), NAME_CHARS_MAX + 1); i++) {
       char c = device.charAt(i);
       if (c == '`') {
         quoted = !quoted;

@@ -5,12 +5,16 @@ import io.sluice.common.rpc.DataNodeService;
 import io.sluice.common.rpc.SeriesQuery;
 import io.sluice.common.rpc.SeriesResp;
 import io.sluice.common.rpc.SeriesRow;
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.status.StatusException;
+import io.sluice.storage.point.ListingMeter;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesProperties;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.point.TagFilter;
 import io.sluice.storage.region.RegionView;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.apache.thrift.TException;
 import org.apache.tsfile.enums.TSDataType;
@@ -22,17 +26,25 @@ import org.apache.tsfile.file.metadata.enums.TSEncoding;
  * SeriesInfo#matchedBy}, {@link SeriesInfo#pathFor}.
  *
  * @param filter which tag they have, null for any or none
+ * @param meter reserves the memory of an answer that this node computes
  */
-public record SeriesRequest(List<PathPattern> patterns, TagFilter filter)
+public record SeriesRequest(List<PathPattern> patterns, TagFilter filter, ListingMeter meter)
     implements RegionRequest<List<SeriesInfo>> {
+  /** A series with its row and its encoded bytes, except for the path of its device. */
+  private static final int WIRE_BYTES = 200;
+
+  public SeriesRequest(List<PathPattern> patterns, TagFilter filter) {
+    this(patterns, filter, ListingMeter.UNLIMITED);
+  }
+
   public SeriesRequest(List<PathPattern> patterns) {
     this(patterns, null);
   }
 
   @Override
-  public List<SeriesInfo> answer(LedRegion leader) {
+  public List<SeriesInfo> answer(LedRegion leader) throws StatusException {
     try (RegionView view = leader.region().view()) {
-      return filter == null ? view.series(patterns) : view.series(patterns, filter);
+      return filter == null ? view.listSeries(patterns, meter) : view.series(patterns, filter);
     }
   }
 
@@ -58,7 +70,20 @@ public record SeriesRequest(List<PathPattern> patterns, TagFilter filter)
         query.isSetTagKey()
             ? new TagFilter(query.getTagKey(), query.getTagValue(), query.isTagContains())
             : null;
-    return new SeriesRequest(query.getPatterns().stream().map(PathPattern::parse).toList(), filter);
+    return new SeriesRequest(
+        query.getPatterns().stream().map(PathPattern::parse).toList(), filter, wireLimit());
+  }
+
+  /** Limits an answer for another node, in which every series repeats the path of its device. */
+  private static ListingMeter wireLimit() {
+    AtomicLong leftBytes = new AtomicLong(Runtime.getRuntime().maxMemory() / 3);
+    return (device, series) -> {
+      if (leftBytes.addAndGet(-series * (WIRE_BYTES + 2L * device.length())) < 0) {
+        throw new StatusException(
+            StatusCode.EXECUTE_ERROR,
+            "The statement matches more series of one region than fit into a third of the heap. Use a narrower pattern, or raise SLUICE_HEAP.");
+      }
+    };
   }
 
   public static SeriesResp toWire(List<SeriesInfo> series) {

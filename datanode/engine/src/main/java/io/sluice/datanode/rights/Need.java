@@ -5,7 +5,6 @@ import io.sluice.common.rights.Permission;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -189,6 +188,11 @@ public final class Need {
         });
   }
 
+  /** Needs to write to something below a path. */
+  public static Need writingBelow(PathPattern path) {
+    return seeing(Operation.WRITE_POINTS, () -> List.of(path.child("**")));
+  }
+
   /** Needs to create the series, and their database if it does not exist. */
   public static Need creatingSeries(Paths series) {
     return on(Privilege.CREATE_TIMESERIES, series)
@@ -256,9 +260,7 @@ public final class Need {
   }
 
   private static PathPattern siblings(PathPattern path) {
-    List<String> nodes = new ArrayList<>(path.nodes());
-    nodes.set(nodes.size() - 1, "*");
-    return PathPattern.of(nodes);
+    return path.sibling("*");
   }
 
   /**

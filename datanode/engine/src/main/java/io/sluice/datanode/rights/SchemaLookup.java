@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,21 +59,27 @@ public final class SchemaLookup {
 
   /** Returns the first path that is neither a series nor an alias. A wildcard counts as such. */
   Optional<PathPattern> firstMissing(List<PathPattern> paths) throws StatusException {
-    Set<String> devices = new LinkedHashSet<>();
     for (PathPattern path : paths) {
       if (path.hasWildcard() || path.nodes().size() <= 2) {
         return Optional.of(path);
       }
-      devices.add(deviceOf(path));
     }
-    Set<String> existing = new HashSet<>();
-    for (SeriesInfo series : seriesOf(devices)) {
-      existing.add(series.key().path());
-      if (series.properties().alias() != null) {
-        existing.add(series.device() + "." + series.properties().alias());
-      }
+    Map<String, Set<String>> missing = byDevice(paths);
+    for (SeriesInfo series : seriesOf(missing.keySet())) {
+      missing.get(series.device()).remove(series.spec().measurement());
+      missing.get(series.device()).remove(series.properties().alias());
     }
-    return paths.stream().filter(path -> !existing.contains(path.toString())).findFirst();
+    return paths.stream()
+        .filter(path -> missing.get(deviceOf(path)).contains(path.lastNode()))
+        .findFirst();
+  }
+
+  private static Map<String, Set<String>> byDevice(List<PathPattern> series) {
+    Map<String, Set<String>> measurements = new LinkedHashMap<>();
+    for (PathPattern path : series) {
+      measurements.computeIfAbsent(deviceOf(path), device -> new HashSet<>()).add(path.lastNode());
+    }
+    return measurements;
   }
 
   private static String deviceOf(PathPattern series) {
@@ -96,17 +101,14 @@ public final class SchemaLookup {
         wildcards.forEach(pattern -> putIfAlias(targets, series.pathFor(pattern), series));
       }
     }
-    Set<String> paths = new HashSet<>();
-    Set<String> devices = new LinkedHashSet<>();
-    for (PathPattern pattern : patterns) {
-      if (!pattern.hasWildcard() && pattern.nodes().size() > 2) {
-        paths.add(pattern.toString());
-        devices.add(deviceOf(pattern));
-      }
-    }
-    for (SeriesInfo series : seriesOf(devices)) {
+    Map<String, Set<String>> named =
+        byDevice(
+            patterns.stream()
+                .filter(path -> !path.hasWildcard() && path.nodes().size() > 2)
+                .toList());
+    for (SeriesInfo series : seriesOf(named.keySet())) {
       String alias = series.properties().alias();
-      if (alias != null && paths.contains(series.device() + "." + alias)) {
+      if (alias != null && named.get(series.device()).contains(alias)) {
         putIfAlias(targets, series.device() + "." + alias, series);
       }
     }

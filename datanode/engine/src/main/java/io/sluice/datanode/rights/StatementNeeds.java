@@ -28,7 +28,6 @@ import io.sluice.sql.statement.TaskStatement;
 import io.sluice.sql.statement.TemplateStatement;
 import io.sluice.sql.statement.TtlStatement;
 import io.sluice.sql.statement.UserStatement;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -280,12 +279,6 @@ public final class StatementNeeds {
   }
 
   private static List<PathPattern> series(List<String> device, List<String> measurements) {
-    List<PathPattern> series = new ArrayList<>();
-    for (String measurement : measurements) {
-      List<String> nodes = new ArrayList<>(device);
-      nodes.add(measurement);
-      series.add(PathPattern.of(nodes));
-    }
-    return series;
+    return measurements.stream().map(PathPattern.of(device)::child).toList();
   }
 }

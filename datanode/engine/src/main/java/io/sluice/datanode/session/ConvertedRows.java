@@ -81,14 +81,17 @@ final class ConvertedRows {
               || !Arrays.equals(decoded.getBytes(StandardCharsets.UTF_8), text.getValues());
       return bytes ? new Literal.Blob(text.getValues()) : new Literal.Text(decoded);
     }
+    if (value instanceof Long || value instanceof Integer) {
+      return new Literal.Exact(((Number) value).longValue());
+    }
     Number number = (Number) value;
     if (Double.compare(number.doubleValue(), -0.0) == 0) {
       return new Literal.Number("-0", true);
     }
+    // From 2^53 on, the number may be another integer than the one that its sender wrote.
     boolean whole =
-        number instanceof Long
-            || (number.doubleValue() == (double) number.longValue()
-                && number.longValue() != Long.MAX_VALUE);
+        number.doubleValue() == (double) number.longValue()
+            && Math.abs(number.doubleValue()) < 0x1p53;
     return new Literal.Number(whole ? Long.toString(number.longValue()) : value.toString(), whole);
   }
 }

@@ -1,5 +1,6 @@
 package io.sluice.datanode.session;
 
+import io.sluice.common.memory.HeapBudget;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.status.StatusCode;
@@ -15,6 +16,7 @@ import io.sluice.datanode.statement.UserView;
 import io.sluice.datanode.statement.schema.LegalPath;
 import io.sluice.datanode.statement.sender.ReceiptLedger;
 import io.sluice.datanode.write.WriteOutcome;
+import io.sluice.sql.SqlParser;
 import io.sluice.sql.statement.SelectInto;
 import io.sluice.sql.statement.Statement;
 import io.sluice.storage.read.QueryMemory;
@@ -50,6 +52,7 @@ public final class Session implements AutoCloseable {
 
   private final Account account;
   private final Sessions.Services services;
+  private final HeapBudget heap;
   private final OpenCursors cursors;
   private final RejectedWrites.Recorder rejections;
   private final Runnable onClose;
@@ -69,6 +72,7 @@ public final class Session implements AutoCloseable {
       Account account,
       ZoneId zone,
       Sessions.Services services,
+      HeapBudget heap,
       OpenCursors cursors,
       RejectedWrites.Recorder rejections,
       Runnable onClose,
@@ -76,13 +80,14 @@ public final class Session implements AutoCloseable {
     this.account = account;
     this.zone = zone;
     this.services = services;
+    this.heap = heap;
     this.cursors = cursors;
     this.rejections = rejections;
     this.onClose = onClose;
     this.clock = clock;
     this.writer =
         new SessionWriter(
-            this::authorize, new WriteValidator(services.storage(), this::zone), rejections);
+            this::authorize, new WriteValidator(services.storage(), this::zone), heap, rejections);
     this.schema = new SessionSchema(this::authorize, account.name());
   }
 
@@ -113,7 +118,8 @@ public final class Session implements AutoCloseable {
    *     none
    */
   public Result execute(String sql, long timeoutMs) throws StatusException {
-    try {
+    try (HeapBudget.Lease lease = heap.lease()) {
+      lease.add(cost(sql));
       return run(() -> sql, timeoutMs, memory -> plan(sql, context(memory)));
     } catch (StatusException e) {
       recordIfWrite(sql, WriteOutcome.refused(e));
@@ -135,9 +141,30 @@ public final class Session implements AutoCloseable {
     return services.statements().receipts();
   }
 
+  /**
+   * Returns the path below which the points of an InfluxDB retention policy are stored.
+   *
+   * @param ownPath see {@link RetentionPolicies#pathOf}
+   */
+  public String policyPath(String database, String ownPath) throws StatusException {
+    authorize(Need.writingBelow(PathPattern.parse(database)));
+    return services.statements().policies().pathOf(database, ownPath);
+  }
+
   /** Parses a statement without executing it, and throws if it is malformed. */
   public void checkSyntax(String sql) throws StatusException {
-    services.statements().parse(sql, new StatementContext(account.name(), zone));
+    try (HeapBudget.Lease lease = heap.lease()) {
+      lease.add(cost(sql));
+      services.statements().parse(sql, new StatementContext(account.name(), zone));
+    }
+  }
+
+  /** The parser rejects a missing or overlong statement before it builds anything. */
+  private static long cost(String sql) {
+    return sql == null || sql.length() > SqlParser.STATEMENT_CHARS_MAX
+        ? 0
+        : RequestCosts.ofRowsIn(sql)
+            + (WRITE.matcher(sql).lookingAt() ? 0 : RequestCosts.ofTree(sql));
   }
 
   private StatementContext context(QueryMemory.Share memory) {
@@ -170,8 +197,11 @@ public final class Session implements AutoCloseable {
    */
   public List<WriteOutcome> executeBatch(List<String> sqls) throws StatusException {
     List<WriteOutcome> outcomes;
-    try (QueryMemory.Share memory = services.memory().share()) {
+    try (QueryMemory.Share memory = services.memory().share();
+        HeapBudget.Lease lease = heap.lease()) {
       requireOpen();
+      lease.add(
+          RequestCosts.ofRows(sqls.size()) + sqls.stream().mapToLong(Session::costInBatch).sum());
       outcomes = services.statements().executeBatch(sqls, context(memory));
     } catch (StatusException e) {
       sqls.forEach(sql -> recordIfWrite(sql, WriteOutcome.refused(e)));
@@ -181,6 +211,11 @@ public final class Session implements AutoCloseable {
       recordIfWrite(sqls.get(i), outcomes.get(i));
     }
     return outcomes;
+  }
+
+  /** A batch keeps the rows of its statements, but not their parse trees. */
+  private static long costInBatch(String sql) {
+    return sql == null ? 0 : RequestCosts.ofRowsIn(sql);
   }
 
   private void recordIfWrite(String sql, WriteOutcome outcome) {

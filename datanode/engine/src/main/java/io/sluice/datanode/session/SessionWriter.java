@@ -1,5 +1,6 @@
 package io.sluice.datanode.session;
 
+import io.sluice.common.memory.HeapBudget;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
@@ -13,7 +14,11 @@ import io.sluice.storage.region.entry.LogEntry;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
@@ -29,6 +34,7 @@ import java.util.stream.Stream;
 public final class SessionWriter {
   private final Session.Authorizer authorizer;
   private final WriteValidator validator;
+  private final HeapBudget heap;
   private final RejectedWrites.Recorder rejections;
   private final ConvertedRows converted;
   private final boolean countsForbiddenCalls;
@@ -58,20 +64,20 @@ public final class SessionWriter {
     static Target of(LogEntry.InsertTablet tablet) {
       return new Target(tablet.device(), tablet.columns().stream().map(SeriesSpec::measurement));
     }
-
-    Stream<String> paths() {
-      return measurements.map(measurement -> device + "." + measurement);
-    }
   }
 
   SessionWriter(
-      Session.Authorizer authorizer, WriteValidator validator, RejectedWrites.Recorder rejections) {
-    this(authorizer, validator, rejections, new ConvertedRows(), true);
+      Session.Authorizer authorizer,
+      WriteValidator validator,
+      HeapBudget heap,
+      RejectedWrites.Recorder rejections) {
+    this(authorizer, validator, heap, rejections, new ConvertedRows(), true);
   }
 
   private SessionWriter(
       Session.Authorizer authorizer,
       WriteValidator validator,
+      HeapBudget heap,
       RejectedWrites.Recorder rejections,
       ConvertedRows converted,
       boolean countsForbiddenCalls) {
@@ -79,6 +85,7 @@ public final class SessionWriter {
     this.countsForbiddenCalls = countsForbiddenCalls;
     this.authorizer = authorizer;
     this.validator = validator;
+    this.heap = heap;
     this.rejections = rejections;
   }
 
@@ -87,7 +94,7 @@ public final class SessionWriter {
    * Such a failure is not counted, because the parts are.
    */
   public SessionWriter forDivisibleCalls() {
-    return new SessionWriter(authorizer, validator, rejections, converted, false);
+    return new SessionWriter(authorizer, validator, heap, rejections, converted, false);
   }
 
   /**
@@ -99,7 +106,9 @@ public final class SessionWriter {
   public CompletableFuture<WriteOutcome> writeRow(TypedRow row, Executor blocking)
       throws StatusException {
     String device = row.device();
-    try {
+    try (HeapBudget.Lease lease = heap.lease()) {
+      // The region reserves the memory of the entry while it is in flight.
+      lease.add(RequestCosts.ofValues(row.values()));
       LogEntry.Row valid = validator.validate(row);
       return authorize(List.of(valid), Target::of)
           .writeRow(valid, blocking)
@@ -113,7 +122,13 @@ public final class SessionWriter {
   public List<WriteOutcome> writeRows(int count, RowParser<TypedRow> parser)
       throws StatusException {
     return this.<TypedRow, LogEntry.Row>writeEach(
-        count, parser, TypedRow::device, validator::validate, Target::of, PointWriter::writeRows);
+        count,
+        parser,
+        TypedRow::device,
+        TypedRow::values,
+        validator::validate,
+        Target::of,
+        PointWriter::writeRows);
   }
 
   /**
@@ -123,51 +138,75 @@ public final class SessionWriter {
   public List<WriteOutcome> writeRowsConverting(int count, RowParser<TypedRow> parser)
       throws StatusException {
     return this.<TypedRow, LogEntry.Row>writeEach(
-        count, parser, TypedRow::device, validator::validate, Target::of, converted::write);
+        count,
+        parser,
+        TypedRow::device,
+        TypedRow::values,
+        validator::validate,
+        Target::of,
+        converted::write);
   }
 
   /** Writes {@code count} rows of texts and returns their outcomes in order. */
   public List<WriteOutcome> writeTextRows(int count, RowParser<TextRow> parser)
       throws StatusException {
     return this.<TextRow, UntypedRow>writeEach(
-        count, parser, TextRow::device, validator::validate, Target::of, PointWriter::writeUntyped);
+        count,
+        parser,
+        TextRow::device,
+        TextRow::values,
+        validator::validate,
+        Target::of,
+        PointWriter::writeUntyped);
   }
 
   private <R, V> List<WriteOutcome> writeEach(
       int count,
       RowParser<R> parser,
       Function<R, String> device,
+      Function<R, List<?>> values,
       Validation<R, V> validation,
       Function<V, Target> target,
       BiFunction<PointWriter, List<V>, List<WriteOutcome>> write)
       throws StatusException {
-    String[] devices = new String[count];
-    WriteOutcome[] outcomes = new WriteOutcome[count];
-    List<V> valid = new ArrayList<>(count);
-    for (int i = 0; i < count; i++) {
-      try {
-        R row = parser.parse(i);
+    String firstDevice = null;
+    try (HeapBudget.Lease lease = heap.lease(RequestCosts.ofRows(count))) {
+      String[] devices = new String[count];
+      WriteOutcome[] outcomes = new WriteOutcome[count];
+      List<V> valid = new ArrayList<>(count);
+      for (int i = 0; i < count; i++) {
+        R row;
+        try {
+          row = parser.parse(i);
+        } catch (StatusException e) {
+          outcomes[i] = WriteOutcome.refused(e);
+          continue;
+        }
         devices[i] = device.apply(row);
-        valid.add(validation.apply(row));
-      } catch (StatusException e) {
-        outcomes[i] = WriteOutcome.refused(e);
+        firstDevice = devices[0];
+        // Consecutive rows of a device share its path.
+        boolean samePath = devices[i] == null || (i > 0 && devices[i].equals(devices[i - 1]));
+        lease.add(RequestCosts.ofValues(values.apply(row)) + (samePath ? 0 : devices[i].length()));
+        try {
+          valid.add(validation.apply(row));
+        } catch (StatusException e) {
+          outcomes[i] = WriteOutcome.refused(e);
+        }
       }
-    }
-    Iterator<WriteOutcome> written;
-    try {
-      written = write.apply(authorize(valid, target), valid).iterator();
+      Iterator<WriteOutcome> written = write.apply(authorize(valid, target), valid).iterator();
+      for (int i = 0; i < count; i++) {
+        outcomes[i] = recorded(devices[i], outcomes[i] == null ? written.next() : outcomes[i]);
+      }
+      return List.of(outcomes);
     } catch (StatusException e) {
-      throw recorded(count == 0 ? null : devices[0], count, e);
+      throw recorded(firstDevice, count, e);
     }
-    for (int i = 0; i < count; i++) {
-      outcomes[i] = recorded(devices[i], outcomes[i] == null ? written.next() : outcomes[i]);
-    }
-    return List.of(outcomes);
   }
 
   /** Writes one tablet. A tablet without rows has no effect. */
   public WriteOutcome writeTablet(Tablet tablet) throws StatusException {
-    try {
+    try (HeapBudget.Lease lease = heap.lease()) {
+      lease.add(RequestCosts.of(tablet));
       LogEntry.InsertTablet valid = validator.validate(tablet);
       PointWriter writer = authorize(List.of(valid), Target::of);
       return valid.rows() == 0
@@ -196,9 +235,10 @@ public final class SessionWriter {
       throws StatusException {
     List<LogEntry.InsertTablet> valid = new ArrayList<>(tablets.size());
     String device = null;
-    try {
+    try (HeapBudget.Lease lease = heap.lease()) {
       for (Tablet tablet : tablets) {
         device = tablet.device();
+        lease.add(RequestCosts.of(tablet));
         valid.add(validator.validate(tablet));
       }
       List<WriteOutcome> outcomes = authorize(valid, Target::of).writeTablets(valid);
@@ -233,13 +273,28 @@ public final class SessionWriter {
       throws StatusException {
     Need need =
         Need.writing(
-            () -> patterns(writes.stream().map(target).map(one -> one.device() + ".*")),
-            () -> patterns(writes.stream().map(target).flatMap(Target::paths)));
+            () ->
+                patterns(
+                    writes.stream()
+                        .map(target)
+                        .map(one -> new Target(one.device(), Stream.of("*")))),
+            () -> patterns(writes.stream().map(target)));
     return authorizer.authorize(need).writer();
   }
 
-  private static List<PathPattern> patterns(Stream<String> paths) {
-    return paths.distinct().map(PathPattern::parse).toList();
+  /** Parses each device once, so that the paths of its series share its nodes. */
+  private static List<PathPattern> patterns(Stream<Target> targets) {
+    Map<String, Set<String>> devices = new LinkedHashMap<>();
+    targets.forEach(
+        one ->
+            one.measurements()
+                .forEach(
+                    devices.computeIfAbsent(one.device(), first -> new LinkedHashSet<>())::add));
+    List<PathPattern> paths = new ArrayList<>();
+    devices.forEach(
+        (device, names) ->
+            names.stream().map(PathPattern.parse(device)::child).forEach(paths::add));
+    return paths;
   }
 
   private void record(String device, WriteOutcome outcome) {

@@ -1,6 +1,7 @@
 package io.sluice.datanode.session;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.common.memory.HeapBudget;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.access.Credentials;
@@ -28,6 +29,8 @@ public final class Sessions {
   private final SessionLimiter limiter;
   private final RejectedWrites rejectedWrites;
   private final MonotonicClock clock;
+  private final HeapBudget decoding;
+  private final HeapBudget executing;
 
   /** The parts of the engine that sessions use. */
   public record Services(
@@ -44,8 +47,14 @@ public final class Sessions {
    *
    * @param sessionsMax number of clients that may be logged in at once
    * @param cursorIdleMs time without a read after which a cursor is closed
+   * @param heapBytes the heap from which the limits of requests follow
    */
-  public record Options(int sessionsMax, long cursorIdleMs) {}
+  public record Options(int sessionsMax, long cursorIdleMs, long heapBytes) {
+    /** Creates the limits for the heap of this process. */
+    public Options(int sessionsMax, long cursorIdleMs) {
+      this(sessionsMax, cursorIdleMs, Runtime.getRuntime().maxMemory());
+    }
+  }
 
   /** Creates the API and registers its metrics. */
   public Sessions(
@@ -56,6 +65,8 @@ public final class Sessions {
     this.limiter = new SessionLimiter(options.sessionsMax(), clock);
     this.rejectedWrites = new RejectedWrites(registry, clock);
     this.clock = clock;
+    this.decoding = RequestCosts.budget(options.heapBytes());
+    this.executing = RequestCosts.budget(options.heapBytes());
   }
 
   /**
@@ -99,10 +110,16 @@ public final class Sessions {
         account,
         zone,
         services,
+        executing,
         new OpenCursors(options.cursorIdleMs()),
         rejectedWrites.of(account.name(), address),
         onClose,
         clock);
+  }
+
+  /** Returns the memory for what a protocol builds from a request before it calls a session. */
+  public HeapBudget decoding() {
+    return decoding;
   }
 
   /** Returns the validator that creates the series definitions for {@link SessionSchema}. */

@@ -21,4 +21,10 @@ public record Tablet(
     int rows,
     LogEntry.TabletLayout layout,
     ByteBuffer times,
-    ByteBuffer values) {}
+    ByteBuffer values) {
+
+  /** Returns the memory that a write reserves for this tablet. */
+  public long heapBytes() {
+    return RequestCosts.of(this);
+  }
+}

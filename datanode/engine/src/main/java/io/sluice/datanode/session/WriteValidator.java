@@ -17,11 +17,13 @@ import org.apache.tsfile.enums.TSDataType;
 
 /**
  * Validates the names and types of writes, converts names to the schema's notation, and adds the
- * default encoding and compression for new series. Thread-safe.
+ * default encoding and compression for new series. Not thread-safe.
  */
 final class WriteValidator {
   private final DefaultStorage storage;
   private final Supplier<ZoneId> zone;
+  private String lastSent;
+  private String lastDevice;
 
   WriteValidator(DefaultStorage storage, Supplier<ZoneId> zone) {
     this.zone = zone;
@@ -39,19 +41,13 @@ final class WriteValidator {
         values.add(value);
       }
     }
-    return new LogEntry.Row(
-        LegalPath.of(row.device()), row.aligned(), row.timeMs(), columns, values);
+    return new LogEntry.Row(device(row.device()), row.aligned(), row.timeMs(), columns, values);
   }
 
   UntypedRow validate(TextRow row) throws StatusException {
     List<String> measurements = measurements(row.measurements(), row.values().size(), "values");
     return UntypedRow.ofTexts(
-        LegalPath.of(row.device()),
-        row.aligned(),
-        row.timeMs(),
-        measurements,
-        row.values(),
-        zone.get());
+        device(row.device()), row.aligned(), row.timeMs(), measurements, row.values(), zone.get());
   }
 
   LogEntry.InsertTablet validate(Tablet tablet) throws StatusException {
@@ -65,13 +61,23 @@ final class WriteValidator {
       columns.add(spec(measurements.get(i), tablet.types().get(i)));
     }
     return new LogEntry.InsertTablet(
-        LegalPath.of(tablet.device()),
+        device(tablet.device()),
         tablet.aligned(),
         columns,
         tablet.rows(),
         tablet.layout(),
         tablet.times().slice(),
         tablet.values().slice());
+  }
+
+  /** Rows of one device share one copy of its path, which may be much longer than they are. */
+  private String device(String sent) throws StatusException {
+    if (sent == null || !sent.equals(lastSent)) {
+      String device = LegalPath.of(sent);
+      lastDevice = device.equals(sent) ? sent : device;
+      lastSent = sent;
+    }
+    return lastDevice;
   }
 
   /** Normalizes the names, after which two different spellings may be duplicates. */

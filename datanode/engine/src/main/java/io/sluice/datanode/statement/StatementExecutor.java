@@ -32,6 +32,7 @@ import io.sluice.datanode.statement.running.QueryStatements;
 import io.sluice.datanode.statement.running.RunningQueries;
 import io.sluice.datanode.statement.schema.QuotaStatements;
 import io.sluice.datanode.statement.sender.ReceiptLedger;
+import io.sluice.datanode.statement.sender.RetentionPolicies;
 import io.sluice.datanode.statement.sender.SenderStatements;
 import io.sluice.datanode.task.BackgroundTasks;
 import io.sluice.datanode.task.TaskTable;
@@ -86,6 +87,7 @@ public final class StatementExecutor {
   private final PipeStatements pipes;
   private final SenderStatements senders;
   private final ReceiptLedger receipts;
+  private final RetentionPolicies policies;
   private final UserStatements users;
   private final QuotaStatements quotas;
   private final RightsStatements roles;
@@ -194,6 +196,7 @@ public final class StatementExecutor {
     PipeRegions sent = new PipeRegions(ports.configNode(), ports.regions(), ports.received());
     this.senders = new SenderStatements(ports.configNode(), ports.regions()::features);
     this.receipts = new ReceiptLedger(ports.configNode(), ports.regions()::features);
+    this.policies = new RetentionPolicies(regions, receipts);
     this.pipes =
         new PipeStatements(
             ports.configNode(),
@@ -369,6 +372,11 @@ public final class StatementExecutor {
   /** Returns the receipts for the changes of IoTDB senders. */
   public ReceiptLedger receipts() {
     return receipts;
+  }
+
+  /** Returns the paths of InfluxDB's retention policies. */
+  public RetentionPolicies policies() {
+    return policies;
   }
 
   /** Parses a statement in the session's time zone. */

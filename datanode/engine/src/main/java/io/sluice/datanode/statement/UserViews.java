@@ -17,6 +17,7 @@ import io.sluice.datanode.rights.RestrictedRegions;
 import io.sluice.datanode.rights.Rights;
 import io.sluice.datanode.rights.SchemaLookup;
 import io.sluice.datanode.routing.ClusterRegions;
+import io.sluice.datanode.statement.running.MeteredListings;
 import io.sluice.datanode.statement.running.QueryLimit;
 import io.sluice.datanode.statement.running.TimedRegions;
 import io.sluice.datanode.statement.schema.DatabaseStatements;
@@ -93,13 +94,17 @@ public final class UserViews {
   }
 
   private UserView view(ClusterRegions seen, PointWriter writer, TemplateStatements templates) {
-    ClusterRegions timed = new TimedRegions(seen, limit);
+    ClusterRegions timed = new TimedRegions(new MeteredListings(seen, limit, true), limit);
     Queries queries = new Queries(timed, shared.functions(), shared.columnOrder());
     return new UserView(
         writer,
         queries,
         new IntoQueries(queries, timed, new CopiedPoints(writer)),
-        new SchemaStatements(seen, shared.types(), shared.definitions(), shared.known()),
+        new SchemaStatements(
+            new MeteredListings(seen, limit, false),
+            shared.types(),
+            shared.definitions(),
+            shared.known()),
         templates,
         new DatabaseStatements(seen, configNode, shared.types()),
         new TtlStatements(seen, configNode));

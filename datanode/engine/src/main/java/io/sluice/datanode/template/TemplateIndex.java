@@ -71,9 +71,13 @@ public final class TemplateIndex {
       if (c == '`') {
         quoted = !quoted;
       } else if (c == '.' && !quoted) {
-        Use found = uses.get(path.substring(0, i));
-        if (found != null) {
-          return Optional.of(found);
+        String above = path.substring(0, i);
+        String next = uses.ceilingKey(above);
+        if (next == null || !next.startsWith(above)) {
+          return Optional.empty();
+        }
+        if (next.equals(above)) {
+          return Optional.of(uses.get(above));
         }
       }
     }

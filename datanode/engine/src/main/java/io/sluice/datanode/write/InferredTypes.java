@@ -3,8 +3,9 @@ package io.sluice.datanode.write;
 import io.sluice.common.config.InferenceParameters;
 import io.sluice.common.config.Parameter;
 import io.sluice.common.config.Settings;
+import io.sluice.common.value.Conversions;
 import io.sluice.sql.expression.Literal;
-import java.math.BigInteger;
+import java.util.OptionalLong;
 import org.apache.tsfile.enums.TSDataType;
 
 /**
@@ -16,11 +17,7 @@ import org.apache.tsfile.enums.TSDataType;
 public record InferredTypes(
     TSDataType bool, TSDataType whole, TSDataType large, TSDataType floating, TSDataType nan) {
   /** FLOAT represents all integers up to this exactly. */
-  private static final BigInteger FLOAT_EXACT_MAX = BigInteger.ONE.shiftLeft(24);
-
-  private static final BigInteger DOUBLE_EXACT_MAX = BigInteger.ONE.shiftLeft(53);
-
-  private static final BigInteger LONG_MAX = BigInteger.valueOf(Long.MAX_VALUE);
+  private static final long FLOAT_EXACT_MAX = 1 << 24;
 
   public static InferredTypes of(Settings settings) {
     return new InferredTypes(
@@ -54,7 +51,10 @@ public record InferredTypes(
       return bool;
     }
     if (literal instanceof Literal.Number number) {
-      return number.whole() ? ofWhole(new BigInteger(number.text()).abs()) : ofDecimal(number);
+      return number.whole() ? ofWhole(number) : ofDecimal(number);
+    }
+    if (literal instanceof Literal.Exact) {
+      return TSDataType.INT64;
     }
     if (literal instanceof Literal.Blob) {
       return TSDataType.BLOB;
@@ -67,11 +67,17 @@ public record InferredTypes(
   }
 
   /** DOUBLE would change an identifier of 17 digits. */
-  private TSDataType ofWhole(BigInteger size) {
-    if (size.compareTo(FLOAT_EXACT_MAX) <= 0) {
+  private TSDataType ofWhole(Literal.Number number) {
+    OptionalLong value = Conversions.exactLong(number.text());
+    if (value.isEmpty()) {
+      return large;
+    }
+    long size = Math.abs(Math.max(-Long.MAX_VALUE, value.getAsLong()));
+    if (size <= FLOAT_EXACT_MAX) {
       return whole;
     }
-    boolean rounded = large == TSDataType.DOUBLE && size.compareTo(DOUBLE_EXACT_MAX) > 0;
-    return rounded && size.compareTo(LONG_MAX) <= 0 ? TSDataType.INT64 : large;
+    return large == TSDataType.DOUBLE && size > Conversions.DOUBLE_EXACT_MAX
+        ? TSDataType.INT64
+        : large;
   }
 }

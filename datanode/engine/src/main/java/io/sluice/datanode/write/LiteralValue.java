@@ -2,22 +2,25 @@ package io.sluice.datanode.write;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.value.Conversions;
 import io.sluice.datanode.query.expression.Dates;
 import io.sluice.sql.expression.Literal;
 import io.sluice.sql.time.TimeContext;
-import java.math.BigDecimal;
-import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
+import io.sluice.storage.point.SeriesKey;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.regex.Pattern;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.utils.Binary;
 
 /** Converts constants to values of a series' type. */
 final class LiteralValue {
+
+  /** A word, or an identifier that happens to have an e among its digits. */
+  private static final Pattern STAYS_TEXT = Pattern.compile("Infinity|[eE][-+]?\\d{10}");
 
   private LiteralValue() {}
 
@@ -35,26 +38,10 @@ final class LiteralValue {
     if (trimmed.equalsIgnoreCase("true") || trimmed.equalsIgnoreCase("false")) {
       return new Literal.Bool(Boolean.parseBoolean(trimmed.toLowerCase(Locale.ROOT)));
     }
-    if (trimmed.equals("NaN")) {
-      return new Literal.Number(trimmed, false);
-    }
-    if (looksLikeNumber(trimmed)) {
-      boolean whole = trimmed.chars().noneMatch(c -> c == '.' || c == 'e' || c == 'E');
-      return new Literal.Number(trimmed, whole);
+    if (Conversions.isNumber(trimmed) && !STAYS_TEXT.matcher(trimmed).find()) {
+      return new Literal.Number(trimmed, Conversions.isInteger(trimmed));
     }
     return new Literal.Text(text);
-  }
-
-  private static boolean looksLikeNumber(String text) {
-    if (text.isEmpty() || "+-.0123456789".indexOf(text.charAt(0)) < 0) {
-      return false;
-    }
-    try {
-      new BigDecimal(text);
-      return true;
-    } catch (NumberFormatException e) {
-      return false;
-    }
   }
 
   /**
@@ -63,17 +50,23 @@ final class LiteralValue {
    * @param zone of timestamps that are written as text; null to reject such texts
    * @throws StatusException 507 if it cannot be converted
    */
-  static Object as(TSDataType type, Literal literal, String path, ZoneId zone)
+  static Object as(TSDataType type, Literal literal, SeriesKey series, ZoneId zone)
       throws StatusException {
     try {
       Object value =
           switch (type) {
-            case BOOLEAN -> bool(literal);
-            case INT32 -> whole(literal).intValueExact();
-            case INT64 -> whole(literal).longValueExact();
+            case BOOLEAN -> Conversions.toBoolean(text(literal));
+            case INT32 -> Conversions.toInt(numeric(literal));
+            case INT64 -> Conversions.toLong(numeric(literal));
             case TIMESTAMP -> timestamp(literal, zone);
-            case FLOAT -> finite(Float.parseFloat(numeric(literal)), literal);
-            case DOUBLE -> finite(Double.parseDouble(numeric(literal)), literal);
+            case FLOAT ->
+                literal instanceof Literal.Exact integer
+                    ? Conversions.toFloat(integer.value())
+                    : Conversions.toFloat(numeric(literal));
+            case DOUBLE ->
+                literal instanceof Literal.Exact integer
+                    ? Conversions.toDouble(integer.value())
+                    : Conversions.toDouble(numeric(literal));
             case DATE -> date(literal, zone);
             case TEXT, STRING -> binary(literal);
             case BLOB -> blob(literal);
@@ -83,26 +76,15 @@ final class LiteralValue {
         return value;
       }
     } catch (ArithmeticException | IllegalArgumentException | DateTimeException e) {
-      throw notOne(type, literal, path, e);
+      throw notOne(type, literal, series, e);
     }
-    throw notOne(type, literal, path, null);
+    throw notOne(type, literal, series, null);
   }
 
   private static StatusException notOne(
-      TSDataType type, Literal literal, String path, Exception cause) {
+      TSDataType type, Literal literal, SeriesKey series, Exception cause) {
     return new StatusException(
-        StatusCode.METADATA_ERROR,
-        "data type is not consistent, input %s, registered %s of %s"
-            .formatted(text(literal), type, path),
-        cause);
-  }
-
-  private static Boolean bool(Literal literal) {
-    String text = text(literal).trim();
-    if (text.equalsIgnoreCase("true") || text.equals("1")) {
-      return true;
-    }
-    return text.equalsIgnoreCase("false") || text.equals("0") ? false : null;
+        StatusCode.METADATA_ERROR, LeftOut.inconvertible(series, type, text(literal)), cause);
   }
 
   private static long timestamp(Literal literal, ZoneId zone) {
@@ -110,31 +92,14 @@ final class LiteralValue {
         zone == null || literal instanceof Literal.Time
             ? OptionalLong.empty()
             : new TimeContext(zone, 0).date(text(literal));
-    return date.orElseGet(() -> whole(literal).longValueExact());
-  }
-
-  private static BigInteger whole(Literal literal) {
-    return new BigInteger(numeric(literal));
+    return date.orElseGet(() -> Conversions.toLong(numeric(literal)));
   }
 
   private static String numeric(Literal literal) {
     if (literal instanceof Literal.Time time) {
       return Long.toString(time.epochMs());
     }
-    if (literal instanceof Literal.Number
-        || literal instanceof Literal.Text
-        || literal instanceof Literal.Untyped) {
-      return text(literal).trim();
-    }
-    throw new NumberFormatException("no number");
-  }
-
-  private static Float finite(float value, Literal literal) {
-    return Float.isInfinite(value) && !text(literal).contains("nfinity") ? null : (Float) value;
-  }
-
-  private static Double finite(double value, Literal literal) {
-    return Double.isInfinite(value) && !text(literal).contains("nfinity") ? null : (Double) value;
+    return text(literal);
   }
 
   /** A date is taken as it is written, unless {@code now()} or a duration is involved. */
@@ -156,7 +121,7 @@ final class LiteralValue {
     if (literal instanceof Literal.Blob blob) {
       return new Binary(blob.bytes());
     }
-    return new Binary(text(literal), StandardCharsets.UTF_8);
+    return new Binary(Conversions.toBytes(text(literal)));
   }
 
   private static String text(Literal literal) {
@@ -165,6 +130,9 @@ final class LiteralValue {
     }
     if (literal instanceof Literal.Number number) {
       return number.text();
+    }
+    if (literal instanceof Literal.Exact integer) {
+      return Long.toString(integer.value());
     }
     if (literal instanceof Literal.Text text) {
       return text.value();

@@ -15,9 +15,11 @@ import io.sluice.storage.region.memtable.WrittenPoints;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -356,12 +358,17 @@ public final class PointWriter {
       }
     }
     List<WriteOutcome> written = writeRows(typed.stream().map(RowTyping.Typed::row).toList());
+    Set<String> refreshed = new HashSet<>();
     for (int i = 0; i < typed.size(); i++) {
       WriteOutcome outcome = typed.get(i).leftOut().outcome(written.get(i));
-      outcomes[indexes.get(i)] =
-          outcome.code() == StatusCode.METADATA_ERROR
-              ? lookedUpAgain(typing, rows.get(indexes.get(i)), typed.get(i).row(), outcome)
-              : outcome;
+      UntypedRow row = rows.get(indexes.get(i));
+      if (outcome.code() == StatusCode.METADATA_ERROR) {
+        if (refreshed.add(row.device())) {
+          typing.forget(row.device());
+        }
+        outcome = lookedUpAgain(typing, row, typed.get(i).row(), outcome);
+      }
+      outcomes[indexes.get(i)] = outcome;
     }
     return Arrays.asList(outcomes);
   }
@@ -371,7 +378,7 @@ public final class PointWriter {
    */
   private WriteOutcome lookedUpAgain(
       RowTyping typing, UntypedRow row, LogEntry.Row before, WriteOutcome refusal) {
-    types.forget(row.device());
+
     try {
       RowTyping.Typed now = typing.of(row);
       return now.row().columns().equals(before.columns())

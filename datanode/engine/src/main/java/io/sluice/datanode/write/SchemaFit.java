@@ -2,6 +2,7 @@ package io.sluice.datanode.write;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.point.WiderType;
 import io.sluice.storage.region.entry.LogEntry;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Adapts writes that a region has refused to its schema: takes over the device's alignment, widens
@@ -51,10 +53,14 @@ final class SchemaFit {
     for (int i = 0; i < row.columns().size(); i++) {
       SeriesSpec column = column(row.device(), device, row.columns().get(i), leftOut);
       if (column != null) {
-        columns.add(column);
         Object value = row.values().get(i);
         boolean same = column.type() == row.columns().get(i).type();
-        values.add(same ? value : WiderType.value(column.type(), value));
+        try {
+          values.add(same ? value : WiderType.value(column.type(), value));
+          columns.add(column);
+        } catch (IllegalArgumentException e) {
+          leaveOut(row.device(), column, value, leftOut);
+        }
       }
     }
     LogEntry.Row rest =
@@ -69,14 +75,25 @@ final class SchemaFit {
     for (SeriesSpec column : tablet.columns()) {
       columns.add(column(tablet.device(), device, column, leftOut));
     }
-    if (leftOut.measurements().size() == columns.size()) {
+    if (columns.stream().allMatch(Objects::isNull)) {
       return new Fitted<>(null, leftOut);
     }
     try {
-      return new Fitted<>(TabletColumns.fitted(tablet, device.aligned(), columns), leftOut);
+      return new Fitted<>(
+          TabletColumns.fitted(
+              tablet,
+              device.aligned(),
+              columns,
+              (column, value) -> leaveOut(tablet.device(), column, value, leftOut)),
+          leftOut);
     } catch (MalformedTabletException e) {
       throw new StatusException(StatusCode.ILLEGAL_PARAMETER, e.getMessage(), e);
     }
+  }
+
+  private static void leaveOut(String device, SeriesSpec column, Object value, LeftOut leftOut) {
+    SeriesKey series = new SeriesKey(device, column.measurement());
+    leftOut.add(column.measurement(), LeftOut.inconvertible(series, column.type(), value));
   }
 
   private Device device(String name, boolean aligned) throws StatusException {
@@ -103,8 +120,9 @@ final class SchemaFit {
     }
     leftOut.add(
         sent.measurement(),
-        "data type of %s.%s is not consistent, registered type %s, inserting type %s"
-            .formatted(name, sent.measurement(), series.type(), sent.type()));
+        "data type of %s is not consistent, registered type %s, inserting type %s"
+            .formatted(
+                LeftOut.name(new SeriesKey(name, sent.measurement())), series.type(), sent.type()));
     return null;
   }
 }

@@ -13,7 +13,6 @@ import io.sluice.datanode.template.Templates;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesSpec;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -26,13 +25,24 @@ import java.util.Map;
  * region checks types itself. Thread-safe.
  */
 public final class SeriesTypes {
-  private static final int DEVICES_MAX = 10_000;
+  private static final int HEAP_PART = 32;
+  private static final int SPEC_BYTES = 48;
+
+  /** A request for more measurements names the whole device, because each path repeats it. */
+  private static final int NAMED_MAX = 100;
+
   private static final Duration USED_FOR = Duration.ofSeconds(2);
 
   private final ClusterRegions regions;
   private final Templates templates;
   private final Cache<String, Known> devices =
-      Caffeine.newBuilder().maximumSize(DEVICES_MAX).expireAfterWrite(USED_FOR).build();
+      Caffeine.newBuilder()
+          .executor(Runnable::run)
+          .maximumWeight(Runtime.getRuntime().maxMemory() / HEAP_PART)
+          .<String, Known>weigher(
+              (device, known) -> device.length() + SPEC_BYTES * (4 + known.specs().size()))
+          .expireAfterWrite(USED_FOR)
+          .build();
   private volatile long catalogVersion;
 
   public SeriesTypes(ClusterRegions regions, Templates templates) {
@@ -56,12 +66,14 @@ public final class SeriesTypes {
   Known of(String device, Collection<String> measurements) throws StatusException {
     forgetAfterCatalogChange();
     Known known = devices.get(device, absent -> Known.NOTHING);
-    List<PathPattern> missing = new ArrayList<>();
-    for (String measurement : measurements) {
-      if (!known.specs().containsKey(measurement)) {
-        missing.add(PathPattern.parse(device + "." + measurement));
-      }
-    }
+    List<String> unknown =
+        measurements.stream().filter(name -> !known.specs().containsKey(name)).toList();
+    List<PathPattern> missing =
+        unknown.isEmpty()
+            ? List.of()
+            : unknown.size() > NAMED_MAX
+                ? List.of(PathPattern.parse(device).child("*"))
+                : unknown.stream().map(PathPattern.parse(device)::child).toList();
     return missing.isEmpty()
         ? known
         : withTemplate(with(known, device, missing), device, measurements);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.sql.expression.Literal;
+import io.sluice.storage.point.SeriesKey;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import org.apache.tsfile.enums.TSDataType;
@@ -14,13 +15,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class LiteralValueTest {
+  private static final SeriesKey SERIES = new SeriesKey("root.d", "s");
+
   @ParameterizedTest
   @CsvSource({
     "BOOLEAN,TRUE", "BOOLEAN,0", "INT32,-2147483648", "INT64,9223372036854775807", "FLOAT,1e3",
     "DOUBLE,NaN", "TEXT,12", "STRING,true", "DATE,2024-02-29", "TIMESTAMP,1"
   })
   void valuesFitTheirSeries(TSDataType type, String text) throws Exception {
-    assertThat(LiteralValue.as(type, new Literal.Untyped(text), "root.d.s", ZoneOffset.UTC))
+    assertThat(LiteralValue.as(type, new Literal.Untyped(text), SERIES, ZoneOffset.UTC))
         .isInstanceOf(
             switch (type) {
               case BOOLEAN -> Boolean.class;
@@ -36,11 +39,11 @@ class LiteralValueTest {
   @CsvSource({
     "BOOLEAN,2", "INT32,2147483648", "INT32,1.0", "INT64,9223372036854775808", "INT64,abc",
     "FLOAT,1e39", "FLOAT,true", "DOUBLE,1e309", "DATE,2023-02-29", "DATE,yesterday",
-    "TIMESTAMP,now"
+    "TIMESTAMP,now", "DOUBLE,72F"
   })
   void othersAreRefusedByName(TSDataType type, String text) {
     assertThatThrownBy(
-            () -> LiteralValue.as(type, new Literal.Untyped(text), "root.d.s", ZoneOffset.UTC))
+            () -> LiteralValue.as(type, new Literal.Untyped(text), SERIES, ZoneOffset.UTC))
         .isInstanceOf(StatusException.class)
         .hasMessageContaining("registered " + type + " of root.d.s");
   }
@@ -48,9 +51,9 @@ class LiteralValueTest {
   @Test
   void datesAreTakenAsWritten() throws Exception {
     Literal day = new Literal.Time(0, "2024-05-01");
-    assertThat(LiteralValue.as(TSDataType.DATE, day, "p", ZoneOffset.UTC)).isEqualTo(20_240_501);
-    assertThat(LiteralValue.as(TSDataType.INT64, day, "p", ZoneOffset.UTC)).isEqualTo(0L);
-    assertThat(LiteralValue.as(TSDataType.TEXT, new Literal.Text("ü"), "p", ZoneOffset.UTC))
+    assertThat(LiteralValue.as(TSDataType.DATE, day, SERIES, ZoneOffset.UTC)).isEqualTo(20_240_501);
+    assertThat(LiteralValue.as(TSDataType.INT64, day, SERIES, ZoneOffset.UTC)).isEqualTo(0L);
+    assertThat(LiteralValue.as(TSDataType.TEXT, new Literal.Text("ü"), SERIES, ZoneOffset.UTC))
         .isEqualTo(new Binary("ü", StandardCharsets.UTF_8));
   }
 }

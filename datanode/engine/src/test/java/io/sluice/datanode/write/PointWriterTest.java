@@ -11,6 +11,7 @@ import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.memtable.PointRun;
 import io.sluice.storage.region.memtable.TabletDecoder;
+import io.sluice.storage.region.memtable.WrittenPoints;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -281,5 +282,28 @@ class PointWriterTest {
         .flatMap(List::stream)
         .mapToInt(region -> region.pointsOf(device, "s"))
         .sum();
+  }
+
+  @Test
+  void anIntegerThatWouldBeRoundedIsRejectedByName() throws Exception {
+    writer.writeRows(List.of(row("root.db.d", 0, TSDataType.DOUBLE, 1.5)));
+    long inexact = (1L << 53) + 1;
+    ByteBuffer times = ByteBuffer.allocate(16).putLong(2).putLong(3).flip();
+    ByteBuffer values = ByteBuffer.allocate(16).putLong(inexact).putLong(7).flip();
+    List<SeriesSpec> columns = List.of(writer.storage().spec("s", TSDataType.INT64));
+
+    List<WriteOutcome> outcomes =
+        List.of(
+            writer.writeRows(List.of(row("root.db.d", 1, TSDataType.INT64, inexact))).get(0),
+            writer.writeTablet(
+                new LogEntry.InsertTablet(
+                    "root.db.d", false, columns, 2, LogEntry.TabletLayout.PLAIN, times, values)));
+
+    assertThat(outcomes)
+        .allSatisfy(
+            outcome -> assertThat(outcome.text()).contains("input " + inexact, "root.db.d.s"));
+    List<LogEntry.InsertTablet> tablets = cluster.entries(LogEntry.InsertTablet.class);
+    assertThat(WrittenPoints.of(tablets.get(tablets.size() - 1)).get(0).run().times())
+        .containsExactly(3);
   }
 }

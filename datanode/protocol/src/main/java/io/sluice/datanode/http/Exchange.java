@@ -102,7 +102,7 @@ final class Exchange implements AutoCloseable {
       default ->
           throw new HttpException(
               HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE,
-              "The Content-Encoding '" + encoding + "' is not supported. Use gzip or none.");
+              "The Content-Encoding '" + encoding + "' is not supported. Use gzip or identity.");
     };
   }
 

@@ -1,6 +1,5 @@
 package io.sluice.datanode.lineprotocol;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sluice.datanode.lineprotocol.LineScanner.MalformedLineException;
 import java.util.ArrayList;
@@ -82,7 +81,7 @@ final class FieldSet {
     if (texts == null || count >= texts.length) {
       texts = texts == null ? new Binary[2 * count + 1] : Arrays.copyOf(texts, 2 * count);
     }
-    texts[count] = new Binary(in.unescape(from, in.position() - 1, "\"\\"), UTF_8);
+    texts[count] = new Binary(in.unescapedBytes(from, in.position() - 1, "\"\\"));
     return TSDataType.TEXT;
   }
 

@@ -19,10 +19,11 @@ final class LineParser {
   /** After this many malformed lines in a row, the text is evidently not line protocol. */
   static final int MALFORMED_RUN_MAX = 10_000;
 
-  /** A parsed line needs many times its bytes, so a batch ends at either of these limits. */
+  /** A parsed line needs many times its bytes, so a batch ends at any of these limits. */
   static final int BATCH_LINES = 5_000;
 
   private static final int BATCH_POINTS = 50_000;
+  private static final int BATCH_BYTES = 2 << 20;
   private static final int NAME_CHARS_SHOWN = 40;
 
   private final LineScanner in;
@@ -80,7 +81,12 @@ final class LineParser {
     devices.clear();
     List<Line> lines = new ArrayList<>();
     int points = 0;
-    while (in.hasMore() && !gaveUp() && lines.size() < BATCH_LINES && points < BATCH_POINTS) {
+    int end = in.position() + BATCH_BYTES;
+    while (in.hasMore()
+        && !gaveUp()
+        && lines.size() < BATCH_LINES
+        && points < BATCH_POINTS
+        && (lines.isEmpty() || in.position() < end)) {
       in.skipBlanks();
       if (in.peek() == '#' || in.peek() == '\n') {
         in.skipComment();

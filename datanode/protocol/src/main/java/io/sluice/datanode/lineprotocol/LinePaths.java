@@ -5,6 +5,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.statement.schema.LegalPath;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 
 /**
@@ -33,6 +34,23 @@ public final class LinePaths {
               + " characters.");
     }
     return database.startsWith("root.") ? LegalPath.of(database) : "root." + node(database);
+  }
+
+  /**
+   * Returns the path of a retention policy below the path of its database; null for the default
+   * policy.
+   *
+   * @throws StatusException 303 if the name is too long
+   */
+  public static String policy(String prefix, String policy) throws StatusException {
+    if (policy.length() > DATABASE_CHARS_MAX) {
+      throw new StatusException(
+          StatusCode.ILLEGAL_PARAMETER,
+          "The name of the retention policy is longer than " + DATABASE_CHARS_MAX + " characters.");
+    }
+    return Set.of("", "autogen", "default").contains(policy)
+        ? null
+        : prefix + "." + node("rp:" + policy);
   }
 
   /** Returns the shortest name whose {@link #prefix} is the given path. */

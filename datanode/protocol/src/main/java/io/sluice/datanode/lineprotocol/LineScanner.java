@@ -144,23 +144,30 @@ final class LineScanner {
 
   /** Decodes a range, without the backslashes that precede one of {@code escapable}. */
   String unescape(int from, int to, String escapable) throws MalformedLineException {
-    ByteBuffer bytes = ByteBuffer.allocate(to - from);
-    boolean ascii = true;
+    byte[] bytes = unescapedBytes(from, to, escapable);
+    String name = new String(bytes, UTF_8);
+    try {
+      return name.indexOf('\uFFFD') < 0
+          ? name
+          : UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+    } catch (CharacterCodingException e) {
+      throw malformed(from, to, "is not valid UTF-8");
+    }
+  }
+
+  /**
+   * The same without decoding. Like InfluxDB, the node stores the bytes of a string as they are.
+   */
+  byte[] unescapedBytes(int from, int to, String escapable) {
+    byte[] bytes = new byte[to - from];
+    int length = 0;
     for (int at = from; at < to; at++) {
       if (text[at] == '\\' && at + 1 < to && escapable.indexOf(text[at + 1]) >= 0) {
         at++;
       }
-      ascii &= text[at] >= 0;
-      bytes.put(text[at]);
+      bytes[length++] = text[at];
     }
-    if (ascii) {
-      return new String(bytes.array(), 0, bytes.position(), ISO_8859_1);
-    }
-    try {
-      return UTF_8.newDecoder().decode(bytes.flip()).toString();
-    } catch (CharacterCodingException e) {
-      throw malformed(from, to, "is not valid UTF-8");
-    }
+    return length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
   }
 
   /** Parses a range as a decimal integer of 64 bits. */

@@ -64,6 +64,11 @@ final class ArrivalClock {
       return assignedMs;
     }
 
+    /** Returns whether a row has needed the timestamp. */
+    boolean isAssigned() {
+      return assignedMs != 0;
+    }
+
     /** Returns how long the acknowledgement must wait to observe {@link #LEAD_MS_MAX}. */
     long delayMs() {
       return assignedMs == 0

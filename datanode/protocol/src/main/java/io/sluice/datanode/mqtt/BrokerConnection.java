@@ -13,7 +13,6 @@ import io.netty.handler.codec.mqtt.MqttSubAckMessage;
 import io.netty.handler.codec.mqtt.MqttVersion;
 import io.sluice.common.tls.TlsFailure;
 import io.sluice.datanode.session.Session;
-import io.sluice.datanode.write.WriteOutcome;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.Future;
@@ -97,8 +96,7 @@ final class BrokerConnection extends MqttConnection {
     receive(
         session,
         subscription.connected(connAck.variableHeader().isSessionPresent()),
-        subscription.messages(),
-        duplicate -> true);
+        subscription.messages());
   }
 
   private void subscribed(List<Integer> granted) {
@@ -117,7 +115,7 @@ final class BrokerConnection extends MqttConnection {
 
   /** Also acknowledges a rejected message, which would otherwise block all later ones. */
   @Override
-  public void completed(Message message, WriteOutcome outcome) {
+  public void completed(Message message, MessageOutcome outcome, boolean last) {
     acknowledge(message, SUCCESS, MqttProperties.NO_PROPERTIES);
   }
 

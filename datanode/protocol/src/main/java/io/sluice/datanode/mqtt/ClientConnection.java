@@ -141,7 +141,7 @@ final class ClientConnection extends MqttConnection {
               resumed, assigned ? id.clientId() : null, context.options().messageBytesMax()));
       expectTrafficWithin(connect.variableHeader().keepAliveTimeSeconds() * 1_500L);
     }
-    receive(session, scope, listener.messages(), duplicate -> duplicate && !replies.hasReasons());
+    receive(session, scope, listener.messages());
   }
 
   private void refuse(Refusal refusal, String cause) {
@@ -150,22 +150,30 @@ final class ClientConnection extends MqttConnection {
   }
 
   /**
-   * MQTT 3.1.1 can report an error only by closing the connection. The client then sends the
-   * message again, and it must be acknowledged, or it would block all later messages. A client that
-   * keeps sending bad messages is disconnected only once a minute, so that its good ones arrive.
+   * MQTT 3.1.1 can report an error only by closing the connection, after which the client sends its
+   * unacknowledged messages again. The node does that only if no point is then stored twice, and
+   * only once a minute, so that the client's good messages arrive. Otherwise it acknowledges.
    */
   @Override
-  public void completed(Message message, WriteOutcome outcome) {
-    if (outcome.done()) {
-      acknowledge(message, SUCCESS, MqttProperties.NO_PROPERTIES);
-    } else if (replies.hasReasons()) {
-      acknowledge(message, ClientReplies.reasonCode(outcome), replies.reason(outcome.text()));
-    } else if (message.qos == MqttQoS.AT_MOST_ONCE
-        || message.duplicate
-        || !listener.mayDisconnect(id)) {
-      acknowledge(message, SUCCESS, MqttProperties.NO_PROPERTIES);
+  public void completed(Message message, MessageOutcome outcome, boolean last) {
+    WriteOutcome write = outcome.write();
+    if (replies.hasReasons() && (!write.done() || outcome.warning() != null)) {
+      acknowledge(
+          message,
+          ClientReplies.reasonCode(write),
+          replies.reason(write.done() ? "Stored, but " + outcome.warning() : write.text()));
+    } else if (!write.done()
+        && last
+        && outcome.repeatable()
+        && message.qos != MqttQoS.AT_MOST_ONCE
+        && !message.duplicate
+        && listener.mayDisconnect(id)) {
+      framer.stop();
+      fail(
+          message.frame.oversizedBytes() > 0 ? Fault.TOO_LARGE : Fault.REJECTED_MESSAGE,
+          "its message was rejected: " + write.text());
     } else {
-      fail(Fault.REJECTED_MESSAGE, "its message was rejected: " + outcome.text());
+      acknowledge(message, SUCCESS, MqttProperties.NO_PROPERTIES);
     }
   }
 

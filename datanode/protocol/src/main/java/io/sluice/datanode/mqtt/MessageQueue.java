@@ -42,8 +42,12 @@ final class MessageQueue {
 
   /** The connection that the messages came from. */
   interface Owner {
-    /** Reports, in the order of arrival, that a message is durable or can never be stored. */
-    void completed(Message message, WriteOutcome outcome);
+    /**
+     * Reports, in the order of arrival, that a message is durable or can never be stored.
+     *
+     * @param last whether no later message has been received
+     */
+    void completed(Message message, MessageOutcome outcome, boolean last);
 
     /** Reports that messages were completed or have left the queue. */
     void progressed();
@@ -118,7 +122,7 @@ final class MessageQueue {
         outcomes -> written(batch, outcomes));
   }
 
-  private void written(List<Message> batch, List<WriteOutcome> outcomes) {
+  private void written(List<Message> batch, List<MessageOutcome> outcomes) {
     long delayMs = 0;
     for (Message message : batch) {
       delayMs = Math.max(delayMs, message.arrival.delayMs());
@@ -130,16 +134,16 @@ final class MessageQueue {
     }
   }
 
-  private void complete(List<Message> batch, List<WriteOutcome> outcomes) {
+  private void complete(List<Message> batch, List<MessageOutcome> outcomes) {
     int done = 0;
-    while (done < batch.size() && MessageWriter.isFinal(outcomes.get(done))) {
+    while (done < batch.size() && MessageWriter.isFinal(outcomes.get(done).write())) {
       Message message = batch.get(done);
-      WriteOutcome outcome = outcomes.get(done++);
+      MessageOutcome outcome = outcomes.get(done++);
       message.frame.release().run();
       if (!message.stale) {
-        (outcome.done() ? counters.stored() : counters.rejected()).increment();
+        (outcome.write().done() ? counters.stored() : counters.rejected()).increment();
       }
-      owner.completed(message, outcome);
+      owner.completed(message, outcome, done == batch.size() && waiting.isEmpty());
       retryMs = 0;
     }
     // Later messages are written again too, so that the last value of a point still wins.
@@ -150,7 +154,7 @@ final class MessageQueue {
     if (done == batch.size()) {
       resume();
     } else {
-      retryOrAbandon(outcomes.get(done));
+      retryOrAbandon(outcomes.get(done).write());
     }
   }
 

@@ -1,8 +1,10 @@
 package io.sluice.datanode.mqtt;
 
+import io.sluice.common.memory.HeapBudget;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.mqtt.payload.Payload;
+import io.sluice.datanode.mqtt.payload.PayloadParser;
 import io.sluice.datanode.session.LogText;
 import io.sluice.datanode.session.SessionWriter;
 import io.sluice.datanode.session.TextRow;
@@ -11,6 +13,8 @@ import io.sluice.datanode.write.WriteOutcome;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,34 +36,67 @@ final class MessageWriter {
     return !outcome.worthRetrying() && outcome.code() != StatusCode.NOT_LOGGED_IN;
   }
 
-  /** Returns one outcome for each message. */
-  List<WriteOutcome> write(List<Message> batch) {
-    try {
-      List<Payload> payloads = batch.stream().map(this::parse).toList();
-      List<WriteOutcome> outcomes = new ArrayList<>(batch.size());
-      for (List<Payload> run : runs(payloads)) {
-        outcomes.addAll(writeTogether(run));
+  /** Returns the outcomes in order. They end with the first message that must be written again. */
+  List<MessageOutcome> write(List<Message> batch) {
+    try (HeapBudget.Lease lease = context.sessions().decoding().lease()) {
+      List<Payload> payloads = new ArrayList<>(batch.size());
+      for (Message message : batch) {
+        payloads.add(parse(message, lease));
       }
+      List<WriteOutcome> written = new ArrayList<>(batch.size());
+      for (List<Payload> run : runs(payloads)) {
+        written.addAll(writeTogether(run));
+      }
+      List<MessageOutcome> outcomes = new ArrayList<>(batch.size());
       for (int i = 0; i < batch.size(); i++) {
-        if (payloads.get(i).problem() != null && isFinal(outcomes.get(i))) {
-          outcomes.set(i, reject(batch.get(i), payloads.get(i).problem()));
+        if (!isFinal(written.get(i))) {
+          outcomes.add(MessageOutcome.failed(written.get(i)));
+          break;
         }
+        outcomes.add(conclude(batch.get(i), payloads.get(i), written.get(i)));
       }
       return outcomes;
+    } catch (StatusException e) {
+      return List.of(MessageOutcome.failed(WriteOutcome.refused(e)));
     } catch (RuntimeException e) {
       LOG.error("Could not write {} MQTT messages", batch.size(), e);
-      return Collections.nCopies(
-          batch.size(), new WriteOutcome(StatusCode.INTERNAL_ERROR, e.toString(), true));
+      return List.of(
+          MessageOutcome.failed(new WriteOutcome(StatusCode.INTERNAL_ERROR, e.toString(), true)));
     }
   }
 
-  private Payload parse(Message message) {
+  /** Counts and logs what went wrong with a message that is not written again. */
+  private MessageOutcome conclude(Message message, Payload payload, WriteOutcome written) {
+    boolean storedNothing =
+        payload.rowCount() == 0
+            || written.code() == StatusCode.NO_PERMISSION
+            || (!written.done() && payload.valueCount() == 1);
+    String replaced = storedNothing ? null : context.replaced().count(payload);
+    Stream.of(payload.problem(), written.done() ? null : written.text(), replaced)
+        .filter(Objects::nonNull)
+        .forEach(cause -> context.log().warn(message.topic, cause));
+    return new MessageOutcome(
+        payload.problem() == null ? written : reject(message, payload.problem()),
+        replaced,
+        storedNothing || !message.arrival.isAssigned());
+  }
+
+  /** Throws only if the message may fit into memory later. */
+  private Payload parse(Message message, HeapBudget.Lease lease) throws StatusException {
     if (message.stale) {
       return Payload.EMPTY;
     }
     if (message.frame.oversizedBytes() > 0) {
       return Payload.malformed(
           Message.tooLarge(message.frame.oversizedBytes(), context.options().messageBytesMax()));
+    }
+    try {
+      lease.add(PayloadParser.heapBytes(message.payload));
+    } catch (StatusException e) {
+      if (WriteOutcome.refused(e).worthRetrying()) {
+        throw e;
+      }
+      return Payload.malformed(e.getMessage());
     }
     return context
         .parser()

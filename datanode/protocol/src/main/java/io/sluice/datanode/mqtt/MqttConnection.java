@@ -22,7 +22,6 @@ import io.sluice.datanode.session.Session;
 import io.sluice.datanode.write.WriteOutcome;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 
 /**
  * The receiving end of an MQTT connection, with a client or with a broker. It queues messages,
@@ -72,23 +71,15 @@ abstract class MqttConnection extends SimpleChannelInboundHandler<MqttMessage>
         MqttEncoder.INSTANCE, framer, new MqttDecoder(Integer.MAX_VALUE, Integer.MAX_VALUE), this);
   }
 
-  /**
-   * Begins to accept messages. The connection closes {@code writing} when it has finished.
-   *
-   * @param skipsOversized see {@link PacketFramer#open}
-   */
-  final void receive(
-      Session writing,
-      Redeliveries.Scope scope,
-      MqttMetrics.Messages counters,
-      Predicate<Boolean> skipsOversized) {
+  /** Begins to accept messages. The connection closes {@code writing} when it has finished. */
+  final void receive(Session writing, Redeliveries.Scope scope, MqttMetrics.Messages counters) {
     session = writing;
     redeliveries = scope;
     queue = new MessageQueue(context, new MessageWriter(writing.writer(), context), counters, this);
     if (inactive) {
       finish();
     } else {
-      framer.open(context.options().messageBytesMax(), skipsOversized);
+      framer.open(context.options().messageBytesMax());
       progressed();
     }
   }
@@ -135,7 +126,7 @@ abstract class MqttConnection extends SimpleChannelInboundHandler<MqttMessage>
     ArrivalClock.Arrival arrival = context.arrivals().arrive();
     MqttFixedHeader header = packet.fixedHeader();
     if (header.qosLevel() != MqttQoS.AT_MOST_ONCE) {
-      arrival = redeliveries.arrival(packet.variableHeader().packetId(), header.isDup(), arrival);
+      arrival = redeliveries.arrival(packet, arrival);
     }
     queue.add(new Message(packet, arrival, frame, isStale(packet)));
     applyBackPressure();

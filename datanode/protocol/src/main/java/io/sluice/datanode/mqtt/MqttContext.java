@@ -18,5 +18,7 @@ record MqttContext(
     InFlightBytes budget,
     ArrivalClock arrivals,
     Redeliveries redeliveries,
+    ReplacedReadings replaced,
+    TopicLog log,
     MqttMetrics metrics,
     MonotonicClock clock) {}

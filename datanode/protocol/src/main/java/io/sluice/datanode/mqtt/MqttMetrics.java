@@ -29,6 +29,12 @@ record MqttMetrics(MeterRegistry registry) {
         .register(registry);
   }
 
+  Counter replacedPoints() {
+    return Counter.builder("sluice.mqtt.replaced.points")
+        .description("Values of MQTT messages that replaced another with the same timestamp")
+        .register(registry);
+  }
+
   Counter disconnects(Fault fault) {
     return Counter.builder("sluice.mqtt.disconnects")
         .description("Connections of MQTT clients that this node refused or closed")

@@ -25,6 +25,7 @@ public final class MqttService implements AutoCloseable {
       MeterRegistry registry,
       MonotonicClock clock,
       WallClock wallClock) {
+    MqttMetrics metrics = new MqttMetrics(registry);
     context =
         new MqttContext(
             options,
@@ -34,7 +35,9 @@ public final class MqttService implements AutoCloseable {
             new InFlightBytes(options.budgetBytes()),
             new ArrivalClock(wallClock),
             new Redeliveries(),
-            new MqttMetrics(registry),
+            new ReplacedReadings(metrics.replacedPoints()),
+            new TopicLog(clock),
+            metrics,
             clock);
   }
 

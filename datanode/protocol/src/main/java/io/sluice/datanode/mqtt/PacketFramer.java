@@ -11,7 +11,6 @@ import java.util.Deque;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
 
 /**
  * Passes complete packets to Netty's MQTT decoder, one at a time. It adds what that decoder lacks:
@@ -23,7 +22,6 @@ final class PacketFramer extends ChannelInboundHandlerAdapter {
   static final int SMALL_PACKET_BYTES = 16 << 10;
 
   private static final int LENGTH_BYTES_MAX = 4;
-  private static final int DUP_FLAG = 0x08;
 
   /** Holds the longest topic and the packet identifier of a PUBLISH packet. */
   private static final int TRUNCATED_BYTES = 2 + 65_535 + 2;
@@ -43,7 +41,6 @@ final class PacketFramer extends ChannelInboundHandlerAdapter {
   /** Zero before {@link #open}. */
   private int messageBytesMax;
 
-  private Predicate<Boolean> skipsOversized = duplicate -> false;
   private boolean paused;
   private boolean stopped;
   private boolean draining;
@@ -77,14 +74,11 @@ final class PacketFramer extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Admits packets of the full size, after the login.
-   *
-   * @param skipsOversized decides by its DUP flag whether an oversized message is passed on in
-   *     truncated form; otherwise it is a fault
+   * Admits packets of the full size, after the login. A larger message is passed on in truncated
+   * form, because a client that is disconnected for it would send it again for ever.
    */
-  void open(int messageBytesMax, Predicate<Boolean> skipsOversized) {
+  void open(int messageBytesMax) {
     this.messageBytesMax = messageBytesMax;
-    this.skipsOversized = skipsOversized;
   }
 
   /** Must be called once for each decoded packet. The caller must release the frame. */
@@ -223,10 +217,7 @@ final class PacketFramer extends ChannelInboundHandlerAdapter {
       return;
     }
     if (message && length > messageBytesMax) {
-      if (!skipsOversized.test((firstByte & DUP_FLAG) != 0)) {
-        fail(Fault.TOO_LARGE, Message.tooLarge(length, messageBytesMax));
-        return;
-      }
+
       skippedBytes = Math.max(0, length - TRUNCATED_BYTES);
     }
     lengthKnown = true;

@@ -1,7 +1,11 @@
 package io.sluice.datanode.mqtt;
 
+import io.netty.handler.codec.mqtt.MqttFixedHeader;
+import io.netty.handler.codec.mqtt.MqttPublishMessage;
+import io.netty.handler.codec.mqtt.MqttQoS;
 import io.sluice.common.collect.LastUsed;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Remembers the arrival of messages that their sender may still deliver again. A redelivered
@@ -14,9 +18,11 @@ final class Redeliveries {
   /** For all sessions together. Beyond it, a redelivered message can be stored twice. */
   private static final int MESSAGES_MAX = 50_000;
 
-  private final Map<Key, ArrivalClock.Arrival> arrivals = new LastUsed<>(MESSAGES_MAX);
+  private final Map<Key, FirstDelivery> arrivals = new LastUsed<>(MESSAGES_MAX);
 
   private record Key(Scope scope, int packetId) {}
+
+  private record FirstDelivery(ArrivalClock.Arrival arrival, int contentHash) {}
 
   /** Returns the state of a new MQTT session. */
   Scope newScope() {
@@ -27,10 +33,21 @@ final class Redeliveries {
   final class Scope {
     private Scope() {}
 
-    /** Returns the first arrival of a redelivered message, or else records {@code now}. */
-    ArrivalClock.Arrival arrival(int packetId, boolean duplicate, ArrivalClock.Arrival now) {
-      return arrivals.merge(
-          new Key(this, packetId), now, (first, next) -> duplicate ? first : next);
+    /**
+     * Returns the first arrival of a redelivered message, or else records {@code now}. Some clients
+     * omit the DUP flag, on which QoS 2 must not depend.
+     */
+    ArrivalClock.Arrival arrival(MqttPublishMessage packet, ArrivalClock.Arrival now) {
+      MqttFixedHeader header = packet.fixedHeader();
+      boolean once = header.qosLevel() == MqttQoS.EXACTLY_ONCE;
+      int hash = once ? Objects.hash(packet.variableHeader().topicName(), packet.payload()) : 0;
+      return arrivals
+          .merge(
+              new Key(this, packet.variableHeader().packetId()),
+              new FirstDelivery(now, hash),
+              (first, next) ->
+                  header.isDup() || (once && first.contentHash() == hash) ? first : next)
+          .arrival();
     }
 
     void forget(int packetId) {

@@ -60,7 +60,7 @@ final class FrameHandler extends ChannelInboundHandlerAdapter {
         new ClientConnection(
             login,
             sender,
-            connections.sessions().definitions(),
+            connections.sessions(),
             connections.workers(),
             connections.sessionIds(),
             clock,

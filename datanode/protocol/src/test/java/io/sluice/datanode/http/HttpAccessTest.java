@@ -51,7 +51,16 @@ class HttpAccessTest extends HttpFixture {
     for (int attempt = 0; attempt < 20 && status == 401; attempt++) {
       status = write("Token root:wrong");
     }
-    assertThat(status).isEqualTo(429);
+    assertThat(status).isEqualTo(503);
+    assertThat(
+            send(
+                    "POST",
+                    "/api/v2/write?bucket=db",
+                    new byte[0],
+                    "Authorization",
+                    "Token root:wrong")
+                .statusCode())
+        .isEqualTo(429);
   }
 
   @Test

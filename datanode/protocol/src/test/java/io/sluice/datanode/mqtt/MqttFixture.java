@@ -58,7 +58,7 @@ abstract class MqttFixture {
         new MqttService(
             new MqttOptions(4, MESSAGE_BYTES_MAX, 2L * MESSAGE_BYTES_MAX, timeoutMs),
             sessions,
-            new PayloadParser(PayloadParser.Format.AUTO, "root", ZoneOffset.UTC, lines),
+            new PayloadParser(PayloadParser.Format.AUTO, "root", false, ZoneOffset.UTC, lines),
             cluster.meters,
             elapsedMs::get,
             nowMs::get));

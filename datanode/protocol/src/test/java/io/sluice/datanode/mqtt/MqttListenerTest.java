@@ -30,6 +30,7 @@ import io.sluice.storage.region.ApplyResult;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
@@ -348,13 +349,68 @@ class MqttListenerTest extends MqttFixture {
   }
 
   @Test
-  void refusesAnOversizedMessageByItsHeader() throws Exception {
+  void anOversizedMessageIsRejectedAndBlocksNoOther() throws Exception {
+    String large = "1".repeat(2 * MESSAGE_BYTES_MAX);
     MqttPeer client = client(MQTT_5);
+    client.send(message(1, 1, "plant/t", large), message(1, 2, "plant/t", "1"));
 
-    client.sendBytes(new byte[] {0x32, -1, -1, -1, 0x7F});
+    assertThat(reason(client.expect(PUBACK, 1).properties()))
+        .contains("mqtt_max_message_size=" + MESSAGE_BYTES_MAX);
+    assertThat(client.expect(PUBACK, 2).reasonCode()).isZero();
 
-    assertDisconnected(client, 0x95, "mqtt_max_message_size=" + MESSAGE_BYTES_MAX);
+    MqttPeer first = persistentClient();
+    first.send(message(1, 1, "plant/t", "1".repeat(MESSAGE_BYTES_MAX)));
+    first.expectClosed();
+    MqttPeer second = persistentClient();
+    second.send(message(1, 1, "plant/t", large));
+    second.expect(PUBACK, 1);
     assertThat(disconnects("too_large")).isEqualTo(1);
+  }
+
+  @Test
+  void mqtt311IsNotDisconnectedIfThatWouldStoreAPointTwice() throws Exception {
+    CompletableFuture<Void> disk = new CompletableFuture<>();
+    region("root.plant").onDisk = disk;
+    MqttPeer client = client(MQTT_3_1_1);
+    client.send(message(1, 1, "plant/t", "1"), message(1, 2, "plant/t", "{oops"));
+    client.send(message(1, 3, "plant/t", "3"));
+    client.ping();
+    disk.complete(null);
+    for (int id = 1; id <= 3; id++) {
+      client.expect(PUBACK, id);
+    }
+    client.send(message(1, 4, "plant", "{\"t\":\"72F\",\"u\":4}"));
+    client.expect(PUBACK, 4);
+
+    assertThat(points("root.plant", "t")).containsExactly("0=1.0", "1=3.0");
+    assertThat(messages("rejected")).isEqualTo(2);
+  }
+
+  @Test
+  void readingsThatReplaceEachOtherAreCountedAndReported() throws Exception {
+    MqttPeer client = client(MQTT_5);
+    client.send(message(1, 1, "plant", "[{\"ts\":5,\"t\":1},{\"ts\":5,\"t\":2}]"));
+    client.send(
+        message(1, 2, "plant", "{\"ts\":5,\"t\":2,\"u\":1}"),
+        message(1, 3, "plant", "{\"ts\":5,\"u\":2}"));
+
+    assertThat(reason(client.expect(PUBACK, 1).properties()))
+        .contains("Stored, but 1 values replaced", "root.plant.t");
+    assertThat(client.expect(PUBACK, 2).reasonCode()).isZero();
+    assertThat(client.expect(PUBACK, 3).reasonCode()).isEqualTo((byte) 0x83);
+    assertThat(count("sluice.mqtt.replaced.points")).isEqualTo(2);
+    assertThat(messages("stored")).isEqualTo(3);
+  }
+
+  @Test
+  void qos2RecognizesARedeliveryWithoutItsFlag() throws Exception {
+    MqttPeer client = persistentClient();
+    for (String payload : List.of("1", "1", "2")) {
+      client.send(message(2, 1, "plant/t", payload));
+      client.expect(PUBREC, 1);
+    }
+
+    assertThat(points("root.plant", "t")).containsExactly("0=1.0", "1=2.0");
   }
 
   @Test

@@ -23,7 +23,7 @@ class PacketFramerTest {
   @BeforeEach
   void beginPacket() {
     var framer = new PacketFramer(budget, STALL_MS, (fault, cause) -> faults.add(fault));
-    framer.open(PACKET_BYTES, duplicate -> false);
+    framer.open(PACKET_BYTES);
     channel.freezeTime();
     channel.pipeline().addLast(framer);
     channel.writeInbound(Unpooled.wrappedBuffer(new byte[] {0x30, -128, -128, 0x40}));

@@ -1,12 +1,15 @@
 package io.sluice.datanode.query;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.status.StatusException;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.statement.GroupBy;
 import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.SortKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Converts the paths of a statement to patterns of series. */
 public final class Paths {
@@ -15,11 +18,13 @@ public final class Paths {
 
   private static final String ANY_NODES = "**";
 
+  private static final int COMBINED_NODES_MAX = 1_000_000;
+
   private Paths() {}
 
   /** The path after each prefix, or as it is when it starts at the root. */
   static List<PathPattern> patterns(List<List<String>> prefixes, List<String> path) {
-    if (path.get(0).equals(ROOT)) {
+    if (path.size() > 1 && path.get(0).equals(ROOT)) {
       return List.of(PathPattern.of(path));
     }
     List<PathPattern> patterns = new ArrayList<>();
@@ -38,8 +43,18 @@ public final class Paths {
     return paths.stream().flatMap(path -> patterns(prefixes, path.nodes()).stream()).toList();
   }
 
+  /** The patterns of the columns alone. */
+  static List<PathPattern> ofColumns(Select select) throws StatusException {
+    List<Expression.Path> shown = new ArrayList<>();
+    select.columns().forEach(column -> collect(column.value(), shown));
+    requireFew(select.prefixes(), shown);
+    return shown.stream()
+        .flatMap(path -> patterns(select.prefixes(), path.nodes()).stream())
+        .toList();
+  }
+
   /** All patterns whose series a SELECT needs. */
-  public static List<PathPattern> of(Select select) {
+  public static List<PathPattern> of(Select select) throws StatusException {
     List<Expression.Path> shown = new ArrayList<>();
     select.columns().forEach(column -> collect(column.value(), shown));
     List<Expression.Path> others = new ArrayList<>();
@@ -47,6 +62,7 @@ public final class Paths {
     collect(select.having(), others);
     select.orderBy().stream().map(SortKey::value).forEach(key -> collect(key, others));
     collect(value(select.groupBy().rows()), others);
+    requireFew(select.prefixes(), Stream.concat(shown.stream(), others.stream()).toList());
     List<PathPattern> patterns = new ArrayList<>();
     shown.forEach(path -> patterns.addAll(patterns(select.prefixes(), path.nodes())));
     // With ** in SELECT, devices may be below the prefix, and the condition applies to each.
@@ -61,6 +77,20 @@ public final class Paths {
       }
     }
     return patterns;
+  }
+
+  /** Each path is combined with each prefix, so a short statement can name very many patterns. */
+  private static void requireFew(List<List<String>> prefixes, List<Expression.Path> paths)
+      throws StatusException {
+    long nodes =
+        paths.size() * prefixes.stream().mapToLong(List::size).sum()
+            + prefixes.size() * paths.stream().mapToLong(path -> path.nodes().size()).sum();
+    if (nodes > COMBINED_NODES_MAX) {
+      throw new StatusException(
+          StatusCode.SEMANTIC_ERROR,
+          "The paths of the query have more than %d levels when they are combined with those of FROM. Name fewer paths, or use a wildcard."
+              .formatted(COMBINED_NODES_MAX));
+    }
   }
 
   /** The expression by which rows are grouped; null for none. */

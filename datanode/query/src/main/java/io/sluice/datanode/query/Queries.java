@@ -18,7 +18,6 @@ import io.sluice.datanode.query.user.UserFunctions;
 import io.sluice.datanode.result.ResultColumn;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.routing.ClusterRegions;
-import io.sluice.sql.expression.Expression;
 import io.sluice.sql.statement.Explain;
 import io.sluice.sql.statement.Select;
 import io.sluice.storage.read.QueryMemory;
@@ -108,11 +107,7 @@ public final class Queries {
 
   private StatementResult.Rows last(Select select, ZoneId zone, QueryMemory.Share memory)
       throws StatusException {
-    List<PathPattern> patterns = new ArrayList<>();
-    for (Select.Column column : select.columns()) {
-      List<String> path = ((Expression.Path) column.value()).nodes();
-      patterns.addAll(Paths.patterns(select.prefixes(), path));
-    }
+    List<PathPattern> patterns = Paths.ofColumns(select);
     List<SortColumn> keys = LastPoints.order(select.orderBy());
     // There is one row per series, so further keys have no effect, and series are read in order.
     boolean bySeries = !keys.isEmpty() && keys.get(0).column() == LastPoints.SERIES;

@@ -2,11 +2,13 @@ package io.sluice.storage.region.image;
 
 import io.sluice.common.collect.PersistentMap;
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.sync.SourceHistory;
+import io.sluice.storage.point.ListingMeter;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
@@ -286,6 +288,14 @@ public record RegionImage(
       find(path).ifPresent(info -> found.put(info.key(), info));
     }
     return List.copyOf(found.values());
+  }
+
+  /** Like {@link #series(List)}, and reserves the memory for the matches of wildcards. */
+  public List<SeriesInfo> listSeries(List<PathPattern> patterns, ListingMeter meter)
+      throws StatusException {
+    return patterns.stream().anyMatch(PathPattern::hasWildcard)
+        ? SeriesSearch.matching(schema, patterns, meter)
+        : series(patterns);
   }
 
   private Optional<SeriesInfo> find(PathPattern path) {

@@ -1,5 +1,7 @@
 package io.sluice.storage.region.image;
 
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.status.StatusException;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.entry.LogEntry;
@@ -20,6 +22,7 @@ public final class SchemaGrowth {
   private int deviceSeriesMax;
   private int devices;
   private int series;
+  private String longPath;
 
   private SchemaGrowth(RegionImage image) {
     this.image = image;
@@ -59,6 +62,13 @@ public final class SchemaGrowth {
   /** Returns the estimated additional heap; zero or less if the schema does not grow. */
   public long heapBytes() {
     return heapBytes;
+  }
+
+  /** Throws an error with status 509 if the path of a new series exceeds a limit. */
+  public void checkPaths() throws StatusException {
+    if (longPath != null) {
+      throw new StatusException(StatusCode.ILLEGAL_PATH, longPath);
+    }
   }
 
   /** Returns the number of new devices. */
@@ -103,6 +113,7 @@ public final class SchemaGrowth {
       return false;
     }
     heapBytes += HeapSizes.ofSeries(name);
+    longPath = longPath == null ? PathLimits.violation(path, name) : longPath;
     series++;
     int existing = device == null ? 0 : device.specs().size();
     deviceSeriesMax = Math.max(deviceSeriesMax, existing + names.size());

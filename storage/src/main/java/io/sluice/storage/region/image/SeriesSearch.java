@@ -2,6 +2,8 @@ package io.sluice.storage.region.image;
 
 import io.sluice.common.collect.PersistentMap;
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.status.StatusException;
+import io.sluice.storage.point.ListingMeter;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesSpec;
 import java.util.ArrayList;
@@ -41,14 +43,23 @@ final class SeriesSearch {
     forEachPossible(
         schema,
         patterns,
-        (name, device) -> {
-          List<String> nodes = PathPattern.split(name);
-          List<PathPattern> possible =
-              patterns.stream().filter(pattern -> pattern.couldMatchBelow(nodes)).toList();
-          if (!possible.isEmpty()) {
-            addMatching(device, nodes, possible, found);
-          }
-        });
+        (name, device) ->
+            matchesIn(name, device, patterns).forEach(spec -> found.add(device.info(spec))));
+    return found;
+  }
+
+  /** The same with a reservation for each device. */
+  static List<SeriesInfo> matching(
+      PersistentMap<String, DeviceSchema> schema, List<PathPattern> patterns, ListingMeter meter)
+      throws StatusException {
+    List<Map.Entry<String, DeviceSchema>> devices = new ArrayList<>();
+    forEachPossible(schema, patterns, (name, device) -> devices.add(Map.entry(name, device)));
+    List<SeriesInfo> found = new ArrayList<>();
+    for (Map.Entry<String, DeviceSchema> device : devices) {
+      List<SeriesSpec> specs = matchesIn(device.getKey(), device.getValue(), patterns);
+      meter.reserve(device.getKey(), specs.size());
+      specs.forEach(spec -> found.add(device.getValue().info(spec)));
+    }
     return found;
   }
 
@@ -99,20 +110,26 @@ final class SeriesSearch {
     return named;
   }
 
-  private static void addMatching(
-      DeviceSchema device, List<String> nodes, List<PathPattern> patterns, List<SeriesInfo> found) {
+  private static List<SeriesSpec> matchesIn(
+      String name, DeviceSchema device, List<PathPattern> patterns) {
+    List<String> nodes = PathPattern.split(name);
+    List<PathPattern> possible =
+        patterns.stream().filter(pattern -> pattern.couldMatchBelow(nodes)).toList();
+    if (possible.isEmpty()) {
+      return List.of();
+    }
     List<String> path = new ArrayList<>(nodes);
     path.add("");
-    Set<String> named = named(device, path, patterns);
-    device.specs().values().stream()
-        .sorted(Comparator.comparing(SeriesSpec::measurement))
-        .forEach(
-            spec -> {
-              path.set(nodes.size(), spec.measurement());
-              if (patterns.stream().anyMatch(pattern -> pattern.matches(path))
-                  || named.contains(spec.measurement())) {
-                found.add(device.info(spec));
-              }
-            });
+    Set<String> named = named(device, path, possible);
+    List<SeriesSpec> found = new ArrayList<>();
+    for (SeriesSpec spec : device.specs().values()) {
+      path.set(nodes.size(), spec.measurement());
+      if (possible.stream().anyMatch(pattern -> pattern.matches(path))
+          || named.contains(spec.measurement())) {
+        found.add(spec);
+      }
+    }
+    found.sort(Comparator.comparing(SeriesSpec::measurement));
+    return found;
   }
 }

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.lang.reflect.Array;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.apache.tsfile.enums.TSDataType;
 
 /** Reads the times of a client's tablet, and converts its columns to a schema. Stateless. */
@@ -35,8 +37,14 @@ public final class TabletColumns {
    *
    * @param columns one for each of the tablet's, of a type that takes its values; null leaves it
    *     out
+   * @param inexact receives the first value of each column that would be rounded. All such values
+   *     become null
    */
-  public static InsertTablet fitted(InsertTablet tablet, boolean aligned, List<SeriesSpec> columns)
+  public static InsertTablet fitted(
+      InsertTablet tablet,
+      boolean aligned,
+      List<SeriesSpec> columns,
+      BiConsumer<SeriesSpec, Object> inexact)
       throws MalformedTabletException {
     TabletDecoder.Raw raw = TabletDecoder.raw(tablet);
     List<SeriesSpec> kept = new ArrayList<>();
@@ -46,7 +54,10 @@ public final class TabletColumns {
       SeriesSpec column = columns.get(i);
       if (column != null) {
         kept.add(column);
-        values.add(of(column.type(), tablet.columns().get(i).type(), raw.columns()[i]));
+        if (column.type() != tablet.columns().get(i).type()) {
+          widen(raw, i, column.type()).ifPresent(value -> inexact.accept(column, value));
+        }
+        values.add(raw.columns()[i]);
         nulls.add(raw.nulls()[i]);
       }
     }
@@ -55,15 +66,26 @@ public final class TabletColumns {
     return TabletSplit.plain(tablet.device(), aligned, kept, chosen, 0, tablet.rows());
   }
 
-  private static Object of(TSDataType type, TSDataType from, Object values) {
-    if (type == from) {
-      return values;
-    }
-    int rows = Array.getLength(values);
+  /** Converts a column in place, and returns the first value that it has replaced by null. */
+  private static Optional<Object> widen(TabletDecoder.Raw raw, int column, TSDataType type) {
+    int rows = raw.times().length;
     Object wider = PointBatch.newValues(type, rows);
-    for (int i = 0; i < rows; i++) {
-      Columns.set(type, wider, i, WiderType.value(type, Array.get(values, i)));
+    byte[] nulls =
+        raw.nulls()[column] == null ? new byte[rows / Byte.SIZE + 1] : raw.nulls()[column];
+    Object firstInexact = null;
+    for (int row = 0; row < rows; row++) {
+      Object value = Array.get(raw.columns()[column], row);
+      try {
+        Columns.set(type, wider, row, WiderType.value(type, value));
+      } catch (IllegalArgumentException e) {
+        if (firstInexact == null && !TabletDecoder.isNull(nulls, row)) {
+          firstInexact = value;
+        }
+        nulls[row / Byte.SIZE] |= (byte) (1 << (row % Byte.SIZE));
+        raw.nulls()[column] = nulls;
+      }
     }
-    return wider;
+    raw.columns()[column] = wider;
+    return Optional.ofNullable(firstInexact);
   }
 }

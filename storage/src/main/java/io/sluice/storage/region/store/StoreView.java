@@ -1,7 +1,9 @@
 package io.sluice.storage.region.store;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.Route;
+import io.sluice.storage.point.ListingMeter;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
@@ -61,6 +63,12 @@ final class StoreView implements RegionView {
   @Override
   public List<SeriesInfo> series(List<PathPattern> patterns) {
     return image.series(patterns);
+  }
+
+  @Override
+  public List<SeriesInfo> listSeries(List<PathPattern> patterns, ListingMeter meter)
+      throws StatusException {
+    return image.listSeries(patterns, meter);
   }
 
   @Override

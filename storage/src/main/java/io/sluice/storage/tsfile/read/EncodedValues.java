@@ -46,30 +46,31 @@ public final class EncodedValues {
       return values;
     }
     Decoder decoder = Decoder.getDecoderByType(encoding, type);
+    BlockLengths blocks = new BlockLengths(type, encoding, count);
     if (values instanceof double[] doubles) {
       for (int i = 0; i < count; i++) {
-        doubles[i] = decoder.readDouble(bytes);
+        doubles[i] = decoder.readDouble(blocks.checked(bytes));
       }
     } else if (values instanceof float[] floats) {
       for (int i = 0; i < count; i++) {
-        floats[i] = decoder.readFloat(bytes);
+        floats[i] = decoder.readFloat(blocks.checked(bytes));
       }
     } else if (values instanceof int[] ints) {
       for (int i = 0; i < count; i++) {
-        ints[i] = decoder.readInt(bytes);
+        ints[i] = decoder.readInt(blocks.checked(bytes));
       }
     } else if (values instanceof long[] longs) {
       for (int i = 0; i < count; i++) {
-        longs[i] = decoder.readLong(bytes);
+        longs[i] = decoder.readLong(blocks.checked(bytes));
       }
     } else if (values instanceof boolean[] booleans) {
       for (int i = 0; i < count; i++) {
-        booleans[i] = decoder.readBoolean(bytes);
+        booleans[i] = decoder.readBoolean(blocks.checked(bytes));
       }
     } else {
       Binary[] binaries = (Binary[]) values;
       for (int i = 0; i < count; i++) {
-        binaries[i] = decoder.readBinary(bytes);
+        binaries[i] = decoder.readBinary(blocks.checked(bytes));
       }
     }
     return values;

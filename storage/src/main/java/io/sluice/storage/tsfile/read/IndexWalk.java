@@ -26,14 +26,24 @@ public final class IndexWalk {
   /** Set in the first byte of a series' entry if each of its chunks has its own statistics. */
   private static final int SEVERAL_CHUNKS_BITS = 0x3F;
 
+  /** The length of the root, and the magic string. */
+  private static final int TAIL_BYTES = Integer.BYTES + 6;
+
   private static final Comparator<ChunkFacts> BY_OFFSET =
       Comparator.comparingLong(ChunkFacts::offset);
+
+  /** The last child of a node may extend over later nodes, which are then read again. */
+  private static final int READS_MAX = 16;
 
   private final OpenTsFile file;
   private final byte version;
   private final long readBytesMax;
   private final ChunkInventory inventory;
   private final Deque<Child> pending = new ArrayDeque<>();
+  private ByteBuffer restOfRoot;
+
+  /** Nodes that point to the same bytes could otherwise make the walk exponential. */
+  private long readBytes;
 
   /**
    * A series of a device.
@@ -87,7 +97,8 @@ public final class IndexWalk {
   public static IndexWalk start(OpenTsFile file, long readBytesMax) throws IOException {
     long rootOffset = file.indexRootOffset();
     IndexWalk walk = new IndexWalk(file, readBytesMax);
-    ByteBuffer root = walk.read(rootOffset, file.lengthBytes());
+    ByteBuffer root = walk.read(rootOffset, file.lengthBytes() - TAIL_BYTES);
+    walk.restOfRoot = root;
     try {
       if (walk.version == TSFileConfig.VERSION_NUMBER_V3) {
         walk.pending.addAll(walk.children(root, true, rootOffset));
@@ -101,6 +112,11 @@ public final class IndexWalk {
     } catch (RuntimeException e) {
       throw walk.unreadable(e);
     }
+  }
+
+  /** Returns the bytes of the index's root that follow its nodes. */
+  ByteBuffer restOfRoot() {
+    return restOfRoot.duplicate();
   }
 
   /**
@@ -200,11 +216,16 @@ public final class IndexWalk {
   }
 
   private ByteBuffer read(long offset, long end) throws IOException {
+    readBytes += end - offset;
+    if (offset < 0 || end > file.lengthBytes() || readBytes > READS_MAX * file.lengthBytes()) {
+      throw new CorruptFileException(file.path(), "its index overlaps itself or exceeds the file");
+    }
     if (end - offset > Math.min(readBytesMax, Integer.MAX_VALUE)) {
       throw new IOException(
-          "a part of its index has %s bytes, but at most %s fit in memory"
+          "a part of its index has %s bytes, but at most %s fit in memory. Raise SLUICE_HEAP."
               .formatted(end - offset, readBytesMax));
     }
+
     return file.read(offset, (int) (end - offset));
   }
 

@@ -19,7 +19,17 @@ public final class PageDecoder {
 
   private static final int FIRST_BIT = 0x80;
 
+  /** A time and a value, with the copies that decoding makes. */
+  private static final int POINT_BYTES = 32;
+
+  private static final int TEXT_POINT_BYTES = 64;
+
   private PageDecoder() {}
+
+  /** Returns whether one page may take this much of the heap. */
+  static boolean fits(long bytes) {
+    return bytes <= Runtime.getRuntime().maxMemory() / 2;
+  }
 
   /** A page of a series that is not aligned. */
   public static PointBatch points(OpenTsFile file, ChunkHeader header, ChunkLayout.Page page)
@@ -98,6 +108,15 @@ public final class PageDecoder {
       throw new CorruptFileException(
           file.path(),
           page.points() + " points in " + page.plainBytes() + " bytes at " + page.offset());
+    }
+    long heapBytes =
+        (long) page.points() * (header.getDataType().isBinary() ? TEXT_POINT_BYTES : POINT_BYTES)
+            + page.storedBytes()
+            + 2L * page.plainBytes();
+    if (!fits(heapBytes)) {
+      throw new IOException(
+          "the page at %d of %s needs %d MB, which is more than half of the heap. Raise SLUICE_HEAP."
+              .formatted(page.offset(), file.path(), heapBytes >> 20));
     }
     ByteBuffer stored = file.read(page.offset(), page.storedBytes());
     try {

@@ -1,20 +1,48 @@
 package io.sluice.datanode.statement.running;
 
+import io.sluice.common.memory.HeapBudget;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
+import java.util.Optional;
 
 /**
- * Enforces the time-out that a client has set for a call. The limit is bound to the thread that
- * serves the call, so that the query ends wherever it reads. Thread-safe.
+ * Enforces the time-out that a client has set for a call, and the memory for the series that the
+ * call lists. The limits are bound to the thread that serves the call, so that the query ends
+ * wherever it reads. Thread-safe.
  */
 public final class QueryLimit {
   private final ThreadLocal<End> ends = new ThreadLocal<>();
+  private final HeapBudget listings;
+
+  /** Creates the limits for the heap of this process. */
+  public QueryLimit() {
+    this(Runtime.getRuntime().maxMemory());
+  }
+
+  QueryLimit(long heapBytes) {
+    listings =
+        new HeapBudget(
+            new HeapBudget.Limits(
+                heapBytes / 3,
+                heapBytes / 16,
+                120_000,
+                () ->
+                    new StatusException(
+                        StatusCode.EXECUTE_ERROR,
+                        "The statement matches more series than fit into the %d MB that it may use to list them. Use a narrower pattern, or raise SLUICE_HEAP."
+                            .formatted((heapBytes / 3) >> 20)),
+                () ->
+                    new StatusException(
+                        StatusCode.EXECUTE_ERROR,
+                        "Other statements are using the memory for lists of series. Try again later.")));
+  }
 
   /**
    * @param atMs on {@code clock}; Long.MAX_VALUE for never
    */
-  private record End(RunningQuery query, MonotonicClock clock, long atMs) {}
+  private record End(
+      RunningQuery query, MonotonicClock clock, long atMs, HeapBudget.Lease listings) {}
 
   /** The work of a call. */
   @FunctionalInterface
@@ -36,8 +64,8 @@ public final class QueryLimit {
       long nowMs = clock.nowMs();
       atMs = nowMs + Math.min(leftMs, Long.MAX_VALUE - nowMs);
     }
-    ends.set(new End(query, clock, atMs));
-    try {
+    try (HeapBudget.Lease lease = listings.lease()) {
+      ends.set(new End(query, clock, atMs, lease));
       return work.run();
     } finally {
       ends.remove();
@@ -64,6 +92,11 @@ public final class QueryLimit {
   /** Applies the limit of another thread's call to this thread. */
   interface Carried {
     <T> T run(Work<T> work) throws StatusException;
+  }
+
+  /** Returns the memory for the lists of this thread's call; empty outside a call. */
+  Optional<HeapBudget.Lease> listings() {
+    return Optional.ofNullable(ends.get()).map(End::listings);
   }
 
   void check() throws StatusException {

@@ -11,6 +11,11 @@ import java.util.List;
  * back-quotes only if it needs them.
  */
 public final class LegalPath {
+  private static final int SHOWN_CHARS_MAX = 200;
+
+  /** Bounds the nodes of one parsed path. The limit for new series is much lower. */
+  private static final int TEXT_CHARS_MAX = 1 << 19;
+
   private LegalPath() {}
 
   /**
@@ -85,10 +90,16 @@ public final class LegalPath {
     if (text == null) {
       throw illegal("null");
     }
+    if (text.length() > TEXT_CHARS_MAX) {
+      throw new StatusException(
+          StatusCode.ILLEGAL_PATH,
+          "A path has %d characters, and the limit is %d."
+              .formatted(text.length(), TEXT_CHARS_MAX));
+    }
     try {
       return PathPattern.split(text);
     } catch (IllegalArgumentException e) {
-      throw new StatusException(StatusCode.ILLEGAL_PATH, text + " is not a legal path", e);
+      throw illegal(text);
     }
   }
 
@@ -109,6 +120,8 @@ public final class LegalPath {
   }
 
   private static StatusException illegal(String text) {
-    return new StatusException(StatusCode.ILLEGAL_PATH, text + " is not a legal path");
+    String shown =
+        text.length() <= SHOWN_CHARS_MAX ? text : text.substring(0, SHOWN_CHARS_MAX) + "...";
+    return new StatusException(StatusCode.ILLEGAL_PATH, shown + " is not a legal path");
   }
 }

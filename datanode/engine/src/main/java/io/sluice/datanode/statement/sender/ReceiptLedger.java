@@ -48,9 +48,7 @@ public final class ReceiptLedger {
     features.get().require(Feature.RECEIPTS);
     CountDownLatch done = claim(receipt);
     try {
-      ReceiptResp known = configNode.read(leader -> leader.findReceipt(receipt));
-      RemoteFailure.check(known.getStatus());
-      if (known.isFound()) {
+      if (contains(receipt)) {
         return false;
       }
       change.apply();
@@ -60,6 +58,14 @@ public final class ReceiptLedger {
       inProgress.remove(receipt);
       done.countDown();
     }
+  }
+
+  /** Returns whether a receipt exists. */
+  boolean contains(Receipt receipt) throws StatusException {
+    features.get().require(Feature.RECEIPTS);
+    ReceiptResp known = configNode.read(leader -> leader.findReceipt(receipt));
+    RemoteFailure.check(known.getStatus());
+    return known.isFound();
   }
 
   /**

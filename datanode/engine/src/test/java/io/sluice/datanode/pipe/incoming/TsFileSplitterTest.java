@@ -133,4 +133,24 @@ class TsFileSplitterTest {
             device, measurement, false, spec.type(), spec.encoding(), spec.compression());
     return List.of(new SeriesPoints(series, one, one, 1));
   }
+
+  /** The checksum matches, so only the check of the index stands between the file and the heap. */
+  @Test
+  void noLengthInTheIndexExhaustsTheHeap() throws Exception {
+    byte[] valid = Files.readAllBytes(staged);
+    byte[] huge = {-2, -1, -1, -1, 0x0F};
+    int rejected = 0;
+    for (int at = valid.length / 3; at < valid.length - huge.length; at++) {
+      byte[] crafted = valid.clone();
+      System.arraycopy(huge, 0, crafted, at, huge.length);
+      Files.write(staged, crafted);
+      try {
+        splitter.split(staged, crafted.length, DurableFiles.crc32c(staged), DATABASE, id -> false);
+      } catch (CorruptChangesetException e) {
+        rejected++;
+      }
+    }
+
+    assertThat(rejected).isGreaterThan(100);
+  }
 }

@@ -15,6 +15,7 @@ import io.sluice.storage.region.entry.EntryParts;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
 import io.sluice.storage.tsfile.read.CorruptFileException;
 import io.sluice.storage.tsfile.read.FileKey;
+import io.sluice.storage.tsfile.read.ReceivedIndex;
 import io.sluice.storage.tsfile.write.SealedFileWriter;
 import io.sluice.sync.receiver.port.ChangesetPart;
 import io.sluice.sync.receiver.port.ChangesetSplitter;
@@ -59,6 +60,7 @@ public final class TsFileSplitter implements ChangesetSplitter {
       Path file, long lengthBytes, int crc32c, String database, Predicate<UUID> wanted)
       throws CorruptChangesetException, TargetUnavailableException, IOException {
     try {
+      ReceivedIndex.check(file);
       TsFileCutter.Contents contents = cutter.contents(file);
       Dealing dealing = dealing(database);
       Map<UUID, Share> shares = shares(contents.series(), database, dealing);
@@ -190,6 +192,7 @@ public final class TsFileSplitter implements ChangesetSplitter {
 
   @Override
   public List<DeviceSeries> seriesOf(Path file) throws IOException {
+    ReceivedIndex.check(file);
     return TsFilePart.byDevice(cutter.series(file));
   }
 

@@ -19,6 +19,7 @@ import io.sluice.datanode.lineprotocol.Precision;
 import io.sluice.datanode.session.SessionWriter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /** The routes through which InfluxDB's clients write. */
 public final class InfluxApi {
@@ -56,6 +57,15 @@ public final class InfluxApi {
 
   /** IoTDB and InfluxDB share this path. The body is IoTDB's, and the headers are InfluxDB's. */
   private static Response ping(Request request) {
+    if (!Set.of("", "0", "false").contains(request.head().parameter("verbose"))) {
+      return withVersion(
+          Response.json(
+              HttpResponseStatus.OK,
+              Json.object()
+                  .put("version", VERSION)
+                  .put("code", StatusCode.SUCCESS)
+                  .put("message", "SUCCESS_STATUS")));
+    }
     Response response =
         expectsNoContent(request)
             ? Response.empty(HttpResponseStatus.NO_CONTENT)
@@ -66,7 +76,8 @@ public final class InfluxApi {
   /** Some libraries of InfluxDB 1 accept only status 204. They name InfluxDB in a header. */
   private static boolean expectsNoContent(Request request) {
     var headers = request.head().headers();
-    return headers.get("User-Agent", "").toLowerCase(Locale.ROOT).contains("influx")
+    return !request.head().parameter("wait_for_leader").isEmpty()
+        || headers.get("User-Agent", "").toLowerCase(Locale.ROOT).contains("influx")
         || headers.get("Accept", "").equals("application/x-msgpack");
   }
 
@@ -87,8 +98,12 @@ public final class InfluxApi {
     String prefix;
     Precision precision;
     try {
-      prefix = LinePaths.prefix(request.head().parameter(databaseParameter));
+      String database = LinePaths.prefix(request.head().parameter(databaseParameter));
       precision = Precision.named(request.head().parameter("precision"));
+      prefix =
+          request
+              .session()
+              .policyPath(database, LinePaths.policy(database, request.head().parameter("rp")));
     } catch (StatusException e) {
       writer.reportMalformed(e);
       throw e;
@@ -108,9 +123,13 @@ public final class InfluxApi {
     return response.with("X-Influxdb-Version", VERSION).with("X-Influxdb-Build", "Sluice");
   }
 
+  /** Telegraf's output for InfluxDB 1 discards its batch after every status from 400 to 499. */
   private static Response errorOfVersion1(HttpException error) {
+    boolean delayed = error.status().equals(HttpResponseStatus.TOO_MANY_REQUESTS);
     return withVersion(
-        Response.json(statusOf(error), Json.object().put("error", error.getMessage())));
+        Response.json(
+            delayed ? HttpResponseStatus.SERVICE_UNAVAILABLE : statusOf(error),
+            Json.object().put("error", error.getMessage())));
   }
 
   private static Response errorOfVersion2(HttpException error) {

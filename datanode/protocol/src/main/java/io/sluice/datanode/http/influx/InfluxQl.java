@@ -15,43 +15,93 @@ import io.sluice.datanode.http.Request;
 import io.sluice.datanode.http.Response;
 import io.sluice.datanode.lineprotocol.LinePaths;
 import io.sluice.datanode.session.Cursor;
+import io.sluice.datanode.session.LogText;
 import io.sluice.datanode.session.Session;
+import io.sluice.sql.Statements;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** The two statements of InfluxQL that clients send before they write. */
+/** The statements of InfluxQL that clients send before they write. */
 final class InfluxQl {
   private static final int FORM_BYTES_MAX = 16 << 10;
+  private static final int LOGGED_CHARS_MAX = 200;
+  private static final Logger LOG = LoggerFactory.getLogger(InfluxQl.class);
+  private static final String NAME = "(?:\"((?:[^\"\\\\]|\\\\.)++)\"|(\\w++))";
   private static final Pattern CREATE_DATABASE =
-      Pattern.compile(
-          "(?i)\\s*+create\\s++database\\s++(?:\"((?:[^\"\\\\]|\\\\.)++)\"|(\\w++))[\\s;]*+");
-  private static final Pattern SHOW_DATABASES =
-      Pattern.compile("(?i)\\s*+show\\s++databases[\\s;]*+");
+      Pattern.compile("(?is)create\\s++database\\s++" + NAME + "(\\s++with\\s.*+)?");
+  private static final Pattern SET_POLICY =
+      Pattern.compile("(?is)(create|alter)\\s++retention\\s++policy\\s.*+");
+  private static final Pattern SHOW_DATABASES = Pattern.compile("(?i)show\\s++databases");
+  private static final Pattern SHOW_POLICIES =
+      Pattern.compile("(?is)show\\s++retention\\s++policies\\b.*+");
+  private static final Pattern FINITE_DURATION =
+      Pattern.compile("(?i)(?<!shard)\\sduration\\s++0*+[1-9]");
 
   private InfluxQl() {}
 
   static Response execute(Request request) throws HttpException, StatusException {
-    String statement = statement(request);
     ObjectNode body = Json.object();
-    ObjectNode result = body.putArray("results").addObject().put("statement_id", 0);
+    ArrayNode results = body.putArray("results");
+    List<String> statements = Statements.split(statement(request));
+    for (String statement : statements.isEmpty() ? List.of("") : statements) {
+      int id = results.size();
+      execute(request, statement, results.addObject().put("statement_id", id));
+    }
+    return Response.json(HttpResponseStatus.OK, body);
+  }
+
+  private static void execute(Request request, String statement, ObjectNode result)
+      throws HttpException, StatusException {
+    Session session = request.session();
     Matcher create = CREATE_DATABASE.matcher(statement);
     if (create.matches() && request.head().method().equals(HttpMethod.POST)) {
       String quoted = create.group(1);
       createDatabase(
-          request.session(), quoted == null ? create.group(2) : quoted.replaceAll("\\\\(.)", "$1"));
+          session, quoted == null ? create.group(2) : quoted.replaceAll("\\\\(.)", "$1"));
+      warnOfDuration(statement, result);
+    } else if (SET_POLICY.matcher(statement).matches()) {
+      warnOfDuration(statement, result);
     } else if (SHOW_DATABASES.matcher(statement).matches()) {
       ObjectNode series = result.putArray("series").addObject().put("name", "databases");
       series.putArray("columns").add("name");
-      listDatabases(request.session(), series.putArray("values"));
+      listDatabases(session, series.putArray("values"));
+    } else if (SHOW_POLICIES.matcher(statement).matches()) {
+      ObjectNode series = result.putArray("series").addObject();
+      series
+          .putArray("columns")
+          .add("name")
+          .add("duration")
+          .add("shardGroupDuration")
+          .add("replicaN")
+          .add("default");
+      series
+          .putArray("values")
+          .addArray()
+          .add("autogen")
+          .add("0s")
+          .add("168h0m0s")
+          .add(1)
+          .add(true);
     } else {
       throw new HttpException(
           HttpResponseStatus.BAD_REQUEST,
           StatusCode.UNSUPPORTED,
-          "Of InfluxQL, only SHOW DATABASES and, with POST, CREATE DATABASE without options are"
-              + " supported. Send SQL to /rest/v2/query instead.");
+          "Of InfluxQL, only the statements that show or, with POST, create databases and"
+              + " retention policies are supported. Send SQL to /rest/v2/query instead.");
     }
-    return Response.json(HttpResponseStatus.OK, body);
+  }
+
+  /** A client's start must not delete data, so only the operator sets a TTL. */
+  private static void warnOfDuration(String statement, ObjectNode result) {
+    if (FINITE_DURATION.matcher(statement).find()) {
+      String text =
+          "The duration of a retention policy is not applied. Use SET TTL to remove old data.";
+      LOG.warn("{} The statement was: {}", text, LogText.sanitize(statement, LOGGED_CHARS_MAX));
+      result.putArray("messages").addObject().put("level", "warning").put("text", text);
+    }
   }
 
   /** Returns the parameter {@code q} of the URI or, failing that, of the form in the body. */

@@ -11,6 +11,7 @@ import io.sluice.datanode.http.Response;
 import io.sluice.datanode.result.ResultColumn;
 import io.sluice.datanode.session.Cursor;
 import io.sluice.datanode.statement.schema.LegalPath;
+import io.sluice.sql.SqlParser;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.tsfile.block.column.Column;
@@ -60,15 +61,9 @@ final class Grafana {
     }
     List<String> quoted = new ArrayList<>();
     for (String node : LegalPath.pattern(String.join(".", nodes)).nodes()) {
-      quoted.add(inSql(node));
+      quoted.add(quoted.isEmpty() || node.contains("*") ? node : SqlParser.spelling(node));
     }
     return firstColumn(request, "show child paths " + String.join(".", quoted));
-  }
-
-  /** The schema stores some names without the backquotes that they need in a statement. */
-  private static String inSql(String node) {
-    boolean needsQuotes = !node.startsWith("`") && node.contains("-");
-    return needsQuotes ? "`" + node + "`" : node;
   }
 
   private static Response firstColumn(Request request, String sql) throws StatusException {
@@ -84,7 +79,7 @@ final class Grafana {
             if (!column.isNull(row)) {
               String text = JsonColumn.text(first.type(), column, row);
               boolean child = first.name().equals(CHILD_PATHS_COLUMN);
-              texts.add(child ? inSql(PathPattern.parse(text).lastNode()) : text);
+              texts.add(child ? SqlParser.spelling(PathPattern.parse(text).lastNode()) : text);
             }
           }
           values.append(texts.size(), i -> JsonColumn.quote(texts.get(i)));

@@ -1,10 +1,9 @@
 package io.sluice.datanode.http.rest;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.value.Conversions;
 import io.sluice.datanode.session.LogText;
 import io.sluice.datanode.write.BlobText;
 import java.time.DateTimeException;
@@ -75,25 +74,14 @@ final class JsonValues {
 
   private static Object convertOrNull(JsonNode value, TSDataType type) {
     return switch (type) {
-      case BOOLEAN ->
-          switch (value.asText()) {
-            case "true", "1" -> true;
-            case "false", "0" -> false;
-            default -> null;
-          };
-      case INT32 -> isLong(value) && value.canConvertToInt() ? value.intValue() : null;
-      case INT64, TIMESTAMP -> isLong(value) ? value.longValue() : null;
-      case FLOAT -> {
-        float number = Float.parseFloat(value.asText());
-        yield Float.isInfinite(number) && !namesInfinity(value) ? null : number;
-      }
-      case DOUBLE -> {
-        double number = value.isNumber() ? value.doubleValue() : Double.parseDouble(value.asText());
-        yield Double.isInfinite(number) && !namesInfinity(value) ? null : number;
-      }
+      case BOOLEAN -> Conversions.toBoolean(value.asText());
+      case INT32 -> Conversions.toInt(integer(value));
+      case INT64, TIMESTAMP -> Conversions.toLong(integer(value));
+      case FLOAT -> Conversions.toFloat(value.asText());
+      case DOUBLE -> value.isDouble() ? value.doubleValue() : Conversions.toDouble(value.asText());
       case DATE -> date(value);
       case BLOB -> BlobText.ofJson(value.asText());
-      default -> new Binary(value.asText(), UTF_8);
+      default -> new Binary(Conversions.toBytes(value.asText()));
     };
   }
 
@@ -102,8 +90,9 @@ final class JsonValues {
     return value.isDouble() && Double.isInfinite(value.doubleValue());
   }
 
-  private static boolean namesInfinity(JsonNode value) {
-    return value.isTextual() && value.textValue().endsWith("Infinity");
+  /** JSON does not distinguish 21.0 from 21. */
+  private static String integer(JsonNode value) {
+    return isLong(value) ? Long.toString(value.longValue()) : value.asText();
   }
 
   /** A number such as 5.0 counts, as long as a double has represented it exactly. */

@@ -19,7 +19,7 @@ import org.apache.tsfile.utils.Binary;
  * keep their order, so that the last value of a timestamp wins. Stops at the first failure.
  */
 final class WriteBuffer implements Writes {
-  private static final int PENDING_BYTES_MAX = 8 << 20;
+  private static final int PENDING_BYTES_MAX = 4 << 20;
 
   /** An estimate of the heap for one value of a row or one column of a tablet. */
   private static final int COLUMN_BYTES = 256;
@@ -65,12 +65,13 @@ final class WriteBuffer implements Writes {
 
   @Override
   public void add(Tablet tablet) throws StatusException {
-    if (rowDevices.contains(tablet.device())) {
+    long bytes = tablet.heapBytes();
+    if (rowDevices.contains(tablet.device()) || pendingBytes + bytes > PENDING_BYTES_MAX) {
       flush();
     }
     tablets.add(tablet);
     tabletDevices.add(tablet.device());
-    added(tablet.types().size(), tablet.values().remaining());
+    added(0, bytes);
   }
 
   private void added(int columns, long bytes) throws StatusException {

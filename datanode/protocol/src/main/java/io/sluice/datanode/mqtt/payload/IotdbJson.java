@@ -1,13 +1,17 @@
 package io.sluice.datanode.mqtt.payload;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.common.path.PathPattern;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.value.Conversions;
 import io.sluice.datanode.session.TextRow;
 import io.sluice.datanode.session.TypedRow;
+import io.sluice.datanode.statement.schema.LegalPath;
 import io.sluice.datanode.write.BlobText;
-import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.LongSupplier;
@@ -22,19 +26,28 @@ import org.apache.tsfile.utils.DateUtils;
 final class IotdbJson {
   private final List<TypedRow> typed = new ArrayList<>();
   private final List<TextRow> texts = new ArrayList<>();
+  private final List<String> confinement;
 
   /** What the rows of one object share. The types are empty if the object declares none. */
   private record Columns(String device, List<String> names, List<TSDataType> types) {}
 
-  private IotdbJson() {}
+  private IotdbJson(List<String> confinement) {
+    this.confinement = confinement;
+  }
 
   static boolean matches(JsonNode json) {
     JsonNode first = json.isArray() ? json.path(0) : json;
     return first.has("device") && first.path("measurements").path(0).isTextual();
   }
 
-  static Payload read(JsonNode json, LongSupplier arrivalMs) throws MalformedPayloadException {
-    IotdbJson reader = new IotdbJson();
+  /**
+   * Reads a message.
+   *
+   * @param confinement the nodes with which every device must begin
+   */
+  static Payload read(JsonNode json, List<String> confinement, LongSupplier arrivalMs)
+      throws MalformedPayloadException {
+    IotdbJson reader = new IotdbJson(confinement);
     if (json.isArray()) {
       for (JsonNode element : json) {
         // Without timestamps, two elements for one series would overwrite each other.
@@ -53,6 +66,7 @@ final class IotdbJson {
   private void readObject(JsonNode object, LongSupplier arrivalMs)
       throws MalformedPayloadException {
     Columns columns = columns(object);
+    checkConfined(columns.device());
     if (object.hasNonNull("timestamp")) {
       addRow(columns, timeMs(object.get("timestamp")), object.path("values"));
     } else if (object.hasNonNull("timestamps")) {
@@ -66,6 +80,21 @@ final class IotdbJson {
     } else {
       throw new MalformedPayloadException(
           "each element of the array needs \"timestamp\" or \"timestamps\"");
+    }
+  }
+
+  private void checkConfined(String device) throws MalformedPayloadException {
+    try {
+      if (!confinement.isEmpty()
+          && Collections.indexOfSubList(PathPattern.split(LegalPath.of(device)), confinement)
+              != 0) {
+        throw new MalformedPayloadException(
+            device,
+            "at or below " + String.join(".", confinement) + ", as mqtt_confine_to_prefix requires",
+            null);
+      }
+    } catch (StatusException e) {
+      throw new MalformedPayloadException(device, "a legal path", e);
     }
   }
 
@@ -119,36 +148,19 @@ final class IotdbJson {
     String text = text(json);
     try {
       return switch (type) {
-        case BOOLEAN -> bool(text);
-        case INT32 -> Integer.valueOf(text);
-        case INT64, TIMESTAMP -> Long.valueOf(text);
-        case FLOAT -> inRange(Float.valueOf(text), text, type);
-        case DOUBLE -> inRange(Double.valueOf(text), text, type);
+        case BOOLEAN -> Conversions.toBoolean(text);
+        case INT32 -> Conversions.toInt(text);
+        case INT64, TIMESTAMP -> Conversions.toLong(text);
+        case FLOAT -> Conversions.toFloat(text);
+        case DOUBLE -> Conversions.toDouble(text);
         case DATE -> DateUtils.parseDateExpressionToInt(LocalDate.parse(text));
-        case TEXT, STRING -> new Binary(text, StandardCharsets.UTF_8);
+        case TEXT, STRING -> new Binary(Conversions.toBytes(text));
         case BLOB -> BlobText.ofJson(text);
         default -> throw new MalformedPayloadException(type, "a supported data type", null);
       };
     } catch (IllegalArgumentException | DateTimeException e) {
       throw new MalformedPayloadException(json, "a value of type " + type, e);
     }
-  }
-
-  /** Java rounds a number outside the range of its type to infinity. */
-  private static Number inRange(Number number, String text, TSDataType type)
-      throws MalformedPayloadException {
-    if (Double.isInfinite(number.doubleValue()) && !text.endsWith("Infinity")) {
-      throw new MalformedPayloadException(text, "a value of type " + type, null);
-    }
-    return number;
-  }
-
-  private static Boolean bool(String text) throws MalformedPayloadException {
-    return switch (text.toLowerCase(Locale.ROOT)) {
-      case "true", "1" -> true;
-      case "false", "0" -> false;
-      default -> throw new MalformedPayloadException(text, "a value of type BOOLEAN", null);
-    };
   }
 
   private static long timeMs(JsonNode json) throws MalformedPayloadException {

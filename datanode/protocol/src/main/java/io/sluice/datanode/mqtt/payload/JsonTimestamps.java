@@ -26,14 +26,26 @@ final class JsonTimestamps {
           .appendPattern("[XXX][XX][X]")
           .toFormatter(Locale.ROOT);
 
+  /** A year, or three numbers as in a date. */
+  private static final Pattern DATE_PART =
+      Pattern.compile("(?<![.,\\d])\\d{4}|\\d[-./]\\w{1,9}[-./]\\d");
+
   private JsonTimestamps() {}
+
+  /** A text without a date, such as "17:42" or "", is an ordinary value. */
+  private static boolean claimsToBeTimestamp(JsonNode value) {
+    return value.isNumber()
+        || (value.isTextual()
+            && (NUMBER.matcher(value.textValue()).matches()
+                || DATE_PART.matcher(value.textValue()).find()));
+  }
 
   /** Returns the key that holds the timestamp, or null if there is none. */
   static String key(JsonNode json) {
     for (String key : KEYS) {
       for (Map.Entry<String, JsonNode> member : json.properties()) {
         JsonNode value = member.getValue();
-        if (member.getKey().equalsIgnoreCase(key) && (value.isNumber() || value.isTextual())) {
+        if (member.getKey().equalsIgnoreCase(key) && claimsToBeTimestamp(value)) {
           return member.getKey();
         }
       }

@@ -47,12 +47,7 @@ final class LenientJson {
   private LenientJson() {}
 
   /** Returns a missing node if the payload is blank. */
-  static JsonNode read(byte[] payload) throws MalformedPayloadException {
-    // C programs often send the terminator of their string.
-    int length =
-        payload.length > 0 && payload[payload.length - 1] == 0
-            ? payload.length - 1
-            : payload.length;
+  static JsonNode read(byte[] payload, int length) throws MalformedPayloadException {
     try (JsonParser parser = new RangeCheck(READER.createParser(payload, 0, length))) {
       JsonNode json = READER.readTree(parser);
       return json == null ? MissingNode.getInstance() : json;
@@ -61,7 +56,7 @@ final class LenientJson {
     } catch (JsonProcessingException e) {
       JsonLocation at = e.getLocation();
       throw new MalformedPayloadException(
-          "the payload is neither a number nor valid JSON"
+          "the payload is neither a number, a state such as ON, nor valid JSON"
               + (at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr())
               + ": "
               + e.getOriginalMessage());

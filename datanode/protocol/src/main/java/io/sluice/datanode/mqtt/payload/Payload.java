@@ -24,6 +24,12 @@ public record Payload(List<TypedRow> typed, List<TextRow> texts, String problem)
     return texts.isEmpty();
   }
 
+  /** Returns the number of values in all rows. */
+  public int valueCount() {
+    return typed.stream().mapToInt(row -> row.values().size()).sum()
+        + texts.stream().mapToInt(row -> row.values().size()).sum();
+  }
+
   /** Returns the number of rows. */
   public int rowCount() {
     return typed.size() + texts.size();

@@ -5,12 +5,23 @@ import io.sluice.common.status.StatusException;
 import io.sluice.datanode.lineprotocol.LineRows;
 import io.sluice.datanode.lineprotocol.LineWriter;
 import io.sluice.datanode.lineprotocol.Precision;
+import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Recognizes the format of a message and reads its rows. Thread-safe. */
 public final class PayloadParser {
+  /** A pair such as temp=21.5, or a time, in the place of the measurement. */
+  private static final Pattern NO_MEASUREMENT =
+      Pattern.compile(
+          "\\s*+([^,\\s\\\\=]*+=|\\d?\\d:\\d\\d[:.\\d]*+\\s|\\d{4}-\\d\\d-\\d\\d|1\\d{9}(\\d{3}|\\.\\d+)?\\s)");
+
+  private static final int MEASUREMENT_BYTES_READ = 256;
+
   private final Format format;
   private final TopicPaths paths;
   private final ZoneId zone;
@@ -27,13 +38,15 @@ public final class PayloadParser {
    * Creates a parser.
    *
    * @param prefix the path to which topics are appended
+   * @param confined whether a message may write only below the prefix and the path of its topic
    * @param zone of timestamps that have no offset
    * @throws StatusException if the prefix is not a path
    */
-  public PayloadParser(Format format, String prefix, ZoneId zone, LineWriter lines)
+  public PayloadParser(
+      Format format, String prefix, boolean confined, ZoneId zone, LineWriter lines)
       throws StatusException {
     this.format = format;
-    this.paths = new TopicPaths(prefix);
+    this.paths = new TopicPaths(prefix, confined);
     this.zone = zone;
     this.lines = lines;
   }
@@ -45,27 +58,70 @@ public final class PayloadParser {
    */
   public Payload parse(String topic, byte[] payload, LongSupplier arrivalMs) {
     try {
-      if (format == Format.LINE || (format == Format.AUTO && looksLikeLines(payload))) {
+      if (format == Format.LINE || (format == Format.AUTO && isLineProtocol(payload))) {
         LineRows rows = lines.parse(paths.linePrefix(topic), Precision.GUESSED, payload, arrivalMs);
         return new Payload(rows.rows(), List.of(), rows.problem());
       }
-      JsonNode json = LenientJson.read(payload);
+      JsonNode json = readValue(payload);
       if (json.isMissingNode()) {
         return Payload.EMPTY;
       }
       return IotdbJson.matches(json)
-          ? IotdbJson.read(json, arrivalMs)
+          ? IotdbJson.read(json, paths.confinement(topic), arrivalMs)
           : PlainJson.read(json, paths.nodes(topic), zone, arrivalMs);
     } catch (MalformedPayloadException e) {
       return Payload.malformed(e.getMessage());
     }
   }
 
-  /** In JSON, an equals sign can occur only after a quotation mark. */
-  private static boolean looksLikeLines(byte[] payload) {
+  /** Returns an upper estimate of the heap that parsing a payload needs. */
+  public static long heapBytes(byte[] payload) {
+    long bytes = 3L * payload.length;
     for (byte character : payload) {
-      if (character == '"' || character == '=') {
-        return character == '=';
+      bytes +=
+          switch (character) {
+            case ',' -> 150;
+            case '{', '[', '\n' -> 400;
+            default -> 0;
+          };
+    }
+    return bytes;
+  }
+
+  private JsonNode readValue(byte[] payload) throws MalformedPayloadException {
+    // C programs often send the terminator of their string.
+    int length =
+        payload.length > 0 && payload[payload.length - 1] == 0
+            ? payload.length - 1
+            : payload.length;
+    Optional<JsonNode> word = BareText.read(payload, length);
+    if (word.isPresent()) {
+      return word.get();
+    }
+    JsonNode json = LenientJson.read(payload, length);
+    // Jackson takes zero bytes for UTF-16, and would read the register 00 35 as 5.
+    if (!json.isContainerNode() && IntStream.range(0, length).anyMatch(i -> payload[i] == 0)) {
+      throw new MalformedPayloadException("the payload seems to be binary. Send numbers as text");
+    }
+    return json;
+  }
+
+  /** In JSON, an equals sign can occur only after a quotation mark. */
+  private static boolean isLineProtocol(byte[] payload) throws MalformedPayloadException {
+    int lineStart = 0;
+    for (int i = 0; i < payload.length && payload[i] != '"'; i++) {
+      if (payload[i] == '\n') {
+        lineStart = i + 1;
+      } else if (payload[i] == '=') {
+        int length = Math.min(i + 1 - lineStart, MEASUREMENT_BYTES_READ);
+        if (payload[lineStart] != '#'
+            && NO_MEASUREMENT
+                .matcher(new String(payload, lineStart, length, StandardCharsets.ISO_8859_1))
+                .lookingAt()) {
+          throw new MalformedPayloadException(
+              "the payload is neither JSON nor line protocol, which begins with the name of a measurement, as in 'hall temp=21.5,hum=40'");
+        }
+        return true;
       }
     }
     return false;

@@ -2,9 +2,9 @@ package io.sluice.datanode.mqtt.payload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sluice.common.value.Conversions;
 import io.sluice.datanode.lineprotocol.LinePaths;
 import io.sluice.datanode.session.TypedRow;
-import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -19,8 +19,8 @@ import org.apache.tsfile.utils.Binary;
  * indexes that lead to the value.
  */
 final class PlainJson {
-  /** DOUBLE represents all integers up to this one exactly. */
-  private static final long DOUBLE_EXACT_MAX = 1L << 53;
+  /** The measurement of a value that has no name. */
+  private static final String UNNAMED = "value";
 
   private final List<TypedRow> rows = new ArrayList<>();
 
@@ -42,11 +42,15 @@ final class PlainJson {
       // A series needs a device below root.
       int last = topic.size() - 1;
       Row row = reader.new Row();
-      row.add(last > 1 ? topic.get(last) : "value", json);
+      row.add(last > 1 ? topic.get(last) : UNNAMED, json);
       reader.add(row, last > 1 ? String.join(".", topic.subList(0, last)) : path, arrivalMs);
     } else if (json.isArray() && allHaveTimestamps(json)) {
       for (JsonNode element : json) {
-        reader.readReading(element, path, zone, arrivalMs);
+        try {
+          reader.readReading(element, path, zone, arrivalMs);
+        } catch (MalformedPayloadException e) {
+          reader.leaveOut(e);
+        }
       }
     } else {
       reader.readReading(json, path, zone, arrivalMs);
@@ -76,17 +80,34 @@ final class PlainJson {
     for (int i = 0; i < json.size(); i++) {
       Map.Entry<String, JsonNode> member =
           json.isArray() ? Map.entry(Integer.toString(i), json.get(i)) : members.next();
-      if (member.getKey().isEmpty()) {
-        throw new MalformedPayloadException("a key of the JSON is empty");
-      }
-      String node = Limits.checkPath(LinePaths.node(member.getKey()));
-      if (member.getValue().isContainerNode()) {
-        readContainer(member.getValue(), Limits.checkPath(device + "." + node), timeMs);
-      } else {
-        row.add(node, member.getValue());
+      try {
+        readMember(member.getKey(), member.getValue(), row, device, timeMs);
+      } catch (MalformedPayloadException e) {
+        leaveOut(e);
       }
     }
     add(row, device, timeMs);
+  }
+
+  /** Continues after a part that cannot be read, unless the whole message is too large. */
+  private void leaveOut(MalformedPayloadException cause) throws MalformedPayloadException {
+    Limits.checkRows(rows.size());
+    problem = cause.getMessage();
+  }
+
+  /** An empty key adds no level, like an empty level of a topic. */
+  private void readMember(String key, JsonNode value, Row row, String device, LongSupplier timeMs)
+      throws MalformedPayloadException {
+    String node = key.isEmpty() ? "" : Limits.checkPath(LinePaths.node(key));
+    if (value.isContainerNode()) {
+      readContainer(value, key.isEmpty() ? device : Limits.checkPath(device + "." + node), timeMs);
+    } else if (key.isEmpty()) {
+      Row own = new Row();
+      own.add(UNNAMED, value);
+      add(own, device, timeMs);
+    } else {
+      row.add(node, value);
+    }
   }
 
   private void add(Row row, String device, LongSupplier timeMs) throws MalformedPayloadException {
@@ -107,9 +128,10 @@ final class PlainJson {
       if (value.isBoolean()) {
         add(name, TSDataType.BOOLEAN, value.booleanValue());
       } else if (value.isTextual()) {
-        add(name, TSDataType.TEXT, new Binary(value.textValue(), StandardCharsets.UTF_8));
+        addText(name, value.textValue());
       } else if (value.isLong()
-          && (value.longValue() > DOUBLE_EXACT_MAX || value.longValue() < -DOUBLE_EXACT_MAX)) {
+          && (value.longValue() > Conversions.DOUBLE_EXACT_MAX
+              || value.longValue() < -Conversions.DOUBLE_EXACT_MAX)) {
         add(name, TSDataType.INT64, value.longValue());
       } else if (value.isBigInteger()) {
         problem =
@@ -118,6 +140,14 @@ final class PlainJson {
                 + " is outside the range of INT64. Send it as a string, or with a decimal point to have it rounded";
       } else if (value.isNumber()) {
         add(name, TSDataType.DOUBLE, value.doubleValue());
+      }
+    }
+
+    private void addText(String name, String text) {
+      try {
+        add(name, TSDataType.TEXT, new Binary(Conversions.toBytes(text)));
+      } catch (IllegalArgumentException e) {
+        problem = "the text of " + name + " is not valid Unicode";
       }
     }
 

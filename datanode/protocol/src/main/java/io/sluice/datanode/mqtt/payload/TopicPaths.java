@@ -5,6 +5,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.datanode.lineprotocol.LinePaths;
 import io.sluice.datanode.statement.schema.LegalPath;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** Maps topics to paths: each level that is not empty becomes one node below a prefix. */
@@ -12,20 +13,32 @@ final class TopicPaths {
   private static final String ROOT = "root";
 
   private final List<String> prefix;
+  private final boolean confined;
 
   /** Throws if {@code prefix} is neither {@code root} nor a path below it. */
-  TopicPaths(String prefix) throws StatusException {
+  TopicPaths(String prefix, boolean confined) throws StatusException {
+    this.confined = confined;
     this.prefix = prefix.equals(ROOT) ? List.of(ROOT) : PathPattern.split(LegalPath.of(prefix));
   }
 
   /** Returns the nodes of a topic's path. A topic that is itself a path gets no prefix. */
   List<String> nodes(String topic) throws MalformedPayloadException {
-    return nodes(topic, Integer.MAX_VALUE);
+    List<String> nodes = nodes(topic, Integer.MAX_VALUE);
+    if (confined && Collections.indexOfSubList(nodes, prefix) != 0) {
+      throw new MalformedPayloadException(
+          "the topic is outside mqtt_path_prefix, and mqtt_confine_to_prefix is true");
+    }
+    return nodes;
   }
 
-  /** Returns the path below which line protocol is stored, for which only one level counts. */
+  /** Returns the path at or below which the devices that a message names must be. */
+  List<String> confinement(String topic) throws MalformedPayloadException {
+    return confined ? nodes(topic) : List.of();
+  }
+
+  /** Returns the path below which line protocol is stored. Unless confined, one level counts. */
   String linePrefix(String topic) throws MalformedPayloadException {
-    return String.join(".", nodes(topic, 1));
+    return String.join(".", confined ? nodes(topic) : nodes(topic, 1));
   }
 
   private List<String> nodes(String topic, int levelsMax) throws MalformedPayloadException {

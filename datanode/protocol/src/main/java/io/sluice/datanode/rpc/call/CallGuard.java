@@ -81,12 +81,24 @@ final class CallGuard {
   /** The same for calls that need no login. */
   <T> T open(String call, Work<T> work, Function<TSStatus, T> refusal) {
     try {
+      requireDecoded(call);
       return work.run();
     } catch (StatusException e) {
       LOG.debug("{} of {} refused", call, connection.address(), e);
       return refusal.apply(Answers.refused(e));
     } catch (RuntimeException | Error e) {
       return refusal.apply(failed(call, e));
+    }
+  }
+
+  private void requireDecoded(String call) throws StatusException {
+    try {
+      connection.requireDecoded();
+    } catch (StatusException e) {
+      if (call.startsWith("insert") && session.current() != null) {
+        session.current().writer().reportMalformed(e);
+      }
+      throw e;
     }
   }
 

@@ -2,12 +2,12 @@ package io.sluice.datanode.rpc.call;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.sluice.common.memory.HeapBudget;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.iotdb.IotdbSender;
 import io.sluice.datanode.session.Session;
 import io.sluice.datanode.session.Sessions;
-import io.sluice.datanode.statement.schema.SeriesDefinitions;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.time.ZoneId;
@@ -45,7 +45,11 @@ public final class ClientConnection {
   private static final int REPLY_BYTES_FIRST = 512;
   private static final long NOT_TAKEN = Long.MIN_VALUE;
 
+  /** A larger row is read with a reservation of memory, on a thread of its own. */
+  private static final int ROW_CALL_BYTES_MAX = 32 << 10;
+
   private final boolean compact;
+  private final HeapBudget decoding;
   private final MonotonicClock clock;
   private final ClientSession session;
   private final IotdbSender sender;
@@ -57,6 +61,9 @@ public final class ClientConnection {
   private volatile long replyTakenMs = NOT_TAKEN;
 
   private String dropped;
+
+  /** The reader of the call that is running, if it reserves memory. */
+  private MeteredProtocol metered;
 
   /** Logs the client in, normally by {@link Sessions#logIn}. */
   @FunctionalInterface
@@ -72,16 +79,17 @@ public final class ClientConnection {
   public ClientConnection(
       Login login,
       IotdbSender sender,
-      SeriesDefinitions definitions,
+      Sessions sessions,
       Executor waiting,
       LongSupplier sessionIds,
       MonotonicClock clock,
       boolean compact) {
     this.compact = compact;
+    this.decoding = sessions.decoding();
     this.clock = clock;
     this.session = new ClientSession(sessionIds);
     this.sender = sender;
-    this.handler = new ClientRpcHandler(login, definitions, session, this, waiting);
+    this.handler = new ClientRpcHandler(login, sessions.definitions(), session, this, waiting);
     this.processor = new CallProcessor(handler);
   }
 
@@ -113,6 +121,13 @@ public final class ClientConnection {
     return current != null && current.hasCursors();
   }
 
+  /** Throws if the running call needs more memory than it may use. */
+  void requireDecoded() throws StatusException {
+    if (metered != null) {
+      metered.requireComplete();
+    }
+  }
+
   /** From within a call: the connection is closed instead of answered. */
   void drop(String why) {
     dropped = why;
@@ -128,7 +143,10 @@ public final class ClientConnection {
       return new Reply.Close("a frame that is no call");
     }
     noteReplyTaken();
-    RowCall row = RowCall.of(frame, rowReply -> protocol(rowReply, frame.length));
+    RowCall row =
+        frame.length > ROW_CALL_BYTES_MAX
+            ? null
+            : RowCall.of(frame, rowReply -> protocol(rowReply, frame.length));
     if (row != null) {
       expireIdleCursors();
       return new Reply.Later(
@@ -137,10 +155,11 @@ public final class ClientConnection {
     ByteBuf bytes = allocator.buffer(REPLY_BYTES_FIRST, REPLY_BYTES_MAX);
     boolean sent = false;
     String why;
-    try {
+    try (HeapBudget.Lease lease = decoding.lease()) {
       FrameTransport transport = new FrameTransport(frame, bytes);
       TProtocol protocol = protocol(transport, frame.length);
-      processor.process(protocol, protocol);
+      metered = new MeteredProtocol(protocol, lease);
+      processor.process(metered, protocol);
       if (dropped == null && transport.replied()) {
         transport.finishReply();
         sent = true;
@@ -160,6 +179,7 @@ public final class ClientConnection {
       LOG.error("A call of {} could not be answered", address, e);
       why = "an error of this node: " + e;
     } finally {
+      metered = null;
       if (!sent) {
         bytes.release();
       }

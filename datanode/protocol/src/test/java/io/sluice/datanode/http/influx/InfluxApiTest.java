@@ -10,7 +10,10 @@ import io.sluice.datanode.http.HttpFixture;
 import io.sluice.datanode.statement.FakeCluster;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.entry.LogEntry;
+import java.net.URLEncoder;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -165,5 +168,70 @@ class InfluxApiTest extends HttpFixture {
         .isEqualTo(400);
     assertThat(send("GET", "/query?q=show+databases", NOTHING, "Authorization", ROOT).body())
         .contains("\"values\":[[\"telegraf\"]]");
+  }
+
+  @Test
+  void retentionPoliciesAreKeptApart() throws Exception {
+    for (String policy : List.of("autogen", "hourly")) {
+      assertThat(post(WRITE + "&rp=" + policy, "m v=\"" + policy + "\" 1").statusCode())
+          .isEqualTo(204);
+    }
+
+    assertThat(query("select v from root.db.m")).contains("[[\"autogen\"]]");
+    assertThat(query("select v from root.db.rp:hourly.m")).contains("[[\"hourly\"]]");
+  }
+
+  @Test
+  void aPolicyKeepsItsPathInADatabaseThatWasFilledBefore() throws Exception {
+    nonQuery("insert into root.db.m(time, v) values (1, 1)");
+
+    post(WRITE + "&rp=weekly", "m v=2 2");
+
+    assertThat(query("select v from root.db.m")).contains("[[1.0,2.0]]");
+  }
+
+  @Test
+  void aVerbosePingHasABody() throws Exception {
+    HttpResponse<String> response =
+        send("GET", "/ping?verbose=true", NOTHING, "User-Agent", "influxdb-client-arduino");
+
+    assertThat(response.statusCode()).isEqualTo(200);
+    assertThat(response.body()).contains("\"version\":\"1.8");
+  }
+
+  @Test
+  void noValueIsChangedToFitItsSeries() throws Exception {
+    nonQuery("create timeseries root.db.m.f FLOAT");
+    post(WRITE, "m v=1.5,i=1i 1");
+
+    for (String field :
+        List.of("v=\"72F\"", "v=9007199254740993i", "f=16777217i", "i=9007199254740993")) {
+      assertThat(post(WRITE, "m " + field + " 2").body())
+          .as(field)
+          .contains("Fail to insert measurements [" + field.charAt(0));
+    }
+    assertThat(post(WRITE, "m v=7i,f=0.1,i=2 3").statusCode()).isEqualTo(204);
+    assertThat(query("select v, f, i from root.db.m")).contains("[[1.5,7.0],[null,0.1],[1,2]]");
+  }
+
+  @Test
+  void statementsAboutRetentionPoliciesDoNotStopAClient() throws Exception {
+    String statements =
+        "create database \"a;b\" with name x; CREATE RETENTION POLICY h ON db DURATION 30d REPLICATION 1;show retention policies";
+
+    HttpResponse<String> response = post("/query", "q=" + URLEncoder.encode(statements, UTF_8));
+
+    assertThat(response.body())
+        .containsSubsequence("\"statement_id\":0}", "Use SET TTL", "autogen");
+    assertThat(cluster.databases).containsKey("root.`a;b`");
+  }
+
+  @Test
+  void aStringThatIsNotUtf8KeepsItsBytesAndItsLine() throws Exception {
+    byte[] latin1 = "m v=1,s=\"21 °C\" 1".getBytes(StandardCharsets.ISO_8859_1);
+
+    assertThat(send("POST", WRITE, latin1, "Authorization", ROOT).statusCode()).isEqualTo(204);
+    assertThat(query("select v, cast(s as blob) from root.db.m"))
+        .contains("[[1.0],[\"0x323120b043\"]]");
   }
 }

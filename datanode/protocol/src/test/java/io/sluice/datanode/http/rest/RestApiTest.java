@@ -15,6 +15,7 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RestApiTest extends HttpFixture {
   private static final String SUCCESS = "{\"code\":200,\"message\":\"SUCCESS_STATUS\"}";
@@ -190,5 +191,40 @@ class RestApiTest extends HttpFixture {
     for (String column : List.of("s", "mode(s)", "case when time > 0 then s end")) {
       assertThat(query("select " + column + " from root.db.d")).contains("[[" + json + "]]");
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "1m",
+        "time",
+        "Timestamp",
+        "true",
+        "null",
+        "nan",
+        "1e3",
+        "root",
+        "last",
+        "not",
+        "case",
+        "level",
+        "a-b",
+        "plain"
+      })
+  void grafanaCanSelectEveryNameThatItIsOffered(String name) throws Exception {
+    post("/write?db=db&precision=ms", name + " " + name + "=1 5");
+    String device =
+        post("/grafana/v1/node", "[\"root\",\"db\"]").body().replaceAll("[\\[\\]\"]", "");
+    String offered = post("/grafana/v1/node", "[\"root\",\"db\",\"" + device + "\"]").body();
+
+    String panel =
+        "{\"expression\":"
+            + offered
+            + ",\"prefixPath\":[\"root.db."
+            + device
+            + "\"],\"startTime\":0,\"endTime\":9}";
+    assertThat(post("/grafana/v1/query/expression", panel).body())
+        .as(offered)
+        .contains("\"timestamps\":[5],\"values\":[[1.0]]");
   }
 }

@@ -24,9 +24,10 @@ class PayloadParserTest {
   private final LineWriter lines = new LineWriter(meters, () -> 0, () -> 0);
   private Format format = Format.AUTO;
   private String prefix = "root";
+  private boolean confined;
 
   private Payload parse(String topic, byte[] payload) throws StatusException {
-    return new PayloadParser(format, prefix, ZoneOffset.ofHours(1), lines)
+    return new PayloadParser(format, prefix, confined, ZoneOffset.ofHours(1), lines)
         .parse(topic, payload, () -> ARRIVAL_MS);
   }
 
@@ -138,7 +139,7 @@ class PayloadParserTest {
       assertThat(timeOf(timestamp)).as(timestamp).isEqualTo(1_700_000_000_123L);
     }
     assertThat(timeOf("1700000000")).isEqualTo(1_700_000_000_000L);
-    assertThat(problem("{'time':'noon','v':1}")).contains("\"noon\" is not a timestamp");
+    assertThat(problem("{'time':'15.01.26 08:00','v':1}")).contains("08:00\" is not a timestamp");
     assertThat(problem("{'time':1e300,'v':1}")).contains("is not a timestamp");
   }
 
@@ -214,7 +215,7 @@ class PayloadParserTest {
     assertThat(problem("21,5")).contains("neither a number");
     assertThat(problem("21 5")).contains("neither a number");
     assertThat(problem("{'a':1,'a':2}")).contains("Duplicate");
-    assertThat(problem("{'':1}")).contains("empty");
+
     assertThat(problem("[".repeat(100_000))).contains("depth", "16");
     assertThat(problem("1".repeat(100_000))).contains("limit");
     assertThat(problem("[" + "[1],".repeat(50_000) + "[1]]")).contains("50000 rows");
@@ -281,5 +282,58 @@ class PayloadParserTest {
 
     assertThat(points("a", row.formatted("0x6162"))).containsExactly("root.a.d.s @99 BLOB ab");
     assertThat(problem(row.formatted("0x616"))).contains("BLOB");
+  }
+
+  @Test
+  void aClockOrAnEmptyKeyDoesNotCostTheReadings() throws Exception {
+    assertThat(points("a", "{'time':'17:42','p':1}"))
+        .containsExactly("root.a.time @99 TEXT 17:42", "root.a.p @99 DOUBLE 1.0");
+    assertThat(points("a", "{'time':'','ts':5}")).containsExactly("root.a.time @5 TEXT ");
+    assertThat(points("a", "{'ts':5,'':{'p':1,'':2}}"))
+        .containsExactlyInAnyOrder("root.a.p @5 DOUBLE 1.0", "root.a.value @5 DOUBLE 2.0");
+    Payload partly =
+        parse("a", "[{'ts':'2026-13-45','p':1},{'ts':5,'p':2,'" + "k".repeat(600) + "':3}]");
+    assertThat(partly.valueCount()).isEqualTo(1);
+    assertThat(partly.problem()).contains("512");
+  }
+
+  @Test
+  void weakEvidenceSelectsNoFormat() throws Exception {
+    for (String pairs :
+        List.of("temp=21.5 hum=40", "t=1,h=2 p=3", "08:00:01 t=21.5", "1768464000 t=21.5")) {
+      assertThat(problem(pairs)).as(pairs).contains("name of a measurement");
+    }
+    for (String register : List.of("\0005", "\0\0\0005")) {
+      assertThat(problem(register)).contains("binary");
+    }
+    assertThat(points("a", "14567890,id=2 t=1")).hasSize(1);
+    assertThat(points("a", "10.0.0.5 t=1")).hasSize(1);
+    assertThat(points("a", "5\0")).hasSize(1);
+    assertThat(points("a", "x\\=y t=1")).hasSize(1);
+  }
+
+  @Test
+  void theStatesOfRelaysNeedNoQuotes() throws Exception {
+    assertThat(points("a/s", "ON")).containsExactly("root.a.s @99 TEXT ON");
+    assertThat(points("a/s", "Online\n")).containsExactly("root.a.s @99 TEXT Online");
+    assertThat(points("a/s", "False")).containsExactly("root.a.s @99 BOOLEAN false");
+    assertThat(problem("unavailable")).contains("a state such as ON");
+  }
+
+  @Test
+  void confinementKeepsEveryFormatBelowItsTopic() throws Exception {
+    prefix = "root.site";
+    confined = true;
+    String row = "{'device':'%s','measurements':['s'],'values':[1]}";
+
+    assertThat(points("a/b", row.formatted("root.site.`a`.b.c")))
+        .containsExactly("root.site.a.b.c.s @99 1");
+    assertThat(points("a/b", "m s=1")).containsExactly("root.site.a.b.m.s @99 DOUBLE 1.0");
+    for (String device :
+        List.of("root.billing.meter", "root.site.a", "root.site.a.bc", "root.site.`a.b`")) {
+      assertThat(problem(row.formatted(device))).as(device).contains("mqtt_confine_to_prefix");
+    }
+    assertThat(parse("root/billing/s", "1").problem()).contains("mqtt_confine_to_prefix");
+    assertThat(parse("root.billing", "m s=1").problem()).contains("mqtt_confine_to_prefix");
   }
 }

@@ -1,5 +1,7 @@
 package io.sluice.datanode.query.into;
 
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.status.StatusException;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.point.WiderType;
 import io.sluice.storage.region.entry.LogEntry;
@@ -34,17 +36,29 @@ final class TargetDevice {
    *
    * @param points by the numbers of the copies; what the row has is added
    */
-  LogEntry.Row row(TsBlock block, int row, long timeMs, long[] points) {
+  LogEntry.Row row(TsBlock block, int row, long timeMs, long[] points) throws StatusException {
     List<SeriesSpec> columns = new ArrayList<>(series.size());
     List<Object> values = new ArrayList<>(series.size());
     for (Series one : series) {
       Column column = block.getColumn(one.block());
       if (!column.isNull(row)) {
         columns.add(one.spec());
-        values.add(WiderType.value(one.spec().type(), column.getObject(row)));
+        values.add(converted(one.spec(), column.getObject(row)));
         points[one.copy()]++;
       }
     }
     return new LogEntry.Row(device, aligned, timeMs, columns, values);
+  }
+
+  private Object converted(SeriesSpec target, Object value) throws StatusException {
+    try {
+      return WiderType.value(target.type(), value);
+    } catch (IllegalArgumentException e) {
+      throw new StatusException(
+          StatusCode.METADATA_ERROR,
+          "%s.%s is %s, which cannot represent %s exactly. Use CAST to round it."
+              .formatted(device, target.measurement(), target.type(), value),
+          e);
+    }
   }
 }

@@ -2,6 +2,7 @@ package io.sluice.datanode.query.scalar;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.value.Conversions;
 import io.sluice.datanode.query.aggregate.Arguments;
 import io.sluice.datanode.query.aggregate.Attributes;
 import io.sluice.datanode.query.expression.Builders;
@@ -176,17 +177,8 @@ record Cast(ColumnExpression value, TSDataType type, ZoneId zone) implements Col
     return switch (value.type()) {
       case BOOLEAN -> column.getBoolean(row) ? 1 : 0;
       case INT32, INT64, FLOAT, DOUBLE, TIMESTAMP, DATE -> column.getDouble(row);
-      default -> parsed(text(column, row).trim());
+      default -> Conversions.toDouble(text(column, row));
     };
-  }
-
-  /** Parses a double; refuses numbers out of range. */
-  private static double parsed(String text) {
-    double number = Double.parseDouble(text);
-    if (Double.isInfinite(number) && !text.endsWith("Infinity")) {
-      throw new ArithmeticException("no double");
-    }
-    return number;
   }
 
   private static float single(double number) {

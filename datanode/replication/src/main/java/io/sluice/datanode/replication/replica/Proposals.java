@@ -139,6 +139,10 @@ public final class Proposals {
   private CompletableFuture<ApplyResult> proposeGrowing(
       LogEntry entry, WriteId write, SchemaGrowth growth)
       throws StatusException, IOException, InterruptedException {
+    // A pipe must be able to deliver the series that an older sender has.
+    if (!(entry instanceof LogEntry.LoadPoints || entry instanceof LogEntry.LoadProperties)) {
+      growth.checkPaths();
+    }
     quotas.get().checkGrowth(database(), growth);
     schema.reserve(growth, log.others());
     try {

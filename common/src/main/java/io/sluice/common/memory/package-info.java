@@ -1,0 +1,2 @@
+/** Accounts of the heap that requests use. */
+package io.sluice.common.memory;

@@ -1,0 +1,70 @@
+package io.sluice.datanode.statement.running;
+
+import io.sluice.common.memory.HeapBudget;
+import io.sluice.common.status.StatusException;
+import io.sluice.datanode.request.RegionRequest;
+import io.sluice.datanode.request.SeriesRequest;
+import io.sluice.datanode.routing.ClusterRegions;
+import io.sluice.datanode.routing.ForwardingRegion;
+import io.sluice.datanode.routing.ForwardingRegions;
+import io.sluice.datanode.routing.ParallelCalls;
+import io.sluice.datanode.routing.RegionAccess;
+import io.sluice.storage.point.ListingMeter;
+import io.sluice.storage.point.SeriesInfo;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The cluster's regions for a statement that lists series. The memory of the lists is reserved for
+ * the call that {@link QueryLimit} has bound to the thread.
+ *
+ * @param planned whether the statement builds a query plan, with a path for each series
+ */
+public record MeteredListings(ClusterRegions regions, QueryLimit limit, boolean planned)
+    implements ForwardingRegions {
+  private static final int LISTED_BYTES = 72;
+  private static final int PLANNED_BYTES = 170;
+
+  @Override
+  public <A, B> List<B> each(List<A> all, ParallelCalls.Call<A, B> call) throws StatusException {
+    QueryLimit.Carried carried = limit.carried();
+    return regions.each(all, one -> carried.run(() -> call.of(one)));
+  }
+
+  @Override
+  public RegionAccess read(RegionAccess region) {
+    return new Region(region, this);
+  }
+
+  private long bytes(String device) {
+    return planned ? PLANNED_BYTES + device.length() : LISTED_BYTES;
+  }
+
+  private record Region(RegionAccess region, MeteredListings of) implements ForwardingRegion {
+    @Override
+    @SuppressWarnings("unchecked") // T is the answer of a SeriesRequest.
+    public <T> T ask(RegionRequest<T> request) throws StatusException {
+      return request instanceof SeriesRequest series ? (T) list(series) : region.ask(request);
+    }
+
+    private List<SeriesInfo> list(SeriesRequest request) throws StatusException {
+      Optional<HeapBudget.Lease> lease = of.limit.listings();
+      if (lease.isEmpty()) {
+        return region.ask(request);
+      }
+      AtomicLong reserved = new AtomicLong();
+      ListingMeter meter =
+          (device, series) -> {
+            lease.get().add(series * of.bytes(device));
+            reserved.addAndGet(series * of.bytes(device));
+          };
+      List<SeriesInfo> found =
+          region.ask(new SeriesRequest(request.patterns(), request.filter(), meter));
+      // The answer of another node has not passed the meter.
+      long bytes = found.stream().mapToLong(series -> of.bytes(series.device())).sum();
+      lease.get().add(Math.max(0, bytes - reserved.get()));
+      return found;
+    }
+  }
+}

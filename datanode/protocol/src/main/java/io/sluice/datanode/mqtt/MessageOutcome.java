@@ -1,0 +1,17 @@
+package io.sluice.datanode.mqtt;
+
+import io.sluice.datanode.write.WriteOutcome;
+
+/**
+ * What became of one message.
+ *
+ * @param warning what its sender should know although it was stored, or null
+ * @param repeatable whether a new delivery of the message would store no point twice
+ */
+record MessageOutcome(WriteOutcome write, String warning, boolean repeatable) {
+
+  /** Returns the outcome of a message that must be written again. */
+  static MessageOutcome failed(WriteOutcome cause) {
+    return new MessageOutcome(cause, null, false);
+  }
+}

@@ -1,0 +1,2 @@
+/** Requests at the limits of each protocol. */
+package io.sluice.it.input;
