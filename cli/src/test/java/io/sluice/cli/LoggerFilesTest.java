@@ -230,4 +230,40 @@ class LoggerFilesTest extends ImportFixture {
                 "|   3|2025-03-24T08:01:00.000Z|                  22.5|"))
         .anyMatch(line -> line.startsWith("Dry run, nothing was written. Found 2 values"));
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "sep=,\n,INV 1\n,A100\n,level\n,Analog\nDD.MM.YYYY hh:mm,[cm]\n24.03.2025 08:00,21.5\n24.03.2025 08:01,22.5",
+        "Date,Time,1\n,,level\n,,COM1\n,,DT100\n,,REAL\n,,S32\n,,cm\n2025/03/24,08:00,21.5\n2025/03/24,08:01,22.5"
+      })
+  void findsTheNamesInAStackOfHeaderLines(String csv) throws Exception {
+    assertImports(csv);
+    assertThat(console.out()).contains("The header is line");
+  }
+
+  @Test
+  void aLineWithTextsIsNotAHeaderIfItHasADate() throws Exception {
+    assertThat(run("2025-03-24T08:00:00Z,main,21.5\n2025-03-24T08:01:00Z,main,22.5\n", into()))
+        .isZero();
+
+    assertThat(server.points()).containsEntry("root.a.b.value2", READINGS);
+    assertThat(console.out())
+        .contains("Found no header", "New series: DOUBLE for value2; TEXT for value1.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Date,Time,Millitm,level\n03/24/2025,08:00:00,55,21.5",
+        ";Date,Time,level,Millitm\n03/24/2025,8:00:00 AM,21.5,055",
+        "time,msec,level\n2025-03-24T09:00:00+01:00,55,21.5",
+        "Year,Month,Day,Hour,Minute,Second,Millisecond,level\n2025,3,24,8,0,0,55,21.5"
+      })
+  void millisecondsCanHaveAColumnOfTheirOwn(String csv) throws Exception {
+    assertThat(run(csv, into())).as(console.err()).isZero();
+
+    assertThat(server.points()).isEqualTo(Map.of("root.a.b.level", Map.of(EIGHT + 55, 21.5)));
+    assertThat(console.out()).contains("The time is read from");
+  }
 }

@@ -106,6 +106,7 @@ public final class CsvImport {
       if (!tally.inOrder()) {
         findReplaced(reader, tally, SeenValues.partsFor(pipeline.values() + pipeline.rows()));
       }
+      reader.inferredTypes().ifPresent(remarks::add);
       return tally.result(pipeline.rows(), pipeline.values(), look, remarks);
     }
   }

@@ -21,6 +21,7 @@ record DevicePlan(String device, boolean aligned, List<Value> values) {
    * @param title its column's, for messages
    * @param mark before the fraction of its numbers
    * @param guarded whether its texts are {@link io.sluice.cli.csv.SpreadsheetText}
+   * @param inferred whether the series is new, and its type follows from the values
    */
   record Value(
       int field,
@@ -28,7 +29,8 @@ record DevicePlan(String device, boolean aligned, List<Value> values) {
       String measurement,
       TSDataType type,
       DecimalMark mark,
-      boolean guarded) {}
+      boolean guarded,
+      boolean inferred) {}
 
   /**
    * Plans a device: a series that exists keeps its type, another gets the column's. A column
@@ -63,7 +65,8 @@ record DevicePlan(String device, boolean aligned, List<Value> values) {
                   measurement,
                   type,
                   look.mark(i),
-                  column.guarded()));
+                  column.guarded(),
+                  look.isInferred(i) && !existingTypes.containsKey(SeriesPath.nodeNames(path))));
         }
       }
     }

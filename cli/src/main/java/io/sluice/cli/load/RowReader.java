@@ -17,15 +17,21 @@ import io.sluice.cli.value.TimeReading;
 import io.sluice.cli.value.TimeText;
 import io.sluice.cli.value.ValueText;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.apache.tsfile.enums.TSDataType;
 
 /** Turns records into rows of devices. Confined to one thread. */
 final class RowReader {
   /** Limit of devices, or of series where lines name them: each takes some memory until the end. */
   static final int TARGETS_MAX = 100_000;
+
+  private static final int TITLES_NAMED = 5;
 
   /**
    * Where rows go.
@@ -95,6 +101,27 @@ final class RowReader {
       throw new BadValueException(leftOut.get(0).reason());
     }
     return new Row(record.line(), time, parts, leftOut, missing);
+  }
+
+  /** Describes the types that were chosen for new series; empty if there are none. */
+  Optional<String> inferredTypes() {
+    Map<TSDataType, Set<String>> titles = new EnumMap<>(TSDataType.class);
+    targets.values().stream()
+        .flatMap(target -> target.plan().values().stream())
+        .filter(DevicePlan.Value::inferred)
+        .forEach(
+            value ->
+                titles.computeIfAbsent(value.type(), first -> new TreeSet<>()).add(value.title()));
+    return titles.entrySet().stream()
+        .map(
+            type ->
+                type.getKey()
+                    + " for "
+                    + (type.getValue().size() > TITLES_NAMED
+                        ? type.getValue().size() + " columns"
+                        : String.join(", ", type.getValue())))
+        .reduce((some, more) -> some + "; " + more)
+        .map(types -> "New series: " + types + ". --type overrides that.");
   }
 
   Iterable<Target> targets() {

@@ -1,5 +1,7 @@
 package io.sluice.cli.value;
 
+import io.sluice.common.value.Conversions;
+
 /** Which character stands before the fraction of numbers; the other one may part thousands. */
 public enum DecimalMark {
   POINT('.', ','),
@@ -32,7 +34,7 @@ public enum DecimalMark {
       return null;
     }
     String plain = markAt < 0 ? ungrouped : ungrouped + "." + trimmed.substring(markAt + 1);
-    return ValueText.isDecimal(plain) ? plain : null;
+    return Conversions.isNumber(plain) ? plain : null;
   }
 
   private static String trimmed(String text) {

@@ -1,5 +1,6 @@
 package io.sluice.cli.value;
 
+import io.sluice.common.value.Conversions;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.DateTimeException;
@@ -75,7 +76,7 @@ public enum TimeUnit {
     return text -> {
       String trimmed = text.strip().replace(',', '.');
       boolean isNumber =
-          ValueText.isDecimal(trimmed) && !trimmed.endsWith("N") && !trimmed.endsWith("y");
+          Conversions.isNumber(trimmed) && !trimmed.endsWith("N") && !trimmed.endsWith("y");
       if (!isNumber || (isServers && TimeText.isWholeNumber(trimmed))) {
         return times.read(text);
       }

@@ -1,5 +1,6 @@
 package io.sluice.cli.value;
 
+import io.sluice.common.value.Conversions;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -29,7 +30,7 @@ public final class ValueText {
    */
   public static boolean isPlaceholder(String text) {
     String trimmed = text.strip();
-    return PLACEHOLDER.matcher(trimmed).matches() && !isDecimal(trimmed);
+    return PLACEHOLDER.matcher(trimmed).matches() && !Conversions.isNumber(trimmed);
   }
 
   /** The words of a type as a person writes them, in any case. */
@@ -63,11 +64,11 @@ public final class ValueText {
   public static Object read(String text, TSDataType type, TimeText times) throws BadValueException {
     try {
       return switch (type) {
-        case BOOLEAN -> readBoolean(text);
-        case INT32 -> Integer.parseInt(text.strip());
-        case INT64 -> Long.parseLong(text.strip());
-        case FLOAT -> readFloat(text);
-        case DOUBLE -> readDouble(text);
+        case BOOLEAN -> Conversions.toBoolean(text);
+        case INT32 -> Conversions.toInt(text);
+        case INT64 -> Conversions.toLong(text);
+        case FLOAT -> Conversions.toFloat(text);
+        case DOUBLE -> Conversions.toDouble(text);
         case TEXT, STRING -> new Binary(text.getBytes(StandardCharsets.UTF_8));
         case BLOB -> new Binary(readBlob(text));
         case TIMESTAMP -> times.read(text);
@@ -75,48 +76,11 @@ public final class ValueText {
         default -> throw new BadValueException("type " + type + " cannot be read from text");
       };
     } catch (NumberFormatException e) {
-      throw notA(type, text);
+      throw (type == TSDataType.FLOAT || type == TSDataType.DOUBLE)
+              && Conversions.isNumber(text.strip())
+          ? new BadValueException("out of the range of " + type + ": " + shown(text))
+          : notA(type, text);
     }
-  }
-
-  /** Whether the text is digits with an optional sign, of any length. */
-  public static boolean isWholeNumber(String text) {
-    int from = startsWithSign(text) ? 1 : 0;
-    return text.length() > from && skipDigits(text, from) == text.length();
-  }
-
-  /**
-   * Whether the text is a number with a point or an exponent, or NaN or an infinity. Narrower than
-   * the JDK's parser, which also takes hexadecimal, trailing letters and blanks.
-   */
-  public static boolean isDecimal(String text) {
-    int from = startsWithSign(text) ? 1 : 0;
-    String rest = text.substring(from);
-    if (rest.equals("NaN") || rest.equals("Infinity")) {
-      return true;
-    }
-    int at = skipDigits(text, from);
-    int digits = at - from;
-    if (at < text.length() && text.charAt(at) == '.') {
-      int fraction = at + 1;
-      at = skipDigits(text, fraction);
-      digits += at - fraction;
-    }
-    if (digits == 0) {
-      return false;
-    }
-    if (at < text.length() && (text.charAt(at) == 'e' || text.charAt(at) == 'E')) {
-      int exponent = at + 1;
-      if (exponent < text.length()
-          && (text.charAt(exponent) == '-' || text.charAt(exponent) == '+')) {
-        exponent++;
-      }
-      at = skipDigits(text, exponent);
-      if (at == exponent) {
-        return false;
-      }
-    }
-    return at == text.length();
   }
 
   /** Whether the text is true or false in any case. */
@@ -133,40 +97,6 @@ public final class ValueText {
       out.append(Character.isISOControl(c) ? '?' : c);
     }
     return out.append(end < text.length() ? "…'" : "'").toString();
-  }
-
-  private static Boolean readBoolean(String text) throws BadValueException {
-    String trimmed = text.strip();
-    if (!isBoolean(trimmed)) {
-      throw notA(TSDataType.BOOLEAN, text);
-    }
-    return trimmed.equalsIgnoreCase("true");
-  }
-
-  private static Float readFloat(String text) throws BadValueException {
-    String trimmed = requireNumber(text, TSDataType.FLOAT);
-    float value = Float.parseFloat(trimmed);
-    if (Float.isInfinite(value) && !trimmed.endsWith("Infinity")) {
-      throw new BadValueException("out of the range of FLOAT: " + shown(text));
-    }
-    return value;
-  }
-
-  private static Double readDouble(String text) throws BadValueException {
-    String trimmed = requireNumber(text, TSDataType.DOUBLE);
-    double value = Double.parseDouble(trimmed);
-    if (Double.isInfinite(value) && !trimmed.endsWith("Infinity")) {
-      throw new BadValueException("out of the range of DOUBLE: " + shown(text));
-    }
-    return value;
-  }
-
-  private static String requireNumber(String text, TSDataType type) throws BadValueException {
-    String trimmed = text.strip();
-    if (!isDecimal(trimmed)) {
-      throw notA(type, text);
-    }
-    return trimmed;
   }
 
   private static byte[] readBlob(String text) throws BadValueException {
@@ -193,17 +123,5 @@ public final class ValueText {
 
   private static BadValueException notA(TSDataType type, String text) {
     return new BadValueException("not a value of type " + type + ": " + shown(text));
-  }
-
-  private static boolean startsWithSign(String text) {
-    return !text.isEmpty() && (text.charAt(0) == '-' || text.charAt(0) == '+');
-  }
-
-  private static int skipDigits(String text, int from) {
-    int at = from;
-    while (at < text.length() && text.charAt(at) >= '0' && text.charAt(at) <= '9') {
-      at++;
-    }
-    return at;
   }
 }

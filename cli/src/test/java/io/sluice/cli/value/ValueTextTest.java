@@ -3,6 +3,7 @@ package io.sluice.cli.value;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.common.value.Conversions;
 import java.time.LocalDate;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.utils.Binary;
@@ -54,14 +55,14 @@ class ValueTextTest {
   @ParameterizedTest
   @ValueSource(strings = {"1", "-1.5", "+.5", "5.", "1e9", "1.5E-3", "NaN", "-Infinity"})
   void knowsDecimals(String text) {
-    assertThat(ValueText.isDecimal(text)).isTrue();
+    assertThat(Conversions.isNumber(text)).isTrue();
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"", "-", ".", "e5", "1e", "1f", "0x10", "1,5", "1 ", "nan", "--1", "1.2.3"})
   void knowsWhatIsNoDecimal(String text) {
-    assertThat(ValueText.isDecimal(text)).isFalse();
+    assertThat(Conversions.isNumber(text)).isFalse();
   }
 
   @Test

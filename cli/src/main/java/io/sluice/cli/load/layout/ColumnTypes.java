@@ -3,6 +3,7 @@ package io.sluice.cli.load.layout;
 import io.sluice.cli.value.BadValueException;
 import io.sluice.cli.value.DecimalMark;
 import io.sluice.cli.value.ValueText;
+import io.sluice.common.value.Conversions;
 import java.util.Locale;
 import java.util.Set;
 import org.apache.tsfile.enums.TSDataType;
@@ -54,7 +55,7 @@ final class ColumnTypes {
     String trimmed = text.strip();
     if (ValueText.isBoolean(trimmed)) {
       booleans++;
-    } else if (ValueText.isWholeNumber(trimmed)) {
+    } else if (Conversions.isInteger(trimmed)) {
       // Digits beyond the range are more often identifiers than quantities.
       if (fitsLong(trimmed)) {
         wholes++;
@@ -72,7 +73,7 @@ final class ColumnTypes {
   }
 
   private void seeMarked(long line, String text) {
-    boolean plain = ValueText.isDecimal(text);
+    boolean plain = Conversions.isNumber(text);
     if (plain && !canBeThousands(text)) {
       numbers[0]++;
       fractions[0]++;
@@ -110,7 +111,7 @@ final class ColumnTypes {
   private void count(DecimalMark mark, String number, String otherwise) {
     if (number != null) {
       numbers[index(mark)]++;
-      fractions[index(mark)] += ValueText.isWholeNumber(number) ? 0 : 1;
+      fractions[index(mark)] += Conversions.isInteger(number) ? 0 : 1;
       sure[index(mark)] += otherwise == null ? 1 : 0;
     }
   }

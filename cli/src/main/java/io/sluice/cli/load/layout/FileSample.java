@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
 
@@ -229,8 +230,27 @@ public final class FileSample {
   /** What was skipped and assumed, in sentences for the user. */
   public List<String> remarks() {
     return Stream.of(
-            start.head().remarks(), layout.remarks(), skipped.remarks(), interpretation.remarks())
+            start.head().remarks(),
+            layout.remarks(),
+            skipped.remarks(),
+            interpretation.remarks(),
+            markRemarks())
         .flatMap(List::stream)
         .toList();
+  }
+
+  private List<String> markRemarks() {
+    boolean comma =
+        options.decimalMark() == null
+            && IntStream.range(0, marks.size())
+                .anyMatch(i -> isRead(i) && mark(i) == DecimalMark.COMMA);
+    return comma
+        ? List.of("Numbers are read with a decimal comma; --decimal overrides that.")
+        : List.of();
+  }
+
+  /** Returns whether a column's type follows from its values, because nobody has named it. */
+  public boolean isInferred(int column) {
+    return given(column) == null;
   }
 }

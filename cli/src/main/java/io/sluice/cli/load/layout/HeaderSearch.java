@@ -4,6 +4,7 @@ import io.sluice.cli.csv.CsvRecord;
 import io.sluice.cli.value.ValueText;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
@@ -12,7 +13,7 @@ import java.util.stream.IntStream;
  * the line closest above the data that names a time column, or else the closest line of names.
  */
 final class HeaderSearch {
-  private static final int UNIT_LINES_MAX = 5;
+  private static final int UNIT_LINES_MAX = 10;
 
   /** A header that follows more lines of data than this belongs to a second table. */
   private static final int DATED_NOTES_MAX = 3;
@@ -56,8 +57,12 @@ final class HeaderSearch {
     if (timeHeader.isEmpty()) {
       timeHeader = timeHeaderBelowDatedNotes();
     }
-    if (timeHeader.isPresent()) {
-      return OptionalInt.of(topOfHeader(timeHeader.getAsInt()));
+    OptionalInt top = timeHeader.stream().map(this::topOfHeader).findFirst();
+    boolean namesValues =
+        top.isPresent() && isFull(top.getAsInt(), 1) && !Units.isRow(texts(top.getAsInt()));
+    OptionalInt stacked = namesValues ? OptionalInt.empty() : stackedNames();
+    if (stacked.isPresent() || top.isPresent()) {
+      return stacked.isPresent() ? stacked : top;
     }
     List<IntPredicate> weakerSigns =
         List.of(
@@ -73,6 +78,24 @@ final class HeaderSearch {
     }
     // A header whose names are numbers or days can be the first line that looks like data.
     return timeTitle(data.first()) == 0 ? OptionalInt.of(data.first()) : OptionalInt.empty();
+  }
+
+  private OptionalInt stackedNames() {
+    int top = closestAbove(i -> !isWide(i) || texts(i).get(0).startsWith("#")).orElse(-1) + 1;
+    List<String> row = texts(data.first());
+    List<Integer> values =
+        IntStream.range(1, Math.min(data.width(), row.size()))
+            .filter(
+                i ->
+                    !Set.of(FieldKind.DATE, FieldKind.TIME_OF_DAY)
+                        .contains(FieldKind.of(row.get(i))))
+            .boxed()
+            .toList();
+    return StackedHeader.names(
+            IntStream.range(top, data.first()).mapToObj(this::texts).toList(), values)
+        .stream()
+        .map(line -> top + line)
+        .findFirst();
   }
 
   private OptionalInt closestAbove(IntPredicate fits) {

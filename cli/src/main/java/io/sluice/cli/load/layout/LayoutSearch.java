@@ -83,7 +83,9 @@ public final class LayoutSearch {
   }
 
   private CsvLayout find() throws BadLayoutException {
-    TimeFields time = new TimeFieldSearch(sample, hasHeader).find(options.time().column());
+    TimeFields time =
+        new TimeFieldSearch(sample, hasHeader, options.types().keySet(), remarks)
+            .find(options.time().column());
     taken.addAll(time.fields());
     for (String skipped : options.skip()) {
       taken.add(sample.named(skipped));

@@ -37,7 +37,7 @@ public record TableHead(
    * as in "Hi" above "Temp", and are joined.
    */
   List<String> titles() {
-    List<String> titles = texts(header);
+    List<String> titles = withTimeTitles(texts(header));
     if (areDistinct(titles)) {
       return titles;
     }
@@ -52,6 +52,21 @@ public record TableHead(
       }
     }
     return joined.stream().filter(TableHead::areDistinct).findFirst().orElse(titles);
+  }
+
+  /** In a header of several lines, the time may be named in another line than the values. */
+  private List<String> withTimeTitles(List<String> titles) {
+    List<String> filled = new ArrayList<>(titles);
+    for (int i = 0; i < titles.size() && titles.get(i).isEmpty(); i++) {
+      for (CsvRecord.Fields line : lines()) {
+        if (line.fields().size() >= titles.size()
+            && Titles.isTime(at(texts(line), i))
+            && filled.get(i).isEmpty()) {
+          filled.set(i, at(texts(line), i));
+        }
+      }
+    }
+    return filled;
   }
 
   /** Returns the title of a column together with what the rows of units say about it. */
@@ -70,7 +85,7 @@ public record TableHead(
         .orElse(List.of());
   }
 
-  /** Describes the lines that are not imported; empty if the header is the only one. */
+  /** Describes the lines that are not imported; empty if the header is the first and only one. */
   public List<String> remarks() {
     List<String> remarks = new ArrayList<>();
     if (!notes.isEmpty()) {
@@ -79,6 +94,9 @@ public record TableHead(
           header == null
               ? "Skipped " + skipped + " and found no header; --header-line names one."
               : "The header is line " + header.line() + ". Skipped " + skipped + " above it.");
+    }
+    if (header == null && notes.isEmpty()) {
+      remarks.add("Found no header, so line 1 is read as data; --header-line names one.");
     }
     if (!units.isEmpty()) {
       String skipped = SkippedLines.range(units.get(0).line(), dataLine() - 1);

@@ -5,11 +5,13 @@ import io.sluice.cli.value.TimeReading;
 import io.sluice.cli.value.TimeText;
 import io.sluice.cli.value.TimeUnit;
 import io.sluice.cli.value.ValueText;
+import io.sluice.common.value.Conversions;
 import java.time.LocalDate;
 import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalAccessor;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -46,7 +48,7 @@ final class TimeColumn {
     }
     String trimmed = text.strip();
     String number = trimmed.replace(',', '.');
-    if (ValueText.isDecimal(number)) {
+    if (Conversions.isNumber(number)) {
       seeNumber(line, number);
     } else if (FieldKind.isTimeOfDay(trimmed)) {
       clockTimes++;
@@ -109,12 +111,18 @@ final class TimeColumn {
    * @throws BadLayoutException if two readings fit
    */
   TimeReading reading(TimeText times) throws BadLayoutException {
-    DateForm form = mostFrequentForm();
-    if (form != null && forms.get(form) > Math.max(usual, numbers.count())) {
-      return form.reading(times);
+    Optional<DateForm> form = dateForm();
+    if (form.isPresent()) {
+      return form.get().reading(times);
     }
     TimeUnit unit = numberUnit(times);
     return unit == null ? times : unit.reading(times);
+  }
+
+  /** Returns the form of most times, unless they are numbers or ISO dates. */
+  Optional<DateForm> dateForm() throws BadLayoutException {
+    return Optional.ofNullable(mostFrequentForm())
+        .filter(form -> forms.get(form) > Math.max(usual, numbers.count()));
   }
 
   /** The unit of the times; null if most are dates. */

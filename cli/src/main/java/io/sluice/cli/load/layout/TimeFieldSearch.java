@@ -2,9 +2,13 @@ package io.sluice.cli.load.layout;
 
 import io.sluice.cli.load.layout.TimeFields.Form;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Finds the columns of a table that contain the time. */
 final class TimeFieldSearch {
@@ -17,14 +21,28 @@ final class TimeFieldSearch {
           "minute|mi|mn",
           "second|sec|ss|sekunde");
 
+  private static final Pattern MILLIS_TITLE =
+      Pattern.compile("ms|msecs?|millis?|millitm|milli.?se[ck](s|onds?|unden?)?");
+
   /** Unix times since 2001 in any unit, dates in digits, and day numbers with a fraction. */
   private static final String NUMERIC_TIME =
       "1\\d{9}(\\d{3}){0,3}([.,]\\d+)?|20\\d{6}(\\d\\d){0,3}|[345]\\d{4}[.,]\\d+";
 
   private final SampleColumns columns;
   private final boolean hasHeader;
+  private final Set<String> typed;
+  private final List<String> remarks;
 
-  TimeFieldSearch(SampleColumns columns, boolean hasHeader) {
+  /**
+   * Creates a search.
+   *
+   * @param typed the columns to which the user has given a type, and which therefore hold values
+   * @param remarks receives what the search has assumed
+   */
+  TimeFieldSearch(
+      SampleColumns columns, boolean hasHeader, Set<String> typed, List<String> remarks) {
+    this.typed = typed;
+    this.remarks = remarks;
     this.columns = columns;
     this.hasHeader = hasHeader;
   }
@@ -35,6 +53,23 @@ final class TimeFieldSearch {
    * @param wanted the column that the user names, or null
    */
   TimeFields find(String wanted) throws BadLayoutException {
+    TimeFields time = withMillis(withoutMillis(wanted));
+    if (time.fields().size() > 1 || (wanted == null && time.fields().get(0) > 0)) {
+      remarks.add(
+          "The time is read from %s."
+              .formatted(
+                  time.fields().stream().map(this::name).collect(Collectors.joining(" + "))));
+    }
+    return time;
+  }
+
+  private String name(int field) {
+    return columns.titles().get(field).isEmpty()
+        ? "column " + (field + 1)
+        : columns.titles().get(field);
+  }
+
+  private TimeFields withoutMillis(String wanted) throws BadLayoutException {
     Optional<Integer> found = wanted == null ? dateOrFirst() : Optional.of(columns.named(wanted));
     List<Integer> calendar = calendar();
     if (found.isEmpty() && calendar.size() >= 3) {
@@ -43,11 +78,7 @@ final class TimeFieldSearch {
     int time = found.orElseGet(this::withoutDates);
     return timeOfDay(time)
         .map(other -> new TimeFields(Form.DAY_AND_TIME, List.of(time, other)))
-        .orElseGet(
-            () ->
-                hasMillisAfter(time)
-                    ? new TimeFields(Form.TIME_AND_MILLIS, List.of(time, time + 1))
-                    : new TimeFields(Form.SINGLE, List.of(time)));
+        .orElseGet(() -> new TimeFields(Form.SINGLE, List.of(time)));
   }
 
   private Optional<Integer> dateOrFirst() {
@@ -91,8 +122,7 @@ final class TimeFieldSearch {
   private List<Integer> calendar() {
     List<Integer> fields = new ArrayList<>();
     for (String titles : CALENDAR_TITLES) {
-      Optional<Integer> field =
-          columns.first(i -> Titles.plain(columns.titles().get(i)).matches(titles));
+      Optional<Integer> field = columns.first(i -> title(i).matches(titles));
       if (field.isEmpty()) {
         break;
       }
@@ -118,14 +148,33 @@ final class TimeFieldSearch {
         .or(() -> !hasHeader || repeats ? columns.first(isClock) : Optional.empty());
   }
 
-  /** A column named "ms" is an ordinary series unless several lines share a second. */
-  private boolean hasMillisAfter(int time) {
-    List<String> times = columns.values(time);
-    return time + 1 < columns.titles().size()
-        && Titles.plain(columns.titles().get(time + 1)).matches("ms|msec|milliseconds?")
-        && times.stream().distinct().count() < times.size()
-        && columns.most(time, text -> text.matches(".*\\d:\\d\\d:\\d\\d"))
-        && columns.most(time + 1, text -> text.matches("\\d{1,3}"));
+  /** A column named "ms" may be a duration. It counts only if several lines share a second. */
+  private TimeFields withMillis(TimeFields time) {
+    int next =
+        columns.first(i -> title(i).equals("millitm")).orElse(Collections.max(time.fields()) + 1);
+    List<String> seconds =
+        columns.rows().stream().filter(time::hasWholeSeconds).map(time::text).toList();
+    boolean possible =
+        next < columns.titles().size()
+            && time.fields().size() + 1 < columns.titles().size()
+            && seconds.size() * 2 > columns.rows().size()
+            && !typed.contains(columns.titles().get(next))
+            && MILLIS_TITLE.matcher(title(next)).matches()
+            && columns.most(next, text -> text.matches("\\d{1,3}"));
+    if (!possible) {
+      return time;
+    }
+    if (title(next).equals("ms") && seconds.stream().distinct().count() == seconds.size()) {
+      remarks.add(
+          "Column %s is read as values. If it belongs to the time, name it Millisecond."
+              .formatted(name(next)));
+      return time;
+    }
+    return time.withMillisIn(next);
+  }
+
+  private String title(int field) {
+    return Titles.plain(columns.titles().get(field));
   }
 
   private boolean hasNumericTimes(int field) {

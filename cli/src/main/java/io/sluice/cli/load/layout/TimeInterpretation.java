@@ -63,6 +63,12 @@ public final class TimeInterpretation {
     column.expect(Titles.dateOrder(title), Titles.namesDate(title));
     numberUnit = column.numberUnit(times);
     adoptZone(column.zoneMissing() || numberUnit == TimeUnit.DAYS);
+    column
+        .dateForm()
+        .ifPresent(
+            form ->
+                remarks.add(
+                    "Dates are read as " + form.pattern() + "; --time-format overrides that."));
     return column.reading(times);
   }
 

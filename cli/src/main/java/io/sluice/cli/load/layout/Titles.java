@@ -30,6 +30,10 @@ final class Titles {
   private Titles() {}
 
   static boolean isTime(String title) {
+    // The T of an ISO date is not a title.
+    if (FieldKind.of(title) != FieldKind.OTHER) {
+      return false;
+    }
     List<String> words = words(BRACKETS.matcher(title).replaceAll(" "));
     return title.equals("X_Value")
         || (words.stream().anyMatch(TIME_WORD.asMatchPredicate())

@@ -23,10 +23,14 @@ final class Units {
     return LABEL.matcher(text).matches();
   }
 
+  static boolean isUnit(String text) {
+    return UNIT.matcher(text).matches();
+  }
+
   /** Returns whether at least half of the texts after the first field are units. */
   static boolean isRow(List<String> texts) {
     List<String> filled = texts.stream().skip(1).filter(text -> !text.isEmpty()).toList();
-    long units = filled.stream().filter(text -> UNIT.matcher(text).matches()).count();
+    long units = filled.stream().filter(Units::isUnit).count();
     return units * 2 >= filled.size();
   }
 }
