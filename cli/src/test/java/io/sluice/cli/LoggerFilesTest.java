@@ -266,4 +266,37 @@ class LoggerFilesTest extends ImportFixture {
     assertThat(server.points()).isEqualTo(Map.of("root.a.b.level", Map.of(EIGHT + 55, 21.5)));
     assertThat(console.out()).contains("The time is read from");
   }
+
+  @Test
+  void aLineOfTypesIsNotTheHeader() throws Exception {
+    assertThat(
+            run(
+                "DATETIME[YYYY/MM/DD hh:mm],FLOAT[DEC.2],BIT[1;0]\nTIME,level,M0\n2025/03/24 08:00,21.5,1\n2025/03/24 08:01,22.5,0",
+                into()))
+        .isZero();
+    assertThat(server.points()).containsEntry("root.a.b.level", READINGS);
+  }
+
+  @Test
+  void aFirstLineWithADamagedTimeIsReportedAndNotTakenForTheHeader() throws Exception {
+    assertThat(
+            run(
+                "2025-03-24 07:5,P1,START\n2025-03-24 08:00,P1,RUN\n2025-03-24 08:01,P2,STOP",
+                into()))
+        .isEqualTo(1);
+    assertThat(server.points()).containsOnlyKeys("root.a.b.value1", "root.a.b.value2");
+  }
+
+  @Test
+  void curvesWithTimesOfTheirOwnAreNotGivenOneTime() throws Exception {
+    assertRefuses(
+        "Level Time,Level ValueY,Flow Time,Flow ValueY\n2025-03-24 08:00,21.5,2025-03-24 09:00,3",
+        "--time-column");
+  }
+
+  @Test
+  void anArchiveNamesItsSeriesInVarName() throws Exception {
+    assertImports(
+        "VarName,TimeString,VarValue\nlevel,2025-03-24 08:00,21.5\nlevel,2025-03-24 08:01,22.5");
+  }
 }

@@ -5,6 +5,7 @@ import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Source;
 import io.sluice.common.time.TimeRange;
 import io.sluice.sim.SimWorld;
+import io.sluice.sim.replica.PointFiles.PointKey;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.entry.LogEntry;
@@ -36,7 +37,7 @@ final class Clients {
   private final ReplicaCluster cluster;
   private final SimWorld<ReplicaFault> world;
   private final Random random;
-  private final List<PointFiles.Key> written = new ArrayList<>();
+  private final List<PointKey> written = new ArrayList<>();
 
   /** Regions stay unwritten for a while. */
   private final Map<RegionModel, Long> firstWriteAtMs = new HashMap<>();
@@ -107,7 +108,7 @@ final class Clients {
 
   /** Makes one request, which began after DELETE DATABASE if {@code deleted} is set. */
   private void use(RegionModel model, LocalRegion region, boolean deleted) {
-    PointFiles.Key key = key(model);
+    PointKey key = key(model);
     long value = ++lastValue;
     int choice = random.nextInt(40);
     if (choice == 0) {
@@ -139,20 +140,20 @@ final class Clients {
     }
   }
 
-  private PointFiles.Key key(RegionModel model) {
+  private PointKey key(RegionModel model) {
     long time = world.nowMs();
     if (!written.isEmpty() && random.nextInt(5) == 0) {
       time = written.get(random.nextInt(written.size())).time();
     } else if (world.strikes(ReplicaFault.FUTURE_POINT, 0.01)) {
       time += FUTURE_MS;
     }
-    PointFiles.Key key = new PointFiles.Key(model.database + ".d" + time % 2, time);
+    PointKey key = new PointKey(model.database + ".d" + time % 2, time);
     written.add(key);
     return key;
   }
 
   private Optional<LogEntry> stage(
-      RegionModel model, LocalRegion region, PointFiles.Key key, long value) {
+      RegionModel model, LocalRegion region, PointKey key, long value) {
     Source source = new Source(new UUID(6, random.nextInt(2)), model.id);
     String name = "piece-" + value + ".tsfile";
     model.staged.put(name, Map.entry(key, value));

@@ -1,6 +1,6 @@
 package io.sluice.sim.replica;
 
-import io.sluice.sim.replica.PointFiles.Key;
+import io.sluice.sim.replica.PointFiles.PointKey;
 import io.sluice.sync.sender.port.SourceRegion;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,7 +19,7 @@ final class CloudModel {
 
   /** What has arrived of one region. */
   static final class Target {
-    final SortedMap<Key, Long> points = new TreeMap<>();
+    final SortedMap<PointKey, Long> points = new TreeMap<>();
     long position;
     private long epoch;
     private long session;
@@ -52,7 +52,11 @@ final class CloudModel {
 
   /** Returns whether the changeset belongs to the current session and has been applied. */
   boolean apply(
-      UUID region, long session, long end, long epoch, Consumer<SortedMap<Key, Long>> changeset) {
+      UUID region,
+      long session,
+      long end,
+      long epoch,
+      Consumer<SortedMap<PointKey, Long>> changeset) {
     Target target = target(region);
     if (!reachable || session != target.session) {
       return false;

@@ -52,15 +52,15 @@ final class PointFiles implements AutoCloseable {
   final RegionReader reader = new MergingRegionReader(cache, ReadOptions.DEFAULT);
 
   /** Where a value belongs. Each device has one sensor. */
-  record Key(String device, long time) implements Comparable<Key> {
+  record PointKey(String device, long time) implements Comparable<PointKey> {
     @Override
-    public int compareTo(Key other) {
+    public int compareTo(PointKey other) {
       int byDevice = device.compareTo(other.device);
       return byDevice != 0 ? byDevice : Long.compare(time, other.time);
     }
   }
 
-  SealedFileWriter.Facts write(Path target, Key key, long value) throws IOException {
+  SealedFileWriter.Facts write(Path target, PointKey key, long value) throws IOException {
     PointBatch points =
         new PointBatch(TSDataType.INT64, new long[] {key.time()}, new long[] {value}, 1);
     return writer.write(
@@ -72,12 +72,12 @@ final class PointFiles implements AutoCloseable {
   }
 
   /** Returns the points that a query sees on a replica. */
-  SortedMap<Key, Long> read(LocalRegion region) throws StatusException {
+  SortedMap<PointKey, Long> read(LocalRegion region) throws StatusException {
     return read(region.image().series(PipeSelection.ALL.patterns()), region::view);
   }
 
   /** Returns the points of a file that a pipe sends. */
-  SortedMap<Key, Long> read(ChangesetFile file) throws IOException {
+  SortedMap<PointKey, Long> read(ChangesetFile file) throws IOException {
     var sealed =
         new SealedFile(
             0, 1, file.path(), file.lengthBytes(), file.crc32c(), TimeRange.ALL, Route.HERE);
@@ -90,9 +90,9 @@ final class PointFiles implements AutoCloseable {
     }
   }
 
-  private SortedMap<Key, Long> read(List<SeriesInfo> schema, Supplier<RegionView> view)
+  private SortedMap<PointKey, Long> read(List<SeriesInfo> schema, Supplier<RegionView> view)
       throws StatusException {
-    SortedMap<Key, Long> points = new TreeMap<>();
+    SortedMap<PointKey, Long> points = new TreeMap<>();
     for (SeriesInfo series : schema) {
       ScanRequest all =
           new ScanRequest(
@@ -101,7 +101,8 @@ final class PointFiles implements AutoCloseable {
         for (TsBlock block = rows.next(); block != null; block = rows.next()) {
           for (int i = 0; i < block.getPositionCount(); i++) {
             points.put(
-                new Key(series.device(), block.getTimeByIndex(i)), block.getColumn(0).getLong(i));
+                new PointKey(series.device(), block.getTimeByIndex(i)),
+                block.getColumn(0).getLong(i));
           }
         }
       }

@@ -2,6 +2,7 @@ package io.sluice.sim.replica;
 
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Source;
+import io.sluice.sim.replica.PointFiles.PointKey;
 import io.sluice.storage.region.SelectionStep;
 import io.sluice.storage.region.UnsentDrop;
 import io.sluice.storage.region.entry.LogEntry;
@@ -29,7 +30,7 @@ final class RegionModel {
   final String database;
 
   /** The points of the files that clients have staged, by name. */
-  final Map<String, Map.Entry<PointFiles.Key, Long>> staged = new HashMap<>();
+  final Map<String, Map.Entry<PointKey, Long>> staged = new HashMap<>();
 
   /** Every value that has been committed. No two writes have the same. */
   final Set<Long> values = new HashSet<>();
@@ -41,7 +42,7 @@ final class RegionModel {
   boolean deleted;
 
   /** The writes to each point since its last deletion. */
-  private final SortedMap<PointFiles.Key, List<Write>> points = new TreeMap<>();
+  private final SortedMap<PointKey, List<Write>> points = new TreeMap<>();
 
   private final Map<Source, AppliedPosition> positions = new HashMap<>();
   private final List<UnsentDrop> drops = new ArrayList<>();
@@ -72,10 +73,7 @@ final class RegionModel {
           .rows()
           .forEach(
               row ->
-                  write(
-                      new PointFiles.Key(row.device(), row.time()),
-                      index,
-                      (Long) row.values().get(0)));
+                  write(new PointKey(row.device(), row.time()), index, (Long) row.values().get(0)));
     } else if (entry instanceof LogEntry.LoadFile load
         && Objects.equals(load.expect(), positions.get(load.source()))) {
       positions.put(load.source(), load.set());
@@ -96,7 +94,7 @@ final class RegionModel {
         : Optional.empty();
   }
 
-  private void write(PointFiles.Key key, long index, long value) {
+  private void write(PointKey key, long index, long value) {
     values.add(value);
     points.computeIfAbsent(key, first -> new ArrayList<>()).add(new Write(index, value));
   }
@@ -105,15 +103,15 @@ final class RegionModel {
    * Compares points with the model. A point that has expired or was dropped may be missing, or have
    * an earlier value.
    */
-  Optional<String> difference(SortedMap<PointFiles.Key, Long> actual, long expiredBeforeMs) {
-    for (Map.Entry<PointFiles.Key, Long> found : actual.entrySet()) {
+  Optional<String> difference(SortedMap<PointKey, Long> actual, long expiredBeforeMs) {
+    for (Map.Entry<PointKey, Long> found : actual.entrySet()) {
       if (points.getOrDefault(found.getKey(), List.of()).stream()
           .noneMatch(write -> write.value() == found.getValue())) {
         return Optional.of("has " + found + ", which was deleted or never written");
       }
     }
-    for (Map.Entry<PointFiles.Key, List<Write>> point : points.entrySet()) {
-      PointFiles.Key key = point.getKey();
+    for (Map.Entry<PointKey, List<Write>> point : points.entrySet()) {
+      PointKey key = point.getKey();
       Write last = point.getValue().get(point.getValue().size() - 1);
       if (!Objects.equals(actual.get(key), last.value())
           && key.time() >= expiredBeforeMs
@@ -125,7 +123,7 @@ final class RegionModel {
   }
 
   /** With several routes, a merged file can have points from before the preceding file's end. */
-  private boolean wasDropped(PointFiles.Key key, Write write) {
+  private boolean wasDropped(PointKey key, Write write) {
     return drops.stream()
         .anyMatch(
             drop ->

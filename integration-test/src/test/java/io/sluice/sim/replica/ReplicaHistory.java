@@ -6,7 +6,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.confignode.core.region.ReplicaSeen;
 import io.sluice.sim.SimWorld;
-import io.sluice.sim.replica.PointFiles.Key;
+import io.sluice.sim.replica.PointFiles.PointKey;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.region.replica.PeerReplicas;
@@ -222,9 +222,9 @@ final class ReplicaHistory {
     long expiredBeforeMs =
         DatabaseTtl.firstTimeMs(cluster.scenario.ttlMs(), cluster.expiryClock.getAsLong());
     for (RegionModel model : written()) {
-      SortedMap<Key, Long> first = pointsOf(holders().get(0), model);
+      SortedMap<PointKey, Long> first = pointsOf(holders().get(0), model);
       for (SimNode node : holders()) {
-        SortedMap<Key, Long> points = pointsOf(node, model);
+        SortedMap<PointKey, Long> points = pointsOf(node, model);
         assertThat(model.difference(points, expiredBeforeMs)).as("node %d", node.id).isEmpty();
         assertThat(points.entrySet())
             .as("node %d and the first replica", node.id)
@@ -254,7 +254,8 @@ final class ReplicaHistory {
     }
   }
 
-  private SortedMap<Key, Long> pointsOf(SimNode node, RegionModel model) throws StatusException {
+  private SortedMap<PointKey, Long> pointsOf(SimNode node, RegionModel model)
+      throws StatusException {
     LocalRegion region = node.host.find(model.id).orElseThrow();
     node.trace(
         "has "

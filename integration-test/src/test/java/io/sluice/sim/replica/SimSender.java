@@ -7,7 +7,7 @@ import io.sluice.datanode.pipe.outgoing.PipeBaselines;
 import io.sluice.datanode.pipe.outgoing.RegionSource;
 import io.sluice.datanode.pipe.outgoing.ReleasedChangeset;
 import io.sluice.sim.SimWorld;
-import io.sluice.sim.replica.PointFiles.Key;
+import io.sluice.sim.replica.PointFiles.PointKey;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.compact.Excess;
 import io.sluice.storage.region.compact.PipeFloor;
@@ -167,7 +167,7 @@ final class SimSender implements PipeFloors {
     }
 
     private void send(ReadyRange range) throws IOException {
-      Consumer<SortedMap<Key, Long>> changeset = changeset(range);
+      Consumer<SortedMap<PointKey, Long>> changeset = changeset(range);
       long epoch = source.epochs().numberAt(range.end());
       begunTo = Math.max(begunTo, range.end());
       sending = true;
@@ -197,7 +197,7 @@ final class SimSender implements PipeFloors {
           });
     }
 
-    private Consumer<SortedMap<Key, Long>> changeset(ReadyRange range) throws IOException {
+    private Consumer<SortedMap<PointKey, Long>> changeset(ReadyRange range) throws IOException {
       if (range.file().isEmpty()) {
         return points ->
             range.rows().stream()
@@ -216,16 +216,16 @@ final class SimSender implements PipeFloors {
                           deletion.get().times().contains(key.time())
                               && deletion.get().paths().contains(key.device() + ".s"));
         }
-        SortedMap<Key, Long> sent = cluster.files.read(file);
+        SortedMap<PointKey, Long> sent = cluster.files.read(file);
         return points -> points.putAll(sent);
       }
     }
   }
 
-  private static void put(SeriesPoints column, SortedMap<Key, Long> points) {
+  private static void put(SeriesPoints column, SortedMap<PointKey, Long> points) {
     for (int i = 0; i < column.count(); i++) {
       points.put(
-          new Key(column.series().device(), column.times()[i]), ((long[]) column.values())[i]);
+          new PointKey(column.series().device(), column.times()[i]), ((long[]) column.values())[i]);
     }
   }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -17,6 +18,9 @@ final class HeaderSearch {
 
   /** A header that follows more lines of data than this belongs to a second table. */
   private static final int DATED_NOTES_MAX = 3;
+
+  private static final Pattern DAMAGED_TIME =
+      Pattern.compile("\\d{1,4}[-./]\\d\\d?[-./]\\d{1,4}[ T][\\d:.]*");
 
   private final List<CsvRecord.Fields> records;
   private final DataShape data;
@@ -119,6 +123,7 @@ final class HeaderSearch {
     int top = line;
     while (top > 0
         && isTimeHeader(top - 1)
+        && !StackedHeader.areKinds(texts(top - 1))
         && timeTitle(top - 1) == timeTitle(line)
         && texts(top - 1).size() >= DataShape.usedWidth(records.get(line).fields())
         && (Units.isRow(texts(top)) || !Units.isRow(texts(top - 1)))) {
@@ -213,7 +218,9 @@ final class HeaderSearch {
   }
 
   private boolean isNames(int line) {
-    return texts(line).stream().map(FieldKind::of).noneMatch(FieldKind::isTimeOrNumber);
+    return texts(line).stream()
+        .noneMatch(
+            text -> FieldKind.of(text).isTimeOrNumber() || DAMAGED_TIME.matcher(text).matches());
   }
 
   /** Returns whether a line has at most one text, and is not a header that lacks a name. */

@@ -13,7 +13,7 @@ final class StackedHeader {
   private static final Pattern KIND =
       Pattern.compile(
           "(?i)analog(ue)?|digital|status|counter|bool(ean)?|bit|byte|d?word|[usdl]{0,2}int(eger)?\\d*|l?real"
-              + "|float\\d*|double|string|text|u?s(8|16|32|64)|hex\\d*|bcd\\d*");
+              + "|u?short|u?long|float\\d*|double|string|text|u?s(8|16|32|64)|hex\\d*|bcd\\d*");
 
   private StackedHeader() {}
 
@@ -39,6 +39,16 @@ final class StackedHeader {
     return cells.stream().map(FieldKind::of).allMatch(kind -> kind == FieldKind.OTHER)
         && !cells.stream().allMatch(Units::isUnit)
         && !cells.stream().allMatch(KIND.asMatchPredicate());
+  }
+
+  /** Returns whether most cells name a data type, as in SHORT[DEC.0]. */
+  static boolean areKinds(List<String> cells) {
+    return cells.stream()
+                .map(cell -> cell.replaceFirst("\\[.*", ""))
+                .filter(KIND.asMatchPredicate())
+                .count()
+            * 2
+        > cells.size();
   }
 
   /** Names differ from each other. Serial numbers and addresses do too, but have more digits. */

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Finds the columns of a table that contain the time. */
 final class TimeFieldSearch {
@@ -54,13 +55,43 @@ final class TimeFieldSearch {
    */
   TimeFields find(String wanted) throws BadLayoutException {
     TimeFields time = withMillis(withoutMillis(wanted));
-    if (time.fields().size() > 1 || (wanted == null && time.fields().get(0) > 0)) {
+    List<Integer> otherDates =
+        IntStream.range(0, columns.titles().size())
+            .filter(i -> !time.fields().contains(i) && columns.mostAre(i, FieldKind.DATE))
+            .boxed()
+            .toList();
+    if (wanted == null) {
+      requireOneTime(time.fields().get(0), otherDates);
+    }
+    if (time.fields().size() > 1
+        || (wanted == null && (time.fields().get(0) > 0 || !otherDates.isEmpty()))) {
       remarks.add(
           "The time is read from %s."
               .formatted(
                   time.fields().stream().map(this::name).collect(Collectors.joining(" + "))));
     }
     return time;
+  }
+
+  /**
+   * The export of a trend has a time for each curve: Level Time, Level Value, Flow Time and so on.
+   */
+  private void requireOneTime(int time, List<Integer> otherDates) throws BadLayoutException {
+    for (int other : otherDates) {
+      if (namesCurve(time)
+          && namesCurve(other)
+          && !columns.values(other).equals(columns.values(time))) {
+        throw new BadLayoutException(
+            "columns %s and %s have different times: import each curve with its --time-column, and --skip the others"
+                .formatted(name(time), name(other)));
+      }
+    }
+  }
+
+  private boolean namesCurve(int field) {
+    return field + 1 < columns.titles().size()
+        && title(field).endsWith(" time")
+        && title(field + 1).startsWith(title(field).replaceFirst("time$", ""));
   }
 
   private String name(int field) {

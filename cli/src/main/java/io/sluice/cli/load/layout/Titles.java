@@ -23,9 +23,18 @@ final class Titles {
   private static final Pattern NO_LETTERS = Pattern.compile("\\P{L}+");
 
   private static final Set<String> SERIES =
-      Set.of("tag", "tagname", "tag name", "tag_name", "tagid", "point", "pointname", "point name");
+      Set.of(
+          "tag",
+          "tagname",
+          "tag name",
+          "tag_name",
+          "tagid",
+          "point",
+          "pointname",
+          "point name",
+          "varname");
 
-  private static final Set<String> VALUES = Set.of("value", "val", "wert", "reading");
+  private static final Set<String> VALUES = Set.of("value", "val", "wert", "reading", "varvalue");
 
   private Titles() {}
 

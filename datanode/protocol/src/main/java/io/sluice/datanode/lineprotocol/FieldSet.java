@@ -1,6 +1,5 @@
 package io.sluice.datanode.lineprotocol;
 
-
 import io.sluice.datanode.lineprotocol.LineScanner.MalformedLineException;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -106,7 +106,7 @@ final class BlockLengths {
     while (runs.hasRemaining()) {
       int header = varInt(runs);
       long length = header >> 1;
-      long runBytes = (width + Byte.SIZE - 1) / Byte.SIZE;
+      long runBytes = (width + Byte.SIZE - 1L) / Byte.SIZE;
       if (header % 2 != 0) {
         runBytes = length * width;
         length = atMostCount((length - 1) * GROUP_VALUES + Byte.toUnsignedInt(runs.get()));
