@@ -107,7 +107,7 @@ record NodeOptions(Settings settings) {
         settings.get(Parameters.DN_INTERNAL_ADDRESS),
         settings.get(Parameters.DN_CONSENSUS_PORT),
         new RegionOptions(
-            settings.get(Parameters.MEMTABLE_BYTES),
+            sealBytes(settings),
             settings.get(Parameters.MEMTABLE_AGE_MS),
             settings.get(Parameters.PIPE_SEAL_DELAY_MS),
             writeBytesMax,
@@ -252,5 +252,14 @@ record NodeOptions(Settings settings) {
         usual.silenceMsMax(),
         usual.checkpointDelayMsMax(),
         usual.loadMsMax());
+  }
+
+  /**
+   * A flush and each query copy a series of a memtable whole, for which a small heap needs room.
+   */
+  private static long sealBytes(Settings settings) {
+    long heapBytes = Runtime.getRuntime().maxMemory();
+    long configured = settings.get(Parameters.MEMTABLE_BYTES);
+    return heapBytes < 384L << 20 ? Math.min(configured, heapBytes / 16) : configured;
   }
 }

@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.apache.iotdb.rpc.StatementExecutionException;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -29,12 +30,12 @@ import org.junit.jupiter.params.provider.MethodSource;
  * shape begins at the limit of its protocol and shrinks by random steps until the node accepts it.
  * {@code -Dseed} selects other steps.
  */
-@Timeout(120)
+@Timeout(300)
 class LargestRequestsIT {
   private static final long SEED = Long.getLong("seed", 1);
 
-  /** A few seconds are usual. The rest allows for a busy machine. */
-  private static final Duration ANSWER_WITHIN = Duration.ofSeconds(30);
+  /** Most take less than two seconds, and two million rows ten. The rest is for a busy machine. */
+  private static final Duration ANSWER_WITHIN = Duration.ofSeconds(90);
 
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
   private static final FreePorts PORTS = new FreePorts();
@@ -137,7 +138,6 @@ class LargestRequestsIT {
     assertThat(refusal.isPresent())
         .as("even the smallest is refused: %s", refusal)
         .isEqualTo(shape.name().contains("without privileges"));
-    readAndDelete();
   }
 
   @ParameterizedTest
@@ -176,11 +176,11 @@ class LargestRequestsIT {
                             .contains("Raise SLUICE_HEAP"));
       }
     }
-    readAndDelete();
   }
 
   /** What the node has accepted must also fit into a file and be readable, or be refused. */
-  private static void readAndDelete() throws Exception {
+  @AfterEach
+  void readAndDelete() throws Exception {
     try (Sql sql = Sql.at(node)) {
       sql.run("FLUSH");
       try {

@@ -119,7 +119,7 @@ record TextShapes(int httpPort, int mqttPort) {
     HttpRequest request =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + httpPort + path))
             .header("Authorization", "Token " + user + ":" + user)
-            .timeout(Duration.ofMinutes(1))
+            .timeout(Duration.ofSeconds(90))
             .POST(HttpRequest.BodyPublishers.ofString(body))
             .build();
     HttpResponse<String> response = HTTP.send(request, HttpResponse.BodyHandlers.ofString());

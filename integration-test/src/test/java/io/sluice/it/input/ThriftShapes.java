@@ -40,7 +40,7 @@ final class ThriftShapes implements AutoCloseable {
   private final long session;
 
   ThriftShapes(int port) throws TException {
-    transport = new TFramedTransport(new TSocket("127.0.0.1", port, 30_000), 64 << 20);
+    transport = new TFramedTransport(new TSocket("127.0.0.1", port, 90_000), 64 << 20);
     transport.open();
     client = new IClientRPCService.Client(new TBinaryProtocol(transport));
     var login = new TSOpenSessionReq(TSProtocolVersion.IOTDB_SERVICE_PROTOCOL_V3, "UTC", "root");

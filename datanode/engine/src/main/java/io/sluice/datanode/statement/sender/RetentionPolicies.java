@@ -11,7 +11,9 @@ import io.sluice.datanode.request.SeriesRequest;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.storage.point.ListingMeter;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,8 +36,8 @@ public final class RetentionPolicies {
 
   private record Policy(String database, String ownPath) {}
 
-  /** An old database can be dropped, so a decision against separate paths ends with its catalog. */
-  private record Decision(boolean separate, long catalogVersion) {}
+  /** An old database can be dropped, so a decision against separate paths ends with its regions. */
+  private record Decision(boolean separate, long catalogVersion, List<UUID> regions) {}
 
   /** Creates the policies of a DataNode. */
   public RetentionPolicies(ClusterRegions regions, ReceiptLedger receipts) {
@@ -53,10 +55,32 @@ public final class RetentionPolicies {
     long catalogVersion = regions.catalog().getVersion();
     Decision known = decisions.getIfPresent(policy);
     if (known == null || (!known.separate() && known.catalogVersion() != catalogVersion)) {
-      known = new Decision(isSeparate(policy), catalogVersion);
-      decisions.put(policy, known);
+      known = decide(policy, catalogVersion);
     }
     return known.separate() && ownPath != null ? ownPath : database;
+  }
+
+  /** One thread at a time, because another node answers with all series of its region. */
+  private synchronized Decision decide(Policy policy, long catalogVersion) throws StatusException {
+    List<UUID> now = regionsOf(below(policy.database())).stream().map(RegionAccess::id).toList();
+    Decision before = decisions.getIfPresent(policy);
+    boolean holds = before != null && (before.separate() || before.regions().equals(now));
+    Decision decision =
+        new Decision(holds ? before.separate() : isSeparate(policy), catalogVersion, now);
+    decisions.put(policy, decision);
+    return decision;
+  }
+
+  private static List<PathPattern> below(String path) {
+    return List.of(PathPattern.parse(path).child("**"));
+  }
+
+  private List<RegionAccess> regionsOf(List<PathPattern> patterns) throws StatusException {
+    List<RegionAccess> all = new ArrayList<>();
+    for (String database : regions.databasesOf(patterns)) {
+      all.addAll(regions.regions(database));
+    }
+    return all;
   }
 
   private boolean isSeparate(Policy policy) throws StatusException {
@@ -103,7 +127,7 @@ public final class RetentionPolicies {
   }
 
   private boolean hasSeries(String path) throws StatusException {
-    List<PathPattern> below = List.of(PathPattern.parse(path).child("**"));
+    List<PathPattern> below = below(path);
     AtomicBoolean found = new AtomicBoolean();
     // One device with series is enough.
     ListingMeter firstOnly =
@@ -114,11 +138,9 @@ public final class RetentionPolicies {
           }
         };
     try {
-      for (String database : regions.databasesOf(below)) {
-        for (RegionAccess region : regions.regions(database)) {
-          if (!region.ask(new SeriesRequest(below, null, firstOnly)).isEmpty()) {
-            return true;
-          }
+      for (RegionAccess region : regionsOf(below)) {
+        if (!region.ask(new SeriesRequest(below, null, firstOnly)).isEmpty()) {
+          return true;
         }
       }
     } catch (StatusException e) {
