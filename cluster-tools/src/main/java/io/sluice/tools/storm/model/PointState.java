@@ -40,6 +40,9 @@ final class PointState {
   /** Whether the current pipe has ever selected this point while the database stored it. */
   private boolean selected;
 
+  /** Whether the deletion of its database may still wait for a pipe that can select it later. */
+  private boolean dropWaiting;
+
   PointState copy() {
     PointState copy = new PointState();
     copy.pairs = pairs;
@@ -50,6 +53,7 @@ final class PointState {
     copy.expired = expired;
     copy.editedAtCloud = editedAtCloud;
     copy.selected = selected;
+    copy.dropWaiting = dropWaiting;
     return copy;
   }
 
@@ -61,7 +65,8 @@ final class PointState {
         && writtenAtCloud.equals(other.writtenAtCloud)
         && expired == other.expired
         && editedAtCloud == other.editedAtCloud
-        && selected == other.selected;
+        && selected == other.selected
+        && dropWaiting == other.dropWaiting;
   }
 
   void write(WriteVersion version, boolean certain, boolean sent) {
@@ -89,7 +94,8 @@ final class PointState {
   }
 
   /** The edge's database is gone, and with it everything that a later pipe could send. */
-  void dropDatabase() {
+  void dropDatabase(boolean syncDeletions) {
+    dropWaiting |= syncDeletions;
     stored.clear();
     undeleted.clear();
     selected = false;
@@ -133,7 +139,7 @@ final class PointState {
   private void send(
       boolean syncDeletions, boolean certain, Function<Pair, Set<WriteVersion>> values) {
     Set<WriteVersion> afterDeletion = new HashSet<>();
-    if (syncDeletions && stored.contains(DELETED)) {
+    if (syncDeletions && hasDeletion()) {
       afterDeletion.add(NONE);
       afterDeletion.addAll(writtenAtCloud);
     }
@@ -172,7 +178,7 @@ final class PointState {
    * whole series, but that must not remove a value that the edge still has.
    */
   void sendSeriesDeletions() {
-    if (stored.contains(DELETED)) {
+    if (hasDeletion()) {
       advance(
           false,
           pair -> pair.cloud().equals(pair.edge()) ? Stream.empty() : deleteThroughPipe(pair));
@@ -201,6 +207,11 @@ final class PointState {
 
   void caughtUp() {
     inTransit.clear();
+    dropWaiting = false;
+  }
+
+  private boolean hasDeletion() {
+    return dropWaiting || stored.contains(DELETED);
   }
 
   /** Returns the versions that a query may return; at the cloud, once the pipe has caught up. */

@@ -122,7 +122,7 @@ public final class StormModel {
       }
     }
     deleteSeries(pattern);
-    update(pattern, Interval.ALL, PointState::dropDatabase);
+    update(pattern, Interval.ALL, state -> state.dropDatabase(syncDeletions()));
     pathsWithTtl.removeIf(path -> isAtOrBelow(path, database));
   }
 

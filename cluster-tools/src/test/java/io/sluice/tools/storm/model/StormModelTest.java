@@ -432,6 +432,28 @@ class StormModelTest {
   }
 
   @Test
+  void aWaitingDeletionOfADatabaseMayReachASeriesThatIsSelectedLater() throws Exception {
+    deliver('a', 1, true);
+    model.alterPipe(OTHER_SERIES);
+    model.dropDatabase(DATABASE);
+    model.alterPipe(EVERYTHING);
+
+    sees(CLOUD, "");
+  }
+
+  @Test
+  void aSentDeletionOfADatabaseDoesNotReachASeriesThatIsSelectedLater() throws Exception {
+    deliver('a', 1, true);
+    model.alterPipe(OTHER_SERIES);
+    model.dropDatabase(DATABASE);
+    model.caughtUp();
+    model.alterPipe(EVERYTHING);
+
+    rejects(CLOUD, "");
+    sees(CLOUD, "a");
+  }
+
+  @Test
   void tagsReachTheCloudOnlyWithSyncProperties() throws Exception {
     deliver('a', 1, true);
     model.setTags(SERIES, "old");
