@@ -6,7 +6,8 @@ import io.sluice.common.credential.Verifier;
 import io.sluice.common.net.InternalServer;
 import io.sluice.common.node.NodeConfiguration;
 import io.sluice.common.rpc.ConfigNodeService;
-import io.sluice.common.thread.DaemonThreads;
+import io.sluice.common.thread.Backoff;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.confignode.NodeFolder.NodeIdentity;
@@ -30,7 +31,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.thrift.TProcessor;
@@ -140,15 +140,15 @@ public final class ConfigNode implements AutoCloseable {
     }
     Leading leading = startGroup(folder, raftPort);
     server.start();
-    Thread watch =
-        DaemonThreads.named("confignode-whereabouts").newThread(() -> watch(known.isPresent()));
+    Runnable watch = () -> watch(known.isPresent());
+    Lane addresses = Lane.serial("confignode-whereabouts");
     if (known.isPresent()) {
       // A leader that does not know yet where this member is now cannot reach it.
-      watch.start();
+      addresses.execute(watch);
       awaitLeader();
     } else {
       awaitMembership(initialMember ? leading : null);
-      watch.start();
+      addresses.execute(watch);
     }
     folder.markLog(identity.clusterId());
     if (newRootPassword.isPresent()) {
@@ -287,14 +287,7 @@ public final class ConfigNode implements AutoCloseable {
   }
 
   private boolean await(BooleanSupplier condition, long timeoutMs) throws InterruptedException {
-    long untilMs = clock.nowMs() + timeoutMs;
-    while (!condition.getAsBoolean()) {
-      if (clock.nowMs() >= untilMs) {
-        return false;
-      }
-      TimeUnit.MILLISECONDS.sleep(POLL_MS);
-    }
-    return true;
+    return Backoff.within(clock, timeoutMs, POLL_MS).await(condition);
   }
 
   /** Keeps this node's place in the cluster; see {@link NodeAddresses}. */

@@ -10,6 +10,7 @@ import io.sluice.common.rpc.Endpoint;
 import io.sluice.common.rpc.RegisterConfigNodeReq;
 import io.sluice.common.rpc.RegisterConfigNodeResp;
 import io.sluice.common.status.StatusCode;
+import io.sluice.common.thread.Backoff;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.confignode.thrift.ImageConverter;
 import java.io.IOException;
@@ -17,7 +18,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import org.apache.thrift.TException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,9 +62,9 @@ final class Joining implements AutoCloseable {
     if (clusterId != null) {
       request.setClusterId(clusterId.toString());
     }
-    long untilMs = clock.nowMs() + timeoutMs;
+    Backoff backoff = Backoff.within(clock, timeoutMs, PAUSE_MS);
     String last = "none was asked";
-    while (clock.nowMs() < untilMs) {
+    while (!backoff.expired()) {
       Deque<Endpoint> toAsk = new ArrayDeque<>();
       nodes.forEach(node -> toAsk.add(ImageConverter.endpoint(node)));
       for (int asked = 0; !toAsk.isEmpty() && asked <= nodes.size(); asked++) {
@@ -86,7 +86,7 @@ final class Joining implements AutoCloseable {
         }
       }
       LOG.debug("not registered yet: {}", last);
-      TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
+      backoff.pause();
     }
     throw new IOException(
         "no leading ConfigNode among " + nodes + " answered in " + timeoutMs + " ms: " + last);

@@ -1,7 +1,8 @@
 package io.sluice.confignode;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.sluice.common.thread.DaemonThreads;
+import io.sluice.common.thread.Backoff;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.confignode.controller.LeaderTasks;
@@ -14,16 +15,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Begins and ends the leader's duties as leadership comes and goes. Ratis's threads only post here;
- * one thread of its own does the work, in order.
+ * a serial lane does the work, in order.
  */
 final class Leading implements MetadataGroup.LeadershipListener, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Leading.class);
@@ -37,8 +34,7 @@ final class Leading implements MetadataGroup.LeadershipListener, AutoCloseable {
   private final WallClock wallClock;
   private final MilestoneListener milestones;
   private final ConfigNodeMember self;
-  private final ExecutorService thread =
-      Executors.newSingleThreadExecutor(DaemonThreads.named("confignode-leading"));
+  private final Lane lane = Lane.serial("confignode-leading");
   private volatile LeaderTasks duties;
   private UUID clusterId;
   private MetadataGroup group;
@@ -74,20 +70,12 @@ final class Leading implements MetadataGroup.LeadershipListener, AutoCloseable {
 
   @Override
   public void leads(long term) {
-    post(() -> begin(term));
+    lane.offer(() -> begin(term));
   }
 
   @Override
   public void ceased() {
-    post(this::end);
-  }
-
-  private void post(Runnable task) {
-    try {
-      thread.execute(task);
-    } catch (RejectedExecutionException e) {
-      LOG.debug("leadership changed while this ConfigNode was closing", e);
-    }
+    lane.offer(this::end);
   }
 
   private void begin(long term) {
@@ -124,16 +112,13 @@ final class Leading implements MetadataGroup.LeadershipListener, AutoCloseable {
     } catch (RuntimeException | Error e) {
       fresh.close();
       LOG.error("the duties of term {} cannot begin yet", term, e);
-      beginAgain(term);
+      lane.schedule(BEGIN_PAUSE_MS, () -> beginIfLeading(term));
     }
   }
 
-  private void beginAgain(long term) {
-    try {
-      TimeUnit.MILLISECONDS.sleep(BEGIN_PAUSE_MS);
-      post(() -> begin(term));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+  private void beginIfLeading(long term) {
+    if (group.leadingTerm().equals(OptionalLong.of(term))) {
+      begin(term);
     }
   }
 
@@ -147,6 +132,7 @@ final class Leading implements MetadataGroup.LeadershipListener, AutoCloseable {
     var found =
         new NodeCommand.FoundCluster(
             clusterId, options.clusterName(), options.seriesSlotNum(), self);
+    Backoff backoff = Backoff.endless(BEGIN_PAUSE_MS);
     while (true) {
       try {
         decider.submit(found).get();
@@ -158,7 +144,7 @@ final class Leading implements MetadataGroup.LeadershipListener, AutoCloseable {
           return false;
         }
         LOG.warn("term {} cannot begin yet: {}", term, e.getCause().toString());
-        TimeUnit.MILLISECONDS.sleep(BEGIN_PAUSE_MS);
+        backoff.pause();
       }
     }
   }
@@ -174,7 +160,7 @@ final class Leading implements MetadataGroup.LeadershipListener, AutoCloseable {
 
   @Override
   public void close() {
-    thread.shutdownNow();
+    lane.shutdownNow();
     end();
   }
 }

@@ -1,6 +1,7 @@
 package io.sluice.confignode;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.thread.Backoff;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.raft.MetadataGroup;
@@ -11,7 +12,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,11 +61,12 @@ final class NodeAddresses {
       throws RegistrationRefusedException, InterruptedException {
     boolean toTell = restarted;
     leaderSeenAtMs = clock.nowMs();
+    Backoff backoff = Backoff.endless(LOOK_MS);
     try (Joining joining = new Joining(options.tls(), clock)) {
       while (!closed.getAsBoolean()) {
         toTell = toTell && !told(joining);
         look(joining);
-        TimeUnit.MILLISECONDS.sleep(LOOK_MS);
+        backoff.pause();
       }
     }
   }

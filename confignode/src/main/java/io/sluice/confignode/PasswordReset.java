@@ -8,7 +8,8 @@ import io.sluice.common.rpc.ConfigNodeService;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.rpc.UserInfo;
 import io.sluice.common.status.StatusCode;
-import io.sluice.common.thread.DaemonThreads;
+import io.sluice.common.thread.Backoff;
+import io.sluice.common.thread.Lane;
 import io.sluice.confignode.core.metadata.User;
 import io.sluice.confignode.thrift.ImageConverter;
 import io.sluice.confignode.thrift.UserConverter;
@@ -31,7 +32,7 @@ final class PasswordReset implements AutoCloseable {
   private final UserInfo root;
   private final HostPort self;
   private final InternalClients<ConfigNodeService.Client> clients;
-  private final Thread thread;
+  private final Lane lane = Lane.serial("password-reset");
 
   /**
    * Prepares the reset.
@@ -45,23 +46,20 @@ final class PasswordReset implements AutoCloseable {
     this.clients =
         new InternalClients<>(
             new ConfigNodeService.Client.Factory(), tls, CALL_MS_MAX, CALL_MS_MAX);
-    this.thread = DaemonThreads.named("password-reset").newThread(this::run);
   }
 
   /** Waits up to {@code waitMs} for the reset; after that it continues in the background. */
   void start(long waitMs) throws InterruptedException {
-    thread.start();
-    TimeUnit.MILLISECONDS.timedJoin(thread, waitMs);
-    if (thread.isAlive()) {
+    lane.execute(this::run);
+    lane.shutdown();
+    if (!lane.awaitTermination(waitMs, TimeUnit.MILLISECONDS)) {
       LOG.warn("The password of root will be reset when a quorum of ConfigNodes is running");
     }
   }
 
   private void run() {
     try {
-      while (!trySetPassword()) {
-        TimeUnit.MILLISECONDS.sleep(RETRY_INTERVAL_MS);
-      }
+      Backoff.endless(RETRY_INTERVAL_MS).await(this::trySetPassword);
       file.delete();
       LOG.warn("The password of root was reset, as requested by ./sluice reset-password");
     } catch (IOException e) {
@@ -90,7 +88,7 @@ final class PasswordReset implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.interrupt();
+    lane.shutdownNow();
     clients.close();
   }
 }

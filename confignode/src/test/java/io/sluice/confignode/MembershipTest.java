@@ -189,6 +189,7 @@ class MembershipTest {
     database("root.a", 3);
     restartConfigNode(5_000);
     fakes.get(0).kill();
+    await().until(() -> state().isSetDataNodes());
     await()
         .untilAsserted(
             () ->

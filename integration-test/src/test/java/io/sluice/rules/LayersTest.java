@@ -1,20 +1,30 @@
 package io.sluice.rules;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.sluice.common.config.HostPort;
+import io.sluice.common.net.InternalServer;
+import io.sluice.common.node.Main;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
+import io.sluice.common.thread.DaemonThreads;
 import io.sluice.common.time.TimeRange;
 import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import io.sluice.sync.receiver.port.LoadOutcome;
@@ -23,6 +33,12 @@ import java.util.Date;
 import java.util.Random;
 import java.util.Timer;
 import java.util.UUID;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +49,9 @@ class LayersTest {
           .withImportOption(new ImportOption.DoNotIncludeTests())
           .withImportOption(location -> !location.contains("-tests.jar"))
           .importPackages("io.sluice");
+
+  private static final DescribedPredicate<JavaClass> NODE =
+      not(resideInAnyPackage("io.sluice.cli..", "io.sluice.tools.."));
 
   /** Fails also if one of our own packages is empty, so that a move cannot disable a rule. */
   private static void never(String from, String... to) {
@@ -199,6 +218,52 @@ class LayersTest {
     slices().matching("io.sluice.sql.(*)..").should().beFreeOfCycles().check(SLUICE);
     slices().matching("io.sluice.storage.(*)..").should().beFreeOfCycles().check(SLUICE);
     slices().matching("io.sluice.storage.tsfile.(*)..").should().beFreeOfCycles().check(SLUICE);
+  }
+
+  /** Work runs in a Lane and waits with a Backoff. Netty's event loops have their own timers. */
+  @Test
+  void onlyTheRuntimeCreatesExecutorsOrSleeps() {
+    noClasses()
+        .that(NODE.and(not(resideInAnyPackage("io.sluice.common.thread"))))
+        .should()
+        .dependOnClassesThat()
+        .belongToAnyOf(
+            Executors.class,
+            ThreadPoolExecutor.class,
+            ScheduledThreadPoolExecutor.class,
+            ScheduledExecutorService.class,
+            ForkJoinPool.class,
+            Timer.class,
+            LockSupport.class)
+        .orShould()
+        .callMethodWhere(
+            target(
+                name("sleep")
+                    .or(name("completeOnTimeout"))
+                    .or(name("orTimeout"))
+                    .or(name("delayedExecutor"))))
+        .check(SLUICE);
+  }
+
+  @Test
+  void threadsAreCreatedOnlyWhereIsolationIsThePurpose() {
+    noClasses()
+        .that(
+            NODE.and(
+                    not(
+                        belongToAnyOf(
+                            DaemonThreads.class,
+                            // A shutdown waits for the lanes, so it cannot run in one.
+                            Main.class,
+                            // Accepts connections for as long as the node runs.
+                            InternalServer.class)))
+                // Interrupts the oldest request to make room for a new one.
+                .and(not(simpleName("ExchangeThreads"))))
+        .should()
+        .callConstructorWhere(target(owner(assignableTo(Thread.class))))
+        .orShould()
+        .callMethodWhere(target(name("newThread")))
+        .check(SLUICE);
   }
 
   @Test

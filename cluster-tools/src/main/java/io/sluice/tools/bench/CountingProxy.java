@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.LongAdder;
 
 /** Forwards connections to a port on this machine and counts the TCP payload in each direction. */
 final class CountingProxy implements AutoCloseable {
-  private final ThreadFactory threads = DaemonThreads.numbered("counting-proxy");
+  private final ThreadFactory threads = DaemonThreads.named("counting-proxy");
   private final ServerSocket listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
   private final LongAdder sentBytes = new LongAdder();
   private final LongAdder returnedBytes = new LongAdder();

@@ -8,7 +8,7 @@ import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.sluice.common.thread.DaemonThreads;
+import io.sluice.common.thread.Lane;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -17,8 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /** A node's meters, served to Prometheus at {@code http://host:port/metrics}. Thread-safe. */
@@ -31,7 +29,7 @@ public final class MetricsEndpoint implements AutoCloseable {
   private final List<Runnable> refreshes = new CopyOnWriteArrayList<>();
   private final JvmGcMetrics gc = new JvmGcMetrics();
   private final HttpServer server;
-  private final ExecutorService executor;
+  private final Lane scrapes = Lane.serial("metrics");
 
   /**
    * @param port 0: meters are kept, nothing is served
@@ -44,7 +42,7 @@ public final class MetricsEndpoint implements AutoCloseable {
     gc.bindTo(registry);
     if (port == 0) {
       server = null;
-      executor = null;
+
       return;
     }
     try {
@@ -53,7 +51,7 @@ public final class MetricsEndpoint implements AutoCloseable {
       throw new IOException(
           "cannot serve metrics on " + host + ":" + port + ": " + e.getMessage(), e);
     }
-    executor = Executors.newSingleThreadExecutor(DaemonThreads.named("metrics"));
+
     server.setExecutor(new ExchangeThreads());
     server.createContext(
         "/metrics",
@@ -71,7 +69,7 @@ public final class MetricsEndpoint implements AutoCloseable {
   /** Reads the meters on a thread that is not interrupted when an exchange is aborted. */
   private byte[] scrape() throws IOException {
     Future<String> page =
-        executor.submit(
+        scrapes.submit(
             () -> {
               refreshes.forEach(Runnable::run);
               return registry.scrape();
@@ -105,7 +103,7 @@ public final class MetricsEndpoint implements AutoCloseable {
   public void close() {
     if (server != null) {
       server.stop(0);
-      executor.shutdownNow();
+      scrapes.shutdownNow();
     }
     gc.close();
     registry.close();

@@ -1,37 +1,27 @@
 package io.sluice.common.net;
 
-import io.sluice.common.thread.DaemonThreads;
-import io.sluice.common.thread.RepeatedTask;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Cancels remote calls whose callers have run out of patience, by closing their connections: a
  * thread that writes to a stopped process would otherwise block for ever, whatever its read
- * time-out. One daemon thread, from the first call until {@link #close}. Thread-safe.
+ * time-out. Its timer runs only while a call is under way. Thread-safe.
  */
 final class CallWatch implements AutoCloseable {
   private static final long LOOK_EVERY_MS = 100;
 
-  /** Without calls, the thread wakes only this often, which saves an idle node CPU time. */
-  private static final long REST_MS = 2_000;
-
   private final MonotonicClock clock;
-  private final Runnable everyTime;
+  private final Lane lane = Lane.serial("call-watch");
   private final Set<Watched> calls = ConcurrentHashMap.newKeySet();
-  private Thread thread;
-  private volatile boolean closed;
-  private volatile boolean resting;
 
-  /**
-   * @param everyTime run at each check; must return quickly
-   */
-  CallWatch(MonotonicClock clock, Runnable everyTime) {
+  /** Null while no call is under way. Guarded by this. */
+  private Lane.Timer timer;
+
+  CallWatch(MonotonicClock clock) {
     this.clock = clock;
-    this.everyTime = everyTime;
   }
 
   /** A call under way. The caller closes it; it may have been cancelled before. */
@@ -65,6 +55,7 @@ final class CallWatch implements AutoCloseable {
     @Override
     public void close() {
       calls.remove(this);
+      adjustTimer();
     }
   }
 
@@ -75,47 +66,21 @@ final class CallWatch implements AutoCloseable {
   Watched watch(InternalClients.Patience patience, Runnable cutting) {
     Watched call = new Watched(patience, cutting);
     calls.add(call);
-    start();
+    adjustTimer();
     return call;
   }
 
-  private synchronized void start() {
-    if (thread == null && !closed) {
-      Thread watching = DaemonThreads.named("call-watch").newThread(this::run);
-      watching.start();
-      thread = watching;
-    } else if (resting) {
-      LockSupport.unpark(thread);
-    }
-  }
-
-  private void lookAtAll() {
-    calls.forEach(Watched::look);
-    everyTime.run();
-  }
-
-  private void run() {
-    Runnable look = new RepeatedTask("the watch over calls", this::lookAtAll);
-    try {
-      while (!closed) {
-        look.run();
-        resting = true;
-        if (calls.isEmpty()) {
-          LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(REST_MS));
-        }
-        resting = false;
-        TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MS);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // closed
+  private synchronized void adjustTimer() {
+    if (timer == null && !calls.isEmpty()) {
+      timer = lane.repeat(LOOK_EVERY_MS, LOOK_EVERY_MS, () -> calls.forEach(Watched::look));
+    } else if (timer != null && calls.isEmpty()) {
+      timer.cancel();
+      timer = null;
     }
   }
 
   @Override
-  public synchronized void close() {
-    closed = true;
-    if (thread != null) {
-      thread.interrupt();
-    }
+  public void close() {
+    lane.shutdown();
   }
 }

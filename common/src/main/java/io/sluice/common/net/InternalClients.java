@@ -1,6 +1,7 @@
 package io.sluice.common.net;
 
 import io.sluice.common.rpc.Endpoint;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.tls.TlsFailure;
 import java.io.IOException;
@@ -41,6 +42,8 @@ public final class InternalClients<C extends TServiceClient> implements AutoClos
   /** An idle connection older than this is closed, not reused: its node may have restarted. */
   private static final long IDLE_MS_MAX = 30_000;
 
+  private static final long SWEEP_MS = 5_000;
+
   /** A whole call may take this many times the call time-out: requests and answers may be large. */
   private static final int WHOLE_CALL = 3;
 
@@ -51,6 +54,11 @@ public final class InternalClients<C extends TServiceClient> implements AutoClos
   private final MonotonicClock clock;
   private final CallWatch watch;
   private final Map<Endpoint, Deque<Connection<C>>> idle = new HashMap<>();
+  private final Lane sweeps = Lane.serial("idle-connections");
+
+  /** Null while no connection is idle. */
+  private Lane.Timer sweep;
+
   private boolean closed;
 
   /**
@@ -74,7 +82,7 @@ public final class InternalClients<C extends TServiceClient> implements AutoClos
     this.connectTimeoutMs = connectTimeoutMs;
     this.callTimeoutMs = callTimeoutMs;
     this.clock = clock;
-    this.watch = new CallWatch(clock, this::closeOld);
+    this.watch = new CallWatch(clock);
   }
 
   /**
@@ -240,6 +248,9 @@ public final class InternalClients<C extends TServiceClient> implements AutoClos
           idle.computeIfAbsent(connection.node(), node -> new ArrayDeque<>());
       if (!closed && connections.size() < IDLE_MAX) {
         connections.push(connection.idleFrom(clock.nowMs()));
+        if (sweep == null) {
+          sweep = sweeps.repeat(SWEEP_MS, SWEEP_MS, this::closeOld);
+        }
         return;
       }
     }
@@ -256,6 +267,10 @@ public final class InternalClients<C extends TServiceClient> implements AutoClos
             && nowMs - connections.peekLast().idleSinceMs() >= IDLE_MS_MAX) {
           old.add(connections.removeLast());
         }
+      }
+      if (idle.values().stream().allMatch(Deque::isEmpty)) {
+        sweep.cancel();
+        sweep = null;
       }
     }
     old.forEach(Connection::close);
@@ -275,6 +290,7 @@ public final class InternalClients<C extends TServiceClient> implements AutoClos
   @Override
   public void close() {
     watch.close();
+    sweeps.shutdown();
     synchronized (idle) {
       closed = true;
       idle.values().forEach(connections -> connections.forEach(Connection::close));

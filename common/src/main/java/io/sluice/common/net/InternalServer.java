@@ -1,7 +1,7 @@
 package io.sluice.common.net;
 
 import io.sluice.common.thread.DaemonThreads;
-import io.sluice.common.thread.ThreadPool;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -9,8 +9,6 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.apache.thrift.TConfiguration;
 import org.apache.thrift.TException;
@@ -38,8 +36,6 @@ public final class InternalServer implements AutoCloseable {
   /** Connections served at once; more wait in the accept backlog or are closed. */
   public static final int CONNECTIONS_MAX = 512;
 
-  private static final int WORKER_IDLE_SECONDS = 60;
-
   /** Largest frame taken: a client's largest tablet and its envelope. */
   public static final int FRAME_BYTES_MAX = 72 << 20;
 
@@ -48,9 +44,9 @@ public final class InternalServer implements AutoCloseable {
 
   private final String name;
   private final NodeTls tls;
-  private final CallWatch handshakes = new CallWatch(MonotonicClock.SYSTEM, () -> {});
+  private final CallWatch handshakes = new CallWatch(MonotonicClock.SYSTEM);
   private final TThreadPoolServer server;
-  private final ThreadPoolExecutor workers;
+  private final Lane workers;
   private final OpenConnections connections = new OpenConnections();
   private final Thread acceptor;
   private final int port;
@@ -77,13 +73,7 @@ public final class InternalServer implements AutoCloseable {
       throw new IOException("cannot listen on " + host + ":" + port + ": " + e.getMessage(), e);
     }
     this.port = socket.getLocalPort();
-    this.workers =
-        ThreadPool.withoutQueue(DaemonThreads.numbered(name), CONNECTIONS_MAX, WORKER_IDLE_SECONDS);
-    workers.setRejectedExecutionHandler(
-        (task, pool) -> {
-          throw new RejectedExecutionException(
-              name + " serves " + CONNECTIONS_MAX + " connections already");
-        });
+    this.workers = Lane.of(name, CONNECTIONS_MAX, 0);
     try {
       this.server =
           new TThreadPoolServer(

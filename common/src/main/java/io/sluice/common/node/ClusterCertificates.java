@@ -7,15 +7,13 @@ import io.sluice.common.config.Parameter;
 import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
 import io.sluice.common.net.NodeTls;
-import io.sluice.common.thread.DaemonThreads;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.WallClock;
 import io.sluice.common.tls.CertificateRenewal;
 import io.sluice.common.tls.CertificateWatch;
 import io.sluice.common.tls.StoreFile;
 import io.sluice.common.tls.TlsIdentity;
 import java.time.Instant;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +33,7 @@ public final class ClusterCertificates implements AutoCloseable, Reconfiguration
 
   private final CertificateWatch watch;
 
-  private final ScheduledExecutorService thread;
+  private final Lane checks = Lane.serial("certificate-expiry");
 
   private ClusterCertificates(Settings settings, WallClock clock) throws SettingsException {
     this.settings = settings;
@@ -44,14 +42,14 @@ public final class ClusterCertificates implements AutoCloseable, Reconfiguration
       tls = NodeTls.OFF;
       identity = null;
       watch = null;
-      thread = null;
+
       return;
     }
     identity = TlsIdentity.load(keys(), trust());
     tls = NodeTls.of(use, identity);
-    thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("certificate-expiry"));
-    watch = new CertificateWatch(() -> identity, clock).lookingBy(thread);
-    new CertificateRenewal(this::replaceExpired, clock).lookingBy(thread);
+
+    watch = new CertificateWatch(() -> identity, clock).lookingBy(checks);
+    new CertificateRenewal(this::replaceExpired, clock).lookingBy(checks);
   }
 
   /**
@@ -147,8 +145,6 @@ public final class ClusterCertificates implements AutoCloseable, Reconfiguration
 
   @Override
   public void close() {
-    if (thread != null) {
-      thread.shutdownNow();
-    }
+    checks.shutdownNow();
   }
 }

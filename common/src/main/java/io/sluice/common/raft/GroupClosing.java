@@ -1,12 +1,13 @@
 package io.sluice.common.raft;
 
-import io.sluice.common.thread.DaemonThreads;
+import io.sluice.common.thread.Backoff;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -24,9 +25,9 @@ public final class GroupClosing {
   private final Closeable close;
 
   /** Null before the first attempt and after one that has failed. */
-  private FutureTask<Void> task;
+  private Future<Void> task;
 
-  private long deadlineMs;
+  private Backoff deadline;
 
   /** The argument {@code close} ends the group's member on this server. */
   public GroupClosing(RaftServer server, RaftGroupId group, Closeable close) {
@@ -36,15 +37,15 @@ public final class GroupClosing {
   }
 
   private void begin() {
-    deadlineMs = MonotonicClock.SYSTEM.nowMs() + CLOSE_MS_MAX;
+    deadline = Backoff.within(MonotonicClock.SYSTEM, CLOSE_MS_MAX, 0);
     task =
-        new FutureTask<>(
-            () -> {
-              awaitApplier();
-              close.close();
-              return null;
-            });
-    DaemonThreads.named("raft-close").newThread(task).start();
+        Lane.serial("raft-close")
+            .submit(
+                () -> {
+                  awaitApplier();
+                  close.close();
+                  return null;
+                });
   }
 
   /**
@@ -52,17 +53,14 @@ public final class GroupClosing {
    * finds that before, it closes the member itself.
    */
   private void awaitApplier() throws InterruptedException {
-    long endMs = MonotonicClock.SYSTEM.nowMs() + APPLY_MS_MAX;
+
     try {
       RaftServer.Division member = server.getDivision(group);
       DivisionInfo info = member.getInfo();
       if (info.isAlive() && info.getCurrentRole() != null) {
         long committed = member.getRaftLog().getLastCommittedIndex();
-        while (info.isAlive()
-            && info.getLastAppliedIndex() < committed
-            && MonotonicClock.SYSTEM.nowMs() < endMs) {
-          TimeUnit.MILLISECONDS.sleep(POLL_MS);
-        }
+        Backoff.within(MonotonicClock.SYSTEM, APPLY_MS_MAX, POLL_MS)
+            .await(() -> !info.isAlive() || info.getLastAppliedIndex() >= committed);
       }
     } catch (IOException | IllegalStateException notOpen) {
       // It has no applier.
@@ -75,7 +73,7 @@ public final class GroupClosing {
       begin();
     }
     try {
-      task.get(Math.max(0, deadlineMs - MonotonicClock.SYSTEM.nowMs()), TimeUnit.MILLISECONDS);
+      task.get(deadline.leftMs(), TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
       throw new IOException("Raft has not closed it yet; restart this node if that lasts", e);
     } catch (ExecutionException e) {

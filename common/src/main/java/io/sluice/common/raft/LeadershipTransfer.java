@@ -1,10 +1,10 @@
 package io.sluice.common.raft;
 
+import io.sluice.common.thread.Backoff;
 import io.sluice.common.time.MonotonicClock;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -52,21 +52,17 @@ public final class LeadershipTransfer {
   /** Also returns if this server is not the leader, which Ratis then reports. */
   private static void awaitCaughtUp(RaftServer.Division group, RaftPeerId follower)
       throws IOException {
-    long deadlineMs = MonotonicClock.SYSTEM.nowMs() + CATCH_UP_MS_MAX;
+    Backoff backoff = Backoff.within(MonotonicClock.SYSTEM, CATCH_UP_MS_MAX, POLL_MS);
     long committed = group.getRaftLog().getLastCommittedIndex();
     while (group.getInfo().isLeader() && !hasReached(group, follower, committed)) {
-      if (MonotonicClock.SYSTEM.nowMs() >= deadlineMs) {
+      if (backoff.expired()) {
         throw new IOException(
             "leadership was not transferred because "
                 + follower
                 + " does not respond or has not caught up");
       }
-      try {
-        TimeUnit.MILLISECONDS.sleep(POLL_MS);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new InterruptedIOException("interrupted while " + follower + " was catching up");
-      }
+      backoff.pause(
+          e -> new InterruptedIOException("interrupted while " + follower + " was catching up"));
     }
   }
 

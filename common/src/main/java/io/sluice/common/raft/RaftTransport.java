@@ -4,7 +4,7 @@ import io.sluice.common.config.HostPort;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.raft.core.RaftStatus;
 import io.sluice.common.raft.log.VoteAndMembers;
-import io.sluice.common.thread.DaemonThreads;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import java.io.IOException;
 import java.util.Collection;
@@ -154,13 +154,12 @@ public final class RaftTransport implements AutoCloseable {
             replacedAtMs.put(peer, nowMs);
             LOG.debug("Connecting to {} again", peer);
             // Ratis waits for seconds until the old connection has closed.
-            DaemonThreads.named("raft-reconnect")
-                .newThread(
+            Lane.serial("raft-reconnect")
+                .execute(
                     () ->
                         server
                             .getServerRpc()
-                            .handleException(peer, new IOException("no answer"), true))
-                .start();
+                            .handleException(peer, new IOException("no answer"), true));
           }
         });
   }

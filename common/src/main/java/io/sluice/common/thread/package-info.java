@@ -1,6 +1,6 @@
 /**
- * How the threads of a node are made: none keeps its process alive, each is named after what it
- * does ({@link io.sluice.common.thread.DaemonThreads}), and those of a pool end when they are idle
- * ({@link io.sluice.common.thread.ThreadPool}).
+ * The threads and timers of a node. {@link io.sluice.common.thread.NodeRuntime} owns the timer and
+ * the worker threads, a component submits its work through a {@link io.sluice.common.thread.Lane},
+ * and code that polls or retries waits with a {@link io.sluice.common.thread.Backoff}.
  */
 package io.sluice.common.thread;

@@ -1,10 +1,9 @@
 package io.sluice.common.tls;
 
 import io.sluice.common.config.SettingsException;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.WallClock;
 import java.time.Instant;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,7 +13,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class CertificateRenewal {
   private static final Logger LOG = LoggerFactory.getLogger(CertificateRenewal.class);
-  private static final int LOOK_EACH_SECONDS = 10;
+  private static final long INTERVAL_MS = 10_000;
 
   private final Owner owner;
   private final WallClock clock;
@@ -27,10 +26,9 @@ public final class CertificateRenewal {
     this.clock = clock;
   }
 
-  /** Looks now and then; ends with the timer. */
-  public void lookingBy(ScheduledExecutorService timer) {
-    timer.scheduleWithFixedDelay(
-        this::look, LOOK_EACH_SECONDS, LOOK_EACH_SECONDS, TimeUnit.SECONDS);
+  /** Looks now and then; ends with the lane. */
+  public void lookingBy(Lane lane) {
+    lane.repeat(INTERVAL_MS, INTERVAL_MS, this::look);
   }
 
   void look() {
@@ -39,7 +37,7 @@ public final class CertificateRenewal {
       said = null;
     } catch (SettingsException e) {
       sayOnce(e.getMessage(), null);
-    } catch (RuntimeException | Error e) { // The timer would never look again.
+    } catch (RuntimeException | Error e) {
       sayOnce(e.toString(), e);
     }
   }

@@ -1,11 +1,9 @@
 package io.sluice.common.tls;
 
-import io.sluice.common.thread.RepeatedTask;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.WallClock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,7 +17,7 @@ public final class CertificateWatch {
 
   private static final Logger LOG = LoggerFactory.getLogger(CertificateWatch.class);
   private static final Duration REPEAT = Duration.ofDays(1);
-  private static final int LOOK_EACH_SECONDS = 60;
+  private static final long INTERVAL_MS = 60_000;
 
   private final Supplier<TlsIdentity> identity;
   private final WallClock clock;
@@ -41,13 +39,9 @@ public final class CertificateWatch {
     this.clock = clock;
   }
 
-  /** Looks now and then; ends with the timer. */
-  public CertificateWatch lookingBy(ScheduledExecutorService timer) {
-    timer.scheduleWithFixedDelay(
-        new RepeatedTask("the check of certificates", this::look),
-        0,
-        LOOK_EACH_SECONDS,
-        TimeUnit.SECONDS);
+  /** Looks now and then; ends with the lane. */
+  public CertificateWatch lookingBy(Lane lane) {
+    lane.repeat(0, INTERVAL_MS, this::look);
     return this;
   }
 

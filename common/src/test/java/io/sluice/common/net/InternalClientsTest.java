@@ -157,7 +157,7 @@ class InternalClientsTest {
   /** Connections that a server's threads wait at. */
   private static long served(String server) {
     return Thread.getAllStackTraces().entrySet().stream()
-        .filter(thread -> thread.getKey().getName().startsWith(server + "-"))
+        .filter(thread -> thread.getKey().getName().equals(server))
         .filter(
             thread ->
                 Arrays.stream(thread.getValue())

@@ -4,7 +4,7 @@ import io.sluice.common.rpc.ContinuousQueryRun;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import io.sluice.common.thread.DaemonThreads;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.confignode.core.command.ContinuousQueryCommand;
@@ -17,9 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import org.apache.thrift.TException;
 import org.slf4j.Logger;
@@ -38,11 +35,14 @@ final class ContinuousQueryRuns implements AutoCloseable {
   /** After a refusal; a node that does not answer is followed by another at the next tick. */
   private static final long RETRY_MS = 20_000;
 
+  /** A run mostly waits for a DataNode, possibly for minutes. */
+  private static final int RUNS_MAX = 1_024;
+
   private final Supplier<ClusterImage> image;
   private final DataNodeCalls calls;
   private final NodeHealth health;
   private final Decisions decisions;
-  private final ExecutorService executor;
+  private final Lane executor = Lane.of("continuous-query", RUNS_MAX, Lane.UNLIMITED);
   private final MonotonicClock clock;
   private final WallClock wallClock;
   private final Set<String> running = ConcurrentHashMap.newKeySet();
@@ -66,8 +66,7 @@ final class ContinuousQueryRuns implements AutoCloseable {
     this.calls = calls;
     this.health = health;
     this.decisions = decisions;
-    // Of its own: a run takes minutes, and others' calls must not wait for it.
-    this.executor = Executors.newCachedThreadPool(DaemonThreads.named("continuous-query"));
+
     this.clock = clock;
     this.wallClock = wallClock;
   }
@@ -94,10 +93,7 @@ final class ContinuousQueryRuns implements AutoCloseable {
   }
 
   private void begin(ContinuousQuery query) {
-    try {
-      executor.execute(() -> run(query));
-    } catch (RejectedExecutionException e) {
-      LOG.debug("{} is left to the next leader", query.name(), e);
+    if (!executor.offer(() -> run(query))) {
       running.remove(query.name());
     }
   }

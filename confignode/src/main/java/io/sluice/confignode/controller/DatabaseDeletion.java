@@ -2,6 +2,7 @@ package io.sluice.confignode.controller;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.thread.Backoff;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.confignode.controller.CatalogDelivery.Outcome;
 import io.sluice.confignode.core.command.DatabaseCommand;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -151,12 +151,12 @@ final class DatabaseDeletion {
   /** Waits until there are no such nodes, or fails with a message that names them. */
   private void requireNone(Supplier<Set<Integer>> nodes, String message)
       throws StatusException, InterruptedException {
-    long deadlineMs = clock.nowMs() + waitMs;
+    Backoff backoff = Backoff.within(clock, waitMs, POLL_MS);
     for (Set<Integer> left = nodes.get(); !left.isEmpty(); left = nodes.get()) {
-      if (clock.nowMs() >= deadlineMs) {
+      if (backoff.expired()) {
         throw new StatusException(StatusCode.INTERNAL_ERROR, message.formatted(left));
       }
-      TimeUnit.MILLISECONDS.sleep(POLL_MS);
+      backoff.pause();
     }
   }
 }

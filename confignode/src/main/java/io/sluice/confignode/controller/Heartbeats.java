@@ -5,8 +5,7 @@ import io.sluice.common.rpc.HeartbeatResp;
 import io.sluice.common.rpc.PipeTable;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
-import io.sluice.common.thread.DaemonThreads;
-import io.sluice.common.thread.RepeatedTask;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.confignode.core.metadata.ClusterImage;
@@ -17,11 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.thrift.TException;
 import org.slf4j.Logger;
@@ -29,8 +24,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Asks every DataNode how it is, each interval and whenever something changed that a node should
- * hear of soon, and sends the whole pipe table to one whose table is behind. Has threads of its
- * own: whatever other calls wait for, nodes are heard.
+ * hear of soon, and sends the whole pipe table to one whose table is behind. Has lanes of its own:
+ * whatever other calls wait for, nodes are heard.
  */
 final class Heartbeats implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Heartbeats.class);
@@ -40,20 +35,18 @@ final class Heartbeats implements AutoCloseable {
 
   private static final int EAGER_ROUNDS = 50;
 
+  /** {@link HeartbeatTurns} allows a few for each node. */
+  private static final int CALLS_MAX = 1_024;
+
   private final Supplier<ClusterImage> image;
   private final DataNodeCalls calls;
   private final NodeHealth health;
   private final FeatureLevelTracker featureLevels;
   private final MonotonicClock clock;
   private final WallClock wallClock;
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("heartbeat-timer"));
+  private final Lane rounds = Lane.serial("heartbeat-round");
 
-  /** As many threads as questions under way: a few for each node. */
-  private final ExecutorService threads =
-      Executors.newCachedThreadPool(DaemonThreads.named("heartbeat"));
-
-  private final Runnable tick = new RepeatedTask("asking the DataNodes", this::round);
+  private final Lane questions = Lane.of("heartbeat", CALLS_MAX, Lane.UNLIMITED);
   private final Map<Integer, HeartbeatTurns> turns = new ConcurrentHashMap<>();
   private final Set<Integer> silent = ConcurrentHashMap.newKeySet();
   private final Set<Integer> sentTable = ConcurrentHashMap.newKeySet();
@@ -76,17 +69,13 @@ final class Heartbeats implements AutoCloseable {
   /** Completes when each DataNode has answered once or failed to. */
   CompletableFuture<Void> start(int everyMs) {
     CompletableFuture<Void> firstRound = round();
-    timer.scheduleWithFixedDelay(tick, everyMs, everyMs, TimeUnit.MILLISECONDS);
+    rounds.repeat(everyMs, everyMs, this::round);
     return firstRound;
   }
 
   /** There is something to hear of. Returns at once. */
   void soon() {
-    try {
-      timer.execute(tick);
-    } catch (RejectedExecutionException e) {
-      LOG.debug("the DataNodes are left to the next leader", e);
-    }
+    rounds.offer(this::round);
   }
 
   /** A DataNode registered: its first answer is wanted soon. */
@@ -94,14 +83,10 @@ final class Heartbeats implements AutoCloseable {
     expect(node, EAGER_ROUNDS);
   }
 
-  private void expect(int node, int rounds) {
-    if (rounds > 0 && health.running(List.of(node)).isEmpty()) {
+  private void expect(int node, int attempts) {
+    if (attempts > 0 && health.running(List.of(node)).isEmpty()) {
       soon();
-      try {
-        timer.schedule(() -> expect(node, rounds - 1), EAGER_MS, TimeUnit.MILLISECONDS);
-      } catch (RejectedExecutionException e) {
-        LOG.debug("DataNode {} is left to the next leader", node, e);
-      }
+      rounds.schedule(EAGER_MS, () -> expect(node, attempts - 1));
     }
   }
 
@@ -124,11 +109,9 @@ final class Heartbeats implements AutoCloseable {
       return CompletableFuture.completedFuture(null);
     }
     try {
-      return CompletableFuture.runAsync(() -> ask(node, its, turn), threads);
+      return CompletableFuture.runAsync(() -> ask(node, its, turn), questions);
     } catch (RejectedExecutionException e) {
       LOG.debug("DataNode {} is left to the next leader", node.id(), e);
-    } catch (RuntimeException | Error e) {
-      LOG.error("there is no thread to ask DataNode {} this time", node.id(), e);
     }
     its.end();
     return CompletableFuture.completedFuture(null);
@@ -200,7 +183,7 @@ final class Heartbeats implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdownNow();
-    threads.shutdown();
+    rounds.shutdownNow();
+    questions.shutdown();
   }
 }

@@ -9,9 +9,8 @@ import io.sluice.common.rpc.SetConfigurationReq;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import io.sluice.common.thread.DaemonThreads;
-import io.sluice.common.thread.RepeatedTask;
-import io.sluice.common.thread.ThreadPool;
+import io.sluice.common.thread.Backoff;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.confignode.core.command.Command;
@@ -32,12 +31,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,12 +62,8 @@ public final class LeaderTasks implements AutoCloseable {
    */
   private static final int CALLS_MAX = 256;
 
-  private static final int CALLER_IDLE_SECONDS = 30;
-
   /** For which a statement waits until a new leader has asked every DataNode once. */
   private static final long FIRST_ROUND_MS_MAX = 3_000;
-
-  private static final long RUNNING_POLL_MS = 50;
 
   /** For which a new ConfigNode may take to catch up, and for which the lead may take to move. */
   private static final long CHANGE_MEMBER_MS_MAX = 30_000;
@@ -103,8 +97,8 @@ public final class LeaderTasks implements AutoCloseable {
   private final Options options;
   private final NodeHealth health;
   private final DataNodeCalls calls;
-  private final ThreadPoolExecutor workers;
-  private final ScheduledExecutorService timer;
+  private final Lane callers = Lane.of("confignode-call", CALLS_MAX, 0);
+  private final Lane duties = Lane.serial("confignode-duties");
   private final ConfigurationTask configuration;
   private final Heartbeats heartbeats;
   private final CatalogBroadcast broadcast;
@@ -149,12 +143,12 @@ public final class LeaderTasks implements AutoCloseable {
             options.tls(),
             Math.min(PROBE_MS_MAX, options.callTimeoutMs()),
             options.callTimeoutMs());
-    this.workers =
-        ThreadPool.withoutQueue(
-            DaemonThreads.named("confignode-call"), CALLS_MAX, CALLER_IDLE_SECONDS);
-    workers.setRejectedExecutionHandler((task, pool) -> task.run());
-    this.timer =
-        Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("confignode-timer"));
+    Executor workers =
+        task -> {
+          if (!callers.offer(task)) {
+            task.run();
+          }
+        };
     this.configuration =
         new ConfigurationTask(
             group, self, health, calls, options.tls(), options.callTimeoutMs(), workers);
@@ -211,7 +205,7 @@ public final class LeaderTasks implements AutoCloseable {
 
   public void start() {
     // A node that hangs is not to make each statement wait for its answer.
-    firstRound.completeOnTimeout(null, FIRST_ROUND_MS_MAX, TimeUnit.MILLISECONDS);
+    duties.schedule(FIRST_ROUND_MS_MAX, () -> firstRound.complete(null));
     CompletableFuture<Void> probes =
         upgrading() ? featureLevels.probeConfigNodes() : CompletableFuture.completedFuture(null);
     CompletableFuture.allOf(heartbeats.start(options.heartbeatMs()), probes)
@@ -220,11 +214,7 @@ public final class LeaderTasks implements AutoCloseable {
               firstRound.complete(null);
               pipes.firstRoundOver();
             });
-    timer.scheduleWithFixedDelay(
-        new RepeatedTask("a leader's duty", this::tick),
-        options.heartbeatMs(),
-        options.heartbeatMs(),
-        TimeUnit.MILLISECONDS);
+    duties.repeat(options.heartbeatMs(), options.heartbeatMs(), this::tick);
   }
 
   private void tick() {
@@ -263,13 +253,11 @@ public final class LeaderTasks implements AutoCloseable {
    */
   public List<Integer> awaitRunningDataNodes() throws InterruptedException {
     awaitFirstRound();
-    for (long waitedMs = 0; ; waitedMs += RUNNING_POLL_MS) {
-      List<Integer> running = health.running(group.image().nodes().stayingDataNodes());
-      if (!running.isEmpty() || waitedMs >= FIRST_ROUND_MS_MAX) {
-        return running;
-      }
-      TimeUnit.MILLISECONDS.sleep(RUNNING_POLL_MS);
-    }
+    Supplier<List<Integer>> running =
+        () -> health.running(group.image().nodes().stayingDataNodes());
+    Backoff.within(MonotonicClock.SYSTEM, FIRST_ROUND_MS_MAX, POLL_MS)
+        .await(() -> !running.get().isEmpty());
+    return running.get();
   }
 
   public DuplicateNodeCheck duplicateNodeCheck() {
@@ -411,13 +399,13 @@ public final class LeaderTasks implements AutoCloseable {
           e);
     }
     decide(new RemovalCommand.RemoveConfigNode(id, alive));
-    long untilMs = clock.nowMs() + REMOVE_CONFIG_NODE_MS_MAX;
+    Backoff backoff = Backoff.within(clock, REMOVE_CONFIG_NODE_MS_MAX, POLL_MS);
     while (group.image().nodes().configNodes().containsKey(id)) {
-      if (clock.nowMs() >= untilMs) {
+      if (backoff.expired()) {
         return false;
       }
       members.tick();
-      TimeUnit.MILLISECONDS.sleep(POLL_MS);
+      backoff.pause();
     }
     return true;
   }
@@ -453,13 +441,14 @@ public final class LeaderTasks implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdownNow();
+    duties.shutdownNow();
+    firstRound.complete(null);
     heartbeats.close();
     regions.close();
     pipes.close();
     continuousQueries.close();
     senders.close();
-    workers.shutdown();
+    callers.shutdown();
     configuration.close();
     calls.close();
     duplicateNodeCheck.close();

@@ -4,8 +4,7 @@ import io.sluice.common.rpc.PipeOperationReq;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import io.sluice.common.thread.DaemonThreads;
-import io.sluice.common.thread.ThreadPool;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.confignode.core.command.Command;
 import io.sluice.confignode.core.command.PipeRequest;
@@ -30,8 +29,6 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -58,15 +55,13 @@ final class PipeController implements AutoCloseable {
   /** Calls that wait for one of these to end; each is given up with its round anyway. */
   private static final int CALLS_WAITING_MAX = 16_384;
 
-  private static final int CALLER_IDLE_SECONDS = 30;
-
   /** Between a statement's longest way and the moment its client is told that nobody knows. */
   private static final long ANSWER_SLACK_MS = 10_000;
 
   private final PipeCoordinator core;
   private final Ports ports;
   private final long answerMsMax;
-  private final ThreadPoolExecutor callers;
+  private final Lane callers = Lane.of("pipe-call", CALLS_MAX, CALLS_WAITING_MAX);
   private final Queue<PipeEvent> events = new ArrayDeque<>();
   private boolean stepping;
   private volatile int pipesBusy;
@@ -100,9 +95,6 @@ final class PipeController implements AutoCloseable {
             ports.clock().nowMs());
     // Its turn, three decisions, two rounds of calls.
     this.answerMsMax = 4 * statementMs + 2 * callMs + ANSWER_SLACK_MS;
-    this.callers =
-        ThreadPool.withQueue(
-            DaemonThreads.named("pipe-call"), CALLS_MAX, CALLS_WAITING_MAX, CALLER_IDLE_SECONDS);
   }
 
   /**
@@ -234,10 +226,7 @@ final class PipeController implements AutoCloseable {
   }
 
   private void tell(PipeEffect.Tell tell) {
-    try {
-      callers.execute(() -> told(tell, call(tell)));
-    } catch (RejectedExecutionException e) {
-      LOG.debug("DataNode {} is not called", tell.node().id(), e);
+    if (!callers.offer(() -> told(tell, call(tell)))) {
       told(tell, Optional.of("Too many calls are in progress. Try again."));
     }
   }

@@ -4,7 +4,7 @@ import io.sluice.common.rpc.CreateRegionReq;
 import io.sluice.common.rpc.DataNodeService;
 import io.sluice.common.rpc.NodeStatus;
 import io.sluice.common.rpc.Status;
-import io.sluice.common.thread.DaemonThreads;
+import io.sluice.common.thread.Lane;
 import io.sluice.confignode.core.command.Command;
 import io.sluice.confignode.core.command.DatabaseCommand;
 import io.sluice.confignode.core.command.RegionCommand;
@@ -22,8 +22,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -48,10 +46,6 @@ final class RegionKeeper implements AutoCloseable {
   private final DataNodeCalls calls;
   private final NodeHealth health;
   private final Function<Command, CompletableFuture<?>> decider;
-
-  /** Of its own: others' calls are not to wait for slow nodes, nor these for them. */
-  private final ExecutorService threads =
-      Executors.newCachedThreadPool(DaemonThreads.named("region-keeper"));
 
   private final SingleFlight<Errand> errands = new SingleFlight<>();
   private final SingleFlight<StaleReplica> deletions = new SingleFlight<>();
@@ -122,7 +116,8 @@ final class RegionKeeper implements AutoCloseable {
   }
 
   private Executor lane(Map<Integer, Lane> of, DataNodeMember node) {
-    return of.computeIfAbsent(node.id(), id -> new Lane(threads, CALLS_PER_NODE_MAX));
+    return of.computeIfAbsent(
+        node.id(), id -> Lane.of("region-keeper", CALLS_PER_NODE_MAX, Lane.UNLIMITED));
   }
 
   /** Looks again whether it is stale: while this waited, the region may have come back. */
@@ -212,7 +207,6 @@ final class RegionKeeper implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    threads.shutdown();
   }
 
   /** Once, not with every try. */

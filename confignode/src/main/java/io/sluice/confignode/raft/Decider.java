@@ -2,7 +2,7 @@ package io.sluice.confignode.raft;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import io.sluice.common.thread.DaemonThreads;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.WallClock;
 import io.sluice.confignode.core.command.Command;
 import io.sluice.confignode.core.metadata.ClusterImage;
@@ -49,7 +49,7 @@ public final class Decider implements AutoCloseable {
   private final WallClock clock;
   private final long proposalTimeoutMs;
   private final BlockingQueue<Waiting> queue = new ArrayBlockingQueue<>(WAITING_MAX);
-  private final Thread thread;
+  private final Lane lane = Lane.serial("decider");
   private volatile boolean closed;
 
   private static final long ANY_TERM = -1;
@@ -67,11 +67,10 @@ public final class Decider implements AutoCloseable {
     this.group = group;
     this.clock = clock;
     this.proposalTimeoutMs = proposalTimeoutMs;
-    this.thread = DaemonThreads.named("decider").newThread(this::run);
   }
 
   public void start() {
-    thread.start();
+    lane.execute(this::run);
   }
 
   /**
@@ -241,6 +240,6 @@ public final class Decider implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    thread.interrupt();
+    lane.shutdownNow();
   }
 }

@@ -10,7 +10,7 @@ import io.sluice.common.raft.log.LiveLog.Position;
 import io.sluice.common.raft.log.LogRecovery;
 import io.sluice.common.raft.log.Segment;
 import io.sluice.common.raft.log.VoteAndMembers;
-import io.sluice.common.thread.DaemonThreads;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.format.Proposal;
@@ -20,9 +20,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -50,8 +47,7 @@ public final class MetadataGroup implements AutoCloseable {
   private final boolean initialMember;
   private final LeadershipListener leadership;
   private final RaftTransport transport;
-  private final ScheduledExecutorService supervision =
-      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("metadata-supervisor"));
+  private final Lane supervision = Lane.serial("metadata-supervisor");
   private final MetadataMembers members;
   private final MetadataProposals proposals;
   private volatile Member member;
@@ -172,11 +168,10 @@ public final class MetadataGroup implements AutoCloseable {
         new DiskReserve(options.folder().toAbsolutePath().getParent(), DiskReserve.NODE_BYTES);
     var supervisor =
         new MetadataSupervisor(new Supervised(), reserve, options.electionTimeoutMsMax());
-    supervision.scheduleWithFixedDelay(
-        () -> supervisor.observe(MonotonicClock.SYSTEM.nowMs()),
+    supervision.repeat(
         0,
         MetadataSupervisor.OBSERVE_EVERY_MS,
-        TimeUnit.MILLISECONDS);
+        () -> supervisor.observe(MonotonicClock.SYSTEM.nowMs()));
   }
 
   private final class Supervised implements MetadataSupervisor.Log {

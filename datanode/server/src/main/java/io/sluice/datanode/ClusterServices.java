@@ -5,8 +5,8 @@ import io.sluice.common.node.NodeFault;
 import io.sluice.common.node.SeenConfigNodes;
 import io.sluice.common.rpc.ConfigNodeLocation;
 import io.sluice.common.status.StatusException;
-import io.sluice.common.thread.DaemonThreads;
-import io.sluice.common.thread.ThreadPool;
+import io.sluice.common.thread.Backoff;
+import io.sluice.common.thread.Lane;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.catalog.CatalogFreshness;
 import io.sluice.datanode.membership.ClusterMembership;
@@ -14,9 +14,7 @@ import io.sluice.datanode.membership.IdentityWatch;
 import io.sluice.datanode.membership.LeaderConfigNode;
 import io.sluice.datanode.pipe.StoredPipeTable;
 import java.io.IOException;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,8 +35,7 @@ final class ClusterServices {
   /** Blocks until a ConfigNode has accepted this node. */
   ClusterServices(NodeEnvironment node, NodeFault fault, Resources resources)
       throws IOException, StatusException, InterruptedException {
-    ExecutorService background =
-        resources.addExecutor(ThreadPool.started(DaemonThreads.named("catalog"), 1));
+    Lane background = resources.addLane("catalog");
     configNode =
         resources.add(
             new LeaderConfigNode(
@@ -65,20 +62,20 @@ final class ClusterServices {
                 configNode.configNodes(
                     nodes.stream().map(ConfigNodeLocation::getInternal).toList()),
             node.clock);
-    ExecutorService refresher =
-        resources.addExecutor(ThreadPool.started(DaemonThreads.named("catalog-refresh"), 1));
+    Lane refresher = resources.addLane("catalog-refresh");
     freshness = new CatalogFreshness(catalog::probe, refresher, node.clock);
   }
 
   /** Blocks until the catalog has every change that was acknowledged before this call. */
   void awaitCurrentCatalog() throws InterruptedException {
+    Backoff backoff = Backoff.endless(RETRY_PAUSE_MS);
     while (true) {
       try {
         catalog.refresh();
         return;
       } catch (StatusException e) {
         LOG.warn("Waiting for a ConfigNode to confirm the catalog: {}", e.getMessage());
-        TimeUnit.MILLISECONDS.sleep(RETRY_PAUSE_MS);
+        backoff.pause();
       }
     }
   }

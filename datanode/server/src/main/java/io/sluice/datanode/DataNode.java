@@ -102,7 +102,7 @@ public final class DataNode implements AutoCloseable {
     Users users = new Users(new CatalogUsers(cluster.catalog), node.clock);
     PipeService pipes = startPipes(users);
     UnknownRegions unknown =
-        resources.add(new UnknownRegions(regions.host::all, cluster.catalog::index, node.timer));
+        resources.add(new UnknownRegions(regions.host::all, cluster.catalog::index));
     startMaintenance(pipes, unknown);
     BackgroundTasks tasks = resources.add(new BackgroundTasks(cluster.nodeId(), WallClock.SYSTEM));
     Engine engine = engine(pipes, tasks);
@@ -240,7 +240,7 @@ public final class DataNode implements AutoCloseable {
                     NodeConfiguration.of(node.reconfiguration),
                     pipes.receiver()::refuses),
                 InternalService.Options.DEFAULT,
-                node.timer,
+                node.checks,
                 node.clock));
     resources
         .add(
@@ -261,7 +261,7 @@ public final class DataNode implements AutoCloseable {
             new MetadataVersions(
                 cluster.catalog.catalog().getVersion(), pipes.control().tableVersion()),
         cluster.identity::checkNow,
-        node.timer);
+        node.checks);
   }
 
   /** Opens the client port, on which the senders of other clusters connect too. */
@@ -276,7 +276,7 @@ public final class DataNode implements AutoCloseable {
         resources.add(
             new ClientServer(
                 node.options.clients(), sessions, senders, node.certificates::port, node.clock));
-    node.certificates.lookingBy(node.timer);
+    node.certificates.lookingBy(node.checks);
     return clients;
   }
 
@@ -290,7 +290,7 @@ public final class DataNode implements AutoCloseable {
         .withPorts(clients)
         .withCertificate(
             new CertificateWatch(node.certificates::identity, WallClock.SYSTEM)
-                .lookingBy(node.timer))
+                .lookingBy(node.checks))
         .withClock(regions.clockWatch.time())
         .refreshedFor(node.metrics);
   }

@@ -1,10 +1,8 @@
 package io.sluice.datanode;
 
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.stream.Collectors.toMap;
 
 import io.sluice.common.rpc.FeedDetails;
-import io.sluice.common.thread.DaemonThreads;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.http.console.MetricHistory;
@@ -15,14 +13,10 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Measures the node and its pipes for the console's charts, on a dedicated thread. */
+/** Measures the node and its pipes for the console's charts. */
 final class HistorySampler {
-  private static final Logger LOG = LoggerFactory.getLogger(HistorySampler.class);
+
   private static final String BACKLOG_BYTES = "backlogBytes";
 
   private final RegionHost host;
@@ -44,24 +38,16 @@ final class HistorySampler {
 
   /** Takes samples until the resources are closed, and returns the history that receives them. */
   MetricHistory start(Resources resources) {
-    ScheduledExecutorService thread =
-        resources.addExecutor(
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("history")));
-    var unused =
-        thread.scheduleWithFixedDelay(this::sample, 0, MetricHistory.INTERVAL_MS, MILLISECONDS);
+    resources.addLane("history").repeat(0, MetricHistory.INTERVAL_MS, this::sample);
     return history;
   }
 
   private void sample() {
-    try {
-      Map<String, Map<String, Long>> byPipe = measurePipes();
-      Map<String, Long> node = measureNode();
-      node.put(
-          BACKLOG_BYTES, byPipe.values().stream().mapToLong(pipe -> pipe.get(BACKLOG_BYTES)).sum());
-      history.add(node, byPipe);
-    } catch (RuntimeException e) {
-      LOG.warn("Skipping a sample of the console's history", e);
-    }
+    Map<String, Map<String, Long>> byPipe = measurePipes();
+    Map<String, Long> node = measureNode();
+    node.put(
+        BACKLOG_BYTES, byPipe.values().stream().mapToLong(pipe -> pipe.get(BACKLOG_BYTES)).sum());
+    history.add(node, byPipe);
   }
 
   private Map<String, Long> measureNode() {

@@ -7,6 +7,7 @@ import io.sluice.common.config.RestParameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
 import io.sluice.common.node.Reconfiguration;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.WallClock;
 import io.sluice.common.tls.CertificateRenewal;
 import io.sluice.common.tls.StoreFile;
@@ -15,7 +16,6 @@ import io.sluice.datanode.rpc.PortSecurity;
 import io.sluice.sync.sender.port.TlsContexts;
 import java.time.Instant;
 import java.util.Map;
-import java.util.concurrent.ScheduledExecutorService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -94,9 +94,9 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
     identity.listening(); // Done now, since the first connection would do it on an event loop.
   }
 
-  /** Looks for a renewed certificate regularly, until the timer ends. */
-  void lookingBy(ScheduledExecutorService timer) {
-    new CertificateRenewal(this::replaceExpired, WallClock.SYSTEM).lookingBy(timer);
+  /** Looks for a renewed certificate regularly, until the lane is shut down. */
+  void lookingBy(Lane lane) {
+    new CertificateRenewal(this::replaceExpired, WallClock.SYSTEM).lookingBy(lane);
   }
 
   synchronized void replaceExpired(Instant now) throws SettingsException {

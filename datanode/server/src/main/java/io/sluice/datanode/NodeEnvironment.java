@@ -7,17 +7,15 @@ import io.sluice.common.metrics.MetricsEndpoint;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.node.ClusterCertificates;
 import io.sluice.common.node.Reconfiguration;
-import io.sluice.common.thread.DaemonThreads;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import java.io.IOException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The first stage of a DataNode's start: configuration, certificates, metrics and a timer. Invalid
- * settings are rejected here, before the node registers with the cluster.
+ * The first stage of a DataNode's start: configuration, certificates, metrics and periodic checks.
+ * Invalid settings are rejected here, before the node registers with the cluster.
  */
 final class NodeEnvironment {
   private static final Logger LOG = LoggerFactory.getLogger(NodeEnvironment.class);
@@ -34,7 +32,9 @@ final class NodeEnvironment {
   final NodeCertificates certificates;
 
   final MetricsEndpoint metrics;
-  final ScheduledExecutorService timer;
+
+  /** Runs short periodic checks. */
+  final Lane checks;
 
   NodeEnvironment(
       Settings settings,
@@ -61,9 +61,7 @@ final class NodeEnvironment {
                 settings.get(Parameters.DN_INTERNAL_ADDRESS),
                 settings.get(Parameters.DN_METRICS_PORT)));
     clusterCertificates.countDownIn(metrics.registry());
-    timer =
-        resources.addExecutor(
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("timer")));
+    checks = resources.addLane("node-checks");
   }
 
   private static void warnIfReduced(ConnectionLimits connections) {

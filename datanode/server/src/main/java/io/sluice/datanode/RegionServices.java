@@ -99,7 +99,7 @@ final class RegionServices {
         resources.add(
             new RegionRoutes(local, catalog, RegionRoutes.Options.DEFAULT, node.tls, node.clock));
 
-    clockWatch = resources.add(node.options.clockWatch(node.clock)).lookingBy(node.timer);
+    clockWatch = resources.add(node.options.clockWatch(node.clock)).lookingBy(node.checks);
     expiry = new Expiry(catalog::index, clockWatch.time());
     all =
         new CatalogRegions(

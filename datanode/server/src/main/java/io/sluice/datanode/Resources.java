@@ -1,8 +1,8 @@
 package io.sluice.datanode;
 
+import io.sluice.common.thread.Lane;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.concurrent.ExecutorService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,10 +18,11 @@ final class Resources implements AutoCloseable {
     return resource;
   }
 
-  /** Registers an executor, whose running tasks are interrupted at close, and returns it. */
-  <T extends ExecutorService> T addExecutor(T executor) {
-    opened.push(executor::shutdownNow);
-    return executor;
+  /** Returns a new serial lane, whose running task is interrupted at close. */
+  Lane addLane(String name) {
+    Lane lane = Lane.serial(name);
+    opened.push(lane::shutdownNow);
+    return lane;
   }
 
   @Override

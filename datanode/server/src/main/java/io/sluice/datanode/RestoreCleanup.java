@@ -2,19 +2,13 @@ package io.sluice.datanode;
 
 import io.sluice.common.node.DroppedRegionsFile;
 import io.sluice.common.status.StatusException;
-import io.sluice.common.thread.DaemonThreads;
-import io.sluice.common.thread.RepeatedTask;
+import io.sluice.common.thread.Lane;
 import io.sluice.datanode.catalog.CatalogIndex;
 import io.sluice.datanode.replication.RegionHost;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,24 +24,16 @@ final class RestoreCleanup implements AutoCloseable {
   private final RegionHost host;
   private final Supplier<CatalogIndex> catalog;
   private final Set<UUID> dropped;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("restore-cleanup"));
-  private final Optional<Future<?>> task;
+  private final Lane lane = Lane.serial("restore-cleanup");
 
   RestoreCleanup(Path systemDirectory, RegionHost host, Supplier<CatalogIndex> catalog)
       throws IOException {
     this.host = host;
     this.catalog = catalog;
     this.dropped = new DroppedRegionsFile(systemDirectory).read();
-    this.task =
-        dropped.isEmpty()
-            ? Optional.empty()
-            : Optional.of(
-                thread.scheduleWithFixedDelay(
-                    new RepeatedTask("deleting dropped regions", this::deletePresent),
-                    0,
-                    INTERVAL_MS,
-                    TimeUnit.MILLISECONDS));
+    if (!dropped.isEmpty()) {
+      lane.repeat(0, INTERVAL_MS, this::deletePresent);
+    }
   }
 
   private void deletePresent() {
@@ -66,7 +52,6 @@ final class RestoreCleanup implements AutoCloseable {
 
   @Override
   public void close() {
-    task.ifPresent(running -> running.cancel(true));
-    thread.shutdown();
+    lane.shutdownNow();
   }
 }

@@ -1,6 +1,6 @@
 package io.sluice.datanode;
 
-import io.sluice.common.thread.RepeatedTask;
+import io.sluice.common.thread.Lane;
 import io.sluice.datanode.catalog.CatalogIndex;
 import io.sluice.storage.region.compact.Excess;
 import io.sluice.storage.region.compact.PipeFloor;
@@ -11,9 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,23 +27,15 @@ final class UnknownRegions implements AutoCloseable {
 
   private final Supplier<List<LocalRegion>> onDisk;
   private final Supplier<CatalogIndex> catalog;
-  private final Future<?> checks;
+  private final Lane lane = Lane.serial("unknown-regions");
   private Set<UUID> unknownAtLastCheck = Set.of();
   private volatile Set<UUID> reported = Set.of();
 
   /** Starts the periodic check. */
-  UnknownRegions(
-      Supplier<List<LocalRegion>> onDisk,
-      Supplier<CatalogIndex> catalog,
-      ScheduledExecutorService timer) {
+  UnknownRegions(Supplier<List<LocalRegion>> onDisk, Supplier<CatalogIndex> catalog) {
     this.onDisk = onDisk;
     this.catalog = catalog;
-    this.checks =
-        timer.scheduleWithFixedDelay(
-            new RepeatedTask("looking for unknown regions", this::check),
-            0,
-            CHECK_INTERVAL_MS,
-            TimeUnit.MILLISECONDS);
+    lane.repeat(0, CHECK_INTERVAL_MS, this::check);
   }
 
   /** Logs each region once, when it is unknown at two checks in a row. */
@@ -107,6 +96,6 @@ final class UnknownRegions implements AutoCloseable {
 
   @Override
   public void close() {
-    checks.cancel(false);
+    lane.shutdown();
   }
 }

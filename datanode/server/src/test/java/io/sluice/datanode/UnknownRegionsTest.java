@@ -11,8 +11,6 @@ import io.sluice.storage.region.compact.PipeFloors;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import org.junit.jupiter.api.Test;
 
 class UnknownRegionsTest {
@@ -43,8 +41,8 @@ class UnknownRegionsTest {
     CatalogIndex catalog =
         new CatalogIndex(
             new Catalog(1, "id", "name", 10, List.of(), List.of(), List.of(), List.of(region)));
-    ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-    try (UnknownRegions regions = new UnknownRegions(List::of, () -> catalog, timer)) {
+
+    try (UnknownRegions regions = new UnknownRegions(List::of, () -> catalog)) {
       PipeFloors floors = regions.protect(new NothingNeeded());
 
       assertThat(floors.of(KNOWN)).isPresent();
@@ -52,8 +50,6 @@ class UnknownRegionsTest {
       assertThat(floors.of(UNKNOWN)).isEmpty();
       assertThat(floors.hasExcess(UNKNOWN)).isFalse();
       assertThat(floors.takeExcess(UNKNOWN)).isEmpty();
-    } finally {
-      timer.shutdownNow();
     }
   }
 }

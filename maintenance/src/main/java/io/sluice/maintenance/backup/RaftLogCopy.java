@@ -3,7 +3,7 @@ package io.sluice.maintenance.backup;
 import io.sluice.common.raft.log.LiveLog;
 import io.sluice.common.raft.log.LiveLog.Position;
 import io.sluice.common.raft.log.Segment;
-import io.sluice.common.thread.DaemonThreads;
+import io.sluice.common.thread.Lane;
 import io.sluice.maintenance.store.LogState;
 import io.sluice.maintenance.store.NodeBackup;
 import io.sluice.maintenance.store.StoredFile;
@@ -17,10 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,8 +35,7 @@ final class RaftLogCopy implements AutoCloseable {
   private final String name;
   private final FileCopier copier;
   private final LiveLog log;
-  private final ScheduledExecutorService watcher;
-  private final Future<?> watch;
+  private final Lane watcher = Lane.serial("log-watch");
   private final Map<String, StoredFile> files = new HashMap<>();
 
   /**
@@ -54,10 +49,7 @@ final class RaftLogCopy implements AutoCloseable {
     this.copier = copier;
     this.log = new LiveLog(groupFolder);
     log.holdSegments();
-    this.watcher = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("log-watch"));
-    this.watch =
-        watcher.scheduleWithFixedDelay(
-            this::holdSegments, WATCH_INTERVAL_MS, WATCH_INTERVAL_MS, TimeUnit.MILLISECONDS);
+    watcher.repeat(WATCH_INTERVAL_MS, WATCH_INTERVAL_MS, this::holdSegments);
   }
 
   private void holdSegments() {
@@ -118,7 +110,7 @@ final class RaftLogCopy implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    watch.cancel(false);
+
     watcher.shutdown();
     log.close();
   }

@@ -3,7 +3,7 @@ package io.sluice.storage.repair;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.repair.Repaired;
-import io.sluice.common.thread.DaemonThreads;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.replica.LocalRegion;
@@ -18,8 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -48,8 +46,7 @@ public final class Repairs implements AutoCloseable {
   private final CorruptFileReplacement corruptFileReplacement;
   private final MonotonicClock clock;
   private final Map<Key, Kept> kept = new HashMap<>();
-  private final ExecutorService worker =
-      Executors.newSingleThreadExecutor(DaemonThreads.named("file-repair"));
+  private final Lane worker = Lane.serial("file-repair");
 
   private record Key(UUID region, long end, int crc32c) {}
 

@@ -14,8 +14,7 @@ import io.sluice.common.sync.frame.FrameDecoder;
 import io.sluice.common.sync.frame.FrameEncoder;
 import io.sluice.common.sync.frame.LargeFrames;
 import io.sluice.common.sync.frame.Refusal;
-import io.sluice.common.thread.DaemonThreads;
-import io.sluice.common.thread.ThreadPool;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import io.sluice.sync.receiver.contact.ContactRecorder;
@@ -30,7 +29,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLSession;
@@ -50,7 +48,7 @@ public final class SyncReceiver implements AutoCloseable {
   private static final int LARGE_FRAMES_MAX = 32;
 
   private final SyncReceiverOptions options;
-  private final ExecutorService workers;
+  private final Lane workers;
   private final SessionHost host;
   private final LargeFrames largeFrames = new LargeFrames(LARGE_FRAMES_MAX);
   private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
@@ -81,7 +79,7 @@ public final class SyncReceiver implements AutoCloseable {
     this.refusedCertificates = new RefusedCertificates(clock);
     this.contacts = new SenderContacts(clock);
     StagingArea staging = StagingArea.open(stagingFolder, options.stagingBytesMax());
-    this.workers = ThreadPool.started(DaemonThreads.numbered("sync-receiver"), options.workers());
+    this.workers = Lane.of("sync-receiver", options.workers(), Lane.UNLIMITED);
     SecureRandom random = new SecureRandom();
     this.host =
         new SessionHost(
@@ -185,13 +183,8 @@ public final class SyncReceiver implements AutoCloseable {
     channels
         .close(channel -> !channel.eventLoop().isShuttingDown())
         .awaitUninterruptibly(CLOSE_WAIT_MS);
-    workers.shutdown();
-    try {
-      if (!workers.awaitTermination(CLOSE_WAIT_MS, TimeUnit.MILLISECONDS)) {
-        LOG.warn("loads still run while the receiver closes");
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    if (!workers.drain(CLOSE_WAIT_MS)) {
+      LOG.warn("loads still run while the receiver closes");
     }
   }
 

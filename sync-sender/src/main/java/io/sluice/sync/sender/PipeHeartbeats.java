@@ -6,7 +6,7 @@ import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.PipeCondition;
 import io.sluice.common.sync.PipeCondition.State;
 import io.sluice.common.sync.frame.Frame;
-import io.sluice.common.thread.DaemonThreads;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.sync.sender.config.PipeSpec;
@@ -22,8 +22,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
 /**
@@ -38,8 +36,7 @@ final class PipeHeartbeats {
   private final MonotonicClock clock;
 
   /** Measuring a backlog may wait for a region, but must not wait for files that are being cut. */
-  private final ExecutorService measurements =
-      Executors.newSingleThreadExecutor(DaemonThreads.named("sync-heartbeat"));
+  private final Lane measurements = Lane.serial("sync-heartbeat");
 
   private final Map<Long, MonitoredPipe> pipes = new HashMap<>();
 
@@ -165,9 +162,7 @@ final class PipeHeartbeats {
 
     @Override
     public void measure(Consumer<PipeCondition> result) {
-      if (!measurements.isShutdown()) {
-        measurements.execute(() -> result.accept(condition()));
-      }
+      measurements.offer(() -> result.accept(condition()));
     }
 
     private PipeCondition condition() {

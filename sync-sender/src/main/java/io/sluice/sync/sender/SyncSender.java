@@ -8,8 +8,7 @@ import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.frame.Frame;
-import io.sluice.common.thread.DaemonThreads;
-import io.sluice.common.thread.ThreadPool;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.sender.config.PipeSpec;
 import io.sluice.sync.sender.config.SinkTerms;
@@ -42,8 +41,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
@@ -68,8 +65,8 @@ public final class SyncSender implements AutoCloseable {
   private final TlsContexts contexts;
   private final MonotonicClock clock;
   private final EventLoopGroup loops;
-  private final ExecutorService openers;
-  private final ExecutorService handshakes;
+  private final Lane openers;
+  private final Lane handshakes = Lane.serial("sync-handshake");
   private final FeedClaims claims = new FeedClaims();
   private final KnownReceivers receivers;
   private final Map<Long, PipeFeeds> pipes = new HashMap<>();
@@ -108,8 +105,8 @@ public final class SyncSender implements AutoCloseable {
             options.eventLoops(),
             new DefaultThreadFactory("sync-sender", true),
             NioIoHandler.newFactory());
-    this.openers = ThreadPool.started(DaemonThreads.numbered("sync-opener"), options.openers());
-    this.handshakes = Executors.newSingleThreadExecutor(DaemonThreads.named("sync-handshake"));
+    this.openers = Lane.of("sync-opener", options.openers(), Lane.UNLIMITED);
+
     this.receivers = new KnownReceivers(this::write);
     this.dropNotices = new DropNotices(clock);
     this.heartbeats = new PipeHeartbeats(this, regions, receivers, loops, clock);
@@ -528,21 +525,12 @@ public final class SyncSender implements AutoCloseable {
     }
     links.forEach(link -> link.close(CLOSE_WAIT_MS));
     handshakes.shutdown();
-    awaitOpeners();
+    // The event loops must outlive the openers, because they close files that are opened too late.
+    if (!openers.drain(CLOSE_WAIT_MS)) {
+      LOG.warn("files are still being opened");
+    }
     loops
         .shutdownGracefully(0, CLOSE_WAIT_MS, TimeUnit.MILLISECONDS)
         .awaitUninterruptibly(CLOSE_WAIT_MS);
-  }
-
-  /** Must return before the event loops end, since they close files that are opened too late. */
-  private void awaitOpeners() {
-    openers.shutdown();
-    try {
-      if (!openers.awaitTermination(CLOSE_WAIT_MS, TimeUnit.MILLISECONDS)) {
-        LOG.warn("files are still being opened");
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
   }
 }

@@ -1,6 +1,6 @@
 package io.sluice.datanode.membership;
 
-import io.sluice.common.thread.RepeatedTask;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TrustedTime;
 import io.sluice.common.time.WallClock;
@@ -9,8 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,13 +59,9 @@ public final class ClockWatch implements AutoCloseable {
     return time;
   }
 
-  /** Looks every second until the timer ends. */
-  public ClockWatch lookingBy(ScheduledExecutorService timer) {
-    timer.scheduleWithFixedDelay(
-        new RepeatedTask("the check of the system clock", this::look),
-        0,
-        LOOK_MS,
-        TimeUnit.MILLISECONDS);
+  /** Looks every second until the lane is shut down. */
+  public ClockWatch lookingBy(Lane lane) {
+    lane.repeat(0, LOOK_MS, this::look);
     return this;
   }
 

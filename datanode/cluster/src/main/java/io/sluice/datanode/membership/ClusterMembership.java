@@ -12,12 +12,12 @@ import io.sluice.common.rpc.RegisterDataNodeResp;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.thread.Backoff;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -148,6 +148,7 @@ public final class ClusterMembership {
   }
 
   private RegisterDataNodeResp register(RegisterDataNodeReq request) throws InterruptedException {
+    Backoff backoff = Backoff.endless(options.pauseMs());
     while (true) {
       try {
         return configNode.call(leader -> leader.registerDataNode(request));
@@ -156,7 +157,7 @@ public final class ClusterMembership {
             "Waiting for a ConfigNode to register with: {}; {} says where they are",
             e.getMessage(),
             Parameters.DN_TARGETS.key());
-        TimeUnit.MILLISECONDS.sleep(options.pauseMs());
+        backoff.pause();
       }
     }
   }

@@ -1,10 +1,9 @@
 package io.sluice.datanode.membership;
 
 import io.sluice.common.status.StatusException;
-import io.sluice.common.thread.DaemonThreads;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -14,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * Detects that another process has taken over this node's identity: one that was started on a copy
  * of its folder while this one was unreachable. ConfigNodes then send heartbeats to that one only.
  * After a while without heartbeats, this node asks a ConfigNode whether its registration is still
- * valid, and ends if it is not. While no ConfigNode answers, it continues. One daemon thread.
+ * valid, and ends if it is not. While no ConfigNode answers, it continues.
  */
 public final class IdentityWatch implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(IdentityWatch.class);
@@ -24,9 +23,9 @@ public final class IdentityWatch implements AutoCloseable {
   private final MonotonicClock clock;
   private final Consumer<String> onRefused;
   private final AtomicLong heardAtMs;
-  private final Semaphore checkRequests = new Semaphore(0);
-  private final Thread thread;
-  private volatile boolean closed;
+  private final AtomicBoolean checkRequested = new AtomicBoolean();
+  private final Lane lane = Lane.serial("identity-watch");
+  private volatile boolean started;
 
   /** Asks the leading ConfigNode, see {@link ClusterMembership#confirm}. */
   @FunctionalInterface
@@ -56,13 +55,13 @@ public final class IdentityWatch implements AutoCloseable {
     this.clock = clock;
     this.onRefused = onRefused;
     this.heardAtMs = new AtomicLong(clock.nowMs());
-    this.thread = DaemonThreads.named("identity-watch").newThread(this::run);
   }
 
   /** Begins; to be called when other nodes can reach this one. */
   public IdentityWatch start() {
     heard();
-    thread.start();
+    started = true;
+    lane.repeat(0, options.lookEveryMs(), this::check);
     return this;
   }
 
@@ -73,30 +72,21 @@ public final class IdentityWatch implements AutoCloseable {
 
   /** Asks a ConfigNode now whether the registration is still valid. Returns at once. */
   public void checkNow() {
-    checkRequests.release();
-  }
-
-  private void run() {
-    try {
-      boolean requested = false;
-      while (!closed && !refused(requested)) {
-        requested = checkRequests.tryAcquire(options.lookEveryMs(), TimeUnit.MILLISECONDS);
-        requested |= checkRequests.drainPermits() > 0;
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // closed
+    if (!checkRequested.getAndSet(true) && started) {
+      lane.offer(this::check);
     }
   }
 
-  private boolean refused(boolean requested) {
+  private void check() {
+    boolean requested = checkRequested.getAndSet(false);
     if (!requested && clock.nowMs() - heardAtMs.get() < options.silenceMsMax()) {
-      return false;
+      return;
     }
     try {
       String refusal = confirmation.refusal();
-      if (refusal != null && !closed) {
+      if (refusal != null && !lane.isShutdown()) {
+        lane.discardWaiting();
         onRefused.accept(refusal);
-        return true;
       }
       heard();
     } catch (StatusException e) {
@@ -105,12 +95,10 @@ public final class IdentityWatch implements AutoCloseable {
           clock.nowMs() - heardAtMs.get(),
           e.getMessage());
     }
-    return false;
   }
 
   @Override
   public void close() {
-    closed = true;
-    thread.interrupt();
+    lane.shutdownNow();
   }
 }

@@ -8,6 +8,7 @@ import io.sluice.common.rpc.ConfigNodeService;
 import io.sluice.common.rpc.Endpoint;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.thread.Backoff;
 import io.sluice.common.time.MonotonicClock;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -15,7 +16,6 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.thrift.TApplicationException;
 import org.apache.thrift.TException;
@@ -155,7 +155,8 @@ public final class LeaderConfigNode implements ConfigNodeClient {
 
   private <T> T ask(Attempt<T> attempt, Kind kind) throws StatusException {
     long beganAtMs = clock.nowMs();
-    long deadlineMs = beganAtMs + (kind == Kind.CHANGE ? options.totalMs() : options.readTotalMs());
+    long timeoutMs = kind == Kind.CHANGE ? options.totalMs() : options.readTotalMs();
+    Backoff backoff = Backoff.within(clock, timeoutMs, options.pauseMs());
     boolean answered = false;
     Map<Endpoint, String> failures = new LinkedHashMap<>();
     while (true) {
@@ -186,7 +187,7 @@ public final class LeaderConfigNode implements ConfigNodeClient {
           }
           LOG.debug("ConfigNode {} failed", text(node), e);
         }
-        if (clock.nowMs() >= deadlineMs) {
+        if (backoff.expired()) {
           throw new StatusException(StatusCode.INTERNAL_ERROR, noAnswer(failures));
         }
       }
@@ -194,7 +195,7 @@ public final class LeaderConfigNode implements ConfigNodeClient {
       if (kind == Kind.PROBE && allRefused) {
         throw new StatusException(StatusCode.INTERNAL_ERROR, noAnswer(failures));
       }
-      pause(failures);
+      backoff.pause(e -> new StatusException(StatusCode.INTERNAL_ERROR, noAnswer(failures), e));
     }
   }
 
@@ -213,15 +214,6 @@ public final class LeaderConfigNode implements ConfigNodeClient {
         .distinct()
         .sorted(Comparator.comparing(node -> node.equals(last) && !node.equals(first)))
         .toList();
-  }
-
-  private void pause(Map<Endpoint, String> failures) throws StatusException {
-    try {
-      TimeUnit.MILLISECONDS.sleep(options.pauseMs());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new StatusException(StatusCode.INTERNAL_ERROR, noAnswer(failures), e);
-    }
   }
 
   private static String noAnswer(Map<Endpoint, String> failures) {

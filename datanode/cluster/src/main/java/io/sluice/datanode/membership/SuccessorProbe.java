@@ -5,12 +5,9 @@ import io.sluice.common.net.NodeTls;
 import io.sluice.common.rpc.ConfigNodeService;
 import io.sluice.common.rpc.Endpoint;
 import io.sluice.common.status.StatusCode;
-import io.sluice.common.thread.DaemonThreads;
-import io.sluice.common.thread.ThreadPool;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import org.apache.thrift.TException;
 import org.slf4j.Logger;
@@ -26,14 +23,12 @@ final class SuccessorProbe implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SuccessorProbe.class);
   private static final int CONNECT_MS_MAX = 500;
   private static final int ANSWER_MS_MAX = 1_500;
-  private static final int IDLE_SECONDS = 10;
 
   private final Supplier<List<Endpoint>> configNodes;
   private final long suspectMs;
   private final MonotonicClock clock;
   private final InternalClients<ConfigNodeService.Client> clients;
-  private final ExecutorService executor =
-      ThreadPool.withoutQueue(DaemonThreads.named("successor-probe"), 1, IDLE_SECONDS);
+  private final Lane executor = Lane.of("successor-probe", 1, 0);
   private volatile Found found;
 
   private record Found(Endpoint leader, long atMs) {}
@@ -66,11 +61,7 @@ final class SuccessorProbe implements AutoCloseable {
       if (succeeded(node, startedAtMs)) {
         return true;
       }
-      try {
-        executor.execute(() -> look(node));
-      } catch (RejectedExecutionException e) {
-        LOG.trace("looked for already, or closed", e);
-      }
+      executor.offer(() -> look(node));
       return false;
     };
   }

@@ -5,8 +5,7 @@ import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.SpaceQuotaInfo;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import io.sluice.common.thread.DaemonThreads;
-import io.sluice.common.thread.RepeatedTask;
+import io.sluice.common.thread.Lane;
 import io.sluice.datanode.replication.replica.SpaceLimits;
 import io.sluice.datanode.request.SpaceUsage;
 import io.sluice.datanode.request.UsageRequest;
@@ -17,9 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,8 +30,7 @@ public final class SpaceQuotas implements SpaceLimits, AutoCloseable {
 
   private final ClusterRegions regions;
   private final Map<String, SpaceUsage> measured = new ConcurrentHashMap<>();
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("space-quotas"));
+  private final Lane lane = Lane.serial("space-quotas");
 
   public SpaceQuotas(ClusterRegions regions) {
     this.regions = regions;
@@ -58,13 +53,8 @@ public final class SpaceQuotas implements SpaceLimits, AutoCloseable {
   }
 
   /** Starts the periodic measurements. */
-  @SuppressWarnings("FutureReturnValueIgnored") // RepeatedTask logs failures.
   public void start() {
-    timer.scheduleWithFixedDelay(
-        new RepeatedTask("The measurement of space quotas", this::measureAll),
-        0,
-        MEASURE_INTERVAL_MS,
-        TimeUnit.MILLISECONDS);
+    lane.repeat(0, MEASURE_INTERVAL_MS, this::measureAll);
   }
 
   void measureAll() {
@@ -113,6 +103,6 @@ public final class SpaceQuotas implements SpaceLimits, AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdownNow();
+    lane.shutdownNow();
   }
 }

@@ -8,8 +8,7 @@ import io.sluice.common.rpc.Endpoint;
 import io.sluice.common.rpc.SeriesQuery;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
-import io.sluice.common.thread.DaemonThreads;
-import io.sluice.common.thread.ThreadPool;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -19,7 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadPoolExecutor;
 import org.apache.thrift.TException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,14 +34,13 @@ final class LeaderProbe implements AutoCloseable {
   private static final int ANSWER_MS_MAX = 1_500;
   private static final int THREADS = 4;
   private static final int QUEUED_MAX = 64;
-  private static final int IDLE_SECONDS = 10;
 
   private final RegionRoutes routes;
   private final KnownLeaders leaders;
   private final MonotonicClock clock;
   private final InternalClients<DataNodeService.Client> clients;
   private final Map<UUID, Boolean> looking = new ConcurrentHashMap<>();
-  private final ThreadPoolExecutor executor;
+  private final Lane executor = Lane.of("leader-probe", THREADS, QUEUED_MAX);
 
   LeaderProbe(RegionRoutes routes, KnownLeaders leaders, NodeTls tls, MonotonicClock clock) {
     this.routes = routes;
@@ -52,11 +49,6 @@ final class LeaderProbe implements AutoCloseable {
         new InternalClients<>(
             new DataNodeService.Client.Factory(), tls, CONNECT_MS_MAX, ANSWER_MS_MAX);
     this.clock = clock;
-    this.executor =
-        ThreadPool.withQueue(
-            DaemonThreads.named("leader-probe"), THREADS, QUEUED_MAX, IDLE_SECONDS);
-    // The next check searches again.
-    executor.setRejectedExecutionHandler((task, pool) -> ((Look) task).over());
   }
 
   /** The patience of a call to {@code node} that begins now. */
@@ -70,7 +62,10 @@ final class LeaderProbe implements AutoCloseable {
         return true;
       }
       if (looking.putIfAbsent(region, true) == null) {
-        executor.execute(new Look(region, node));
+        Look look = new Look(region, node);
+        if (!executor.offer(look)) { // The next check searches again.
+          look.over();
+        }
       }
       return false;
     };

@@ -3,12 +3,12 @@ package io.sluice.datanode.routing;
 import io.sluice.common.rpc.DataNodeLocation;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.thread.Backoff;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Chooses the nodes that one call tries: first the likeliest leader, then the leader that it names,
@@ -26,6 +26,7 @@ final class LeaderSearch {
   /** Nodes that did not answer in this round; hints to them are ignored. */
   private final Set<Integer> silent = new HashSet<>();
 
+  private final Backoff backoff;
   private int hintsLeft;
   private boolean asked;
   private ElsewhereException last;
@@ -38,6 +39,7 @@ final class LeaderSearch {
   LeaderSearch(UUID region, RegionRoutes routes) {
     this.region = region;
     this.routes = routes;
+    this.backoff = Backoff.endless(routes.options().pauseMs());
   }
 
   /**
@@ -96,12 +98,7 @@ final class LeaderSearch {
               + "; please try again later",
           last);
     }
-    try {
-      TimeUnit.MILLISECONDS.sleep(routes.options().pauseMs());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new StatusException(StatusCode.INTERNAL_ERROR, "interrupted", e);
-    }
+    backoff.pause(e -> new StatusException(StatusCode.INTERNAL_ERROR, "interrupted", e));
     routes.refreshCatalog(region);
   }
 }

@@ -2,6 +2,7 @@ package io.sluice.datanode.routing;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.thread.NodeRuntime;
 import io.sluice.datanode.request.LedRegion;
 import io.sluice.datanode.request.RegionRequest;
 import io.sluice.storage.read.RowBlocks;
@@ -29,6 +30,13 @@ public final class LocalRegionCall implements RegionCall {
 
   /** Shorter than the time-out of other nodes that call this one. */
   static final long WRITE_MS_MAX = 28_000;
+
+  private static final ApplyResult TOO_SLOW =
+      new Unavailable(
+          StatusCode.WRITE_REJECTED,
+          "The region did not complete the request within "
+              + WRITE_MS_MAX
+              + " ms because its log or its disk is too slow. The request may still take effect.");
 
   /** Much longer than a leader needs to hear from reachable followers. */
   private static final long BARRIER_MS_MAX = 3_000;
@@ -61,17 +69,7 @@ public final class LocalRegionCall implements RegionCall {
   }
 
   private CompletableFuture<ApplyResult> bounded(CompletableFuture<ApplyResult> result) {
-    if (result.isDone()) {
-      return result;
-    }
-    String text =
-        "The region did not complete the request within "
-            + WRITE_MS_MAX
-            + " ms because its log or its disk is too slow. The request may still take effect.";
-    return result
-        .copy()
-        .completeOnTimeout(
-            new Unavailable(StatusCode.WRITE_REJECTED, text), WRITE_MS_MAX, TimeUnit.MILLISECONDS);
+    return NodeRuntime.orAfter(WRITE_MS_MAX, TOO_SLOW, result);
   }
 
   @Override

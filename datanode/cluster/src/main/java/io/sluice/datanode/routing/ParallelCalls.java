@@ -1,24 +1,21 @@
 package io.sluice.datanode.routing;
 
 import io.sluice.common.status.StatusException;
-import io.sluice.common.thread.DaemonThreads;
-import io.sluice.common.thread.ThreadPool;
+import io.sluice.common.thread.Lane;
 import io.sluice.storage.read.ReadOptions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
 
 /**
  * Makes the same call for many regions on several threads: the caller's, and free ones from a small
  * pool that all queries share. No caller waits for a thread. Thread-safe.
  */
 public final class ParallelCalls implements AutoCloseable {
-  private static final int IDLE_SECONDS = 30;
 
   private final int helpersMax;
-  private final ThreadPoolExecutor helpers;
+  private final Lane helpers;
 
   /** The call for one item. */
   @FunctionalInterface
@@ -40,8 +37,7 @@ public final class ParallelCalls implements AutoCloseable {
    */
   public ParallelCalls(int helpersMax, int threads) {
     this.helpersMax = helpersMax;
-    this.helpers =
-        ThreadPool.withoutQueue(DaemonThreads.numbered("query-part"), threads, IDLE_SECONDS);
+    this.helpers = Lane.of("query-part", threads, 0);
   }
 
   /**

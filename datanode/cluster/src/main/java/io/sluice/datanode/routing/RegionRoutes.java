@@ -7,8 +7,7 @@ import io.sluice.common.rpc.DataNodeLocation;
 import io.sluice.common.rpc.DataNodeService;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import io.sluice.common.thread.DaemonThreads;
-import io.sluice.common.thread.ThreadPool;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.catalog.CatalogIndex;
@@ -25,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,15 +38,13 @@ public final class RegionRoutes implements AutoCloseable {
    */
   private static final long REFRESH_EVERY_MS = 200;
 
-  private static final int IDLE_SECONDS = 30;
-
   private final Local local;
   private final CatalogCache catalog;
   private final Options options;
   private final MonotonicClock clock;
   private final InternalClients<DataNodeService.Client> clients;
-  private final ThreadPoolExecutor executor;
-  private final ThreadPoolExecutor movedWrites;
+  private final Lane executor;
+  private final Lane movedWrites;
   private final KnownLeaders leaders;
   private final LeaderProbe probe;
   private final WriteNumbers numbers = new WriteNumbers();
@@ -107,18 +103,8 @@ public final class RegionRoutes implements AutoCloseable {
             options.connectTimeoutMs(),
             options.answerTimeoutMs());
     this.probe = new LeaderProbe(this, leaders, tls, clock);
-    this.executor =
-        ThreadPool.withQueue(
-            DaemonThreads.numbered("region-call"),
-            options.threads(),
-            options.queuedMax(),
-            IDLE_SECONDS);
-    this.movedWrites =
-        ThreadPool.withQueue(
-            DaemonThreads.numbered("moved-write"),
-            options.threads(),
-            Integer.MAX_VALUE,
-            IDLE_SECONDS);
+    this.executor = Lane.of("region-call", options.threads(), options.queuedMax());
+    this.movedWrites = Lane.of("moved-write", options.threads(), Lane.UNLIMITED);
   }
 
   /** Access to a region; no node is called before it is used. */

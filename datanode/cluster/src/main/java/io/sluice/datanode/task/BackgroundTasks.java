@@ -2,15 +2,13 @@ package io.sluice.datanode.task;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import io.sluice.common.thread.DaemonThreads;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.WallClock;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,8 +27,7 @@ public final class BackgroundTasks implements TaskTable, AutoCloseable {
 
   private final int nodeId;
   private final WallClock clock;
-  private final ExecutorService threads =
-      Executors.newCachedThreadPool(DaemonThreads.named("background-task"));
+  private final Lane threads = Lane.of("background-task", RUNNING_MAX, Lane.UNLIMITED);
 
   /** By id, the latest last. Guarded by this. */
   private final Map<Integer, Task> tasks = new LinkedHashMap<>();

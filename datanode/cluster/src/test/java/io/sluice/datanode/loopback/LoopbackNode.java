@@ -7,6 +7,7 @@ import io.sluice.common.node.SeenConfigNodes;
 import io.sluice.common.rpc.DataNodeService;
 import io.sluice.common.rpc.Endpoint;
 import io.sluice.common.rpc.RegionInfo;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TrustedTime;
 import io.sluice.common.time.WallClock;
@@ -37,7 +38,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.thrift.transport.TTransportException;
 
@@ -82,7 +82,7 @@ public abstract class LoopbackNode {
 
   protected final InProcessCluster<?> cluster;
   private RegionRoutes.Local local;
-  private ScheduledExecutorService executor;
+  private Lane executor;
   private final AtomicInteger calls = new AtomicInteger();
   private final Deque<AutoCloseable> open = new ArrayDeque<>();
   private volatile DataNodeService.Processor<DataNodeService.Iface> processor;
@@ -161,7 +161,7 @@ public abstract class LoopbackNode {
                 client)
             .join(0);
     tasks = closing(new BackgroundTasks(id, WallClock.SYSTEM));
-    executor = Executors.newScheduledThreadPool(2);
+    executor = Lane.of("loopback-node", 2, Lane.UNLIMITED);
     open.push(executor::shutdownNow);
     catalog =
         new CatalogCache(joined.catalog(), client, executor, nodes -> {}, MonotonicClock.SYSTEM);

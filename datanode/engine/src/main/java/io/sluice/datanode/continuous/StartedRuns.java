@@ -3,7 +3,7 @@ package io.sluice.datanode.continuous;
 import io.sluice.common.rpc.ContinuousQueryRun;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import io.sluice.common.thread.DaemonThreads;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.internal.server.ContinuousRuns;
@@ -25,8 +25,6 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
@@ -37,6 +35,9 @@ import org.slf4j.LoggerFactory;
  * QUERIES lists them. KILL QUERY ends a run, which the ConfigNode then repeats.
  */
 public final class StartedRuns implements ContinuousRuns, AutoCloseable {
+  /** The ConfigNode starts at most this many runs at once. */
+  private static final int RUNS_MAX = 1_024;
+
   private static final Logger LOG = LoggerFactory.getLogger(StartedRuns.class);
   private static final long WAIT_MS = 1_000;
   private static final long UNASKED_MS_MAX = 20_000;
@@ -46,8 +47,7 @@ public final class StartedRuns implements ContinuousRuns, AutoCloseable {
   private final QueryLimit limit;
   private final QueryMemory memory;
   private final MonotonicClock clock;
-  private final ExecutorService threads =
-      Executors.newCachedThreadPool(DaemonThreads.named("continuous-query"));
+  private final Lane threads = Lane.of("continuous-query", RUNS_MAX, Lane.UNLIMITED);
 
   /** By the query's name. Guarded by this. */
   private final Map<String, Started> runs = new HashMap<>();

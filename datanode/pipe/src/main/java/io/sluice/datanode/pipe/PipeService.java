@@ -2,9 +2,7 @@ package io.sluice.datanode.pipe;
 
 import io.sluice.common.feature.Feature;
 import io.sluice.common.file.DurableFiles;
-import io.sluice.common.thread.DaemonThreads;
-import io.sluice.common.thread.RepeatedTask;
-import io.sluice.common.thread.ThreadPool;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.catalog.Expiry;
 import io.sluice.datanode.internal.server.PipeControl;
@@ -36,10 +34,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,7 +51,7 @@ public final class PipeService implements AutoCloseable {
   private static final long CLOSE_WAIT_MS = 5_000;
 
   private final SyncReceiver receiver;
-  private final ExecutorService loaders;
+  private final Lane loaders = Lane.of("sync-loader", LOADERS, Lane.UNLIMITED);
   private final SyncSender sender;
   private final RegionSources sources;
   private final OutgoingRows outgoingRows;
@@ -67,7 +61,7 @@ public final class PipeService implements AutoCloseable {
   private final PipeBacklog backlog;
   private final SwapMonitor swaps;
   private final PipeFloors floors;
-  private final ScheduledExecutorService watch;
+  private final Lane watch = Lane.serial("sync-watch");
 
   /**
    * Opens the service and resumes the pipes that ran when the node ended.
@@ -86,7 +80,7 @@ public final class PipeService implements AutoCloseable {
       throws IOException {
     Path outgoing = emptied(options.folder().resolve("outgoing"));
     Path parts = emptied(options.folder().resolve("parts"));
-    loaders = ThreadPool.started(DaemonThreads.named("sync-loader"), LOADERS);
+
     receiver =
         new SyncReceiver(
             options.receiver(),
@@ -127,12 +121,7 @@ public final class PipeService implements AutoCloseable {
     floors =
         new PipeRetention(
             localRegions, sender::shipped, table::inForce, table::complete, backlog, swaps);
-    watch = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("sync-watch"));
-    watch.scheduleWithFixedDelay(
-        new RepeatedTask("the watch over regions and pipes", this::watch),
-        WATCH_MS,
-        WATCH_MS,
-        TimeUnit.MILLISECONDS);
+    watch.repeat(WATCH_MS, WATCH_MS, this::watch);
   }
 
   private PipeTableHolder openTable(
@@ -143,7 +132,6 @@ public final class PipeService implements AutoCloseable {
     } catch (IOException e) {
       sender.close();
       receiver.close();
-      loaders.shutdown();
       throw e;
     }
   }
@@ -231,13 +219,8 @@ public final class PipeService implements AutoCloseable {
     swaps.close();
     sender.close();
     receiver.close();
-    loaders.shutdown();
-    try {
-      if (!loaders.awaitTermination(CLOSE_WAIT_MS, TimeUnit.MILLISECONDS)) {
-        LOG.warn("parts are still being loaded");
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    if (!loaders.drain(CLOSE_WAIT_MS)) {
+      LOG.warn("parts are still being loaded");
     }
   }
 }

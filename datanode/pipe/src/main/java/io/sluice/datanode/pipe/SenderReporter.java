@@ -5,14 +5,10 @@ import io.sluice.common.feature.Feature;
 import io.sluice.common.rpc.SendersReport;
 import io.sluice.common.rpc.SendersReportResp;
 import io.sluice.common.status.StatusException;
-import io.sluice.common.thread.DaemonThreads;
-import io.sluice.common.thread.RepeatedTask;
+import io.sluice.common.thread.Lane;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.sync.receiver.contact.SenderContacts;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,21 +25,15 @@ public final class SenderReporter implements AutoCloseable {
   private final SenderContacts contacts;
   private final ConfigNodeClient configNode;
   private final Supplier<ClusterFeatures> features;
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("sync-reporter"));
+  private final Lane lane = Lane.serial("sync-reporter");
 
   /** Starts to report. */
-  @SuppressWarnings("FutureReturnValueIgnored") // The task logs its failures and ends with close().
   public SenderReporter(
       SenderContacts contacts, ConfigNodeClient configNode, Supplier<ClusterFeatures> features) {
     this.contacts = contacts;
     this.configNode = configNode;
     this.features = features;
-    timer.scheduleWithFixedDelay(
-        new RepeatedTask("the report of senders", this::reportIfSupported),
-        INTERVAL_MS,
-        INTERVAL_MS,
-        TimeUnit.MILLISECONDS);
+    lane.repeat(INTERVAL_MS, INTERVAL_MS, this::reportIfSupported);
   }
 
   private void reportIfSupported() {
@@ -65,6 +55,6 @@ public final class SenderReporter implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.shutdownNow();
+    lane.shutdownNow();
   }
 }

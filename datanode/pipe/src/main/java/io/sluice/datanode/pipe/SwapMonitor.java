@@ -1,7 +1,6 @@
 package io.sluice.datanode.pipe;
 
-import io.sluice.common.thread.DaemonThreads;
-import io.sluice.common.thread.RepeatedTask;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.verify.Receiver;
 import io.sluice.storage.region.replica.LocalRegion;
@@ -12,16 +11,12 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Runs a {@link SwapCheck} for each pipe and region led here, and reports the findings as the
- * pipe's health. It has its own thread, because a check can wait for the network. Thread-safe.
+ * pipe's health. It has its own lane, because a check can wait for the network. Thread-safe.
  */
 final class SwapMonitor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("sync.sender");
@@ -34,9 +29,7 @@ final class SwapMonitor implements AutoCloseable {
   private final Receiver.Reaching receivers;
   private final MonotonicClock clock;
   private final Map<Feed, SwapCheck> checks = new ConcurrentHashMap<>();
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("sync-swaps"));
-  private final ScheduledFuture<?> task;
+  private final Lane lane = Lane.serial("sync-swaps");
 
   private record Feed(long pipeNumber, LocalRegion region) {}
 
@@ -52,19 +45,14 @@ final class SwapMonitor implements AutoCloseable {
     this.files = files;
     this.receivers = receivers;
     this.clock = clock;
-    this.task =
-        thread.scheduleWithFixedDelay(
-            new RepeatedTask("the check for swapped values", this::checkAll),
-            INTERVAL_MS,
-            INTERVAL_MS,
-            TimeUnit.MILLISECONDS);
+    lane.repeat(INTERVAL_MS, INTERVAL_MS, this::checkAll);
   }
 
   private void checkAll() {
     Set<Feed> active = new HashSet<>();
     for (LocalRegion region : regions.all()) {
       for (Shipped pipe : sender.shipped(region.id())) {
-        if (pipe.receiver() != null && !thread.isShutdown()) {
+        if (pipe.receiver() != null && !lane.isShutdown()) {
           active.add(new Feed(pipe.pipeNumber(), region));
           SwapCheck check = checkOf(pipe, region);
           check.run(pipe, clock.nowMs());
@@ -88,14 +76,8 @@ final class SwapMonitor implements AutoCloseable {
   @Override
   public void close() {
     // An interrupt would close file channels that queries share.
-    task.cancel(false);
-    thread.shutdown();
-    try {
-      if (!thread.awaitTermination(CLOSE_WAIT_MS, TimeUnit.MILLISECONDS)) {
-        LOG.warn("A check for swapped values is still waiting for a receiver");
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    if (!lane.drain(CLOSE_WAIT_MS)) {
+      LOG.warn("A check for swapped values is still waiting for a receiver");
     }
   }
 }

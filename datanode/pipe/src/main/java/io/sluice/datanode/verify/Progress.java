@@ -3,13 +3,13 @@ package io.sluice.datanode.verify;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.thread.Backoff;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.storage.region.ApplyResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,17 +73,17 @@ public final class Progress {
     if (!(flushed instanceof ApplyResult.Applied last)) {
       throw refused("the region cannot be sealed: " + flushed);
     }
-    long deadlineMs = clock.nowMs() + WAIT_MS_MAX;
+    Backoff backoff = Backoff.within(clock, WAIT_MS_MAX, LOOK_EVERY_MS);
     Optional<Feed> feed = feeds.of(region.id());
     while (feed.isEmpty() || feed.get().position() < last.index()) {
-      if (clock.nowMs() >= deadlineMs) {
+      if (backoff.expired()) {
         throw refused(tooLong(feed, last.index()));
       }
-      pause();
+      backoff.pause(e -> refused("this node is closing"));
       Optional<Feed> before = feed;
       feed = feeds.of(region.id());
       if (before.isPresent() && feed.isPresent() && feed.get().progressedSince(before.get())) {
-        deadlineMs = clock.nowMs() + WAIT_MS_MAX;
+        backoff.extend();
       }
     }
   }
@@ -99,15 +99,6 @@ public final class Progress {
                     + wanted
                     + (now.health().isEmpty() ? "" : " (" + now.health() + ")"))
         .orElse("no DataNode is sending it");
-  }
-
-  private static void pause() throws StatusException {
-    try {
-      TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw refused("this node is closing");
-    }
   }
 
   private static StatusException refused(String why) {

@@ -15,7 +15,7 @@ import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.ssl.OptionalSslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sluice.common.status.StatusCode;
-import io.sluice.common.thread.ThreadPool;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.tls.TlsIdentity;
 import io.sluice.datanode.rpc.PortSecurity;
@@ -23,7 +23,6 @@ import io.sluice.datanode.rpc.TcpListener;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -35,11 +34,11 @@ public final class HttpServer implements AutoCloseable {
 
   private static final int CHUNK_BYTES_MAX = 64 << 10;
   private static final int LOGIN_THREADS = 8;
-  private static final int THREAD_IDLE_SECONDS = 30;
+
   private static final int STOP_WAIT_SECONDS = 5;
 
   private final EventLoopGroup loop;
-  private final ThreadPoolExecutor loginThreads;
+  private final Lane loginThreads;
   private final Shared shared;
   private final AtomicInteger connections = new AtomicInteger();
   private final Channel listener;
@@ -75,19 +74,14 @@ public final class HttpServer implements AutoCloseable {
         new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("http-io", true), NioIoHandler.newFactory());
     // A connection has at most one login at a time.
-    loginThreads =
-        ThreadPool.withQueue(
-            new DefaultThreadFactory("http-login", true),
-            LOGIN_THREADS,
-            2 * options.connectionsMax(),
-            THREAD_IDLE_SECONDS);
+    loginThreads = Lane.of("http-login", LOGIN_THREADS, 2 * options.connectionsMax());
     shared =
         new Shared(
             options,
             new Router(routes),
             new IdleConnections(),
             new Logins(authenticator, loginThreads),
-            new Workers(THREAD_IDLE_SECONDS),
+            new Workers(),
             requestMemory(options.requestMemoryBytes()),
             responseMemory(options.responseMemoryBytes()),
             security,

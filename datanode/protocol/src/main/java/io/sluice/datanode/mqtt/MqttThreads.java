@@ -5,11 +5,10 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.sluice.common.thread.DaemonThreads;
-import io.sluice.common.thread.ThreadPool;
+import io.sluice.common.thread.Lane;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -18,8 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The threads of the MQTT service. One event loop owns the state of all connections. Blocking work
- * runs in three pools, so that neither logins nor large messages delay ordinary messages. An idle
- * pool has no threads.
+ * runs in three lanes, so that neither logins nor large messages delay ordinary messages.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // The last stage logs a failure.
 final class MqttThreads implements AutoCloseable {
@@ -29,24 +27,22 @@ final class MqttThreads implements AutoCloseable {
   /** Also limits the heap that parsed messages occupy, which is many times their size. */
   private static final int LARGE_WRITE_THREADS = 2;
 
-  private static final int IDLE_SECONDS = 30;
   private static final long QUIET_MS = 100;
   private static final long STOP_WAIT_MS = 5_000;
 
   private final EventLoopGroup group =
       new MultiThreadIoEventLoopGroup(1, DaemonThreads.named("mqtt-io"), NioIoHandler.newFactory());
-  private final ExecutorService logins = pool("mqtt-login", LOGIN_THREADS);
-  private final ExecutorService largeWrites = pool("mqtt-large-write", LARGE_WRITE_THREADS);
-  private final ExecutorService writes;
+  private final Lane logins = pool("mqtt-login", LOGIN_THREADS);
+  private final Lane largeWrites = pool("mqtt-large-write", LARGE_WRITE_THREADS);
+  private final Lane writes;
 
   MqttThreads(int writeThreads) {
     writes = pool("mqtt-write", writeThreads);
   }
 
   /** The limit of connections bounds the queue, because each has at most one task. */
-  private static ExecutorService pool(String name, int threads) {
-    return ThreadPool.withQueue(
-        DaemonThreads.numbered(name), threads, Integer.MAX_VALUE, IDLE_SECONDS);
+  private static Lane pool(String name, int threads) {
+    return Lane.of(name, threads, Lane.UNLIMITED);
   }
 
   EventLoop loop() {
@@ -82,17 +78,8 @@ final class MqttThreads implements AutoCloseable {
   @Override
   public void close() {
     group.shutdownGracefully(QUIET_MS, STOP_WAIT_MS, TimeUnit.MILLISECONDS).awaitUninterruptibly();
-    List<ExecutorService> pools = List.of(logins, writes, largeWrites);
-    pools.forEach(ExecutorService::shutdown);
-    try {
-      for (ExecutorService pool : pools) {
-        if (!pool.awaitTermination(STOP_WAIT_MS, TimeUnit.MILLISECONDS)) {
-          pool.shutdownNow();
-        }
-      }
-    } catch (InterruptedException e) {
-      pools.forEach(ExecutorService::shutdownNow);
-      Thread.currentThread().interrupt();
-    }
+    List<Lane> lanes = List.of(logins, writes, largeWrites);
+    lanes.forEach(Lane::shutdown);
+    lanes.forEach(lane -> lane.stop(STOP_WAIT_MS));
   }
 }

@@ -10,12 +10,11 @@ import io.netty.util.internal.PlatformDependent;
 import io.sluice.common.net.RefusalLog;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import io.sluice.common.thread.ThreadPool;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.session.Sessions;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -31,7 +30,7 @@ import org.slf4j.LoggerFactory;
 public final class ClientServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClientServer.class);
   private static final int EVENT_LOOPS = 2;
-  private static final int WORKER_IDLE_SECONDS = 30;
+
   private static final int STOP_WAIT_SECONDS = 5;
 
   private static final String TLS_ONLY =
@@ -43,7 +42,7 @@ public final class ClientServer implements AutoCloseable {
 
   private final ClientServerOptions options;
   private final EventLoopGroup loops;
-  private final ThreadPoolExecutor workers;
+  private final Lane workers;
   private final InFlightBytes inFlight;
   private final SenderResources senders;
   private final UnreadReplies unread;
@@ -77,12 +76,7 @@ public final class ClientServer implements AutoCloseable {
         new MultiThreadIoEventLoopGroup(
             EVENT_LOOPS, new DefaultThreadFactory("client-io", true), NioIoHandler.newFactory());
     // A connection has at most one call and one clean-up with the workers.
-    this.workers =
-        ThreadPool.withQueue(
-            new DefaultThreadFactory("client-call", true),
-            options.workers(),
-            2 * options.connectionsMax(),
-            WORKER_IDLE_SECONDS);
+    this.workers = Lane.of("client-call", options.workers(), 2 * options.connectionsMax());
     this.senders = SenderResources.of(options);
     AtomicLong sessionIds = new AtomicLong();
     Connections admitted =
@@ -149,20 +143,8 @@ public final class ClientServer implements AutoCloseable {
 
   private void stopThreads() {
     loops.shutdownGracefully(0, STOP_WAIT_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
-    stop(senders.workers());
-    stop(workers);
-  }
-
-  private static void stop(ThreadPoolExecutor workers) {
-    workers.shutdown();
-    try {
-      if (!workers.awaitTermination(STOP_WAIT_SECONDS, TimeUnit.SECONDS)) {
-        workers.shutdownNow();
-      }
-    } catch (InterruptedException e) {
-      workers.shutdownNow();
-      Thread.currentThread().interrupt();
-    }
+    senders.workers().stop(TimeUnit.SECONDS.toMillis(STOP_WAIT_SECONDS));
+    workers.stop(TimeUnit.SECONDS.toMillis(STOP_WAIT_SECONDS));
   }
 
   /** What every connection of this port shares. */
@@ -171,7 +153,7 @@ public final class ClientServer implements AutoCloseable {
       Sessions sessions,
       InFlightBytes inFlight,
       UnreadReplies unread,
-      ThreadPoolExecutor workers,
+      Lane workers,
       SenderResources senders,
       Supplier<PortSecurity> security,
       RefusalLog refusals,

@@ -1,24 +1,19 @@
 package io.sluice.datanode.replication;
 
-import io.sluice.common.thread.DaemonThreads;
-import io.sluice.common.thread.ThreadPool;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.replication.replica.HostRuntime;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The threads all regions of a node share. */
+/** The lanes that all regions of a node share. */
 public final class HostThreads implements HostRuntime {
   private static final Logger LOG = LoggerFactory.getLogger(HostThreads.class);
 
@@ -30,41 +25,19 @@ public final class HostThreads implements HostRuntime {
   /** Blocking calls to other nodes, all regions together; there is no queue for more. */
   private static final int COPY_THREADS_MAX = 16;
 
-  private static final int COPY_THREAD_IDLE_SECONDS = 60;
-
   /** Writing a small file is waiting for the disk, which serves several at once as fast as one. */
   private static final int FLUSHER_THREADS = 16;
 
   /** One long merge does not keep all other regions waiting. */
   private static final int MERGE_THREADS = 2;
 
-  /**
-   * What comes in every two seconds at an idle node goes to the thread that waited longest: those
-   * that a busy time has left must go sooner than their turn comes.
-   */
-  private static final int THREAD_IDLE_SECONDS = 5;
-
-  private final ScheduledExecutorService chores =
-      Executors.newSingleThreadScheduledExecutor(DaemonThreads.numbered("region-chores"));
-  private final ExecutorService flusher =
-      atMost(FLUSHER_THREADS, DaemonThreads.numbered("region-flusher"));
-  private final ExecutorService answers =
-      atMost(ANSWER_THREADS, DaemonThreads.numbered("region-answers"));
-  private final ExecutorService copies =
-      ThreadPool.withoutQueue(
-          DaemonThreads.numbered("region-copies"), COPY_THREADS_MAX, COPY_THREAD_IDLE_SECONDS);
-  private final ExecutorService mergers =
-      atMost(MERGE_THREADS, DaemonThreads.numbered("region-merger").ofLowPriority());
-  private final ExecutorService restarts =
-      ThreadPool.started(DaemonThreads.numbered("region-restarts"), 1);
-
-  private final ScheduledExecutorService scrub =
-      Executors.newSingleThreadScheduledExecutor(
-          DaemonThreads.named("region-scrub").ofLowPriority());
-
-  private static ExecutorService atMost(int threads, ThreadFactory made) {
-    return ThreadPool.withQueue(made, threads, Integer.MAX_VALUE, THREAD_IDLE_SECONDS);
-  }
+  private final Lane chores = Lane.serial("region-chores");
+  private final Lane flusher = Lane.of("region-flusher", FLUSHER_THREADS, Lane.UNLIMITED);
+  private final Lane answers = Lane.of("region-answers", ANSWER_THREADS, Lane.UNLIMITED);
+  private final Lane copies = Lane.of("region-copies", COPY_THREADS_MAX, 0);
+  private final Lane mergers = Lane.of("region-merger", MERGE_THREADS, Lane.UNLIMITED);
+  private final Lane restarts = Lane.serial("region-restarts");
+  private final Lane scrub = Lane.serial("region-scrub");
 
   @Override
   public MonotonicClock clock() {
@@ -103,7 +76,7 @@ public final class HostThreads implements HostRuntime {
 
   @Override
   public void repeat(long pauseMs, Runnable task) {
-    chores.scheduleWithFixedDelay(() -> runCaught(task), pauseMs, pauseMs, TimeUnit.MILLISECONDS);
+    chores.repeat(pauseMs, pauseMs, task);
   }
 
   @Override
@@ -112,20 +85,7 @@ public final class HostThreads implements HostRuntime {
   }
 
   private void scrubAfter(long pauseMs, LongSupplier step) {
-    try {
-      scrub.schedule(() -> scrubAfter(step.getAsLong(), step), pauseMs, TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException e) {
-      LOG.debug("The host is closing", e);
-    }
-  }
-
-  /** The timer would not run a task again that has thrown. */
-  private static void runCaught(Runnable task) {
-    try {
-      task.run();
-    } catch (RuntimeException | Error e) {
-      LOG.warn("Looking after the regions failed", e);
-    }
+    scrub.schedule(pauseMs, () -> scrubAfter(step.getAsLong(), step));
   }
 
   @Override
@@ -144,17 +104,7 @@ public final class HostThreads implements HostRuntime {
     scrub.shutdownNow();
     copies.shutdownNow();
     restarts.shutdownNow();
-    for (ExecutorService executor :
-        new ExecutorService[] {scrub, copies, restarts, chores, mergers, flusher, answers}) {
-      executor.shutdown();
-      try {
-        if (!executor.awaitTermination(STOP_WAIT_MS, TimeUnit.MILLISECONDS)) {
-          executor.shutdownNow();
-        }
-      } catch (InterruptedException e) {
-        executor.shutdownNow();
-        Thread.currentThread().interrupt();
-      }
-    }
+    List.of(scrub, copies, restarts, chores, mergers, flusher, answers)
+        .forEach(lane -> lane.stop(STOP_WAIT_MS));
   }
 }

@@ -2,7 +2,7 @@ package io.sluice.sync.sender.iotdb;
 
 import io.netty.channel.EventLoop;
 import io.sluice.common.config.HostPort;
-import io.sluice.common.thread.DaemonThreads;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.sender.config.SinkTerms;
 import io.sluice.sync.sender.config.SyncSenderOptions;
@@ -14,10 +14,6 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -25,13 +21,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds out whether the sink of one pipe leads to IoTDB. If it does, all feeds of the pipe on this
- * node share this link's connection and take turns on its thread. The thread exists only while it
- * has work.
+ * node share this link's connection and take turns in its lane.
  */
 public final class IotdbLink {
   private static final Logger LOG = LoggerFactory.getLogger("sync.sender");
   private static final long CONNECT_MS_MAX = 20_000;
-  private static final long IDLE_THREAD_MS = 10_000;
 
   /** An address that has led to Sluice is examined at most this often. */
   private static final long PROBE_SLUICE_MS = 60_000;
@@ -46,15 +40,14 @@ public final class IotdbLink {
   private final BooleanSupplier wasSluice;
   private final EventLoop loop;
   private final MonotonicClock clock;
-  private final ScheduledThreadPoolExecutor thread =
-      new ScheduledThreadPoolExecutor(1, DaemonThreads.named("sync-iotdb"));
+  private final Lane lane = Lane.serial("sync-iotdb");
   private final AtomicBoolean probing = new AtomicBoolean();
 
   /** The ticks of the running feeds. Guarded by this. */
   private final Set<Runnable> ticks = new HashSet<>();
 
   /** Null while no feed runs. Guarded by this. */
-  private ScheduledFuture<?> ticker;
+  private Lane.Timer ticker;
 
   private volatile Runnable receiverChanged = () -> {};
   private volatile boolean inUse;
@@ -92,10 +85,6 @@ public final class IotdbLink {
     this.wasSluice = wasSluice;
     this.loop = loop;
     this.clock = clock;
-    thread.setKeepAliveTime(IDLE_THREAD_MS, TimeUnit.MILLISECONDS);
-    thread.allowCoreThreadTimeOut(true);
-    thread.setRemoveOnCancelPolicy(true);
-    thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
   }
 
   /**
@@ -212,16 +201,16 @@ public final class IotdbLink {
   synchronized void join(Runnable tick) {
     retryAtMs = Long.MIN_VALUE;
     ticks.add(tick);
-    if (ticker == null && !thread.isShutdown()) {
+    if (ticker == null) {
       long periodMs = options.heartbeatMs();
-      ticker = thread.scheduleWithFixedDelay(this::tick, periodMs, periodMs, TimeUnit.MILLISECONDS);
+      ticker = lane.repeat(periodMs, periodMs, this::tick);
     }
   }
 
   /** Unregisters a feed. The connection closes with the last one. */
   synchronized void leave(Runnable tick) {
     if (ticks.remove(tick) && ticks.isEmpty() && ticker != null) {
-      ticker.cancel(false);
+      ticker.cancel();
       ticker = null;
       disconnect();
       // A step that has already begun may still open a connection.
@@ -244,13 +233,8 @@ public final class IotdbLink {
   }
 
   /** Runs a task, which must not throw, on the link's thread. Does nothing after {@link #close}. */
-  @SuppressWarnings("FutureReturnValueIgnored") // The tasks handle their own failures.
   void schedule(Runnable task, long delayMs) {
-    try {
-      thread.schedule(task, delayMs, TimeUnit.MILLISECONDS);
-    } catch (RejectedExecutionException e) {
-      LOG.debug("The link to {} is closed", sink, e);
-    }
+    lane.schedule(delayMs, task);
   }
 
   HostPort sink() {
@@ -268,16 +252,10 @@ public final class IotdbLink {
 
   /** Closes the connection, and waits until the thread has closed its files. */
   public void close(long waitMs) {
-    synchronized (this) {
-      thread.shutdown();
-    }
+    lane.discardWaiting();
     disconnect();
-    try {
-      if (!thread.awaitTermination(waitMs, TimeUnit.MILLISECONDS)) {
-        LOG.warn("A file for {} is still being prepared", sink);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    if (!lane.drain(waitMs)) {
+      LOG.warn("A file for {} is still being prepared", sink);
     }
   }
 }

@@ -14,6 +14,7 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.net.NetworkBuffers;
+import io.sluice.common.thread.NodeRuntime;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.sender.core.RateLimit;
 import java.io.IOException;
@@ -128,7 +129,7 @@ public final class CallConnection implements AutoCloseable {
     if (ended.isDone()) {
       throw new IOException(ended.join());
     }
-    await(idle.completeOnTimeout(null, ms, TimeUnit.MILLISECONDS), Long.MAX_VALUE);
+    await(NodeRuntime.orAfter(ms, null, idle), Long.MAX_VALUE);
   }
 
   private <T> T await(CompletableFuture<T> result, long timeoutMs) throws IOException {

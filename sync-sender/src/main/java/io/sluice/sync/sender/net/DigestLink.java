@@ -6,6 +6,7 @@ import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.FrameEncoder;
 import io.sluice.common.sync.frame.Opening;
+import io.sluice.common.thread.Backoff;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.core.FeedEvent;
@@ -197,7 +198,7 @@ public final class DigestLink implements AutoCloseable {
       throw new IOException(named() + " is older than version 0.3.0. Upgrade the receiver.");
     }
     long questionBytes = FrameEncoder.lengthBytes(question);
-    long deadlineMs = Long.MAX_VALUE;
+    Backoff busy = null;
     while (true) {
       send(question, questionBytes);
       Frame said = next(ANSWER_MS_MAX, silenceMsMax);
@@ -209,11 +210,12 @@ public final class DigestLink implements AutoCloseable {
         throw new IOException(named() + " answers with " + said.getClass().getSimpleName());
       }
       // Counted from the first WAIT, since the question itself may have taken minutes.
-      deadlineMs = Math.min(deadlineMs, clock.nowMs() + ANSWER_MS_MAX + roundTrip.allowanceMs());
-      if (clock.nowMs() >= deadlineMs) {
+      if (busy == null) {
+        busy = Backoff.within(clock, ANSWER_MS_MAX + roundTrip.allowanceMs(), BUSY_PAUSE_MS);
+      } else if (busy.expired()) {
         throw new LinkLostException(named() + " is busy with other comparisons. Try again later.");
       }
-      pause();
+      busy.pause(e -> new IOException("this node is closing", e));
     }
   }
 
@@ -226,15 +228,6 @@ public final class DigestLink implements AutoCloseable {
             connection.track(new FeedEvent.Delivered(0, bytes), bytes);
           });
     } catch (RejectedExecutionException e) {
-      throw new IOException("this node is closing", e);
-    }
-  }
-
-  private void pause() throws IOException {
-    try {
-      TimeUnit.MILLISECONDS.sleep(BUSY_PAUSE_MS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
       throw new IOException("this node is closing", e);
     }
   }

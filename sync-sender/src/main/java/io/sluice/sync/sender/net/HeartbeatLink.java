@@ -1,12 +1,10 @@
 package io.sluice.sync.sender.net;
 
 import io.netty.channel.EventLoop;
-import io.netty.util.concurrent.ScheduledFuture;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.PipeCondition;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
-import io.sluice.common.thread.RepeatedTask;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.sender.core.FeedEvent;
 import io.sluice.sync.sender.core.HeartbeatSchedule;
@@ -51,7 +49,6 @@ public final class HeartbeatLink {
   private final MonotonicClock clock;
   private final HeartbeatSchedule schedule;
 
-  private ScheduledFuture<?> ticks;
   private int addressIndex;
   private boolean atSink;
 
@@ -89,9 +86,7 @@ public final class HeartbeatLink {
 
   /** Sends the first heartbeat soon. Any thread. */
   public void start() {
-    Runnable tick = new RepeatedTask("the heartbeat of a pipe", this::tick);
-    loop.execute(
-        () -> ticks = loop.scheduleWithFixedDelay(tick, TICK_MS, TICK_MS, TimeUnit.MILLISECONDS));
+    loop.execute(this::scheduleTick);
   }
 
   /** Ends the link with its next tick, without telling the receiver. Any thread. */
@@ -99,12 +94,18 @@ public final class HeartbeatLink {
     closed = true;
   }
 
+  private void scheduleTick() {
+    var unused = loop.schedule(this::tick, TICK_MS, TimeUnit.MILLISECONDS);
+  }
+
   private void tick() {
     long nowMs = clock.nowMs();
     if (closed) {
-      ticks.cancel(false);
       disconnect();
-    } else if (schedule.overdue(nowMs - terms.roundTrip().allowanceMs())) {
+      return;
+    }
+    scheduleTick();
+    if (schedule.overdue(nowMs - terms.roundTrip().allowanceMs())) {
       failed("the receiver did not answer in time");
     } else if (schedule.due(provisional || pipe.state() != sentState, nowMs)) {
       schedule.begin(nowMs);

@@ -2,12 +2,12 @@ package io.sluice.sync.sender.net;
 
 import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.thread.Backoff;
 import io.sluice.common.time.MonotonicClock;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -92,7 +92,7 @@ public final class ReceiverQuestions implements AutoCloseable {
    * @throws IOException when none comes for half a minute, or another one
    */
   public <T extends Frame> T ask(Frame.FromSender question, Class<T> answer) throws IOException {
-    long sinceMs = 0;
+    Backoff backoff = Backoff.within(clock, AGAIN_MS_MAX, PAUSE_MS);
     for (boolean first = true; ; first = false) {
       boolean connected = link != null;
       try {
@@ -100,12 +100,13 @@ public final class ReceiverQuestions implements AutoCloseable {
       } catch (IOException e) {
         boolean again = !connected && link == null || e instanceof LinkLostException;
         drop();
-        long nowMs = clock.nowMs();
-        sinceMs = first ? nowMs : sinceMs;
-        if (!again || nowMs - sinceMs >= AGAIN_MS_MAX) {
+        if (first) {
+          backoff.extend();
+        }
+        if (!again || backoff.expired()) {
           throw e;
         }
-        pause();
+        backoff.pause(interrupt -> new IOException("this node is closing", interrupt));
       }
     }
   }
@@ -127,15 +128,6 @@ public final class ReceiverQuestions implements AutoCloseable {
       exchangedBefore += link.exchangedBytes();
       link.close();
       link = null;
-    }
-  }
-
-  private static void pause() throws IOException {
-    try {
-      TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("this node is closing", e);
     }
   }
 

@@ -13,6 +13,7 @@ import io.sluice.common.rpc.SharedRegionsResp;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.thread.Backoff;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.internal.message.FileChunks;
@@ -33,7 +34,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
@@ -340,27 +340,19 @@ public final class ThriftPeers implements PeerReplicas, AutoCloseable {
   /** Tries until an answer comes or the time for it is up. */
   private <T> T raw(int node, Trying trying, InternalClients.Call<DataNodeService.Client, T> call)
       throws IOException {
-    long deadlineMs = clock.nowMs() + trying.stallMsMax();
+    Backoff backoff = Backoff.within(clock, trying.stallMsMax(), options.pauseMs());
     while (true) {
       DataNodeLocation at = located(node);
       try {
         return clients.callIdempotent(at.getInternal(), trying.patience(), call);
       } catch (TException e) {
-        if (!trying.wanted().getAsBoolean() || clock.nowMs() >= deadlineMs) {
+        if (!trying.wanted().getAsBoolean() || backoff.expired()) {
           throw new IOException(RemoteFailure.unreachableText(at, e), e);
         }
         LOG.debug("DataNode {} is asked again", node, e);
       }
-      pause();
-    }
-  }
-
-  private void pause() throws IOException {
-    try {
-      TimeUnit.MILLISECONDS.sleep(options.pauseMs());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while copying from another DataNode");
+      backoff.pause(
+          e -> new InterruptedIOException("interrupted while copying from another DataNode"));
     }
   }
 

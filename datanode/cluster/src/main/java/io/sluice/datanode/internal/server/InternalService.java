@@ -24,7 +24,7 @@ import io.sluice.common.rpc.VariablesResp;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.SourceCheckpoint;
-import io.sluice.common.thread.RepeatedTask;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.internal.message.ReceivedPipeRows;
@@ -40,9 +40,6 @@ import io.sluice.storage.region.replica.LocalRegions;
 import io.sluice.storage.region.replica.PeerReplicas;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -56,7 +53,7 @@ public final class InternalService extends RegionCalls {
   private final Identity identity;
   private final Ports ports;
   private final DroppedRegions dropped;
-  private final ScheduledFuture<?> sweeper;
+  private final Lane.Timer sweeper;
 
   /**
    * Who this node is, once registered.
@@ -98,21 +95,12 @@ public final class InternalService extends RegionCalls {
    * @param scheduler runs the sweep; stays the caller's
    */
   public InternalService(
-      Identity identity,
-      Ports ports,
-      Options options,
-      ScheduledExecutorService scheduler,
-      MonotonicClock clock) {
+      Identity identity, Ports ports, Options options, Lane scheduler, MonotonicClock clock) {
     super(ports.local(), ports.peers(), options.scansMax(), options.scanIdleMsMax(), clock);
     this.identity = identity;
     this.ports = ports;
     this.dropped = new DroppedRegions(ports.local(), ports.pipes());
-    this.sweeper =
-        scheduler.scheduleWithFixedDelay(
-            new RepeatedTask("closing what is idle", this::sweep),
-            options.sweepEveryMs(),
-            options.sweepEveryMs(),
-            TimeUnit.MILLISECONDS);
+    this.sweeper = scheduler.repeat(options.sweepEveryMs(), options.sweepEveryMs(), this::sweep);
   }
 
   private void sweep() {
@@ -354,7 +342,7 @@ public final class InternalService extends RegionCalls {
 
   @Override
   public void close() {
-    sweeper.cancel(false);
+    sweeper.cancel();
     super.close();
   }
 }

@@ -7,6 +7,7 @@ import io.sluice.common.rpc.RegionImageResp;
 import io.sluice.common.rpc.SharedRegion;
 import io.sluice.common.rpc.SharedRegionsResp;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.thread.Backoff;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.request.RegionMessages;
 import io.sluice.datanode.request.StagedName;
@@ -16,7 +17,6 @@ import io.sluice.storage.region.replica.LocalRegions;
 import io.sluice.storage.region.replica.PeerReplicas;
 import java.io.IOException;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 
 /**
  * What this node's replicas give to those of other nodes, and fetch because one of those says so.
@@ -99,11 +99,10 @@ final class PeerFeeding implements AutoCloseable {
    */
   private LocalRegion begun(String regionUuid) throws StatusException {
     UUID id = UUID.fromString(regionUuid);
-    long untilMs = clock.nowMs() + BEGIN_WAIT_MS;
+
     try {
-      while (regions.find(id).isEmpty() && clock.nowMs() < untilMs) {
-        TimeUnit.MILLISECONDS.sleep(BEGIN_PAUSE_MS);
-      }
+      Backoff.within(clock, BEGIN_WAIT_MS, BEGIN_PAUSE_MS)
+          .await(() -> regions.find(id).isPresent());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

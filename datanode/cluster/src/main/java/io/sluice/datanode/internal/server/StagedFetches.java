@@ -3,8 +3,7 @@ package io.sluice.datanode.internal.server;
 import io.sluice.common.rpc.LoadFileRef;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import io.sluice.common.thread.DaemonThreads;
-import io.sluice.common.thread.ThreadPool;
+import io.sluice.common.thread.Lane;
 import io.sluice.datanode.request.StagedName;
 import io.sluice.datanode.routing.StagingFolder;
 import io.sluice.storage.region.replica.LocalRegion;
@@ -16,7 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
@@ -30,7 +28,6 @@ final class StagedFetches implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StagedFetches.class);
   private static final int THREADS = 4;
   private static final int QUEUED_MAX = 64;
-  private static final int IDLE_SECONDS = 30;
 
   /** Who said that it has the file and gives nothing for so long has gone. */
   private static final long PATIENCE_MS = 10_000;
@@ -38,7 +35,7 @@ final class StagedFetches implements AutoCloseable {
   private final PeerReplicas peers;
   private final long waitMs;
   private final Map<Copy, CompletableFuture<Void>> underWay = new ConcurrentHashMap<>();
-  private final ThreadPoolExecutor executor;
+  private final Lane executor = Lane.of("staging", THREADS, QUEUED_MAX);
 
   /** A leader that succeeds one that died does not wait for what that one began. */
   private record Copy(LoadFileRef file, int fromNode) {}
@@ -49,8 +46,6 @@ final class StagedFetches implements AutoCloseable {
   StagedFetches(PeerReplicas peers, long waitMs) {
     this.peers = peers;
     this.waitMs = waitMs;
-    this.executor =
-        ThreadPool.withQueue(DaemonThreads.numbered("staging"), THREADS, QUEUED_MAX, IDLE_SECONDS);
   }
 
   /**

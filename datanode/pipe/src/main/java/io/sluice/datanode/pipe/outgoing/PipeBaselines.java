@@ -1,5 +1,6 @@
 package io.sluice.datanode.pipe.outgoing;
 
+import io.sluice.common.thread.NodeRuntime;
 import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.RegionImage;
@@ -15,7 +16,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -112,9 +112,7 @@ public final class PipeBaselines {
             .filter(region -> firstUnexpiredMs.applyAsLong(region) != Long.MIN_VALUE)
             .map(LocalRegion::flush)
             .toArray(CompletableFuture<?>[]::new);
-    CompletableFuture.allOf(seals)
-        .completeOnTimeout(null, SEAL_WAIT_MS, TimeUnit.MILLISECONDS)
-        .join();
+    NodeRuntime.orAfter(SEAL_WAIT_MS, null, CompletableFuture.allOf(seals)).join();
   }
 
   /**

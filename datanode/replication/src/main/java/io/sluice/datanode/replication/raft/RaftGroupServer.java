@@ -4,7 +4,7 @@ import io.sluice.common.config.HostPort;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.raft.NamedRpcType;
 import io.sluice.common.raft.RaftTransport;
-import io.sluice.common.thread.DaemonThreads;
+import io.sluice.common.thread.Lane;
 import io.sluice.storage.region.RegionRefusedException;
 import io.sluice.storage.region.replica.PeerReplicas;
 import java.io.IOException;
@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.ratis.server.RaftServer;
@@ -109,13 +109,13 @@ public final class RaftGroupServer implements RaftGroups {
   /** Does not wait for Ratis without a limit, because the process must be able to end. */
   @Override
   public void close() throws IOException {
-    FutureTask<Void> closing =
-        new FutureTask<>(
-            () -> {
-              server.close();
-              return null;
-            });
-    DaemonThreads.named("raft-close").newThread(closing).start();
+    Future<Void> closing =
+        Lane.serial("raft-close")
+            .submit(
+                () -> {
+                  server.close();
+                  return null;
+                });
     try {
       closing.get(CLOSE_MS_MAX, TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {

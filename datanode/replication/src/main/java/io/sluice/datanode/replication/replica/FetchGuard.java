@@ -1,6 +1,7 @@
 package io.sluice.datanode.replication.replica;
 
 import io.sluice.common.status.StatusCode;
+import io.sluice.common.thread.NodeRuntime;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.region.ApplyResult;
@@ -9,7 +10,6 @@ import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.store.RegionStore;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -62,8 +62,7 @@ final class FetchGuard {
     ApplyResult tooSlow =
         new ApplyResult.Unavailable(
             StatusCode.WRITE_REJECTED, "Earlier writes have not finished in time. Try again.");
-    ApplyResult passed =
-        barrier.get().copy().completeOnTimeout(tooSlow, waitMs, TimeUnit.MILLISECONDS).join();
+    ApplyResult passed = NodeRuntime.orAfter(waitMs, tooSlow, barrier.get()).join();
     if (!(passed instanceof ApplyResult.Applied)) {
       return passed;
     }

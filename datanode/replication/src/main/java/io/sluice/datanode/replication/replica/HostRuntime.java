@@ -36,7 +36,7 @@ public interface HostRuntime extends AutoCloseable {
   /** Runs a task on {@link #chores} repeatedly, also after it has thrown. */
   void repeat(long pauseMs, Runnable task);
 
-  /** Runs a step repeatedly on one thread of low priority. The step returns its next pause. */
+  /** Runs a step repeatedly on one thread. The step returns its next pause. */
   void scrub(LongSupplier step);
 
   /** Waits for a limited time, and returns whether the future has completed. */

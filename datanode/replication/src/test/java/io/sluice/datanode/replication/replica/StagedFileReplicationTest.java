@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Source;
+import io.sluice.common.thread.Lane;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.replication.HostThreads;
 import io.sluice.storage.region.NoPeers;
@@ -12,7 +13,6 @@ import io.sluice.storage.region.entry.LogEntry;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -66,7 +66,7 @@ class StagedFileReplicationTest {
   }
 
   private void awaitFree() {
-    await().until(() -> ((ThreadPoolExecutor) threads.copies()).getActiveCount() == 0);
+    await().until(() -> ((Lane) threads.copies()).tasks() == 0);
   }
 
   @Test

@@ -1,0 +1,80 @@
+package io.sluice.common.thread;
+
+import io.sluice.common.time.MonotonicClock;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+
+/**
+ * The deadline and the pauses of one operation that polls or retries. The pauses double from a
+ * quarter of their limit, so a short outage costs little time and a long one little work. Used by
+ * one thread.
+ */
+public final class Backoff {
+  private static final int FIRST_PAUSE_DIVISOR = 4;
+
+  private final MonotonicClock clock;
+  private final long timeoutMs;
+  private final long pauseMsMax;
+  private long startedAtMs;
+  private long pauseMs;
+
+  private Backoff(MonotonicClock clock, long timeoutMs, long pauseMsMax) {
+    this.clock = clock;
+    this.timeoutMs = timeoutMs;
+    this.pauseMsMax = pauseMsMax;
+    this.startedAtMs = clock.nowMs();
+    this.pauseMs = Math.max(1, pauseMsMax / FIRST_PAUSE_DIVISOR);
+  }
+
+  /** Starts an operation that ends {@code timeoutMs} from now. */
+  public static Backoff within(MonotonicClock clock, long timeoutMs, long pauseMsMax) {
+    return new Backoff(clock, timeoutMs, pauseMsMax);
+  }
+
+  /** Starts an operation without a deadline. */
+  public static Backoff endless(long pauseMsMax) {
+    return new Backoff(() -> 0, Long.MAX_VALUE, pauseMsMax);
+  }
+
+  /** Returns the time until the deadline, which is zero once it has passed. */
+  public long leftMs() {
+    return Math.max(0, timeoutMs - (clock.nowMs() - startedAtMs));
+  }
+
+  public boolean expired() {
+    return leftMs() == 0;
+  }
+
+  /** Counts the timeout from now, because the operation has made progress. */
+  public void extend() {
+    startedAtMs = clock.nowMs();
+  }
+
+  /** Sleeps until the next attempt, but not beyond the deadline. */
+  public void pause() throws InterruptedException {
+    TimeUnit.MILLISECONDS.sleep(Math.min(pauseMs, leftMs()));
+    pauseMs = Math.min(pauseMsMax, 2 * pauseMs);
+  }
+
+  /** Like {@link #pause()}. An interrupt stays set and is thrown as the given exception. */
+  public <E extends Exception> void pause(Function<InterruptedException, E> interrupted) throws E {
+    try {
+      pause();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw interrupted.apply(e);
+    }
+  }
+
+  /** Polls a condition. Returns false if it does not hold by the deadline. */
+  public boolean await(BooleanSupplier condition) throws InterruptedException {
+    while (!condition.getAsBoolean()) {
+      if (expired()) {
+        return false;
+      }
+      pause();
+    }
+    return true;
+  }
+}
