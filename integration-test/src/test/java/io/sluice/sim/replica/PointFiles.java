@@ -5,6 +5,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimeRange;
+import io.sluice.storage.point.ListingMeter;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
@@ -128,7 +129,8 @@ final class PointFiles implements AutoCloseable {
     }
 
     @Override
-    public List<SeriesInfo> series(List<PathPattern> patterns, TagFilter filter) {
+    public List<SeriesInfo> listSeries(
+        List<PathPattern> patterns, TagFilter filter, ListingMeter meter) {
       return List.of();
     }
 

@@ -1,6 +1,8 @@
 package io.sluice.storage.read;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.status.StatusException;
+import io.sluice.storage.point.ListingMeter;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.TagFilter;
@@ -54,8 +56,9 @@ public record ViewPart(RegionView whole, Predicate<SealedFile> kept, Predicate<M
   }
 
   @Override
-  public List<SeriesInfo> series(List<PathPattern> patterns, TagFilter filter) {
-    return whole.series(patterns, filter);
+  public List<SeriesInfo> listSeries(
+      List<PathPattern> patterns, TagFilter filter, ListingMeter meter) throws StatusException {
+    return whole.listSeries(patterns, filter, meter);
   }
 
   @Override

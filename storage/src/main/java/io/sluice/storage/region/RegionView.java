@@ -23,14 +23,13 @@ public interface RegionView extends AutoCloseable {
   /** Series that any of the patterns matches, by path or alias, ordered by key. */
   List<SeriesInfo> series(List<PathPattern> patterns);
 
-  /** Like {@link #series(List)}, for patterns that may match more than fits into memory. */
-  default List<SeriesInfo> listSeries(List<PathPattern> patterns, ListingMeter meter)
-      throws StatusException {
-    return series(patterns);
-  }
-
-  /** Those of them whose tags are as wanted. */
-  List<SeriesInfo> series(List<PathPattern> patterns, TagFilter filter);
+  /**
+   * Like {@link #series(List)}, for patterns that may match more than fits into memory.
+   *
+   * @param filter the tag that the series must have; null for any or none
+   */
+  List<SeriesInfo> listSeries(List<PathPattern> patterns, TagFilter filter, ListingMeter meter)
+      throws StatusException;
 
   Optional<SeriesInfo> series(SeriesKey key);
 

@@ -1,6 +1,7 @@
 package io.sluice.storage.read;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.storage.point.ListingMeter;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
@@ -43,7 +44,8 @@ final class FakeRegionView implements RegionView {
   }
 
   @Override
-  public List<SeriesInfo> series(List<PathPattern> patterns, TagFilter filter) {
+  public List<SeriesInfo> listSeries(
+      List<PathPattern> patterns, TagFilter filter, ListingMeter meter) {
     throw new UnsupportedOperationException("readers are told their series");
   }
 

@@ -44,7 +44,7 @@ public record SeriesRequest(List<PathPattern> patterns, TagFilter filter, Listin
   @Override
   public List<SeriesInfo> answer(LedRegion leader) throws StatusException {
     try (RegionView view = leader.region().view()) {
-      return filter == null ? view.listSeries(patterns, meter) : view.series(patterns, filter);
+      return view.listSeries(patterns, filter, meter);
     }
   }
 

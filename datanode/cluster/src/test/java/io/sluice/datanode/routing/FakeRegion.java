@@ -3,6 +3,7 @@ package io.sluice.datanode.routing;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
+import io.sluice.storage.point.ListingMeter;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.TagFilter;
@@ -143,9 +144,10 @@ public final class FakeRegion implements LocalRegion {
       }
 
       @Override
-      public List<SeriesInfo> series(List<PathPattern> patterns, TagFilter filter) {
+      public List<SeriesInfo> listSeries(
+          List<PathPattern> patterns, TagFilter filter, ListingMeter meter) {
         return series(patterns).stream()
-            .filter(info -> filter.accepts(info.properties().tags()))
+            .filter(info -> filter == null || filter.accepts(info.properties().tags()))
             .toList();
       }
 

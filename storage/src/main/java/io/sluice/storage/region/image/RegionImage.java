@@ -269,15 +269,6 @@ public record RegionImage(
     return from < files.size() ? Optional.of(files.get(from)) : Optional.empty();
   }
 
-  /** Series that any pattern matches and whose tags are as wanted, ordered by key. */
-  public List<SeriesInfo> series(List<PathPattern> patterns, TagFilter filter) {
-    return tags.matching(filter).stream()
-        .sorted()
-        .flatMap(key -> series(key).stream())
-        .filter(info -> patterns.stream().anyMatch(info::matchedBy))
-        .toList();
-  }
-
   /** Series that any pattern matches, by path or alias, ordered by key. */
   public List<SeriesInfo> series(List<PathPattern> patterns) {
     if (patterns.stream().anyMatch(PathPattern::hasWildcard)) {
@@ -290,12 +281,25 @@ public record RegionImage(
     return List.copyOf(found.values());
   }
 
-  /** Like {@link #series(List)}, and reserves the memory for the matches of wildcards. */
-  public List<SeriesInfo> listSeries(List<PathPattern> patterns, ListingMeter meter)
-      throws StatusException {
-    return patterns.stream().anyMatch(PathPattern::hasWildcard)
-        ? SeriesSearch.matching(schema, patterns, meter)
-        : series(patterns);
+  /** Lists the matching series within the meter. The filter may be null. */
+  public List<SeriesInfo> listSeries(
+      List<PathPattern> patterns, TagFilter filter, ListingMeter meter) throws StatusException {
+    if (filter == null) {
+      return patterns.stream().anyMatch(PathPattern::hasWildcard)
+          ? SeriesSearch.matching(schema, patterns, meter)
+          : series(patterns);
+    }
+    List<SeriesInfo> found = new ArrayList<>();
+    for (SeriesKey key : tags.matching(filter)) {
+      Optional<SeriesInfo> series =
+          series(key).filter(info -> patterns.stream().anyMatch(info::matchedBy));
+      if (series.isPresent()) {
+        meter.reserve(key.device(), 1);
+        found.add(series.get());
+      }
+    }
+    found.sort(Comparator.comparing(SeriesInfo::key));
+    return found;
   }
 
   private Optional<SeriesInfo> find(PathPattern path) {

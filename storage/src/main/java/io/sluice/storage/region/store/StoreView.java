@@ -56,19 +56,14 @@ final class StoreView implements RegionView {
   }
 
   @Override
-  public List<SeriesInfo> series(List<PathPattern> patterns, TagFilter filter) {
-    return image.series(patterns, filter);
+  public List<SeriesInfo> listSeries(
+      List<PathPattern> patterns, TagFilter filter, ListingMeter meter) throws StatusException {
+    return image.listSeries(patterns, filter, meter);
   }
 
   @Override
   public List<SeriesInfo> series(List<PathPattern> patterns) {
     return image.series(patterns);
-  }
-
-  @Override
-  public List<SeriesInfo> listSeries(List<PathPattern> patterns, ListingMeter meter)
-      throws StatusException {
-    return image.listSeries(patterns, meter);
   }
 
   @Override

@@ -10,6 +10,7 @@ import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.time.TimeRange;
+import io.sluice.storage.point.ListingMeter;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
@@ -149,7 +150,10 @@ class ReplayDeterminismTest {
         .forEach((name, device) -> facts.add(name + new TreeMap<>(device.properties().series())));
     for (String tag : List.of("t0", "t1", "t2")) {
       TagFilter filter = new TagFilter(tag, "v", false);
-      facts.add(image.series(List.of(PathPattern.parse("root.**")), filter).toString());
+      facts.add(
+          image
+              .listSeries(List.of(PathPattern.parse("root.**")), filter, ListingMeter.UNLIMITED)
+              .toString());
     }
     image.hidden().forEach((key, hidden) -> facts.add(key + " " + hidden));
     TreeMap<String, Object> points = new TreeMap<>();

@@ -6,12 +6,15 @@ import static io.sluice.storage.region.Writes.series;
 import static io.sluice.storage.region.Writes.spec;
 import static io.sluice.storage.region.Writes.tablet;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
+import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Source;
 import io.sluice.common.time.TimeRange;
+import io.sluice.storage.point.ListingMeter;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesProperties;
@@ -74,10 +77,24 @@ class SeriesPropertiesTest extends StoreFixture {
         .toList();
   }
 
-  private List<String> tagged(String key, String value, boolean contains) {
-    return store.image().series(ALL, new TagFilter(key, value, contains)).stream()
+  private List<String> tagged(String key, String value, boolean contains) throws StatusException {
+    return store
+        .image()
+        .listSeries(ALL, new TagFilter(key, value, contains), ListingMeter.UNLIMITED)
+        .stream()
         .map(info -> info.spec().measurement())
         .toList();
+  }
+
+  @Test
+  void aListingByTagEndsWhenItsMemoryIsRefused() throws Exception {
+    applied(created("s1", null, Map.of("k", "v")));
+    ListingMeter full =
+        (device, series) -> {
+          throw new StatusException(StatusCode.EXECUTE_ERROR, "full");
+        };
+    assertThatThrownBy(() -> store.image().listSeries(ALL, new TagFilter("k", "v", false), full))
+        .hasMessage("full");
   }
 
   @Test

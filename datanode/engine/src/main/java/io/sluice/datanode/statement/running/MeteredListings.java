@@ -28,8 +28,7 @@ public record MeteredListings(ClusterRegions regions, QueryLimit limit, boolean 
 
   @Override
   public <A, B> List<B> each(List<A> all, ParallelCalls.Call<A, B> call) throws StatusException {
-    QueryLimit.Carried carried = limit.carried();
-    return regions.each(all, one -> carried.run(() -> call.of(one)));
+    return regions.each(all, limit.carried(call));
   }
 
   @Override

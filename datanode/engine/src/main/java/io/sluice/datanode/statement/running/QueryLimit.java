@@ -4,6 +4,7 @@ import io.sluice.common.memory.HeapBudget;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.datanode.routing.ParallelCalls;
 import java.util.Optional;
 
 /**
@@ -72,26 +73,18 @@ public final class QueryLimit {
     }
   }
 
-  /** The limit of this thread's call, for other threads that work for it. */
-  Carried carried() {
+  /** Returns a call that has the limits of this thread's call, on whichever thread it runs. */
+  <A, B> ParallelCalls.Call<A, B> carried(ParallelCalls.Call<A, B> call) {
     End end = ends.get();
-    return new Carried() {
-      @Override
-      public <T> T run(Work<T> work) throws StatusException {
-        End before = ends.get();
-        ends.set(end);
-        try {
-          return work.run();
-        } finally {
-          ends.set(before);
-        }
+    return one -> {
+      End before = ends.get();
+      ends.set(end);
+      try {
+        return call.of(one);
+      } finally {
+        ends.set(before);
       }
     };
-  }
-
-  /** Applies the limit of another thread's call to this thread. */
-  interface Carried {
-    <T> T run(Work<T> work) throws StatusException;
   }
 
   /** Returns the memory for the lists of this thread's call; empty outside a call. */

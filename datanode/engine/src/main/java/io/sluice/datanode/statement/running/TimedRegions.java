@@ -17,8 +17,7 @@ public record TimedRegions(ClusterRegions regions, QueryLimit limit) implements 
   /** Applies the limit of this thread's call to the threads that work for it. */
   @Override
   public <A, B> List<B> each(List<A> all, ParallelCalls.Call<A, B> call) throws StatusException {
-    QueryLimit.Carried carried = limit.carried();
-    return regions.each(all, one -> carried.run(() -> call.of(one)));
+    return regions.each(all, limit.carried(call));
   }
 
   @Override

@@ -36,7 +36,7 @@ final class ScrubCheckpoint {
     if (!Files.exists(file)) {
       return ScrubRound.over(nowMs);
     }
-    String text = Files.readString(file, StandardCharsets.US_ASCII);
+    String text = Files.readString(file, StandardCharsets.ISO_8859_1);
     try {
       return parse(text);
     } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {

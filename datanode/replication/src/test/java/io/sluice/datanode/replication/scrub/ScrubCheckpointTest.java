@@ -46,7 +46,7 @@ class ScrubCheckpointTest {
     ScrubCheckpoint place = new ScrubCheckpoint(file);
     assertThat(place.read(5)).isEqualTo(ScrubRound.over(5));
     for (String nonsense :
-        new String[] {"", "sluice-scrub 2\n1\nover\n-\n1\n", GOLDEN.substring(0, 30)}) {
+        new String[] {"", "\u00ff", "sluice-scrub 2\n1\nover\n-\n1\n", GOLDEN.substring(0, 30)}) {
       Files.writeString(file, nonsense);
       assertThat(place.read(5)).as(nonsense).isEqualTo(ScrubRound.over(5));
     }
