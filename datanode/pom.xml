@@ -19,7 +19,7 @@
 
   <properties>
     <!-- These tests wait for elections and timeouts for half of their time and more; a fourth class at once costs leaders their place. -->
-    <ut.forks>3</ut.forks>
+    <ut.forks>5</ut.forks>
   </properties>
   <dependencies>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-common</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>

@@ -7,6 +7,7 @@
   <description>Plans and runs SELECT: expressions, functions, aggregates and operators.</description>
   <dependencies>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode-cluster</artifactId></dependency>
+    <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode-cluster</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-sql-grammar</artifactId></dependency>
     <dependency><groupId>org.apache.iotdb</groupId><artifactId>udf-api</artifactId></dependency>
   </dependencies>

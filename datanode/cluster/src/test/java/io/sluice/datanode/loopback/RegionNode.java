@@ -8,7 +8,6 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.internal.server.FakePipeControl;
 import io.sluice.datanode.loopback.InProcessCluster.NodeFactory;
-import io.sluice.datanode.replication.PointsFileWriter;
 import io.sluice.datanode.replication.RegionHost;
 import io.sluice.datanode.replication.RegionHostOptions;
 import io.sluice.datanode.replication.replica.FileTools;
@@ -20,7 +19,6 @@ import io.sluice.datanode.routing.VisiblePoints;
 import io.sluice.storage.read.MergingRegionReader;
 import io.sluice.storage.read.ReadOptions;
 import io.sluice.storage.region.RegionMember;
-import io.sluice.storage.region.replica.PeerReplicas;
 import io.sluice.storage.tsfile.read.ReadCacheOptions;
 import io.sluice.storage.tsfile.read.SealedFileReader;
 import io.sluice.storage.tsfile.write.SealOptions;
@@ -28,7 +26,6 @@ import io.sluice.storage.tsfile.write.TsFileSealer;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.function.Function;
 
 /** A node with real regions and a Raft server. */
 public final class RegionNode extends LoopbackNode {
@@ -36,48 +33,17 @@ public final class RegionNode extends LoopbackNode {
   public volatile RegionHost host;
 
   private final RegionOptions options;
-  private final FileTools fileTools;
-  private final NodeTls raftTls;
-  private final Function<RegionNode, PeerReplicas> peersOf;
+
   private volatile RegionMember member;
 
-  private RegionNode(
-      InProcessCluster<RegionNode> cluster,
-      int id,
-      RegionOptions options,
-      FileTools fileTools,
-      NodeTls raftTls,
-      Function<RegionNode, PeerReplicas> peersOf) {
+  private RegionNode(InProcessCluster<RegionNode> cluster, int id, RegionOptions options) {
     super(cluster, id);
     this.options = options;
-    this.fileTools = fileTools;
-    this.raftTls = raftTls;
-    this.peersOf = peersOf;
   }
 
   /** Creates nodes that write TsFiles and copy them through Thrift, like real ones. */
   public static NodeFactory<RegionNode> factory(RegionOptions options) {
-    FileTools tsFiles = FileTools.writing(new TsFileSealer(SealOptions.DEFAULT));
-    return (cluster, id) ->
-        new RegionNode(cluster, id, options, tsFiles, NodeTls.OFF, node -> node.peers);
-  }
-
-  /** Creates nodes that seal with {@link PointsFileWriter} and copy through {@code peers}. */
-  public static NodeFactory<RegionNode> factory(RegionOptions options, DirectPeers peers) {
-    return factory(options, peers, FileTools.writing(new PointsFileWriter()), NodeTls.OFF);
-  }
-
-  /** Creates nodes that write with {@code fileTools} and copy through {@code peers}. */
-  public static NodeFactory<RegionNode> factory(
-      RegionOptions options, DirectPeers peers, FileTools fileTools, NodeTls raftTls) {
-    return (cluster, id) ->
-        new RegionNode(cluster, id, options, fileTools, raftTls, node -> peers.of(cluster, id));
-  }
-
-  /** Returns options with small memory limits and the given log retention. */
-  public static RegionOptions small(long keptLogBytes) {
-    return new RegionOptions(
-        64 << 20, 600_000, 50, 128 << 20, 32 << 20, 10_000, 64 << 20, keptLogBytes);
+    return (cluster, id) -> new RegionNode(cluster, id, options);
   }
 
   @Override
@@ -92,9 +58,9 @@ public final class RegionNode extends LoopbackNode {
                     "127.0.0.1",
                     0,
                     options,
-                    raftTls),
-                fileTools,
-                peersOf.apply(this)));
+                    NodeTls.OFF),
+                FileTools.writing(new TsFileSealer(SealOptions.DEFAULT)),
+                peers));
     host.findSharedBy(region -> catalog.index().sharedLog(region));
     member = new RegionMember(id, "127.0.0.1", host.raftPort());
     SealedFileReader files = closing(new SealedFileReader(ReadCacheOptions.DEFAULT));

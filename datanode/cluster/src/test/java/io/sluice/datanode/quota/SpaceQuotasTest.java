@@ -13,6 +13,7 @@ import io.sluice.common.sync.Source;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.loopback.RegionNode;
+import io.sluice.datanode.replication.hosts.HostNode;
 import io.sluice.datanode.request.SpaceUsage;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.storage.region.ApplyResult;
@@ -44,7 +45,7 @@ class SpaceQuotasTest {
 
   @Test
   void limitsApplyToTheSumOfAllRegions(@TempDir Path directory) throws Exception {
-    cluster = InProcessCluster.start(directory, 2, RegionNode.factory(RegionNode.small(1 << 20)));
+    cluster = InProcessCluster.start(directory, 2, RegionNode.factory(HostNode.small(1 << 20)));
     for (RegionNode node : cluster.nodes) {
       SpaceQuotas own = new SpaceQuotas(node.clusterRegions);
       quotas.add(own);

@@ -11,9 +11,9 @@ import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.SharedDevice;
 import io.sluice.common.sync.Source;
 import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.loopback.CatalogGroups;
 import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.loopback.LoopbackNode;
-import io.sluice.datanode.loopback.RegionGroups;
 import io.sluice.datanode.loopback.RegionNode;
 import io.sluice.datanode.replication.replica.RegionOptions;
 import io.sluice.storage.region.ApplyResult;
@@ -46,7 +46,7 @@ class ReplicatedRegionTest {
 
   @TempDir Path folder;
   private InProcessCluster<RegionNode> cluster;
-  private RegionGroups groups;
+  private CatalogGroups groups;
   private UUID region;
   private final Map<String, String> written = new TreeMap<>();
   private long nextTime;
@@ -54,7 +54,7 @@ class ReplicatedRegionTest {
   @BeforeEach
   void open() throws Exception {
     cluster = InProcessCluster.start(folder, 4, RegionNode.factory(RegionOptions.DEFAULT));
-    groups = new RegionGroups(cluster);
+    groups = new CatalogGroups(cluster);
     region = groups.createRegion(cluster.nodes.subList(0, 3));
     groups.leader(region);
   }
@@ -113,21 +113,21 @@ class ReplicatedRegionTest {
         cluster.nodes.subList(0, 3).stream().filter(node -> node != leader).findFirst().get();
     List<RegionNode> members = cluster.nodes.stream().filter(node -> node != leaving).toList();
 
-    RegionInfo info = new RegionInfo(1, region.toString(), RegionGroups.DATABASE, List.of(), 0);
-    RegionGroups.require(
+    RegionInfo info = new RegionInfo(1, region.toString(), CatalogGroups.DATABASE, List.of(), 0);
+    CatalogGroups.require(
         fresh.service.createRegion(new CreateRegionReq(info, List.of()).setJoins(true)));
-    RegionGroups.require(
+    CatalogGroups.require(
         leader.service.changeRegionMembers(
             new ChangeRegionMembersReq(
                 region.toString(),
                 members.stream()
                     .map(node -> new RegionPeer(node.id, node.location().getRegionRaft()))
                     .toList())));
-    RegionGroups.require(leaving.service.deleteRegion(region.toString()));
+    CatalogGroups.require(leaving.service.deleteRegion(region.toString()));
     groups.place(region, members);
     everyNodeReadsWhatWasWritten();
 
-    RegionGroups.require(leader.service.transferRegionLeader(region.toString(), fresh.id));
+    CatalogGroups.require(leader.service.transferRegionLeader(region.toString(), fresh.id));
     Awaitility.await()
         .atMost(LONG)
         .untilAsserted(() -> assertThat(groups.leaderNow(region)).contains(fresh));

@@ -3,13 +3,14 @@ package io.sluice.datanode.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.result.PrintedTable;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.statement.FakeCluster;
-import io.sluice.datanode.statement.PrintedTable;
 import io.sluice.datanode.statement.StatementContext;
 import io.sluice.datanode.statement.StatementExecutor;
 import java.time.ZoneOffset;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -53,5 +54,18 @@ class ExactValuesTest {
   void resultContains(String query, String expected) throws StatusException {
     assertThat(PrintedTable.of((StatementResult.Rows) execute("select " + query)).replace(" ", ""))
         .contains(expected);
+  }
+
+  @Test
+  void insertedDatesWithoutAnOffsetAreInTheZoneOfTheSession() throws StatusException {
+    var context = new StatementContext("root", ZoneOffset.ofHours(-2));
+    executor.execute("create aligned timeseries root.z.d(t TIMESTAMP, d DATE)", context);
+    executor.execute(
+        "insert into root.z.d(time, t, d) values (9, '1970-01-01 00:00:00', 2024-01-31 + 1d)",
+        context);
+    var rows =
+        (StatementResult.Rows)
+            executor.execute("select cast(t as int64), cast(d as text) from root.z.d", context);
+    assertThat(PrintedTable.of(rows)).contains("7200000|", "2024-02-01|");
   }
 }

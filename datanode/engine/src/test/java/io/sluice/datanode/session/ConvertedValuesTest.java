@@ -3,8 +3,8 @@ package io.sluice.datanode.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.result.PrintedTable;
 import io.sluice.datanode.result.StatementResult;
-import io.sluice.datanode.statement.PrintedTable;
 import io.sluice.datanode.statement.StatementContext;
 import io.sluice.datanode.write.WriteOutcome;
 import java.time.ZoneOffset;

@@ -9,7 +9,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.result.ResultColumn;
-import io.sluice.datanode.statement.FakeRegionAccess;
+import io.sluice.datanode.routing.FakeRegionAccess;
 import io.sluice.datanode.write.WriteOutcome;
 import io.sluice.storage.region.entry.LogEntry;
 import java.util.ArrayList;

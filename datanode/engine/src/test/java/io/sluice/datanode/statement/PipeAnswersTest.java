@@ -18,6 +18,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.request.QuarantinedRange;
+import io.sluice.datanode.routing.FakeRegionAccess;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.QuarantinedSeries;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.result.PrintedTable;
 import io.sluice.datanode.result.StatementResult;
 import java.time.ZoneOffset;
 import org.junit.jupiter.api.AfterEach;

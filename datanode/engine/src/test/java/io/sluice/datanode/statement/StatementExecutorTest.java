@@ -2,6 +2,7 @@ package io.sluice.datanode.statement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.datanode.routing.FakeRegionAccess;
 import io.sluice.datanode.write.DefaultStorage;
 import io.sluice.datanode.write.WriteOutcome;
 import io.sluice.storage.region.entry.LogEntry;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.config.HostPort;
 import io.sluice.common.status.StatusException;
-import io.sluice.datanode.statement.FakeRegionAccess;
+import io.sluice.datanode.routing.FakeRegionAccess;
 import io.sluice.storage.region.entry.LogEntry;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -3,8 +3,8 @@ package io.sluice.datanode.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.status.StatusCode;
+import io.sluice.datanode.routing.FakeRegionAccess;
 import io.sluice.datanode.statement.FakeCluster;
-import io.sluice.datanode.statement.FakeRegionAccess;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.point.WiderType;
 import io.sluice.storage.region.ApplyResult;

@@ -182,7 +182,7 @@ class CorruptReceiverTest extends ConnectedClusters {
     edge.write(points("root.v.d0", 7, 25), "root.v.d0");
     edge.write(points("root.v.d0", 8, 40), "root.v.d0");
     edge.flush();
-    await().atMost(PATIENCE).until(() -> "7.0".equals(cloud.points().get("root.v.d0.s0 25")));
+    await().atMost(PATIENCE).until(() -> "8.0".equals(cloud.points().get("root.v.d0.s0 40")));
     Map<String, String> before = cloud.points();
     assertThat(before).hasSize(200 - 20 + 1).containsEntry("root.v.d0.s0 10", "-1.0");
 

@@ -13,7 +13,7 @@ import io.netty.handler.codec.mqtt.MqttMessageBuilders;
 import io.netty.handler.codec.mqtt.MqttQoS;
 import io.sluice.common.config.BrokerUrl;
 import io.sluice.common.status.StatusCode;
-import io.sluice.datanode.statement.FakeRegionAccess;
+import io.sluice.datanode.routing.FakeRegionAccess;
 import io.sluice.storage.region.ApplyResult;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.access.Credentials;
+import io.sluice.datanode.result.PrintedTable;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.statement.FakeCluster;
-import io.sluice.datanode.statement.PrintedTable;
 import io.sluice.datanode.statement.StatementContext;
 import io.sluice.datanode.statement.StatementExecutor;
 import java.time.ZoneOffset;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.access.Credentials;
+import io.sluice.datanode.routing.FakeRegionAccess;
 import io.sluice.datanode.statement.FakeCluster;
-import io.sluice.datanode.statement.FakeRegionAccess;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

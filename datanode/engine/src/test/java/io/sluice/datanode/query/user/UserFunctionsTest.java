@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.result.PrintedTable;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.statement.FakeCluster;
-import io.sluice.datanode.statement.PrintedTable;
 import io.sluice.datanode.statement.StatementContext;
 import io.sluice.datanode.statement.StatementExecutor;
 import java.io.IOException;
@@ -73,6 +73,16 @@ class UserFunctionsTest {
     assertThat(ask("select doubled(n) from root.p.* align by device"))
         .isEqualTo("|Time|Device|doubled(n)|;|1|root.p.a|x2|;|2|root.p.a|x4|;|3|root.p.a|x6|");
     assertThat(ask("select adder(n, nosuch) from root.p.a")).isEqualTo("|Time|");
+  }
+
+  @Test
+  void showFunctionsHasTheKindAndTheState() throws Exception {
+    FunctionJar.write(folder.resolve("newer.jar"), NewerFunctions.class, "Listed", "Listed$Points");
+    execute("create function listed as '" + NewerFunctions.class.getName() + "$Listed'");
+    Files.delete(folder.resolve("one.jar"));
+    assertThat(ask("show functions"))
+        .containsPattern("LISTED\\|externalUDAF\\|[^|]+\\|AVAILABLE")
+        .containsPattern("ADDER\\|externalUDTF\\|[^|]+\\|UNAVAILABLE");
   }
 
   @Test

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.result.PrintedTable;
 import io.sluice.datanode.result.StatementResult;
-import io.sluice.datanode.statement.PrintedTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

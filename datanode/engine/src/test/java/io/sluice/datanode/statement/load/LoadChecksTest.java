@@ -9,7 +9,7 @@ import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import io.sluice.datanode.statement.FakeRegionAccess;
+import io.sluice.datanode.routing.FakeRegionAccess;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.entry.LogEntry;
 import java.io.IOException;

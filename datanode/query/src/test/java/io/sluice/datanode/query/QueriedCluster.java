@@ -1,0 +1,135 @@
+package io.sluice.datanode.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.common.status.StatusException;
+import io.sluice.datanode.query.into.IntoQueries;
+import io.sluice.datanode.query.plan.ColumnOrder;
+import io.sluice.datanode.query.user.CatalogFunctions;
+import io.sluice.datanode.query.user.JarFolder;
+import io.sluice.datanode.query.user.WindowRows;
+import io.sluice.datanode.result.PrintedTable;
+import io.sluice.datanode.result.ResultColumn;
+import io.sluice.datanode.result.StatementResult;
+import io.sluice.datanode.routing.FakeDatabases;
+import io.sluice.sql.SqlParser;
+import io.sluice.sql.refusal.SqlException;
+import io.sluice.sql.statement.Explain;
+import io.sluice.sql.statement.Select;
+import io.sluice.sql.statement.SelectInto;
+import io.sluice.sql.statement.Statement;
+import io.sluice.storage.read.QueryMemory;
+import io.sluice.storage.read.RowBlocks;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.HexFormat;
+import java.util.StringJoiner;
+import org.apache.tsfile.block.column.Column;
+import org.apache.tsfile.enums.TSDataType;
+import org.apache.tsfile.read.common.block.TsBlock;
+
+/**
+ * A cluster of fakes whose answers are short enough to stand beside their statements. Closing it
+ * checks that the queries have left no scan open.
+ */
+public final class QueriedCluster implements AutoCloseable {
+  public final FakeDatabases databases = new FakeDatabases();
+
+  private final Queries queries;
+  ZoneId zone = ZoneOffset.UTC;
+
+  public QueriedCluster() {
+    this(Path.of("none"));
+  }
+
+  QueriedCluster(Path functionJars) {
+    var functions =
+        new CatalogFunctions(databases::catalog, new JarFolder(functionJars), WindowRows.ofHeap());
+    queries = new Queries(databases, functions, ColumnOrder.IOTDB);
+  }
+
+  /** Runs a query, or a statement that {@link TestRows} accepts. */
+  public StatementResult execute(String sql) throws StatusException {
+    Statement statement;
+    try {
+      statement = SqlParser.parse(sql, zone, FakeDatabases.NOW_MS);
+    } catch (SqlException e) {
+      throw new StatusException(e.code(), e.getMessage(), e);
+    }
+    if (statement instanceof Select select) {
+      return queries.select(select, zone, QueryMemory.unlimited());
+    }
+    if (statement instanceof Explain explain) {
+      return queries.explain(explain, zone, QueryMemory.unlimited());
+    }
+    TestRows rows = new TestRows(databases);
+    if (statement instanceof SelectInto into) {
+      return new IntoQueries(queries, databases, rows).rows(into, zone, QueryMemory.unlimited());
+    }
+    rows.apply(statement);
+    return new StatementResult.Done();
+  }
+
+  /** The table on one line, without blanks; of times the milliseconds. */
+  String ask(String sql) throws StatusException {
+    return PrintedTable.of((StatementResult.Rows) execute(sql))
+        .replace(" ", "")
+        .replaceAll("1970-01-01T00:00:00(\\.00([0-9]))?Z", "$2")
+        .strip()
+        .replace("\n", ";");
+  }
+
+  /**
+   * The values of a query without names and times: columns apart by commas and rows by slashes. A
+   * TIMESTAMP starts with {@code @}. A failure is returned as its status code and message.
+   */
+  String values(String sql) {
+    StringJoiner rows = new StringJoiner(" / ");
+    try {
+      StatementResult.Rows result = (StatementResult.Rows) execute(sql);
+      try (RowBlocks blocks = result.blocks()) {
+        for (TsBlock block = blocks.next(); block != null; block = blocks.next()) {
+          for (int row = 0; row < block.getPositionCount(); row++) {
+            StringJoiner values = new StringJoiner(",");
+            for (ResultColumn column : result.columns()) {
+              values.add(text(column.type(), block.getColumn(column.block()), row));
+            }
+            rows.add(values.toString());
+          }
+        }
+      }
+    } catch (StatusException e) {
+      return e.code() + ": " + e.getMessage();
+    }
+    return rows.toString();
+  }
+
+  /** Checks the {@link #values} of a query, or the start of its error. */
+  void check(String sql, String expected) {
+    if (expected != null && expected.matches("\\d{3}: .*")) {
+      assertThat(values(sql)).as(sql).startsWith(expected);
+    } else {
+      assertThat(values(sql)).as(sql).isEqualTo(expected == null ? "" : expected);
+    }
+  }
+
+  private static String text(TSDataType type, Column column, int row) {
+    if (column.isNull(row)) {
+      return "null";
+    }
+    return switch (type) {
+      case DATE -> TSDataType.getDateStringValue(column.getInt(row));
+      case TIMESTAMP -> "@" + column.getLong(row);
+      case BLOB -> "0x" + HexFormat.of().formatHex(column.getBinary(row).getValues());
+      case TEXT, STRING -> column.getBinary(row).getStringValue(StandardCharsets.UTF_8);
+      default -> column.getObject(row).toString();
+    };
+  }
+
+  @Override
+  public void close() {
+    assertThat(databases.openScans()).isZero();
+  }
+}

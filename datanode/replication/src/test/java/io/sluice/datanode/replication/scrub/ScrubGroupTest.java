@@ -1,0 +1,261 @@
+package io.sluice.datanode.replication.scrub;
+
+import static io.sluice.storage.region.Writes.row;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.sluice.common.file.FlippedBit;
+import io.sluice.common.net.NodeTls;
+import io.sluice.common.status.StatusException;
+import io.sluice.datanode.replication.hosts.DirectPeers;
+import io.sluice.datanode.replication.hosts.HostCluster;
+import io.sluice.datanode.replication.hosts.HostNode;
+import io.sluice.datanode.replication.hosts.RegionGroups;
+import io.sluice.datanode.replication.replica.FileTools;
+import io.sluice.datanode.replication.replica.RegionReplica;
+import io.sluice.storage.region.DurableImage;
+import io.sluice.storage.region.RegionView;
+import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.StoredPoints;
+import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.region.replica.LocalRegion;
+import io.sluice.storage.region.replica.RegionScrub;
+import io.sluice.storage.region.scrub.CorruptFileRegister;
+import io.sluice.storage.region.scrub.ScrubOptions;
+import io.sluice.storage.region.scrub.ScrubReport;
+import io.sluice.storage.tsfile.merge.TsFileMerger;
+import io.sluice.storage.tsfile.write.SealOptions;
+import io.sluice.storage.tsfile.write.TsFileSealer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A bit flips in sealed files of three replicas, or of one that is alone. */
+@Timeout(value = 600, unit = TimeUnit.SECONDS)
+@Tag("slow")
+class ScrubGroupTest {
+  private static final String DEVICE = "root.x.d";
+  private static final int FILES = 4;
+
+  @TempDir Path folder;
+  private final UUID id = UUID.randomUUID();
+  private final StoredPoints reader = StoredPoints.uncached();
+  private final Map<String, Long> expected = new TreeMap<>();
+  private final DirectPeers peers = new DirectPeers();
+  private HostCluster cluster;
+  private RegionGroups groups;
+
+  @BeforeEach
+  void start() throws Exception {
+    FileTools tools =
+        new FileTools(
+            new TsFileSealer(SealOptions.DEFAULT),
+            new TsFileMerger(SealOptions.DEFAULT),
+            reader.files()::forget);
+    cluster =
+        HostCluster.start(
+            folder, 3, new HostNode.Setup(HostNode.small(64 << 20), peers, tools, NodeTls.OFF));
+    groups = new RegionGroups(cluster);
+  }
+
+  @AfterEach
+  void stop() {
+    cluster.close();
+    reader.close();
+  }
+
+  private void write(int... members) throws Exception {
+    groups.create(id, members);
+    for (int i = 0; i < FILES; i++) {
+      for (int time = 0; time < 50; time++) {
+        long value = 1_000L * i + time;
+        LogEntry row = row(DEVICE, "s", 10 * i + time, value);
+        groups.apply(id, leader -> leader.propose(row));
+        expected.put(DEVICE + ".s " + (10 * i + time), value);
+      }
+      groups.apply(id, LocalRegion::flush);
+    }
+    await()
+        .atMost(RegionGroups.PATIENCE)
+        .until(
+            () -> {
+              for (int node : members) {
+                if (files(node).size() < FILES) {
+                  return false;
+                }
+              }
+              return true;
+            });
+    for (int node : members) {
+      assertHolds(node);
+    }
+  }
+
+  private List<SealedFile> files(int node) {
+    try (RegionView view = groups.replica(node, id).view()) {
+      return view.files();
+    }
+  }
+
+  private void assertHolds(int node) throws Exception {
+    assertThat(reader.of(groups.replica(node, id)::view)).as("node %s", node).isEqualTo(expected);
+  }
+
+  /** By its checksum, although it was compared with it, and was whole, when it was read before. */
+  private void assertReadFails(int node, SealedFile corrupt) {
+    assertThatThrownBy(() -> reader.of(groups.replica(node, id)::view))
+        .isInstanceOf(StatusException.class)
+        .hasMessageContaining(corrupt.path().toString())
+        .hasMessageContaining("checksum");
+  }
+
+  private ScrubReport scrub(int node) throws Exception {
+    RegionScrub scrubs = cluster.node(node).host.scrubs();
+    long scrub = scrubs.begin(List.of(id));
+    RegionScrub.Progress progress = scrubs.await(scrub, 1);
+    while (!progress.done()) {
+      progress = scrubs.await(scrub, 1_000);
+    }
+    return progress.reports().get(0);
+  }
+
+  @Test
+  void aFlippedBitIsNamedAndTheFileHadFromAnotherReplica() throws Exception {
+    write(1, 2, 3);
+    for (int node = 1; node <= 3; node++) {
+      SealedFile corrupt = files(node).get(1);
+      FlippedBit.in(corrupt.path());
+      ScrubReport report = scrub(node);
+      assertThat(report.files()).isEqualTo(FILES);
+      assertThat(report.corrupt()).hasSize(1);
+      assertThat(report.corrupt().get(0).path()).isEqualTo(corrupt.path().toString());
+      assertThat(report.corrupt().get(0).repaired()).isTrue();
+      assertThat(corrupt.path()).doesNotExist();
+      assertThat(files(node)).hasSize(FILES);
+      assertHolds(node);
+      assertThat(scrub(node).corrupt()).isEmpty();
+      assertThat(cluster.node(node).host.scrubFigures().corrupt()).isZero();
+    }
+    // Replicas write the same bytes: each had no more than the one file.
+    assertThat(peers.filesCopied).hasValue(3);
+    int away = groups.awaitLeader(id);
+    cluster.node(away).stop();
+    cluster.startNode(away);
+    groups.awaitEqual(id);
+    assertHolds(away);
+    assertThat(scrub(away).corrupt()).isEmpty();
+  }
+
+  @Test
+  void aFileThatIsMissingIsHadFromAnotherReplicaToo() throws Exception {
+    write(1, 2, 3);
+    SealedFile corrupt = files(2).get(0);
+    Files.delete(corrupt.path());
+    assertThat(scrub(2).corrupt()).singleElement().matches(ScrubReport.Found::repaired);
+    reader.files().forget(corrupt.path());
+    assertHolds(2);
+  }
+
+  /** Seen to fail when a peer's bytes are not compared with its manifest. */
+  @Test
+  void aReplicaWhoseOwnIsCorruptGivesNothingAndTheThirdOneDoes() throws Exception {
+    write(1, 2, 3);
+    FlippedBit.in(files(1).get(2).path());
+    FlippedBit.in(files(2).get(2).path());
+    assertThat(scrub(1).corrupt()).singleElement().matches(ScrubReport.Found::repaired);
+    assertHolds(1);
+    FlippedBit.in(files(1).get(2).path());
+    FlippedBit.in(files(3).get(2).path());
+    ScrubReport report = scrub(2);
+    assertThat(report.corrupt()).singleElement().matches(found -> !found.repaired());
+    assertThat(report.corrupt().get(0).what()).contains("DataNode 1: ").contains("DataNode 3: ");
+    assertReadFails(2, files(2).get(2));
+  }
+
+  /** Seen to fail when a corrupt file is given like any other. */
+  @Test
+  void aCorruptFileOfAReplicaThatIsAloneIsNamedAndGivenToNobody() throws Exception {
+    write(1);
+    SealedFile corrupt = files(1).get(1);
+    FlippedBit.in(corrupt.path());
+    ScrubReport report = scrub(1);
+    assertThat(report.corrupt()).hasSize(1);
+    assertThat(report.corrupt().get(0).what())
+        .contains(corrupt.path().toString())
+        .contains("no other replica");
+    assertThat(cluster.node(1).host.scrubFigures().corrupt()).isEqualTo(1);
+    assertReadFails(1, corrupt);
+    try (DurableImage image = groups.replica(1, id).openImage()) {
+      assertThat(image.entries())
+          .extracting(DurableImage.Entry::name)
+          .hasSize(FILES)
+          .doesNotContain("files/" + corrupt.path().getFileName());
+    }
+  }
+
+  @Test
+  void whatAReaderFindsCorruptIsRepairedWithoutBeingAsked() throws Exception {
+    write(1, 2, 3);
+    SealedFile corrupt = files(3).get(0);
+    FlippedBit.in(corrupt.path());
+    reader.files().forget(corrupt.path());
+    reader.files().reportDamageTo(cluster.node(3).host::suspect);
+    assertReadFails(3, corrupt);
+    await().atMost(RegionGroups.PATIENCE).until(() -> !Files.exists(corrupt.path()));
+    assertHolds(3);
+  }
+
+  @Test
+  void theBackgroundGoesOnWhereItWasAndFindsWhatNobodyAskedFor() throws Exception {
+    write(1, 2, 3);
+    SealedFile corrupt = files(2).get(2);
+    FlippedBit.in(corrupt.path());
+    Path place = folder.resolve("place");
+    long[] nowMs = {1_000};
+    long[] restedMs = {0};
+    Scrubber first = scrubber(2, place, nowMs, restedMs);
+    assertThat(first.step()).isPositive();
+    nowMs[0] = 20_000;
+    assertThat(first.step()).isZero();
+    assertThat(first.step()).isZero();
+    nowMs[0] += 60_000;
+    // Another process, which reads the place: two files were looked at, of which one is known.
+    Scrubber second = scrubber(2, place, nowMs, restedMs);
+    while (second.figures().repaired() == 0) {
+      second.step();
+    }
+    assertThat(corrupt.path()).doesNotExist();
+    while (second.step() == 0) {
+      assertThat(second.figures().files()).isLessThanOrEqualTo(FILES);
+    }
+    assertThat(restedMs[0]).isPositive();
+    assertHolds(2);
+  }
+
+  private Scrubber scrubber(int node, Path place, long[] nowMs, long[] restedMs) {
+    RegionReplica replica = (RegionReplica) groups.replica(node, id);
+    CorruptFileRegister corrupt = new CorruptFileRegister();
+    Scrubber scrubber =
+        new Scrubber(
+            () -> List.of(replica),
+            region -> false,
+            corrupt,
+            new FileRepair(peers.of(cluster, node), corrupt, reader.files()::forget),
+            reader.files()::forget,
+            new ScrubCheckpoint(place),
+            new Scrubber.Times(() -> nowMs[0], () -> nowMs[0], ms -> restedMs[0] += ms));
+    scrubber.pace(new ScrubOptions(10_000, 1_024));
+    return scrubber;
+  }
+}
