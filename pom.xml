@@ -54,6 +54,7 @@
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
+    <jmh.version>1.37</jmh.version>
     <archunit.version>1.5.0</archunit.version>
     <selenium.version>4.53.0</selenium.version>
     <influxdb-client.version>7.1.0</influxdb-client.version>

@@ -144,7 +144,7 @@ final class DeviceRows {
   }
 
   /** Returns the sorted points of the entries up to {@code upToIndex}, or null for none. */
-  PointBatch points(String measurement, long upToIndex) {
+  PointBatch points(String measurement, long upToIndex, TimeOrder order) {
     List<PointBatch> parts = new ArrayList<>();
     ColumnSet columns = null;
     int column = -1;
@@ -162,6 +162,6 @@ final class DeviceRows {
       }
     }
     Collections.reverse(parts);
-    return parts.isEmpty() ? null : TimeOrder.joined(parts);
+    return parts.isEmpty() ? null : order.joined(parts);
   }
 }

@@ -152,7 +152,7 @@ public final class MemTable {
   /** Sorted points of entries up to {@code upToIndex}, null for none. */
   public PointBatch points(SeriesKey key, long upToIndex) {
     DeviceRows device = devices.get(key.device());
-    return device == null ? null : device.points(key.measurement(), upToIndex);
+    return device == null ? null : device.points(key.measurement(), upToIndex, new TimeOrder());
   }
 
   /**
@@ -180,7 +180,7 @@ public final class MemTable {
     List<SeriesPoints> result = new ArrayList<>(parts.size());
     parts.forEach(
         (series, batches) -> {
-          PointBatch all = TimeOrder.joined(batches);
+          PointBatch all = new TimeOrder().joined(batches);
           result.add(new SeriesPoints(series, all.times(), all.values(), all.count()));
         });
     return result;
@@ -214,8 +214,9 @@ public final class MemTable {
   private static DevicePoints devicePoints(
       DeviceRows device, long keptToMs, Function<SeriesKey, SeriesProperties> asked) {
     List<Column> columns = new ArrayList<>();
+    TimeOrder order = new TimeOrder();
     for (String measurement : device.sortedMeasurements()) {
-      PointBatch points = device.points(measurement, Long.MAX_VALUE);
+      PointBatch points = device.points(measurement, Long.MAX_VALUE, order);
       if (!device.aligned) {
         SeriesProperties properties = asked.apply(new SeriesKey(device.path, measurement));
         points = SwingingDoor.kept(properties.deadband(), keptToMs, points);

@@ -3,37 +3,72 @@ package io.sluice.storage.region.memtable;
 import io.sluice.storage.point.PointBatch;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import org.apache.tsfile.enums.TSDataType;
 
-/** Sorting points by time where the later written of equal times wins. Stateless. */
+/**
+ * Sorts points by time, where the later written of equal times wins. An instance remembers the
+ * times of the last column, so that the columns of the same tablets share one array and one sort.
+ * Not thread-safe.
+ */
 final class TimeOrder {
-  private TimeOrder() {}
+  private List<PointBatch> lastParts = List.of();
+  private long[] times;
+  private int count;
+
+  /** The positions of the points that remain, in time order; null if all are in order. */
+  private int[] order;
 
   /** Joins points that are in the order of their writes, and sorts them if necessary. */
-  static PointBatch joined(List<PointBatch> parts) {
-    PointBatch all = parts.size() == 1 ? parts.get(0) : concatenated(parts);
-    if (PointRun.strictlyAscending(all.times(), all.count())) {
-      return all;
+  PointBatch joined(List<PointBatch> parts) {
+    if (!haveLastTimes(parts)) {
+      sortTimes(parts);
     }
-    int[] order = lastOfEach(all.times(), all.count());
-    long[] times = new long[order.length];
-    Arrays.setAll(times, i -> all.times()[order[i]]);
-    Object values = Columns.gather(all.type(), all.values(), order);
-    return new PointBatch(all.type(), times, values, order.length);
+    TSDataType type = parts.get(0).type();
+    Object values = concatenated(parts, type, PointBatch::values);
+    return new PointBatch(
+        type, times, order == null ? values : Columns.gather(type, values, order), count);
   }
 
-  private static PointBatch concatenated(List<PointBatch> parts) {
-    TSDataType type = parts.get(0).type();
-    int total = Math.toIntExact(parts.stream().mapToLong(PointBatch::count).sum());
-    long[] times = new long[total];
-    Object values = PointBatch.newValues(type, total);
+  private boolean haveLastTimes(List<PointBatch> parts) {
+    boolean same = parts.size() == lastParts.size();
+    for (int i = 0; same && i < parts.size(); i++) {
+      same =
+          parts.get(i).times() == lastParts.get(i).times()
+              && parts.get(i).count() == lastParts.get(i).count();
+    }
+    return same;
+  }
+
+  private void sortTimes(List<PointBatch> parts) {
+    lastParts = parts;
+    long[] all = (long[]) concatenated(parts, TSDataType.INT64, PointBatch::times);
+    int total = total(parts);
+    order = PointRun.strictlyAscending(all, total) ? null : lastOfEach(all, total);
+    times = order == null ? all : (long[]) Columns.gather(TSDataType.INT64, all, order);
+    count = order == null ? total : order.length;
+  }
+
+  private static int total(List<PointBatch> parts) {
+    int total = 0;
+    for (PointBatch part : parts) {
+      total = Math.addExact(total, part.count());
+    }
+    return total;
+  }
+
+  private static Object concatenated(
+      List<PointBatch> parts, TSDataType type, Function<PointBatch, Object> array) {
+    if (parts.size() == 1) {
+      return array.apply(parts.get(0));
+    }
+    Object all = PointBatch.newValues(type, total(parts));
     int at = 0;
     for (PointBatch part : parts) {
-      System.arraycopy(part.times(), 0, times, at, part.count());
-      System.arraycopy(part.values(), 0, values, at, part.count());
+      System.arraycopy(array.apply(part), 0, all, at, part.count());
       at += part.count();
     }
-    return new PointBatch(type, times, values, total);
+    return all;
   }
 
   /**

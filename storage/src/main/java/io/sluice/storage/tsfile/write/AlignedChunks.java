@@ -6,14 +6,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.apache.tsfile.encoding.encoder.TSEncodingBuilder;
+import org.apache.tsfile.common.constant.TsFileConstant;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.file.metadata.enums.CompressionType;
 import org.apache.tsfile.file.metadata.enums.TSEncoding;
-import org.apache.tsfile.utils.Binary;
-import org.apache.tsfile.write.chunk.TimeChunkWriter;
-import org.apache.tsfile.write.chunk.ValueChunkWriter;
-import org.apache.tsfile.write.schema.MeasurementSchema;
 
 /**
  * Writes the columns of an aligned device as rounds: a time chunk, then a value chunk per column
@@ -38,16 +34,16 @@ public final class AlignedChunks {
   public void write(NewTsFile file, List<SealedFileWriter.Column> columns) throws IOException {
     AlignedRows rows = AlignedRows.of(columns);
     int[] sizes = widest(rows, columns);
-    List<MeasurementSchema> schemas =
+    List<ValueEncoder> encoders =
         columns.stream()
-            .map(column -> SafeEncoding.schema(column.spec(), column.points(), file.dialect()))
+            .map(column -> SafeEncoding.encoder(column.spec(), column.points(), file.dialect()))
             .toList();
     int from = 0;
     while (from < rows.count()) {
       List<Integer> pageEnds = pagesOfRound(sizes, from, rows.count(), columns.size());
       writeTimes(file, rows, from, pageEnds);
       for (int i = 0; i < columns.size(); i++) {
-        writeColumn(file, rows, columns.get(i), schemas.get(i), from, pageEnds);
+        writeColumn(file, rows, columns.get(i), encoders.get(i), from, pageEnds);
       }
       from = pageEnds.get(pageEnds.size() - 1);
     }
@@ -75,8 +71,8 @@ public final class AlignedChunks {
     }
     AlignedRows rows = AlignedRows.of(pages.stream().flatMapToLong(Arrays::stream).toArray());
     PointBatch points = column.points();
-    MeasurementSchema schema = SafeEncoding.schema(column.spec(), points, file.dialect());
-    writeColumn(file, rows, column, schema, 0, pageEnds);
+    ValueEncoder encoder = SafeEncoding.encoder(column.spec(), points, file.dialect());
+    writeColumn(file, rows, column, encoder, 0, pageEnds);
     file.count(points.times()[0], points.times()[points.count() - 1], points.count());
   }
 
@@ -128,56 +124,47 @@ public final class AlignedChunks {
 
   private static void writeTimes(NewTsFile file, AlignedRows rows, int from, List<Integer> pageEnds)
       throws IOException {
-    TimeChunkWriter chunk =
-        new TimeChunkWriter(
-            TIME_COLUMN,
-            TIME_COMPRESSION,
-            TIME_ENCODING,
-            TSEncodingBuilder.getEncodingBuilder(TIME_ENCODING).getEncoder(TSDataType.INT64));
+    var chunk = new ChunkBuilder(TIME_COLUMN, TSDataType.VECTOR, TIME_ENCODING, TIME_COMPRESSION);
     int at = from;
     for (int pageEnd : pageEnds) {
-      chunk.write(rows.times(), pageEnd - at, at);
-      chunk.writePageToPageBuffer();
+      long[] times = Arrays.copyOfRange(rows.times(), at, pageEnd);
+      PageBytes bytes = new PageBytes();
+      TwoDiffEncoder.encode(times, times.length, Long.SIZE, bytes);
+      chunk.add(bytes, new PointBatch(TSDataType.INT64, times, times, times.length));
       at = pageEnd;
     }
-    chunk.writeToFileWriter(file.writer());
+    chunk.writeTo(file.writer(), TsFileConstant.TIME_COLUMN_MASK);
   }
 
   private static void writeColumn(
       NewTsFile file,
       AlignedRows rows,
       SealedFileWriter.Column column,
-      MeasurementSchema schema,
+      ValueEncoder encoder,
       int from,
       List<Integer> pageEnds)
       throws IOException {
     SeriesSpec spec = column.spec();
     PointBatch points = column.points();
-    ValueChunkWriter chunk =
-        new ValueChunkWriter(
-            schema.getMeasurementName(),
-            spec.compression(),
-            spec.type(),
-            schema.getEncodingType(),
-            schema.getValueEncoder());
-    boolean same = rows.same(points);
-    int at = from;
-    int point = same ? from : firstAtOrAfter(points, rows.times()[from]);
+    String measurement = file.dialect().measurement(spec.measurement());
+    var chunk = new ChunkBuilder(measurement, spec.type(), encoder.encoding(), spec.compression());
+    int row = from;
+    int point = firstAtOrAfter(points, rows.times()[from]);
     for (int pageEnd : pageEnds) {
-      int length = pageEnd - at;
-      long[] times = Arrays.copyOfRange(rows.times(), at, pageEnd);
-      Object values = PointBatch.newValues(spec.type(), length);
-      boolean[] missing = new boolean[length];
-      if (same) {
-        System.arraycopy(points.values(), at, values, 0, length);
+      int end =
+          pageEnd == rows.count() ? points.count() : firstAtOrAfter(points, rows.times()[pageEnd]);
+      if (end == point) {
+        chunk.addEmpty();
       } else {
-        point = spread(points, point, times, values, missing);
+        PointBatch page = PageSlices.of(points, point, end);
+        PageBytes bytes = presence(rows, row, pageEnd, page);
+        encoder.encode(page, bytes);
+        chunk.add(bytes, page);
       }
-      writePage(chunk, times, values, missing);
-      chunk.writePageToPageBuffer();
-      at = pageEnd;
+      row = pageEnd;
+      point = end;
     }
-    chunk.writeToFileWriter(file.writer());
+    chunk.writeTo(file.writer(), TsFileConstant.VALUE_COLUMN_MASK);
   }
 
   private static int firstAtOrAfter(PointBatch points, long time) {
@@ -185,36 +172,23 @@ public final class AlignedChunks {
     return found >= 0 ? found : -found - 1;
   }
 
-  /** Puts the points from {@code point} on at their rows; returns the first that is not in them. */
-  private static int spread(
-      PointBatch points, int point, long[] times, Object values, boolean[] missing) {
-    int next = point;
-    for (int row = 0; row < times.length; row++) {
-      if (next < points.count() && points.times()[next] == times[row]) {
-        System.arraycopy(points.values(), next, values, row, 1);
-        next++;
-      } else {
-        missing[row] = true;
+  /** Begins a value page: the number of its rows, and a bit for each row that has a value. */
+  private static PageBytes presence(AlignedRows rows, int from, int to, PointBatch page) {
+    PageBytes bytes = new PageBytes();
+    bytes.bits(to - from, Integer.SIZE);
+    if (page.count() == to - from) {
+      for (int row = from; row < to; row += Long.SIZE) {
+        int width = Math.min(Long.SIZE, to - row);
+        bytes.bits(-1L >>> (Long.SIZE - width), width);
+      }
+    } else {
+      for (int row = from, point = 0; row < to; row++) {
+        int present = point < page.count() && page.times()[point] == rows.times()[row] ? 1 : 0;
+        bytes.bits(present, 1);
+        point += present;
       }
     }
-    return next;
-  }
-
-  private static void writePage(
-      ValueChunkWriter chunk, long[] times, Object values, boolean[] missing) {
-    int count = times.length;
-    if (values instanceof double[] doubles) {
-      chunk.write(times, doubles, missing, count, 0);
-    } else if (values instanceof float[] floats) {
-      chunk.write(times, floats, missing, count, 0);
-    } else if (values instanceof int[] ints) {
-      chunk.write(times, ints, missing, count, 0);
-    } else if (values instanceof long[] longs) {
-      chunk.write(times, longs, missing, count, 0);
-    } else if (values instanceof boolean[] booleans) {
-      chunk.write(times, booleans, missing, count, 0);
-    } else {
-      chunk.write(times, (Binary[]) values, missing, count, 0);
-    }
+    bytes.align();
+    return bytes;
   }
 }

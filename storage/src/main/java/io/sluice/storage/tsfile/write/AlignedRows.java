@@ -37,8 +37,7 @@ final class AlignedRows {
     return count;
   }
 
-  /** Whether {@code points} has a value in every row, so that its arrays are the rows' arrays. */
-  boolean same(PointBatch points) {
+  private boolean same(PointBatch points) {
     return points.count() == count
         && (points.times() == times
             || Arrays.equals(times, 0, count, points.times(), 0, points.count()));

@@ -1,6 +1,7 @@
 package io.sluice.storage.tsfile.write;
 
 import io.sluice.storage.point.PointBatch;
+import java.util.Arrays;
 import org.apache.tsfile.utils.Binary;
 
 /** Where pages end, and the values of one page as arrays that start at 0. */
@@ -40,18 +41,14 @@ final class PageSlices {
     return sizes;
   }
 
-  /** Values {@code [from, to)} in an array that starts with them. */
-  static Object values(PointBatch points, int from, int to) {
+  /** Returns the points {@code [from, to)} in arrays that start with them. */
+  static PointBatch of(PointBatch points, int from, int to) {
     if (from == 0) {
-      return points.values();
+      return new PointBatch(points.type(), points.times(), points.values(), to);
     }
-    Object slice = PointBatch.newValues(points.type(), to - from);
-    System.arraycopy(points.values(), from, slice, 0, to - from);
-    return slice;
-  }
-
-  /** Times {@code [from, to)} in an array that starts with them. */
-  static long[] times(long[] times, int from, int to) {
-    return from == 0 ? times : java.util.Arrays.copyOfRange(times, from, to);
+    Object values = PointBatch.newValues(points.type(), to - from);
+    System.arraycopy(points.values(), from, values, 0, to - from);
+    return new PointBatch(
+        points.type(), Arrays.copyOfRange(points.times(), from, to), values, to - from);
   }
 }

@@ -3,8 +3,6 @@ package io.sluice.storage.tsfile.write;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesSpec;
 import java.io.IOException;
-import org.apache.tsfile.utils.Binary;
-import org.apache.tsfile.write.chunk.ChunkWriterImpl;
 
 /** Writes a series of a device that is not aligned, as one or more chunks. */
 public final class PlainChunks {
@@ -17,48 +15,31 @@ public final class PlainChunks {
   /** Writes all of {@code points}, at least one, into the chunk group that is open. */
   public void write(NewTsFile file, SeriesSpec spec, PointBatch points) throws IOException {
     int[] sizes = PageSlices.sizes(points);
-    ChunkWriterImpl chunk = new ChunkWriterImpl(SafeEncoding.schema(spec, points, file.dialect()));
-    int chunkFrom = 0;
-    int from = 0;
-    while (from < points.count()) {
-      int to = PageSlices.end(sizes, from, points.count(), options);
-      writePage(
-          chunk,
-          PageSlices.times(points.times(), from, to),
-          PageSlices.values(points, from, to),
-          to - from);
-      // Pages end where our options say, not at the library's thresholds.
-      chunk.sealCurrentPage();
-      from = to;
-      if (from - chunkFrom + options.pagePointsMax() > options.chunkPointsMax()
-          || chunk.getSerializedChunkSize() > options.chunkBytesMax()) {
-        chunk.writeToFileWriter(file.writer());
-        chunkFrom = from;
+    ValueEncoder encoder = SafeEncoding.encoder(spec, points, file.dialect());
+    String measurement = file.dialect().measurement(spec.measurement());
+    for (int from = 0; from < points.count(); ) {
+      var chunk =
+          new ChunkBuilder(measurement, spec.type(), encoder.encoding(), spec.compression());
+      int lastPageFrom = from + options.chunkPointsMax() - options.pagePointsMax();
+      while (from < points.count()
+          && from <= lastPageFrom
+          && chunk.contentBytes() <= options.chunkBytesMax()) {
+        int to = PageSlices.end(sizes, from, points.count(), options);
+        PointBatch page = PageSlices.of(points, from, to);
+        chunk.add(encode(page, encoder), page);
+        from = to;
       }
-    }
-    if (chunkFrom < from) {
-      chunk.writeToFileWriter(file.writer());
+      chunk.writeTo(file.writer(), 0);
     }
     file.count(points.times()[0], points.times()[points.count() - 1], points.count());
   }
 
-  private static void writePage(ChunkWriterImpl chunk, long[] times, Object values, int count) {
-    if (values instanceof double[] doubles) {
-      chunk.write(times, doubles, count);
-    } else if (values instanceof float[] floats) {
-      chunk.write(times, floats, count);
-    } else if (values instanceof int[] ints) {
-      chunk.write(times, ints, count);
-    } else if (values instanceof long[] longs) {
-      chunk.write(times, longs, count);
-    } else if (values instanceof boolean[] booleans) {
-      chunk.write(times, booleans, count);
-    } else {
-      // One by one: the library's statistics of blobs take no batches.
-      Binary[] binaries = (Binary[]) values;
-      for (int i = 0; i < count; i++) {
-        chunk.write(times[i], binaries[i]);
-      }
-    }
+  private static PageBytes encode(PointBatch page, ValueEncoder encoder) throws IOException {
+    PageBytes times = new PageBytes();
+    TwoDiffEncoder.encode(page.times(), page.count(), Long.SIZE, times);
+    PageBytes bytes = new PageBytes();
+    bytes.appendWithLength(times);
+    encoder.encode(page, bytes);
+    return bytes;
   }
 }

@@ -3,13 +3,10 @@ package io.sluice.storage.tsfile.write;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesSpec;
 import java.util.EnumSet;
-import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
-import org.apache.tsfile.encoding.encoder.Encoder;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.file.metadata.enums.TSEncoding;
-import org.apache.tsfile.write.schema.MeasurementSchema;
 
 /**
  * Chooses the encoding of a column: that of its series, unless the library's encoder would change
@@ -31,26 +28,19 @@ final class SafeEncoding {
 
   private SafeEncoding() {}
 
-  /** Returns the schema with which the library writes these points without changing them. */
-  static MeasurementSchema schema(SeriesSpec spec, PointBatch points, TsFileDialect dialect) {
+  /** Returns an encoder that does not change these points. */
+  static ValueEncoder encoder(SeriesSpec spec, PointBatch points, TsFileDialect dialect) {
     TSEncoding encoding = dialect.encoding(spec.type(), of(spec, points));
-    Map<String, String> options = null;
     if (isFraction(spec.type())
         && dialect.accepts(spec.type(), TSEncoding.TS_2DIFF)
         && encoding == TSEncoding.GORILLA
         && points.count() >= DECIMAL_POINTS_MIN) {
       OptionalInt places = DecimalPlaces.of(points);
       if (places.isPresent()) {
-        encoding = TSEncoding.TS_2DIFF;
-        options = Map.of(Encoder.MAX_POINT_NUMBER, Integer.toString(places.getAsInt()));
+        return new ValueEncoder(TSEncoding.TS_2DIFF, places.getAsInt());
       }
     }
-    return new MeasurementSchema(
-        dialect.measurement(spec.measurement()),
-        spec.type(),
-        encoding,
-        spec.compression(),
-        options);
+    return new ValueEncoder(encoding, 0);
   }
 
   static boolean isFraction(TSDataType type) {
