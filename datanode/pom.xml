@@ -18,8 +18,8 @@
   </modules>
 
   <properties>
-    <!-- These tests wait for elections and timeouts for half of their time and more; a fourth class at once costs leaders their place. -->
-    <ut.forks>5</ut.forks>
+    <!-- These tests mostly wait for elections and timeouts. -->
+    <slow.forks>4</slow.forks>
   </properties>
   <dependencies>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-common</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>

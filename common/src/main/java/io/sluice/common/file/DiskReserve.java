@@ -3,6 +3,7 @@ package io.sluice.common.file;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -25,6 +26,9 @@ public final class DiskReserve {
   private final int bytes;
   private volatile boolean released;
 
+  /** Null before the first use. Looking it up reads the table of all mounts. */
+  private FileStore disk;
+
   public DiskReserve(Path directory, int bytes) {
     this.directory = directory;
     this.file = directory.resolve("reserve");
@@ -34,7 +38,10 @@ public final class DiskReserve {
   /** Releases the space if the disk is full, and takes it back once there is room. */
   public synchronized void adjust() {
     try {
-      long freeBytes = Files.getFileStore(directory).getUsableSpace();
+      if (disk == null) {
+        disk = Files.getFileStore(directory);
+      }
+      long freeBytes = disk.getUsableSpace();
       boolean held = Files.isRegularFile(file) && Files.size(file) == bytes;
       if (freeBytes < bytes / 4 && Files.deleteIfExists(file)) {
         LOG.warn(

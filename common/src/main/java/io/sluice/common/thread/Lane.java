@@ -129,10 +129,7 @@ public final class Lane extends AbstractExecutorService {
   private synchronized Timer arm(Timer timer, long delayMs) {
     if (!shutdown) {
       timers.add(timer);
-      timer.alarm =
-          timer.intervalMs == 0
-              ? runtime.after(delayMs, timer::fire)
-              : runtime.every(delayMs, timer.intervalMs, timer::fire);
+      timer.alarm = runtime.after(delayMs, timer::fire);
     }
     return timer;
   }
@@ -224,6 +221,11 @@ public final class Lane extends AbstractExecutorService {
     }
 
     private void fire() {
+      synchronized (Lane.this) {
+        if (intervalMs > 0 && timers.contains(this)) {
+          alarm = runtime.after(NodeRuntime.untilNextTurn(intervalMs), this::fire);
+        }
+      }
       if (!submitted) {
         submitted = true;
         add(this::run, Long.MAX_VALUE);

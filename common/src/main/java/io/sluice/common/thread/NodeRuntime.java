@@ -1,5 +1,6 @@
 package io.sluice.common.thread;
 
+import io.sluice.common.time.MonotonicClock;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -29,6 +30,7 @@ public final class NodeRuntime {
 
   private static final long IDLE_SECONDS = 10;
   private static final long START_RETRY_MS = 100;
+  private static final long GRID_MS = 250;
 
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(1, DaemonThreads.named("timer"));
@@ -76,8 +78,15 @@ public final class NodeRuntime {
     return timer.schedule(task, delayMs, TimeUnit.MILLISECONDS);
   }
 
-  /** Like {@link #after}, and then again at each interval. */
-  Future<?> every(long delayMs, long intervalMs, Runnable task) {
-    return timer.scheduleWithFixedDelay(task, delayMs, intervalMs, TimeUnit.MILLISECONDS);
+  /**
+   * Returns the delay until the next turn of a repeated task. Long intervals end on a common grid,
+   * so that the checks of an idle node wake it together.
+   */
+  static long untilNextTurn(long intervalMs) {
+    if (intervalMs < GRID_MS) {
+      return intervalMs;
+    }
+    long offGridMs = Math.floorMod(MonotonicClock.SYSTEM.nowMs() + intervalMs, GRID_MS);
+    return intervalMs - offGridMs + (offGridMs > GRID_MS / 2 ? GRID_MS : 0);
   }
 }

@@ -124,14 +124,23 @@ final class SimRuntime implements HostRuntime {
   }
 
   @Override
-  public void repeat(long pauseMs, Runnable task) {
+  public void schedule(long delayMs, Runnable task) {
     world.after(
-        Math.max(pauseMs, 100),
+        delayMs,
         () -> {
           if (!ended) {
             chores.occupy(task);
-            repeat(pauseMs, task);
           }
+        });
+  }
+
+  @Override
+  public void repeat(long pauseMs, Runnable task) {
+    schedule(
+        pauseMs,
+        () -> {
+          task.run();
+          repeat(pauseMs, task);
         });
   }
 

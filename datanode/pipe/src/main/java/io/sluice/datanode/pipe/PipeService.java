@@ -45,7 +45,7 @@ public final class PipeService implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("sync.pipes");
 
   /** How often new leaderships are looked for, so that running pipes ship these regions too. */
-  private static final long WATCH_MS = 200;
+  private static final long WATCH_MS = 250;
 
   private static final int LOADERS = 4;
   private static final long CLOSE_WAIT_MS = 5_000;

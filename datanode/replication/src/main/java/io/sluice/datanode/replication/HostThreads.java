@@ -75,6 +75,11 @@ public final class HostThreads implements HostRuntime {
   }
 
   @Override
+  public void schedule(long delayMs, Runnable task) {
+    chores.schedule(delayMs, task);
+  }
+
+  @Override
   public void repeat(long pauseMs, Runnable task) {
     chores.repeat(pauseMs, pauseMs, task);
   }

@@ -11,6 +11,7 @@ import io.sluice.datanode.replication.replica.HostRuntime;
 import io.sluice.datanode.replication.replica.Proposals;
 import io.sluice.datanode.replication.replica.RegionReplica;
 import io.sluice.datanode.replication.replica.RegionStores;
+import io.sluice.datanode.replication.replica.RegionTicks;
 import io.sluice.datanode.replication.replica.ReplicaContext;
 import io.sluice.datanode.replication.replica.SchemaAdmission;
 import io.sluice.datanode.replication.replica.SealPace;
@@ -54,8 +55,7 @@ import org.slf4j.LoggerFactory;
 /** The regions of one DataNode: one Raft server for all of them, and a few threads. Thread-safe. */
 public final class RegionHost implements LocalRegions, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RegionHost.class);
-  private static final long TICK_MS = 50;
-  private static final long SUPERVISE_EVERY_MS = 250;
+  private static final long TICK_MS = 250;
   private static final long DISK_CHECK_EVERY_MS = 1_000;
 
   private final RegionHostOptions options;
@@ -65,6 +65,7 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
   private final HostedReplicas replicas;
   private final ReplicaLifecycle lifecycle;
   private final ReplicaSupervisor supervisor;
+  private final RegionTicks ticks;
   private final SharedLogs sharedLogs;
   private final Proposals.Limits limits;
   private final AtomicBoolean checkingDisk = new AtomicBoolean();
@@ -98,9 +99,11 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
                 new SchemaMemory(Runtime.getRuntime().maxMemory())),
             new MemoryBudget(options.region().inFlightBytesMax()));
     HostRuntime runtime = machine.runtime();
+    this.ticks = new RegionTicks(runtime, this::tick);
     ReplicaContext shared =
         new ReplicaContext(
             runtime,
+            ticks,
             limits,
             new SchemaAdmission(
                 limits.memtables().schema(), peers, runtime.copies(), runtime.clock()),
@@ -274,9 +277,9 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
     machine.reserve().adjust();
     machine.raft().start();
     HostRuntime runtime = machine.runtime();
-    runtime.repeat(TICK_MS, () -> replicas.tick(runtime.clock().nowMs()));
+    runtime.repeat(TICK_MS, ticks::run);
     replicas.openAll();
-    runtime.repeat(SUPERVISE_EVERY_MS, () -> supervisor.tick(runtime.clock().nowMs()));
+    runtime.repeat(TICK_MS, () -> supervisor.tick(runtime.clock().nowMs()));
     runtime.repeat(DISK_CHECK_EVERY_MS, this::checkSurroundings);
     runtime.scrub(scrubber::work);
   }
@@ -318,6 +321,10 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
               + " any more. Check that dn_data_dirs is correct and mounted, or restore it. See"
               + " docs/recovery.md.");
     }
+  }
+
+  private void tick() {
+    replicas.tick(machine.runtime().clock().nowMs());
   }
 
   private void checkSurroundings() {

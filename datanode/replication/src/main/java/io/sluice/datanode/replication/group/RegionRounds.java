@@ -1,5 +1,6 @@
 package io.sluice.datanode.replication.group;
 
+import io.sluice.datanode.replication.replica.RegionTicks;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Map;
@@ -23,6 +24,7 @@ final class RegionRounds {
   private static final int MERGES_A_TICK = 25;
 
   private final Map<UUID, SharedRegion> members;
+  private final RegionTicks ticks;
 
   /** Those with something that is in the log alone, and maybe others. */
   private final Set<UUID> active = ConcurrentHashMap.newKeySet();
@@ -33,7 +35,8 @@ final class RegionRounds {
   /**
    * @param members as they are at any time
    */
-  RegionRounds(Map<UUID, SharedRegion> members) {
+  RegionRounds(Map<UUID, SharedRegion> members, RegionTicks ticks) {
+    this.ticks = ticks;
     this.members = members;
   }
 
@@ -52,6 +55,9 @@ final class RegionRounds {
     }
     for (int i = 0; i < MERGES_A_TICK && round.hasNext(); i++) {
       round.next().replica().lookForMerges();
+    }
+    if (round.hasNext()) {
+      ticks.soon();
     }
   }
 

@@ -17,6 +17,7 @@ import io.sluice.datanode.replication.replica.RegionLog;
 import io.sluice.datanode.replication.replica.RegionOptions;
 import io.sluice.datanode.replication.replica.RegionReplica;
 import io.sluice.datanode.replication.replica.RegionStores;
+import io.sluice.datanode.replication.replica.RegionTicks;
 import io.sluice.datanode.replication.replica.ReplicaContext;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.DurableImage;
@@ -71,6 +72,7 @@ public final class ReplicatedLog implements RaftGroup.Host, RegionLog, SnapshotI
   private final RaftGroup group;
 
   private final HostRuntime runtime;
+  private final RegionTicks ticks;
   private final RegionStore store;
   private final LogRegions regions;
   private final ImageCopy images;
@@ -117,6 +119,7 @@ public final class ReplicatedLog implements RaftGroup.Host, RegionLog, SnapshotI
     this.group = group;
 
     this.runtime = shared.runtime();
+    this.ticks = shared.ticks();
     this.images =
         new ImageCopy(shared.peers(), shared.corrupt()::holds, shared.merging().files().removed());
     this.install = new SnapshotInstall(id, this, runtime.clock());
@@ -238,6 +241,7 @@ public final class ReplicatedLog implements RaftGroup.Host, RegionLog, SnapshotI
   public Message apply(TermIndex at, StateMachineLogEntryProto entry, Object proposed)
       throws IOException {
     install.notNeeded();
+    ticks.applied(entry.getLogData().size());
     return regions.apply(at, entry, proposed);
   }
 
@@ -320,6 +324,7 @@ public final class ReplicatedLog implements RaftGroup.Host, RegionLog, SnapshotI
                 firstLead.complete(null);
               } else {
                 termToBegin.compareAndSet(NO_TERM, term);
+                ticks.soon();
               }
             });
   }

@@ -56,7 +56,7 @@ public final class SharedRegions implements LogRegions {
   /** The open regions, and those that are behind but have a store. */
   private final Map<UUID, SharedRegion> members = new ConcurrentHashMap<>();
 
-  private final RegionRounds rounds = new RegionRounds(members);
+  private final RegionRounds rounds;
   private final Map<UUID, CompletableFuture<ApplyResult>> beginning = new ConcurrentHashMap<>();
 
   /** Since the log was opened. */
@@ -76,6 +76,7 @@ public final class SharedRegions implements LogRegions {
     this.folders = new SharedFolders(folder);
     this.batches =
         new BatchWriter(message -> log.submit(message, null), shared.runtime().answers());
+    this.rounds = new RegionRounds(members, shared.ticks());
     this.lives = new RegionLives(folders.ended());
     this.opener =
         new SharedRegionOpener(log, folders, stores, options, shared, batches, appliedBytes::get);

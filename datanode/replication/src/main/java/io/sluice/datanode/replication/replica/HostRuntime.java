@@ -33,6 +33,9 @@ public interface HostRuntime extends AutoCloseable {
   /** One thread that closes and opens logs. */
   Executor restarts();
 
+  /** Runs a task on {@link #chores} once, after a delay. */
+  void schedule(long delayMs, Runnable task);
+
   /** Runs a task on {@link #chores} repeatedly, also after it has thrown. */
   void repeat(long pauseMs, Runnable task);
 

@@ -97,7 +97,7 @@ public final class RegionReplica implements LocalRegion {
     this.sealing =
         new Sealing(
             id,
-            new SealTimer(options, shared.sealPace()),
+            new SealTimer(options, shared.sealPace(), shared.ticks()::soon),
             proposals,
             writer,
             shared.limits().memtables(),

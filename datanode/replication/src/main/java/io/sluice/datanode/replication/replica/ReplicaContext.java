@@ -13,6 +13,7 @@ import org.slf4j.LoggerFactory;
 /** What all replicas of a node share. */
 public record ReplicaContext(
     HostRuntime runtime,
+    RegionTicks ticks,
     Proposals.Limits limits,
     SchemaAdmission schema,
     SealPace sealPace,

@@ -20,6 +20,7 @@ final class SealTimer {
 
   private final RegionOptions options;
   private final SealPace pace;
+  private final Runnable tickSoon;
   private boolean asked;
   private boolean proposed;
   private boolean flushFailed;
@@ -42,7 +43,9 @@ final class SealTimer {
     }
   }
 
-  SealTimer(RegionOptions options, SealPace pace) {
+  /** Creates a timer that runs {@code tickSoon} while a seal is about to become due. */
+  SealTimer(RegionOptions options, SealPace pace, Runnable tickSoon) {
+    this.tickSoon = tickSoon;
     this.options = options;
     this.pace = pace;
   }
@@ -50,6 +53,7 @@ final class SealTimer {
   /** Somebody waits for what is in memory. */
   synchronized void soon() {
     asked = true;
+    tickSoon.run();
   }
 
   /**
@@ -91,6 +95,8 @@ final class SealTimer {
       dataSinceMs = NEVER;
       askedSinceMs = NEVER;
       asked = false;
+    } else if (wanted || askedSinceMs != NEVER || pressure == Pressure.FULL) {
+      tickSoon.run();
     }
     return proposed;
   }

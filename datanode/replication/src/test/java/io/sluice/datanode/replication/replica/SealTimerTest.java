@@ -14,7 +14,7 @@ class SealTimerTest {
   private static final Unsealed ROWS = new Unsealed(100, true, true, 0, 0);
 
   private final SealPace pace = new SealPace();
-  private final SealTimer timer = new SealTimer(OPTIONS, pace);
+  private final SealTimer timer = new SealTimer(OPTIONS, pace, () -> {});
 
   private boolean due(long nowMs, Unsealed unsealed) {
     return timer.due(nowMs, unsealed, 0, Pressure.NONE);
@@ -58,7 +58,8 @@ class SealTimerTest {
   @Test
   void streamedRangeIsSealedEarlierAndEachRouteHasItsOwnSizeLimit() {
     var hourly =
-        new SealTimer(new RegionOptions(100, 3_600_000, 1, 1_000, 1_000, 1, 1_000, 1_000), pace);
+        new SealTimer(
+            new RegionOptions(100, 3_600_000, 1, 1_000, 1_000, 1, 1_000, 1_000), pace, () -> {});
     var streamed = new Unsealed(500, 99, true, true, true, 0, 0);
     assertThat(hourly.due(0, streamed, 0, Pressure.NONE)).isFalse();
     assertThat(hourly.due(SealTimer.STREAMED_AGE_MS_MAX, streamed, 0, Pressure.NONE)).isTrue();
@@ -66,7 +67,8 @@ class SealTimerTest {
 
   @Test
   void regionsThatBecomeDueTogetherTakeTurnsUntilTheLogIsTwiceItsLimit() {
-    List<SealTimer> fleet = Stream.generate(() -> new SealTimer(OPTIONS, pace)).limit(100).toList();
+    List<SealTimer> fleet =
+        Stream.generate(() -> new SealTimer(OPTIONS, pace, () -> {})).limit(100).toList();
     long limit = OPTIONS.retiredLogBytes();
     assertThat(countDue(fleet, 0, limit, Pressure.NONE)).isEqualTo(SealPace.BURST);
     assertThat(countDue(fleet, 2 * SealPace.INTERVAL_MS, limit, Pressure.NONE)).isEqualTo(2);
@@ -76,7 +78,8 @@ class SealTimerTest {
 
   @Test
   void smallMemtablesTakeTurnsBeforeMemoryIsFull() {
-    List<SealTimer> fleet = Stream.generate(() -> new SealTimer(OPTIONS, pace)).limit(100).toList();
+    List<SealTimer> fleet =
+        Stream.generate(() -> new SealTimer(OPTIONS, pace, () -> {})).limit(100).toList();
     long oldMs = SealTimer.PRESSED_AGE_MS;
     assertThat(countDue(fleet, 0, 0, Pressure.NEARLY_FULL)).isZero();
     assertThat(countDue(fleet, oldMs, 0, Pressure.TIGHT)).isZero();
