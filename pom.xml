@@ -68,6 +68,10 @@
     <argLine/>
     <!-- Test classes at once, each in a JVM of its own. -->
     <ut.forks>2</ut.forks>
+    <!-- The same for classes tagged "slow". Modules whose tests mostly wait for timeouts raise it. -->
+    <slow.forks>2</slow.forks>
+    <!-- For JVMs that live for a minute, nodes included: start cheaply, and compile only what is hot. -->
+    <short.jvm>-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:-UsePerfData -XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier3InvocationThreshold=500 -XX:Tier3MinInvocationThreshold=250 -XX:Tier3CompileThreshold=3000</short.jvm>
     <!-- The optimizing compiler (tier 4) repays its work only in modules whose tests compute for a long time. -->
     <ut.compiler.tier>1</ut.compiler.tier>
     <!-- Classes tagged "slow" run in the integration-test phase, so that `mvn test` stays short. -->
@@ -78,7 +82,7 @@
     <!-- Lint categories that only newer compilers know and that are turned off: see the jdk-* profiles. -->
     <lint.newer/>
     <jvm.extra/>
-    <!-- Kinds of statement that KilledAtEveryStepIT kills at each milestone of; there are four. -->
+    <!-- Kinds of statement that KilledAtEveryStepIT kills at each milestone of; -Pkill takes all. -->
     <kills.each>2</kills.each>
   </properties>
 
@@ -179,7 +183,7 @@
             <forkCount>${ut.forks}</forkCount>
             <!-- By a socket: what a test's process prints past Java would end a talk by standard output, and the build would wait for ever. -->
             <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/>
-            <argLine>@{argLine} -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=${ut.compiler.tier} -Djava.awt.headless=true ${jvm.extra}</argLine>
+            <argLine>@{argLine} -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=${ut.compiler.tier} ${short.jvm} -Djava.awt.headless=true ${jvm.extra}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <sluice.root>${maven.multiModuleProjectDirectory}</sluice.root>
@@ -197,7 +201,7 @@
               <id>slow-tests</id>
               <phase>integration-test</phase>
               <goals><goal>test</goal></goals>
-              <configuration><groups>slow</groups><skip>${slow.skip}</skip></configuration>
+              <configuration><groups>slow</groups><forkCount>${slow.forks}</forkCount><skip>${slow.skip}</skip></configuration>
             </execution>
           </executions>
         </plugin>
@@ -206,7 +210,7 @@
           <configuration>
             <!-- By a socket: what a test's process prints past Java would end a talk by standard output, and the build would wait for ever. -->
             <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/>
-            <argLine>@{argLine} -Xmx1g -XX:+UseSerialGC -Djava.awt.headless=true ${jvm.extra}</argLine>
+            <argLine>@{argLine} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 ${short.jvm} -Djava.awt.headless=true ${jvm.extra}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <sluice.root>${maven.multiModuleProjectDirectory}</sluice.root>
@@ -291,7 +295,7 @@
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <it.test>KilledAtEveryStepIT</it.test>
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
-        <kills.each>4</kills.each>
+        <kills.each>1000</kills.each>
       </properties>
     </profile>
     <!-- What is too long for every day, alone (integration-test/pom.xml says what): docs/testing.md. -->

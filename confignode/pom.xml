@@ -6,7 +6,8 @@
   <name>Sluice confignode</name>
   <properties>
     <!-- These tests wait for elections and timeouts for three quarters of their time. -->
-    <ut.forks>4</ut.forks>
+    <ut.forks>3</ut.forks>
+    <slow.forks>4</slow.forks>
   </properties>
   <dependencies>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-common</artifactId></dependency>

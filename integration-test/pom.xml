@@ -5,7 +5,8 @@
   <artifactId>sluice-integration-test</artifactId>
   <name>Sluice integration-test</name>
   <properties>
-    <ut.compiler.tier>4</ut.compiler.tier>
+    <!-- Each simulation uses all cores, and one JVM compiles their common code once. -->
+    <slow.forks>1</slow.forks>
     <!-- Tests in containers take an engine: profiles containers and containers-long. -->
     <it.groups/>
     <it.excludedGroups>containers,containers-long,long</it.excludedGroups>
@@ -46,8 +47,8 @@
             <sluice.kill.seed>${maven.build.timestamp}</sluice.kill.seed>
           </systemPropertyVariables>
           <environmentVariables>
-            <!-- For nodes that live for a minute: what the second compiler makes faster does not pay for its work. -->
-            <SLUICE_JAVA_OPTS>-XX:TieredStopAtLevel=1</SLUICE_JAVA_OPTS>
+            <!-- For nodes that live for a minute: neither the second compiler nor the launcher's early compilation pays for its work. -->
+            <SLUICE_JAVA_OPTS>-XX:TieredStopAtLevel=1 ${short.jvm}</SLUICE_JAVA_OPTS>
             <!-- Its helpers are images from a registry, which need not be in reach; tests end what they started. -->
             <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
             <TESTCONTAINERS_HOST_OVERRIDE>localhost</TESTCONTAINERS_HOST_OVERRIDE>

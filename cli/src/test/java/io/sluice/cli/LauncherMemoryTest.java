@@ -60,6 +60,14 @@ class LauncherMemoryTest {
   }
 
   @Test
+  void aSmallBoxGivesUpTheOptimizingCompilerButNotItsHeap() throws Exception {
+    String quickCompiler = "-XX:TieredStopAtLevel=1";
+    assertThat(options("standalone", "4G", 2, Map.of("SLUICE_SMALL_BOX", "true")))
+        .contains("-Xmx1024m", "-Xms16m", quickCompiler);
+    assertThat(options("standalone", "4G", 2, Map.of())).doesNotContain(quickCompiler);
+  }
+
+  @Test
   void theOperatorAndASharedMachineTakePrecedence() throws Exception {
     assertThat(options("datanode", "64G", 8, Map.of("SLUICE_HEAP", "1g")))
         .contains("-Xmx1g", "-XX:MaxDirectMemorySize=128m", SERIAL);

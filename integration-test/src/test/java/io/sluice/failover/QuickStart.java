@@ -26,6 +26,9 @@ final class QuickStart {
     Files.createDirectories(folder);
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-Xmx96m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+    command.addAll(
+        List.of(
+            "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0", "-XX:-UsePerfData"));
     // Standard output is reserved for answers.
     command.add("-Dlogback.configurationFile=killed-logback.xml");
     command.addAll(List.of("-cp", classPath(folder)));

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 
 /**
- * The clusters of one test class, in a temporary folder; stopped after the last test. When a test
+ * The clusters of one test class, in a temporary folder; killed after the last test. When a test
  * fails, the nodes' logs are copied to {@code target/node-logs} and their last lines printed. Nodes
  * run as processes on this machine or in {@link #containers}, whose logs are only printed.
  */
@@ -146,7 +146,9 @@ public final class TestClusters
       }
     } finally {
       for (LocalCluster cluster : clusters) {
-        cluster.close();
+        for (LocalNode node : cluster.nodes()) {
+          node.kill9();
+        }
       }
       if (network != null) {
         network.close();
