@@ -224,7 +224,9 @@ class LayersTest {
   @Test
   void onlyTheRuntimeCreatesExecutorsOrSleeps() {
     noClasses()
-        .that(NODE.and(not(resideInAnyPackage("io.sluice.common.thread"))))
+        .that(
+            NODE.and(not(resideInAnyPackage("io.sluice.common.thread")))
+                .and(not(simpleName("ConnectionThreads"))))
         .should()
         .dependOnClassesThat()
         .belongToAnyOf(

@@ -1,7 +1,6 @@
 package io.sluice.common.net;
 
 import io.sluice.common.thread.DaemonThreads;
-import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -46,7 +45,7 @@ public final class InternalServer implements AutoCloseable {
   private final NodeTls tls;
   private final CallWatch handshakes = new CallWatch(MonotonicClock.SYSTEM);
   private final TThreadPoolServer server;
-  private final Lane workers;
+  private final ConnectionThreads workers;
   private final OpenConnections connections = new OpenConnections();
   private final Thread acceptor;
   private final int port;
@@ -73,7 +72,7 @@ public final class InternalServer implements AutoCloseable {
       throw new IOException("cannot listen on " + host + ":" + port + ": " + e.getMessage(), e);
     }
     this.port = socket.getLocalPort();
-    this.workers = Lane.of(name, CONNECTIONS_MAX, 0);
+    this.workers = new ConnectionThreads(name, CONNECTIONS_MAX);
     try {
       this.server =
           new TThreadPoolServer(

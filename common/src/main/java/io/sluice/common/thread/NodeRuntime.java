@@ -26,7 +26,7 @@ public final class NodeRuntime {
   private static final Logger LOG = LoggerFactory.getLogger(NodeRuntime.class);
 
   /** These workers never end, so that a node makes progress when the system refuses threads. */
-  private static final int PERMANENT_WORKERS = 4;
+  private static final int PERMANENT_WORKERS = 8;
 
   private static final long IDLE_SECONDS = 10;
   private static final long START_RETRY_MS = 100;
@@ -79,11 +79,11 @@ public final class NodeRuntime {
   }
 
   /**
-   * Returns the delay until the next turn of a repeated task. Long intervals end on a common grid,
-   * so that the checks of an idle node wake it together.
+   * Returns the delay until the next turn of a repeated task. Multiples of 250 ms end on a common
+   * grid, so that the checks of an idle node wake it together.
    */
   static long untilNextTurn(long intervalMs) {
-    if (intervalMs < GRID_MS) {
+    if (intervalMs % GRID_MS != 0) {
       return intervalMs;
     }
     long offGridMs = Math.floorMod(MonotonicClock.SYSTEM.nowMs() + intervalMs, GRID_MS);
