@@ -86,7 +86,10 @@ final class Clients {
     }
     for (SimNode node : cluster.nodes) {
       boolean deleted = model.deleted;
-      if (node.runs() && node.catalog.containsKey(model.id) && !node.diskFull()) {
+      // Another node may know the region and forward the write to a leader that does not.
+      boolean known =
+          node.catalog.containsKey(model.id) || cluster.configNode.catalog().containsKey(model.id);
+      if (node.runs() && known && !node.diskFull()) {
         node.host
             .find(model.id)
             .or(() -> blocking(() -> node.host.use(model.id)))

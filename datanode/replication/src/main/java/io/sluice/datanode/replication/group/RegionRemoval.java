@@ -105,7 +105,7 @@ final class RegionRemoval {
         .exclusively(
             id,
             () -> {
-              folders.remove(id);
+              folders.removeEnded(id);
               return null;
             });
     synchronized (lives) {

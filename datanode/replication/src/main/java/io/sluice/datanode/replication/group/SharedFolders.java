@@ -14,9 +14,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The directories of the regions that share a log, and the files that list them. Thread-safe. */
 final class SharedFolders {
+  private static final Logger LOG = LoggerFactory.getLogger(SharedFolders.class);
+
   /** In the directory of a region that is to be removed. */
   private static final String ENDED = "ended";
 
@@ -85,10 +89,8 @@ final class SharedFolders {
    * @param existing the index that the manifest of each has reached
    */
   synchronized void record(Map<UUID, Long> existing, Set<UUID> endedNow) throws IOException {
-    Set<UUID> allEnded = new HashSet<>(ended.all());
-    allEnded.addAll(endedNow);
     DurableFiles.syncFolder(root);
-    ended.write(allEnded);
+    recordEnded(endedNow);
     begun.write(existing.keySet());
     flushed.write(existing);
   }
@@ -96,6 +98,26 @@ final class SharedFolders {
   /** The index that was last given to {@link #record} for the region; 0 if there was none. */
   long flushedIndex(UUID region) {
     return flushed.of(region);
+  }
+
+  /**
+   * Removes the directory of a region whose END entry is committed. The end is recorded first.
+   * Otherwise the region would count as lost after a restart, until the entry has been replayed.
+   */
+  void removeEnded(UUID region) throws IOException {
+    try {
+      recordEnded(Set.of(region));
+    } catch (IOException e) {
+      // On a full disk, only the removal makes room.
+      LOG.debug("The end of region {} is recorded later", region, e);
+    }
+    remove(region);
+  }
+
+  private synchronized void recordEnded(Set<UUID> regions) throws IOException {
+    Set<UUID> all = new HashSet<>(ended.all());
+    all.addAll(regions);
+    ended.write(all);
   }
 
   /** Has the next opening remove a region's directory. */

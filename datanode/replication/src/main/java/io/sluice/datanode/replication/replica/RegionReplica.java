@@ -304,6 +304,9 @@ public final class RegionReplica implements LocalRegion {
       sealing.tick(nowMs);
     } else if (log.isStarted()) {
       requests.tick(store.unsealed().memtableBytes(), leader());
+      if (shared.limits().memtables().full()) {
+        shared.ticks().soon();
+      }
     }
     if (sealing.retryDue(nowMs)) {
       ReplicaContext.execute(shared.runtime().flusher(), sealing::flushWaiting);
