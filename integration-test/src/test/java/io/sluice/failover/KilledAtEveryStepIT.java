@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.confignode.core.statement.Milestone;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,11 +61,15 @@ class KilledAtEveryStepIT {
   static void start() throws Exception {
     QuickStart quick = new QuickStart(folder.resolve("quick"));
     killers = Executors.newFixedThreadPool(CLUSTERS);
+    List<Future<?>> starts = new ArrayList<>();
     for (int i = 0; i < CLUSTERS; i++) {
       Path own = folder.resolve("cluster" + i);
       KilledCluster cluster = new KilledCluster();
       STARTED.add(cluster);
-      killers.submit(() -> IDLE.add(cluster.start(quick, own)));
+      starts.add(killers.submit(() -> IDLE.add(cluster.start(quick, own))));
+    }
+    for (Future<?> start : starts) {
+      start.get();
     }
     for (Step step : steps()) {
       KILLS.put(step, killers.submit(() -> kill(step)));

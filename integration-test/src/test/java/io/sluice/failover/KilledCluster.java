@@ -2,6 +2,7 @@ package io.sluice.failover;
 
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.net.InternalClients;
 import io.sluice.common.pipe.PipeScopeConverter;
 import io.sluice.common.rpc.ConfigNodeService;
@@ -74,7 +75,10 @@ final class KilledCluster implements AutoCloseable {
             () -> {
               RegisterDataNodeResp answer =
                   onLeaderAny(
-                          c -> c.registerDataNode(new RegisterDataNodeReq("edge", node.location())),
+                          c ->
+                              c.registerDataNode(
+                                  new RegisterDataNodeReq("edge", node.location())
+                                      .setFeatureLevel(FeatureLevels.SUPPORTED)),
                           RegisterDataNodeResp::getStatus)
                       .orElse(null);
               if (answer == null || answer.getStatus().getCode() != 200) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.common.Patience;
 import io.sluice.datanode.rpc.RawClient;
 import io.sluice.it.Sql;
 import io.sluice.it.TestClusters;
@@ -76,7 +77,8 @@ class ClassicSendersIT {
     run("DELETE FROM root.plant.**");
     replay();
     assertThat(points("root.plant.**")).isEmpty();
-    assertThat(column("SHOW PIPES", "Name")).contains("to_cloud");
+    Patience.await()
+        .untilAsserted(() -> assertThat(column("SHOW PIPES", "Name")).contains("to_cloud"));
   }
 
   @Test
