@@ -1,12 +1,6 @@
 package io.sluice.tools.bench;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.HttpURLConnection;
-import java.net.URI;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -56,23 +50,7 @@ record LineIngest(Workload workload, int port, int batchLines, int devicesPerBat
   }
 
   private void send(StringBuilder batch) throws IOException {
-    byte[] body = batch.toString().getBytes(UTF_8);
+    new LineProtocolClient(port, Workload.DATABASE).send(batch);
     batch.setLength(0);
-    URI uri = URI.create("http://127.0.0.1:" + port + "/api/v2/write?bucket=" + Workload.DATABASE);
-    HttpURLConnection request = (HttpURLConnection) uri.toURL().openConnection();
-    request.setRequestProperty("Authorization", "Token root:root");
-    request.setDoOutput(true);
-    request.setFixedLengthStreamingMode(body.length);
-    try (OutputStream out = request.getOutputStream()) {
-      out.write(body);
-    }
-    if (request.getResponseCode() != HttpURLConnection.HTTP_NO_CONTENT) {
-      try (InputStream error = request.getErrorStream()) {
-        throw new IOException(
-            "A write failed with status "
-                + request.getResponseCode()
-                + (error == null ? "" : ": " + new String(error.readAllBytes(), UTF_8)));
-      }
-    }
   }
 }

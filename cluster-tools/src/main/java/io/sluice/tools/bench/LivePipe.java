@@ -2,6 +2,7 @@ package io.sluice.tools.bench;
 
 import io.sluice.tools.figures.Figures;
 import io.sluice.tools.local.LocalCluster;
+import io.sluice.tools.local.LocalNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,12 +25,20 @@ final class LivePipe {
   private final Figures figures;
   private long singleRows;
 
+  /** Null if the plant writes through Thrift. */
+  private LineProtocolClient lines;
+
   LivePipe(BenchClient edge, BenchClient cloud, int warmUpSeconds, int seconds, Figures figures) {
     this.edge = edge;
     this.cloud = cloud;
     this.warmUpSeconds = warmUpSeconds;
     this.seconds = seconds;
     this.figures = figures;
+  }
+
+  /** Makes the plant write line protocol to this port. */
+  void useLineProtocol(int port) {
+    lines = new LineProtocolClient(port, Plant.DATABASE);
   }
 
   /** Runs the plant. No query runs meanwhile, so the CPU time is that of writes and the pipe. */
@@ -48,6 +57,11 @@ final class LivePipe {
                   name.endsWith("_cores") ? elapsed : pointsPerSecond * (double) seconds;
               figures.put(name, (after - before.get(name)) / divisor);
             });
+    long residentBytes = 0;
+    for (LocalNode node : edgeNodes.nodes()) {
+      residentBytes += node.residentBytes();
+    }
+    figures.put("edge_resident_mb", (double) residentBytes / (1 << 20));
     cloud.awaitCount(Plant.DATABASE, pointsPerSecond * (warmUpSeconds + seconds));
     if (link.sentBytes() == 0) {
       throw new WrongResultException("the pipe did not use the address of its sink");
@@ -76,7 +90,11 @@ final class LivePipe {
     for (long call = 1; call <= (long) durationSeconds * Plant.CALLS_PER_SECOND; call++) {
       // Calls that catch up after a pause must not overwrite each other's rows.
       lastMs = Math.max(lastMs + 1, System.currentTimeMillis());
-      plant.writeRecords(edge.session(), lastMs);
+      if (lines == null) {
+        plant.writeRecords(edge.session(), lastMs);
+      } else {
+        lines.send(plant.lines(lastMs));
+      }
       sleepUntil(startNs + call * SECOND_NS / Plant.CALLS_PER_SECOND);
     }
   }

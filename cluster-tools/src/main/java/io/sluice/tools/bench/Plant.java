@@ -59,6 +59,26 @@ final class Plant {
         values);
   }
 
+  /** Returns the rows of {@link #writeRecords} as line protocol. */
+  String lines(long timeMs) {
+    StringBuilder lines = new StringBuilder();
+    for (int line = 0; line < DEVICES / CALLS_PER_SECOND; line++) {
+      List<Object> values = nextRow(nextDevice);
+      lines.append('d').append(nextDevice);
+      for (int i = 0; i < SERIES_PER_DEVICE; i++) {
+        lines
+            .append(i == 0 ? ' ' : ',')
+            .append(NAMES.get(i))
+            .append('=')
+            .append(values.get(i))
+            .append(i < READINGS ? "" : "i");
+      }
+      lines.append(' ').append(timeMs).append("000000\n");
+      nextDevice = (nextDevice + 1) % DEVICES;
+    }
+    return lines.toString();
+  }
+
   /** Writes one row of a device that {@link #writeRecords} does not write. */
   void writeRecord(Session session, String device, long timeMs)
       throws IoTDBConnectionException, StatementExecutionException {

@@ -1,11 +1,14 @@
 package io.sluice.tools.bench;
 
 import io.sluice.tools.figures.Figures;
+import io.sluice.tools.local.FreePorts;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
 import io.sluice.tools.local.ScratchFolder;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -52,15 +55,39 @@ final class PlantBench implements Callable<Integer> {
       description = "the linger_ms of the sink; the sink's default unless given")
   private Integer lingerMs;
 
+  @CommandLine.Option(
+      names = "--http",
+      description = "uses standalone nodes, and line protocol for the steady load")
+  private boolean http;
+
+  @CommandLine.Option(
+      names = "--rounds",
+      description = "the number of runs whose medians are printed")
+  private int rounds = 1;
+
   @CommandLine.Option(names = "--keep", description = "keeps the data and logs of the nodes")
   private boolean keep;
 
   @Override
   public Integer call() throws Exception {
-    if (seconds < 1 || warmUpSeconds < 1) {
-      System.err.println("bench: --seconds and --warm-up-seconds must be at least 1");
+    if (seconds < 1 || warmUpSeconds < 1 || rounds < 1) {
+      System.err.println("bench: --seconds, --warm-up-seconds and --rounds must be at least 1");
       return 2;
     }
+    List<Figures> measured = new ArrayList<>();
+    try {
+      for (int round = 0; round < rounds; round++) {
+        measured.add(measure());
+      }
+    } catch (WrongResultException e) {
+      System.err.println("bench: no figures: " + e.getMessage());
+      return 1;
+    }
+    System.out.println(Figures.medians(measured).json(""));
+    return 0;
+  }
+
+  private Figures measure() throws Exception {
     Figures figures = new Figures();
     try (ScratchFolder folder = new ScratchFolder("sluice-bench")) {
       if (keep) {
@@ -73,19 +100,16 @@ final class PlantBench implements Callable<Integer> {
       if (parts.contains(Part.BULK)) {
         measureBulk(folder.path(), figures);
       }
-    } catch (WrongResultException e) {
-      System.err.println("bench: no figures: " + e.getMessage());
-      return 1;
     }
-    System.out.println(figures.json(""));
-    return 0;
+    return figures;
   }
 
   private void measurePipe(Path folder, Figures figures) throws Exception {
-    try (LocalCluster edge = cluster("edge", folder);
+    try (FreePorts ports = new FreePorts();
+        LocalCluster edge = cluster("edge", folder);
         LocalCluster cloud = cluster("cloud", folder);
-        BenchClient writer = BenchClient.of(edge.start(1, 1));
-        BenchClient reader = BenchClient.of(cloud.start(1, 1));
+        BenchClient writer = start(edge, ports);
+        BenchClient reader = start(cloud, ports);
         CountingProxy link = new CountingProxy(cloud.clientPort(0))) {
       writer.execute(
           "CREATE PIPESINK cloud AS IoTDB (ip='127.0.0.1', port="
@@ -94,6 +118,9 @@ final class PlantBench implements Callable<Integer> {
       writer.execute("CREATE PIPE bench TO cloud");
       writer.execute("START PIPE bench");
       var pipe = new LivePipe(writer, reader, warmUpSeconds, seconds, figures);
+      if (http) {
+        pipe.useLineProtocol(edge.dataNodes().get(0).port("rest_service_port"));
+      }
       if (parts.contains(Part.STEADY)) {
         pipe.measureSteadyLoad(edge, cloud, link);
       }
@@ -104,6 +131,17 @@ final class PlantBench implements Callable<Integer> {
         pipe.measureSingleRows("bench");
       }
     }
+  }
+
+  private BenchClient start(LocalCluster cluster, FreePorts ports) throws Exception {
+    if (!http) {
+      return BenchClient.of(cluster.start(1, 1));
+    }
+    LocalNode node = cluster.addStandalone();
+    node.set("enable_rest_service", "true");
+    node.set("rest_service_port", ports.take(1).get(0).toString());
+    node.start();
+    return BenchClient.of(cluster);
   }
 
   private static void measureBulk(Path folder, Figures figures) throws Exception {

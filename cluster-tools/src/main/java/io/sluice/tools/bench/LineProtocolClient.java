@@ -1,0 +1,32 @@
+package io.sluice.tools.bench;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.URI;
+
+/** Posts line protocol with nanosecond timestamps to a node on this machine. */
+record LineProtocolClient(int port, String database) {
+  void send(CharSequence lines) throws IOException {
+    byte[] body = lines.toString().getBytes(UTF_8);
+    URI uri = URI.create("http://127.0.0.1:" + port + "/api/v2/write?bucket=" + database);
+    HttpURLConnection request = (HttpURLConnection) uri.toURL().openConnection();
+    request.setRequestProperty("Authorization", "Token root:root");
+    request.setDoOutput(true);
+    request.setFixedLengthStreamingMode(body.length);
+    try (OutputStream out = request.getOutputStream()) {
+      out.write(body);
+    }
+    if (request.getResponseCode() != HttpURLConnection.HTTP_NO_CONTENT) {
+      try (InputStream error = request.getErrorStream()) {
+        throw new IOException(
+            "A write failed with status "
+                + request.getResponseCode()
+                + (error == null ? "" : ": " + new String(error.readAllBytes(), UTF_8)));
+      }
+    }
+  }
+}
