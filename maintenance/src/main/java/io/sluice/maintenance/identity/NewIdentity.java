@@ -172,7 +172,8 @@ public final class NewIdentity {
       out.println(
           """
           Do not start them: they would write into the series of the original node. Give this node its own
-          credentials. Then drop each pipe, and create it again with its own prefix and a start time.
+          credentials. Then drop each pipe, delete the original's rows, and create the pipe again with its own
+          prefix and a start time.
           See "Give a clone a new identity" in docs/backup.md.""");
     }
   }
