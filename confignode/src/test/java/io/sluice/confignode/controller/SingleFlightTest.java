@@ -23,7 +23,7 @@ class SingleFlightTest {
               throw new RejectedExecutionException("full");
             });
     assertThat(failed).isCompleted();
-    flights.run("a", () -> CompletableFuture.runAsync(() -> done.add("a"), Runnable::run));
+    flights.run("a", () -> CompletableFuture.runAsync(() -> done.add("a"), Runnable::run)).join();
     assertThat(done).containsExactly("a");
   }
 }
