@@ -141,7 +141,7 @@ public final class ConfigNode implements AutoCloseable {
     Leading leading = startGroup(folder, raftPort);
     server.start();
     Runnable watch = () -> watch(known.isPresent());
-    Lane addresses = Lane.serial("confignode-whereabouts");
+    Lane addresses = Lane.serial("confignode-addresses");
     if (known.isPresent()) {
       // A leader that does not know yet where this member is now cannot reach it.
       addresses.execute(watch);
@@ -261,7 +261,8 @@ public final class ConfigNode implements AutoCloseable {
   }
 
   private void awaitLeader() throws InterruptedException {
-    if (!await(() -> closed || group.members().leaderNodeId().isPresent(), LEADER_MS_MAX)) {
+    if (!Backoff.within(clock, LEADER_MS_MAX, POLL_MS)
+        .await(() -> closed || group.members().leaderNodeId().isPresent())) {
       LOG.warn("no majority of the ConfigNodes is up: waiting for them");
     }
   }
@@ -276,7 +277,7 @@ public final class ConfigNode implements AutoCloseable {
             : () ->
                 group.image().nodes().configNodes().containsKey(identity.nodeId())
                     && group.members().votes();
-    if (!await(takesPart, options.tuning().joinTimeoutMs())) {
+    if (!Backoff.within(clock, options.tuning().joinTimeoutMs(), POLL_MS).await(takesPart)) {
       throw new IOException(
           "ConfigNode "
               + identity.nodeId()
@@ -284,10 +285,6 @@ public final class ConfigNode implements AutoCloseable {
               + options.tuning().joinTimeoutMs()
               + " ms: start it again once the others are up");
     }
-  }
-
-  private boolean await(BooleanSupplier condition, long timeoutMs) throws InterruptedException {
-    return Backoff.within(clock, timeoutMs, POLL_MS).await(condition);
   }
 
   /** Keeps this node's place in the cluster; see {@link NodeAddresses}. */

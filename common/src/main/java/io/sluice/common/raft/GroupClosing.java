@@ -37,7 +37,7 @@ public final class GroupClosing {
   }
 
   private void begin() {
-    deadline = Backoff.within(MonotonicClock.SYSTEM, CLOSE_MS_MAX, 0);
+    deadline = Backoff.deadline(MonotonicClock.SYSTEM, CLOSE_MS_MAX);
     task =
         Lane.serial("raft-close")
             .submit(
@@ -53,7 +53,6 @@ public final class GroupClosing {
    * finds that before, it closes the member itself.
    */
   private void awaitApplier() throws InterruptedException {
-
     try {
       RaftServer.Division member = server.getDivision(group);
       DivisionInfo info = member.getInfo();

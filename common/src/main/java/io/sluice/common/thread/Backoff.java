@@ -32,6 +32,11 @@ public final class Backoff {
     return new Backoff(clock, timeoutMs, pauseMsMax);
   }
 
+  /** Starts an operation that does not poll, but limits its waits to {@link #leftMs}. */
+  public static Backoff deadline(MonotonicClock clock, long timeoutMs) {
+    return new Backoff(clock, timeoutMs, 0);
+  }
+
   /** Starts an operation without a deadline. */
   public static Backoff endless(long pauseMsMax) {
     return new Backoff(() -> 0, Long.MAX_VALUE, pauseMsMax);

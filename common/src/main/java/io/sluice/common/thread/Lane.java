@@ -187,7 +187,7 @@ public final class Lane extends AbstractExecutorService {
   @Override
   public synchronized boolean awaitTermination(long timeout, TimeUnit unit)
       throws InterruptedException {
-    Backoff deadline = Backoff.within(MonotonicClock.SYSTEM, unit.toMillis(timeout), 0);
+    Backoff deadline = Backoff.deadline(MonotonicClock.SYSTEM, unit.toMillis(timeout));
     for (long leftMs = deadline.leftMs();
         !isTerminated() && leftMs > 0;
         leftMs = deadline.leftMs()) {

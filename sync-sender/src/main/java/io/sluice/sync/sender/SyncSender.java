@@ -41,7 +41,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -257,10 +256,8 @@ public final class SyncSender implements AutoCloseable {
   }
 
   private void write(Runnable task) {
-    try {
-      openers.execute(task);
-    } catch (RejectedExecutionException e) {
-      LOG.debug("closing: it is learned again", e);
+    if (!openers.offer(task)) {
+      LOG.debug("closing: it is learned again");
     }
   }
 

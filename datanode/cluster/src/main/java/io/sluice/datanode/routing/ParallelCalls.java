@@ -6,7 +6,6 @@ import io.sluice.storage.read.ReadOptions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.RejectedExecutionException;
 
 /**
  * Makes the same call for many regions on several threads: the caller's, and free ones from a small
@@ -48,12 +47,11 @@ public final class ParallelCalls implements AutoCloseable {
    */
   public <A, B> List<B> each(List<A> all, Call<A, B> call) throws StatusException {
     Batch<A, B> batch = new Batch<>(all, call);
-    try {
-      for (int i = 1; i < Math.min(all.size(), helpersMax + 1); i++) {
-        helpers.execute(batch);
+    for (int i = 1; i < Math.min(all.size(), helpersMax + 1); i++) {
+      if (!helpers.offer(batch)) {
+        // All threads are busy: those that have begun do the rest.
+        break;
       }
-    } catch (RejectedExecutionException e) {
-      // All threads are busy: those that have begun do the rest.
     }
     batch.run();
     return batch.results();

@@ -31,7 +31,7 @@ final class Workers {
   /** Discards the waiting handlers, and interrupts those that still run after the given time. */
   void stop(int waitSeconds, MonotonicClock clock) {
     lanes.values().forEach(Lane::discardWaiting);
-    Backoff deadline = Backoff.within(clock, TimeUnit.SECONDS.toMillis(waitSeconds), 0);
+    Backoff deadline = Backoff.deadline(clock, TimeUnit.SECONDS.toMillis(waitSeconds));
     lanes.values().forEach(lane -> lane.stop(deadline.leftMs()));
   }
 }
