@@ -31,7 +31,9 @@ public enum Feature {
   MODERN_PRIVILEGES(3, "GRANT ... ON ... TO and REVOKE ... ON ... FROM"),
   TTL_RULES(3, "a TTL on a device or a path pattern"),
   PIPE_SCOPES(3, "pipes with a selection, a prefix or SyncProperties"),
-  DURABLE_FILE_ORDERS(4, "merges and removals that every replica executes");
+  DURABLE_FILE_ORDERS(4, "merges and removals that every replica executes"),
+  RECEIVER_EDITS(4, "the protection of a receiver's edits from resends"),
+  DEFERRED_BACKLOGS(4, "the sink attributes backlog_order and priority");
 
   private final int level;
   private final String description;

@@ -24,8 +24,11 @@ public record Opening(int lowestVersion, int highestVersion) {
   /** The version that 0.3.0 added. Its frames must not be sent if an older one was negotiated. */
   public static final int VERSION_4 = 4;
 
+  /** The version that 0.4.0 added. Its frames must not be sent if an older one was negotiated. */
+  public static final int VERSION_5 = 5;
+
   /** The highest version that this build supports. */
-  public static final int VERSION = VERSION_4;
+  public static final int VERSION = VERSION_5;
 
   public static final Opening OURS = new Opening(VERSION_MIN, VERSION);
 

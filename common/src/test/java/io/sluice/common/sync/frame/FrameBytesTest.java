@@ -136,7 +136,7 @@ class FrameBytesTest {
     for (int partBytes : new int[] {1, 3, 1000}) {
       EmbeddedChannel channel = new EmbeddedChannel(new FrameDecoder(true));
       ByteBuf all = Unpooled.buffer();
-      FrameEncoder.write(Opening.OURS, all);
+      FrameEncoder.write(new Opening(3, 4), all);
       for (Frame frame : samples().values()) {
         FrameEncoder.write(frame, all);
         if (frame instanceof Frame.Chunk || frame instanceof Frame.Packed) {
@@ -158,7 +158,7 @@ class FrameBytesTest {
           read.add(message);
         }
       }
-      List<Object> expected = new ArrayList<>(List.of(Opening.OURS));
+      List<Object> expected = new ArrayList<>(List.of(new Opening(3, 4)));
       expected.addAll(samples().values());
       assertThat(read).isEqualTo(expected);
       assertThat(ByteBufUtil.hexDump(content)).isEqualTo("01020304050102030405");

@@ -16,7 +16,7 @@ class OpeningTest {
 
   @Test
   void twoNodesOfThisBuildUseVersion4() {
-    assertThat(Opening.OURS.negotiate(Opening.OURS)).hasValue(4);
+    assertThat(Opening.OURS.negotiate(Opening.OURS)).hasValue(5);
   }
 
   @Test
