@@ -228,6 +228,8 @@ struct PipeSinkInfo {
   /** The password itself in UTF-8, which IoTDB needs. Only for senders; never to be printed. */
   14: optional binary password
   15: optional bool passwordKept
+  /** The texts of LinkAttributes. They include the proxy's password, which is never to be printed. */
+  16: optional map<string, string> linkAttributes
 }
 
 struct PipeSelectionInfo {
@@ -556,6 +558,8 @@ struct PipeSinkChange {
   13: optional i32 lingerMs
   /** Goes with user, see PipeSinkInfo. Requires feature level 3. */
   14: optional binary password
+  /** An empty text removes an attribute. Any other requires feature level 4. */
+  15: optional map<string, string> linkAttributes
 }
 struct CreatePipeSinkReq {
   1: required string name

@@ -60,6 +60,9 @@ final class RecordPayload {
     } else if (record instanceof MetadataRecord.RegionGone) {
       return REGION_GONE;
     } else if (record instanceof MetadataRecord.PipeSinkSet set) {
+      if (!set.sink().options().link().isEmpty()) {
+        return LinkSinkPayload.PIPE_SINK_WITH_LINK_SET;
+      }
       return set.sink().receiverCluster().isPresent()
           ? MovedSinkPayload.MOVED_PIPE_SINK_SET
           : SinkPayload.type(set.sink());
@@ -164,6 +167,9 @@ final class RecordPayload {
       FieldBytes.write(out, set.region());
     } else if (record instanceof MetadataRecord.RegionGone gone) {
       out.writeInt(gone.regionId());
+    } else if (record instanceof MetadataRecord.PipeSinkSet set
+        && !set.sink().options().link().isEmpty()) {
+      LinkSinkPayload.write(out, set.sink());
     } else if (record instanceof MetadataRecord.PipeSinkSet set
         && set.sink().receiverCluster().isPresent()) {
       MovedSinkPayload.write(out, set.sink());
@@ -301,6 +307,8 @@ final class RecordPayload {
           SinkPayload.PIPE_SINK_WITH_PASSWORD_SET,
           SinkPayload.PIPE_SINK_WITH_HEARTBEAT_SET ->
           new MetadataRecord.PipeSinkSet(SinkPayload.read(in, type));
+      case LinkSinkPayload.PIPE_SINK_WITH_LINK_SET ->
+          new MetadataRecord.PipeSinkSet(LinkSinkPayload.read(in));
       case MovedSinkPayload.MOVED_PIPE_SINK_SET ->
           new MetadataRecord.PipeSinkSet(MovedSinkPayload.read(in));
       case PIPE_SINK_GONE -> new MetadataRecord.PipeSinkGone(FieldBytes.readText(in));

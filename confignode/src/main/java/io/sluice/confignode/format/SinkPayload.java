@@ -5,6 +5,7 @@ import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.common.sync.Linger;
+import io.sluice.common.sync.LinkAttributes;
 import io.sluice.confignode.core.metadata.PipeSink;
 import io.sluice.confignode.core.metadata.SinkOptions;
 import java.io.DataInput;
@@ -116,7 +117,8 @@ final class SinkPayload {
                         "compression " + compression + " is of a newer release")),
         tls ? Optional.of(FieldBytes.readText(in)) : Optional.empty(),
         interval,
-        linger);
+        linger,
+        LinkAttributes.NONE);
   }
 
   private static boolean hasInterval(int type) {

@@ -7,6 +7,7 @@ import io.sluice.common.rpc.PipeSinkInfo;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.common.sync.Linger;
+import io.sluice.common.sync.LinkAttributes;
 import io.sluice.confignode.core.metadata.PipeSink;
 import io.sluice.confignode.core.metadata.SinkOptions;
 import java.util.Optional;
@@ -35,6 +36,9 @@ public final class SinkConverter {
     }
     if (!options.linger().equals(Linger.NONE)) {
       info.setLingerMs(options.linger().ms());
+    }
+    if (!options.link().isEmpty()) {
+      info.setLinkAttributes(options.link().texts());
     }
     sink.receiverCluster().map(UUID::toString).ifPresent(info::setReceiverCluster);
     return info;
@@ -68,7 +72,8 @@ public final class SinkConverter {
         change.isSetHeartbeatIntervalSeconds()
             ? Optional.of(new HeartbeatInterval(change.getHeartbeatIntervalSeconds()))
             : Optional.empty(),
-        change.isSetLingerMs() ? Optional.of(new Linger(change.getLingerMs())) : Optional.empty());
+        change.isSetLingerMs() ? Optional.of(new Linger(change.getLingerMs())) : Optional.empty(),
+        new LinkAttributes(change.getLinkAttributes()));
   }
 
   /** Returns the new address in a change, if it has one. */

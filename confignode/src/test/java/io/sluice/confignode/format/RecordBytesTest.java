@@ -13,6 +13,7 @@ import io.sluice.common.rights.Privilege;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.common.sync.Linger;
+import io.sluice.common.sync.LinkAttributes;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
@@ -41,6 +42,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -311,7 +313,8 @@ class RecordBytesTest {
                       Compression.NONE,
                       Optional.of("ca.pem"),
                       new HeartbeatInterval(600),
-                      Linger.NONE))),
+                      Linger.NONE,
+                      LinkAttributes.NONE))),
           new MetadataRecord.SenderSet(
               new Sender(
                   new Sender.Profile(new UUID(1, 2), "site17", "p", 3, 4, "root.s", 30),
@@ -526,7 +529,8 @@ class RecordBytesTest {
             Compression.NONE,
             Optional.of("ca.pem"),
             HeartbeatInterval.DEFAULT,
-            new Linger(10_000));
+            new Linger(10_000),
+            LinkAttributes.NONE);
     var sink = new PipeSink("s", "IoTDB", "::1", 6667, 1, options);
     Proposal proposal = new Proposal(ID, 5, 39, List.of(new MetadataRecord.PipeSinkSet(sink)));
     assertThat(Proposal.fromBytes(ByteBuffer.wrap(proposal.toBytes()), "entry"))
@@ -561,6 +565,24 @@ class RecordBytesTest {
             5,
             39,
             List.of(new MetadataRecord.PipeSinkSet(sink), new MetadataRecord.PipeSinkSet(moved)));
+    assertThat(Proposal.fromBytes(ByteBuffer.wrap(proposal.toBytes()), "entry"))
+        .isEqualTo(proposal);
+  }
+
+  @Test
+  void aSinkKeepsItsLinkAttributesWithAndWithoutOtherOptions() throws IOException {
+    var link = new LinkAttributes(Map.of("priority", "root.a.**", "byte_budget", "5MB/day"));
+    var plain = new PipeSink("s", "IoTDB", "::1", 6667, 1, SinkOptions.NONE.withLink(link));
+    PipeSink moved =
+        plain
+            .with(new SinkOptions(Optional.empty(), 4_096, Compression.LZ4).withLink(link))
+            .moved(new PipeSink.Move("h", 1, Optional.of(new UUID(1, 2))));
+    Proposal proposal =
+        new Proposal(
+            ID,
+            5,
+            39,
+            List.of(new MetadataRecord.PipeSinkSet(plain), new MetadataRecord.PipeSinkSet(moved)));
     assertThat(Proposal.fromBytes(ByteBuffer.wrap(proposal.toBytes()), "entry"))
         .isEqualTo(proposal);
   }

@@ -3,6 +3,8 @@ package io.sluice.confignode.core.command;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.LinkAttribute;
+import io.sluice.common.sync.LinkPolicy;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.Pipe;
@@ -44,7 +46,7 @@ public sealed interface PipeSinkCommand extends Command {
       return List.of(
           new MetadataRecord.PipeSinkSet(
               new PipeSink(
-                  name, PipeSink.TYPE, host, port, nowMs, SinkOptions.NONE.with(options))));
+                  name, PipeSink.TYPE, host, port, nowMs, changed(SinkOptions.NONE, options))));
     }
   }
 
@@ -76,7 +78,9 @@ public sealed interface PipeSinkCommand extends Command {
 
     @Override
     public Optional<Feature> requiredFeature() {
-      return move.isPresent() ? Optional.of(Feature.SINK_MOVES) : featureOf(change);
+      return move.isPresent()
+          ? change.link().requiredFeature().or(() -> Optional.of(Feature.SINK_MOVES))
+          : featureOf(change);
     }
 
     @Override
@@ -84,7 +88,7 @@ public sealed interface PipeSinkCommand extends Command {
       PipeSink before = existing(image, name);
       PipeSink sink = move.map(before::moved).orElse(before);
       List<MetadataRecord> records = new ArrayList<>();
-      records.add(new MetadataRecord.PipeSinkSet(sink.with(sink.options().with(change))));
+      records.add(new MetadataRecord.PipeSinkSet(sink.with(changed(sink.options(), change))));
       long version = image.pipes().version() + 1;
       for (Pipe pipe : image.pipes().pipes().values()) {
         if (pipe.sink().equals(name)) {
@@ -100,6 +104,9 @@ public sealed interface PipeSinkCommand extends Command {
   }
 
   private static Optional<Feature> featureOf(SinkOptions.Change change) {
+    if (change.link().requiredFeature().isPresent()) {
+      return change.link().requiredFeature();
+    }
     if (SinkOptions.NONE.with(change).password().isPresent()) {
       return Optional.of(Feature.IOTDB_RECEIVERS);
     }
@@ -110,6 +117,23 @@ public sealed interface PipeSinkCommand extends Command {
       return Optional.of(Feature.HEARTBEAT_INTERVALS);
     }
     return change.trustStore().filter(Optional::isPresent).map(tls -> Feature.TLS_SINKS);
+  }
+
+  private static SinkOptions changed(SinkOptions before, SinkOptions.Change change)
+      throws StatusException {
+    for (String key : change.link().texts().keySet()) {
+      LinkAttribute.ofKey(key)
+          .orElseThrow(
+              () ->
+                  sinkError("The ConfigNode does not know the attribute " + key + ". Upgrade it."));
+    }
+    SinkOptions after = before.with(change);
+    try {
+      LinkPolicy.of(after.link());
+    } catch (IllegalArgumentException e) {
+      throw sinkError(e.getMessage());
+    }
+    return after;
   }
 
   private static PipeSink existing(ClusterImage image, String name) throws StatusException {

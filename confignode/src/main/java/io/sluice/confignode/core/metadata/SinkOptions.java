@@ -5,6 +5,7 @@ import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.common.sync.Linger;
+import io.sluice.common.sync.LinkAttributes;
 import java.util.Optional;
 
 /**
@@ -21,7 +22,8 @@ public record SinkOptions(
     Compression compression,
     Optional<String> trustStore,
     HeartbeatInterval heartbeatInterval,
-    Linger linger) {
+    Linger linger,
+    LinkAttributes link) {
   public static final SinkOptions NONE = new SinkOptions(Optional.empty(), 0, Compression.NONE);
 
   /** With the default heartbeat interval and without linger. */
@@ -30,7 +32,14 @@ public record SinkOptions(
       long bytesPerSecondMax,
       Compression compression,
       Optional<String> trustStore) {
-    this(login, bytesPerSecondMax, compression, trustStore, HeartbeatInterval.DEFAULT, Linger.NONE);
+    this(
+        login,
+        bytesPerSecondMax,
+        compression,
+        trustStore,
+        HeartbeatInterval.DEFAULT,
+        Linger.NONE,
+        LinkAttributes.NONE);
   }
 
   /** Without TLS. */
@@ -67,7 +76,8 @@ public record SinkOptions(
       Optional<Compression> compression,
       Optional<Optional<String>> trustStore,
       Optional<HeartbeatInterval> heartbeatInterval,
-      Optional<Linger> linger) {
+      Optional<Linger> linger,
+      LinkAttributes link) {
     public static final Change NONE =
         new Change(
             Optional.empty(),
@@ -75,7 +85,8 @@ public record SinkOptions(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            LinkAttributes.NONE);
   }
 
   public SinkOptions with(Change change) {
@@ -85,6 +96,13 @@ public record SinkOptions(
         change.compression().orElse(compression),
         change.trustStore().orElse(trustStore),
         change.heartbeatInterval().orElse(heartbeatInterval),
-        change.linger().orElse(linger));
+        change.linger().orElse(linger),
+        link.with(change.link()));
+  }
+
+  /** Returns these options with other link attributes. */
+  public SinkOptions withLink(LinkAttributes other) {
+    return new SinkOptions(
+        login, bytesPerSecondMax, compression, trustStore, heartbeatInterval, linger, other);
   }
 }

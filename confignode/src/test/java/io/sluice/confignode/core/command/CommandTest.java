@@ -22,6 +22,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.Compression;
+import io.sluice.common.sync.LinkAttributes;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.core.metadata.DataNodeMember;
@@ -214,7 +215,8 @@ class CommandTest {
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            LinkAttributes.NONE);
     var packed =
         new SinkOptions.Change(
             Optional.empty(),
@@ -222,7 +224,8 @@ class CommandTest {
             Optional.of(Compression.LZ4),
             Optional.empty(),
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            LinkAttributes.NONE);
     ClusterImage altered =
         after(
             RUNNING,

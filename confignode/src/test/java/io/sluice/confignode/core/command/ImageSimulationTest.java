@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.LinkAttributes;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
@@ -228,7 +229,8 @@ class ImageSimulationTest {
                       Optional.empty(),
                       Optional.empty(),
                       Optional.empty(),
-                      Optional.empty()));
+                      Optional.empty(),
+                      LinkAttributes.NONE));
       case 7 ->
           new PipeCommand.Begin(
               new PipeRequest.Create(name, sink, PipeScope.from(random.nextLong()), true), targets);

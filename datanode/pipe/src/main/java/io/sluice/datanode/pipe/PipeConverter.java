@@ -11,6 +11,8 @@ import io.sluice.common.rpc.PipeTable;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.common.sync.Linger;
+import io.sluice.common.sync.LinkAttributes;
+import io.sluice.common.sync.LinkPolicy;
 import io.sluice.datanode.pipe.core.KnownPipe;
 import io.sluice.datanode.pipe.core.KnownPipes;
 import io.sluice.sync.sender.config.PipeSpec;
@@ -85,7 +87,8 @@ public final class PipeConverter {
         sink.isSetHeartbeatIntervalSeconds()
             ? new HeartbeatInterval(sink.getHeartbeatIntervalSeconds())
             : HeartbeatInterval.DEFAULT,
-        new Linger(sink.getLingerMs()));
+        new Linger(sink.getLingerMs()),
+        LinkPolicy.ofValidated(new LinkAttributes(sink.getLinkAttributes())));
   }
 
   private static KnownPipe.State state(PipeStatus status) {

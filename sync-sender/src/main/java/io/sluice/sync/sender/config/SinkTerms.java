@@ -1,8 +1,10 @@
 package io.sluice.sync.sender.config;
 
+import io.sluice.common.sync.BacklogOrder;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.common.sync.Linger;
+import io.sluice.common.sync.LinkPolicy;
 import java.util.Optional;
 
 /**
@@ -20,7 +22,8 @@ public record SinkTerms(
     long bytesPerSecondMax,
     Optional<String> trustStore,
     HeartbeatInterval heartbeatInterval,
-    Linger linger) {
+    Linger linger,
+    LinkPolicy link) {
   public static final SinkTerms NONE = new SinkTerms(null, Compression.NONE, 0);
 
   /** Without linger. */
@@ -30,7 +33,14 @@ public record SinkTerms(
       long bytesPerSecondMax,
       Optional<String> trustStore,
       HeartbeatInterval heartbeatInterval) {
-    this(credentials, compression, bytesPerSecondMax, trustStore, heartbeatInterval, Linger.NONE);
+    this(
+        credentials,
+        compression,
+        bytesPerSecondMax,
+        trustStore,
+        heartbeatInterval,
+        Linger.NONE,
+        LinkPolicy.DEFAULT);
   }
 
   /** With the default heartbeat interval. */
@@ -45,5 +55,16 @@ public record SinkTerms(
   /** Without TLS. */
   public SinkTerms(SinkCredentials credentials, Compression compression, long bytesPerSecondMax) {
     this(credentials, compression, bytesPerSecondMax, Optional.empty());
+  }
+
+  /** Returns the order in which the pipe sends data while it is behind. */
+  public BacklogOrder backlogOrder() {
+    return link.backlogOrder();
+  }
+
+  /** Returns these terms with another policy. */
+  public SinkTerms with(LinkPolicy other) {
+    return new SinkTerms(
+        credentials, compression, bytesPerSecondMax, trustStore, heartbeatInterval, linger, other);
   }
 }

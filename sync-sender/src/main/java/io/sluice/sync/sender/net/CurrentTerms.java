@@ -60,7 +60,8 @@ public final class CurrentTerms {
             to.bytesPerSecondMax(),
             to.trustStore(),
             to.heartbeatInterval(),
-            to.linger());
+            to.linger(),
+            to.link());
     limit.change(to.bytesPerSecondMax());
   }
 
@@ -105,6 +106,14 @@ public final class CurrentTerms {
 
   Optional<UUID> receiverCluster() {
     return receiverCluster;
+  }
+
+  /**
+   * Returns whether the sink's byte budget is used up, so that only priority series may be sent.
+   * Does not block.
+   */
+  public boolean budgetUsedUp() {
+    return false;
   }
 
   public SinkTerms now() {

@@ -10,6 +10,7 @@ import io.sluice.common.rpc.PipeSinksResp;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.LinkAttributes;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.pipe.SinkProbe;
@@ -80,6 +81,11 @@ public final class PipeSinkStatements {
 
   /** Repeats the ConfigNode's check, because an older leader would silently drop the options. */
   private void checkFeatures(PipeSinkChange options) throws StatusException {
+    Optional<Feature> link =
+        new LinkAttributes(options == null ? null : options.getLinkAttributes()).requiredFeature();
+    if (link.isPresent()) {
+      features.get().require(link.get());
+    }
     if (options != null && options.isTls()) {
       features.get().require(Feature.TLS_SINKS);
     }

@@ -9,6 +9,9 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.common.sync.Linger;
+import io.sluice.common.sync.LinkAttribute;
+import io.sluice.common.sync.LinkAttributes;
+import io.sluice.common.sync.RateSchedule;
 import io.sluice.sql.expression.Attribute;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -16,6 +19,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The validated attributes of a sink in a statement; those that are absent are empty.
@@ -32,10 +37,10 @@ record SinkAttributes(
 
   private static final String NAMES =
       "host, ip, port, user, password, ssl, trust_store_path, compression,"
-          + " rate_limit_bytes_per_second, heartbeat_interval_seconds, linger_ms, keep_password";
-
-  /** With a lower limit, pauses would exceed the receiver's time-out. */
-  static final long BYTES_PER_SECOND_MIN = 1_024;
+          + " rate_limit_bytes_per_second, heartbeat_interval_seconds, linger_ms, keep_password, "
+          + Stream.of(LinkAttribute.values())
+              .map(LinkAttribute::key)
+              .collect(Collectors.joining(", "));
 
   /**
    * @throws StatusException naming the attribute that is unknown, given twice, or has a value that
@@ -65,10 +70,16 @@ record SinkAttributes(
         case "heartbeat_interval_seconds" -> options.setHeartbeatIntervalSeconds(interval(value));
         case "linger_ms" -> options.setLingerMs(linger(value));
         case "compression" -> options.setCompression(compression(value));
-        default ->
-            throw refused(
-                "There is No attribute %s in IoTDB pipeSink. Valid attributes: %s."
-                    .formatted(attribute.name(), NAMES));
+        default -> {
+          LinkAttribute link =
+              LinkAttribute.ofKey(name)
+                  .orElseThrow(
+                      () ->
+                          refused(
+                              "There is No attribute %s in IoTDB pipeSink. Valid attributes: %s."
+                                  .formatted(attribute.name(), NAMES)));
+          options.putToLinkAttributes(name, link.normalize(value));
+        }
       }
       if (!given.add(name)) {
         throw refused("Attribute " + name + " is given more than once.");
@@ -133,10 +144,10 @@ record SinkAttributes(
       throw refused(
           "rate_limit_bytes_per_second=%s has wrong format, require for INT64.".formatted(value));
     }
-    if (bytesPerSecond != 0 && bytesPerSecond < BYTES_PER_SECOND_MIN) {
+    if (bytesPerSecond != 0 && bytesPerSecond < RateSchedule.BYTES_PER_SECOND_MIN) {
       throw refused(
           "rate_limit_bytes_per_second=%d is out of range, require for 0 (no limit) or at least %d."
-              .formatted(bytesPerSecond, BYTES_PER_SECOND_MIN));
+              .formatted(bytesPerSecond, RateSchedule.BYTES_PER_SECOND_MIN));
     }
     return bytesPerSecond;
   }
@@ -201,7 +212,8 @@ record SinkAttributes(
     if (sink.isSetLingerMs()) {
       text.append(",linger_ms=").append(sink.getLingerMs());
     }
-    return text.toString();
+    var link = new LinkAttributes(sink.getLinkAttributes());
+    return link.isEmpty() ? text.toString() : text + "," + link;
   }
 
   static StatusException refused(String text) {

@@ -43,7 +43,9 @@ final class SinkClause {
             "rate_limit_bytes_per_second",
             "0",
             "linger_ms",
-            "0")
+            "0",
+            "backlog_order",
+            "in_order")
         .forEach(translated.sink::putIfAbsent);
     return translated.attributes();
   }
@@ -97,8 +99,10 @@ final class SinkClause {
     clause.take("password").ifPresent(password -> sink.put("password", password));
     readAddress();
     readTraffic();
-    String inOrder = "A pipe sends everything in the order of writing, and skips nothing";
-    clause.require("realtime-first", "false", inOrder);
+    String inOrder = "A pipe applies each change before it confirms it, and skips nothing";
+    clause
+        .flag("realtime-first")
+        .ifPresent(first -> sink.put("backlog_order", first ? "live_first" : "in_order"));
     clause.require("exception.conflict.resolve-strategy", "retry", inOrder);
     clause.require("load-tsfile-strategy", "sync", inOrder);
     clause.require(

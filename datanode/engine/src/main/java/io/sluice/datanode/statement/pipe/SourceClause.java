@@ -1,11 +1,11 @@
 package io.sluice.datanode.statement.pipe;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.path.PatternList;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.time.TimeRange;
 import io.sluice.sql.time.TimeContext;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,8 +26,6 @@ record SourceClause(PipeSelection selection, boolean deletions) {
 
   /** Every DataNode stores the patterns. */
   private static final int PATTERNS_MAX = 1_000;
-
-  private static final int PATTERN_CHARS_MAX = 10_000;
 
   /** Returns this source with the values that a clause specifies. */
   SourceClause with(ClauseAttributes clause, TimeContext moment) throws StatusException {
@@ -149,9 +147,11 @@ record SourceClause(PipeSelection selection, boolean deletions) {
             : clause.take("pattern").isPresent() ? "pattern" : "pattern.inclusion";
     try {
       Set<PathPattern> patterns = new LinkedHashSet<>();
-      for (String text : split(list.get())) {
+      for (String text : PatternList.split(list.get(), PATTERNS_MAX)) {
         patterns.addAll(
-            prefixes && name.equals("pattern") ? startingWith(text) : List.of(pattern(text)));
+            prefixes && name.equals("pattern")
+                ? startingWith(text)
+                : List.of(PatternList.pattern(text)));
       }
       return List.copyOf(patterns);
     } catch (IllegalArgumentException e) {
@@ -159,59 +159,18 @@ record SourceClause(PipeSelection selection, boolean deletions) {
     }
   }
 
-  /** Splits at the commas outside back-quotes. */
-  private static List<String> split(String list) {
-    List<String> texts = new ArrayList<>();
-    boolean quoted = false;
-    int start = 0;
-    for (int at = 0; at <= list.length(); at++) {
-      if (at == list.length() || (list.charAt(at) == ',' && !quoted)) {
-        if (texts.size() == PATTERNS_MAX || at > PATTERN_CHARS_MAX) {
-          throw new IllegalArgumentException(
-              "it has more than "
-                  + PATTERNS_MAX
-                  + " paths or "
-                  + PATTERN_CHARS_MAX
-                  + " characters. Use wildcards");
-        }
-        texts.add(list.substring(start, at).strip());
-        start = at + 1;
-      } else if (list.charAt(at) == '`') {
-        quoted = !quoted;
-      }
-    }
-    return texts;
-  }
-
   /**
    * Returns the patterns of the series whose path begins with a text, which may end within a node.
    */
   private static List<PathPattern> startingWith(String text) {
     if (text.equals("root") || text.endsWith(".")) {
-      return List.of(pattern(text + (text.endsWith(".") ? "**" : ".**")));
+      return List.of(PatternList.pattern(text + (text.endsWith(".") ? "**" : ".**")));
     }
     if (PathPattern.parse(text).hasWildcard()) {
       throw new IllegalArgumentException("a prefix cannot have wildcards. Use 'path' instead");
     }
     String start = text.endsWith("`") ? text : text + "*";
-    PathPattern below = pattern(start + ".**");
-    return below.nodes().size() > 3 ? List.of(pattern(start), below) : List.of(below);
-  }
-
-  private static PathPattern pattern(String text) {
-    List<String> nodes = new ArrayList<>();
-    for (String node : PathPattern.split(text)) {
-      boolean quoted = node.length() > 2 && node.startsWith("`") && node.endsWith("`");
-      String name = quoted ? node.substring(1, node.length() - 1) : node;
-      if (!quoted && !PathPattern.plain(name.replace('*', '_'))) {
-        throw new IllegalArgumentException("the node " + node + " must be enclosed in back-quotes");
-      }
-      nodes.add(PathPattern.plain(name) ? name : node);
-    }
-    if (!nodes.get(0).equals("root") || (nodes.size() < 3 && !text.equals("root.**"))) {
-      throw new IllegalArgumentException(
-          text + " cannot match a series. Use a path such as root.plant.**");
-    }
-    return PathPattern.of(nodes);
+    PathPattern below = PatternList.pattern(start + ".**");
+    return below.nodes().size() > 3 ? List.of(PatternList.pattern(start), below) : List.of(below);
   }
 }
