@@ -9,11 +9,16 @@ import io.sluice.common.sync.digest.RangeHash;
 import io.sluice.common.sync.digest.RowDigest;
 import io.sluice.common.sync.digest.RowPage;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.ttl.DatabaseTtl;
+import io.sluice.common.ttl.ExpiryCutoffs;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /** Types and bodies of the frames by which two clusters compare what they hold. */
 final class DigestBody {
@@ -21,6 +26,8 @@ final class DigestBody {
   private static final int ROWS_WANTED = 0x0C;
   private static final int DIGESTS = 0x1C;
   private static final int ROWS = 0x1D;
+  static final int TTLS_WANTED = 0x70;
+  static final int TTLS = 0x71;
 
   /** Of one part; a body could not hold more names anyway. */
   private static final int NAMES_MAX = FrameLimits.OTHER_BODY_BYTES_MAX / 2;
@@ -37,6 +44,10 @@ final class DigestBody {
       return DIGESTS;
     } else if (frame instanceof Frame.Rows) {
       return ROWS;
+    } else if (frame instanceof Frame.TtlsWanted) {
+      return TTLS_WANTED;
+    } else if (frame instanceof Frame.Ttls) {
+      return TTLS;
     }
     return 0;
   }
@@ -57,6 +68,10 @@ final class DigestBody {
       write(wanted.asker(), out);
       write(wanted.part(), out);
       write(wanted.span(), out);
+    } else if (frame instanceof Frame.TtlsWanted wanted) {
+      write(wanted.asker(), out);
+    } else if (frame instanceof Frame.Ttls ttls) {
+      write(ttls.cutoffs(), out);
     } else if (frame instanceof Frame.Digests digests) {
       out.writeInt(digests.hashes().size());
       for (RangeHash hash : digests.hashes()) {
@@ -93,6 +108,17 @@ final class DigestBody {
     out.writeLong(span.last());
   }
 
+  private static void write(ExpiryCutoffs cutoffs, DataOutput out) throws IOException {
+    out.writeLong(cutoffs.nowMs());
+    out.writeUTF(cutoffs.ttl().database());
+    out.writeLong(cutoffs.ttl().databaseMs());
+    out.writeInt(cutoffs.ttl().rules().size());
+    for (Map.Entry<String, Long> rule : cutoffs.ttl().rules().entrySet()) {
+      out.writeUTF(rule.getKey());
+      out.writeLong(rule.getValue());
+    }
+  }
+
   /**
    * @throws IOException for a type that is not known, or a body that breaks a rule
    */
@@ -104,6 +130,8 @@ final class DigestBody {
         DigestPart part = readPart(in);
         yield new Frame.RowsWanted(asker, part, readSpan(in));
       }
+      case TTLS_WANTED -> new Frame.TtlsWanted(readAsker(in));
+      case TTLS -> new Frame.Ttls(readCutoffs(in));
       case DIGESTS -> {
         List<RangeHash> hashes = new ArrayList<>();
         int count = readCount(in, DigestLimits.SPANS_MAX);
@@ -177,5 +205,17 @@ final class DigestBody {
       throw new IOException(count + " of at most " + max);
     }
     return count;
+  }
+
+  private static ExpiryCutoffs readCutoffs(DataInput in) throws IOException {
+    long nowMs = in.readLong();
+    String database = in.readUTF();
+    long databaseMs = in.readLong();
+    NavigableMap<String, Long> rules = new TreeMap<>();
+    int count = readCount(in, NAMES_MAX);
+    for (int i = 0; i < count; i++) {
+      rules.put(in.readUTF(), in.readLong());
+    }
+    return new ExpiryCutoffs(new DatabaseTtl(database, databaseMs, rules), nowMs);
   }
 }

@@ -22,6 +22,7 @@ import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.sync.repair.RowsPart;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.ttl.ExpiryCutoffs;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;
@@ -352,6 +353,12 @@ public sealed interface Frame {
       hashes = List.copyOf(hashes);
     }
   }
+
+  /** Asks for the receiver's TTLs in the asker's database. Since version 5. */
+  record TtlsWanted(Asker asker) implements FromSender {}
+
+  /** Answers {@link TtlsWanted}. Later hashes on the same connection use these cutoffs. */
+  record Ttls(ExpiryCutoffs cutoffs) implements FromReceiver {}
 
   /** Answers {@link RowsWanted}. */
   record Rows(RowPage page) implements FromReceiver {}

@@ -120,6 +120,7 @@ final class FrameBody {
             || type == PreambleBody.LOG_HISTORY
             || type == WELCOME
             || type == CONFLICT
+            || type == DigestBody.TTLS
             || type == HistoryBody.POINTS
             || type == PropertyBody.PROPERTIES
         ? FrameLimits.BODY_BYTES_MAX

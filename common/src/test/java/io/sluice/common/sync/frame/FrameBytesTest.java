@@ -26,6 +26,8 @@ import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.sync.repair.RowsPart;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.ttl.DatabaseTtl;
+import io.sluice.common.ttl.ExpiryCutoffs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -37,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -88,6 +91,9 @@ class FrameBytesTest {
                 new DigestSpans(part, List.of(span, new TimeRange(1_001, Long.MAX_VALUE))),
                 new DigestSpans(new DigestPart("root.a.e", List.of()), List.of(span)))));
     frames.put("rows_wanted", new Frame.RowsWanted(asker, part, span));
+    frames.put("ttls_wanted", new Frame.TtlsWanted(asker));
+    var ttl = new DatabaseTtl("root.a", 1_000, new TreeMap<>(Map.of("root.a.d", 5L)));
+    frames.put("ttls", new Frame.Ttls(new ExpiryCutoffs(ttl, 1_700)));
     frames.put("digests", new Frame.Digests(List.of(new RangeHash(7, 8, 9), RangeHash.tooMany())));
     frames.put(
         "rows",

@@ -2,6 +2,7 @@ package io.sluice.datanode.catalog;
 
 import io.sluice.common.time.TrustedTime;
 import io.sluice.common.ttl.DatabaseTtl;
+import io.sluice.common.ttl.ExpiryCutoffs;
 import io.sluice.storage.region.replica.LocalRegion;
 import java.util.function.Supplier;
 
@@ -39,6 +40,11 @@ public record Expiry(Supplier<CatalogIndex> catalog, TrustedTime time) {
    */
   public long firstShownMs(long ttlMs) {
     return DatabaseTtl.firstTimeMs(ttlMs, time.shownMs());
+  }
+
+  /** Returns the cutoffs that queries apply to a database now. */
+  public ExpiryCutoffs cutoffs(String database) {
+    return new ExpiryCutoffs(ttl(database), time.shownMs());
   }
 
   /** The first timestamp that queries show of a device. */

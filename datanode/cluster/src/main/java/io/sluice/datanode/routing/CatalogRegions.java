@@ -8,6 +8,7 @@ import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.ttl.DatabaseTtl;
+import io.sluice.common.ttl.ExpiryCutoffs;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.catalog.CatalogFreshness;
 import io.sluice.datanode.catalog.CatalogIndex;
@@ -113,6 +114,11 @@ public final class CatalogRegions implements ClusterRegions {
         .databaseOf(device)
         .map(database -> expiry.firstShownMs(database.info().getName(), device))
         .orElse(Long.MIN_VALUE);
+  }
+
+  @Override
+  public ExpiryCutoffs cutoffs(String database) {
+    return expiry.cutoffs(database);
   }
 
   @Override

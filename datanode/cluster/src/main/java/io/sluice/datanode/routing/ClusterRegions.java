@@ -4,6 +4,7 @@ import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.ttl.ExpiryCutoffs;
 import java.util.List;
 
 /** The databases and regions of the cluster, as of this node's copy of the catalog. Thread-safe. */
@@ -33,6 +34,9 @@ public interface ClusterRegions {
 
   /** The first time stamp of the device that reads show; Long.MIN_VALUE without a TTL. */
   long firstShownMs(String device);
+
+  /** Returns {@link #firstShownMs} for all devices of a database, as of one moment. */
+  ExpiryCutoffs cutoffs(String database);
 
   /** Makes a call for each item, several at a time: see {@link ParallelCalls#each}. */
   <A, B> List<B> each(List<A> all, ParallelCalls.Call<A, B> call) throws StatusException;

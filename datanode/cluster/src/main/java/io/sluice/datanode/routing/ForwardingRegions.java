@@ -4,6 +4,7 @@ import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.ttl.ExpiryCutoffs;
 import java.util.List;
 
 /** A wrapper of the cluster's regions that changes how they are read; writes are forwarded. */
@@ -47,6 +48,11 @@ public interface ForwardingRegions extends ClusterRegions {
   @Override
   default long firstShownMs(String device) {
     return regions().firstShownMs(device);
+  }
+
+  @Override
+  default ExpiryCutoffs cutoffs(String database) {
+    return regions().cutoffs(database);
   }
 
   @Override

@@ -11,6 +11,8 @@ import io.sluice.common.rpc.Endpoint;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.ttl.DatabaseTtl;
+import io.sluice.common.ttl.ExpiryCutoffs;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -156,6 +158,14 @@ public class FakeDatabases implements ClusterRegions {
       create(String.join(".", PathPattern.split(device).subList(0, 2)));
       return regionOf(device);
     }
+  }
+
+  @Override
+  public synchronized ExpiryCutoffs cutoffs(String database) {
+    return new ExpiryCutoffs(
+        new DatabaseTtl(
+            database, ttls.getOrDefault(database, DatabaseTtl.FOREVER), new TreeMap<>()),
+        NOW_MS);
   }
 
   @Override

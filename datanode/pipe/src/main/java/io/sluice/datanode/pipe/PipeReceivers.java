@@ -16,6 +16,7 @@ import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.sync.repair.RowsPart;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.ttl.ExpiryCutoffs;
 import io.sluice.datanode.verify.Receiver;
 import io.sluice.datanode.verify.RowsFiles;
 import io.sluice.sync.sender.SyncSender;
@@ -29,6 +30,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /** Connects to receivers of this cluster's pipes, in the same way as their senders. Thread-safe. */
 final class PipeReceivers implements Receiver.Reaching, SinkProbe {
@@ -99,6 +101,20 @@ final class PipeReceivers implements Receiver.Reaching, SinkProbe {
     public RowPage rows(DigestPart part, TimeRange span) throws StatusException {
       try {
         return receiver.ask(new Frame.RowsWanted(asker, part, span), Frame.Rows.class).page();
+      } catch (IOException e) {
+        throw refused(e);
+      }
+    }
+
+    @Override
+    public Optional<ToLongFunction<String>> cutoffs() throws StatusException {
+      try {
+        if (receiver.version() < Opening.VERSION_5) {
+          return Optional.empty();
+        }
+        ExpiryCutoffs cutoffs =
+            receiver.ask(new Frame.TtlsWanted(asker), Frame.Ttls.class).cutoffs();
+        return Optional.of(cutoffs::firstShownMs);
       } catch (IOException e) {
         throw refused(e);
       }

@@ -19,8 +19,10 @@ import io.sluice.sync.sender.port.ChangesetFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.function.ToLongFunction;
 
 /**
  * Adds a pipe's prefix to the questions and rows for its receiver. Hashes contain no device paths,
@@ -47,6 +49,11 @@ record PrefixedReceiver(Receiver receiver, PathPrefix prefix) implements Receive
   @Override
   public RowPage rows(DigestPart part, TimeRange span) throws StatusException {
     return receiver.rows(atReceiver(part), span);
+  }
+
+  @Override
+  public Optional<ToLongFunction<String>> cutoffs() throws StatusException {
+    return receiver.cutoffs().map(cutoffs -> device -> cutoffs.applyAsLong(prefix.map(device)));
   }
 
   private DigestPart atReceiver(DigestPart part) {

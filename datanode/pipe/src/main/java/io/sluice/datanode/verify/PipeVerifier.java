@@ -127,6 +127,7 @@ public final class PipeVerifier {
     try (Receiver receiver =
         receivers.reach(
             pipe.number(), region.id(), database, () -> progress.receivers(region.id()))) {
+      ReceiverCutoffs cutoffs = new ReceiverCutoffs(receiver);
       while (compared < parts.size()) {
         long confirmAtMs = clock.nowMs() + CONFIRM_EVERY_MS;
         long firstTimeMs =
@@ -134,6 +135,7 @@ public final class PipeVerifier {
         if (firstTimeMs > times.last()) {
           break; // everything has expired
         }
+        cutoffs.refresh();
         RegionComparison comparison =
             new RegionComparison(
                 query -> region.ask(new DigestRequest(query)),
@@ -143,7 +145,9 @@ public final class PipeVerifier {
         while (compared < parts.size() && clock.nowMs() < confirmAtMs) {
           DigestPart part = parts.get(compared++);
           long firstShownMs = expiry.firstShownMs(database, part.device());
-          TimeRange left = new TimeRange(Math.max(firstTimeMs, firstShownMs), times.last());
+          TimeRange left =
+              cutoffs.unexpired(
+                  part.device(), new TimeRange(Math.max(firstTimeMs, firstShownMs), times.last()));
           if (!left.empty()) {
             comparison.compare(part, left);
           }
@@ -154,7 +158,8 @@ public final class PipeVerifier {
         }
         comparison.finish();
         rows += comparison.rows();
-        Outcome outcome = confirm(comparison.found(), region, database, receiver, progress);
+        Outcome outcome =
+            confirm(comparison.found(), region, database, receiver, cutoffs, progress);
         differences.addAll(outcome.confirmed());
         unsettled += outcome.unsettled().size();
       }
@@ -169,7 +174,8 @@ public final class PipeVerifier {
           receiver.corrupt().size(),
           unsettled,
           completeFromMs(Long.MIN_VALUE, database),
-          !expiry.ttl(database).uniform());
+          !expiry.ttl(database).uniform(),
+          cutoffs.report());
     }
   }
 
@@ -180,13 +186,17 @@ public final class PipeVerifier {
       RegionAccess region,
       String database,
       Receiver receiver,
+      ReceiverCutoffs cutoffs,
       Progress progress)
       throws StatusException {
     List<RowDifference> confirmed = new ArrayList<>();
     List<RowDifference> open = found;
     for (int round = 0; round < CONFIRMATIONS_MAX && !open.isEmpty(); round++) {
+      // The receiver may have removed the files of rows that expired during the comparison.
+      cutoffs.refresh();
       Confirmation confirmation =
-          Confirmation.of(open, query -> region.ask(new DigestRequest(query)), receiver);
+          Confirmation.of(
+              cutoffs.unexpired(open), query -> region.ask(new DigestRequest(query)), receiver);
       progress.awaitShipped(region);
       confirmed.addAll(confirmation.confirmed(device -> expiry.firstShownMs(database, device)));
       open = confirmation.unsettled();

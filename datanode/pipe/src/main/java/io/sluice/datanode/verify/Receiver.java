@@ -11,9 +11,11 @@ import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.time.TimeRange;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /** The receiver of one pipe, queried on behalf of one region. Calls block; one thread at a time. */
 public interface Receiver extends AutoCloseable {
@@ -32,6 +34,14 @@ public interface Receiver extends AutoCloseable {
 
   /** The first page of the span's rows. */
   RowPage rows(DigestPart part, TimeRange span) throws StatusException;
+
+  /**
+   * Returns, for each device, the first timestamp that has not expired at the receiver. Until the
+   * next call, the receiver's hashes use these cutoffs, unless the connection is lost.
+   *
+   * @return empty if the receiver is older than version 0.4.0
+   */
+  Optional<ToLongFunction<String>> cutoffs() throws StatusException;
 
   /**
    * The receiver's corrupt files that hold only rows of this cluster; not all of them if there are

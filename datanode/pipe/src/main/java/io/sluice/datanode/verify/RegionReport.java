@@ -31,7 +31,8 @@ public record RegionReport(
     int corruptFiles,
     int unsettled,
     long firstShownMs,
-    boolean ttlVaries) {
+    boolean ttlVaries,
+    ReceiverExpiry receiverExpiry) {
   public RegionReport {
     differences = List.copyOf(differences);
     leftOut = List.copyOf(leftOut);

@@ -8,7 +8,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.PipeScope;
+import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.digest.RangeHash;
@@ -30,9 +32,12 @@ import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.replica.LocalRegion;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -236,12 +241,9 @@ class VerifiedPipeTest extends ConnectedClusters {
     run(1);
     assertThat(differences(Long.MIN_VALUE)).isEmpty();
     delete(cloud, "root.v.d.*", 20, 30);
-    Receiver.Reaching restarting =
-        (pipe, region, database, alsoAt) ->
-            new RestartedReceiver(
-                edge.pipes().receivers().reach(pipe, region, database, alsoAt), cloud);
+
     assertThat(
-            reports(restarting, Long.MIN_VALUE, false).stream()
+            reports(restartingOnce(), Long.MIN_VALUE, false).stream()
                 .flatMap(report -> report.differences().stream()))
         .extracting(VerifiedPipeTest::text)
         .containsExactly("root.v.d 20..30 missing 11, changed 0, extra 0");
@@ -260,18 +262,73 @@ class VerifiedPipeTest extends ConnectedClusters {
   }
 
   @Test
-  void rowsThatHaveExpiredOnlyAtTheReceiverAreMissing() throws Exception {
+  void rowsThatHaveExpiredAtTheReceiverAreNeitherReportedNorSentAgain() throws Exception {
+    long nowMs = WallClock.SYSTEM.nowMs();
     edge.write(tablet("root.v.d", 0, 5, 2), "root.v.d");
-    edge.write(tablet("root.v.d", WallClock.SYSTEM.nowMs(), 5, 2), "root.v.d");
+    edge.write(tablet("root.v.d", nowMs, 5, 2), "root.v.d");
     run(1);
     awaitEqual();
-
     cloud.setTtl("root.v", 3_600_000);
-    assertThat(differences(Long.MIN_VALUE))
-        .containsExactly("root.v.d 0..4 missing 5, changed 0, extra 0");
 
-    edge.setTtl("root.v", 3_600_000);
-    assertThat(verify(Long.MIN_VALUE)).allMatch(RegionReport::equal);
+    assertThat(verify(Long.MIN_VALUE))
+        .allMatch(RegionReport::equal)
+        .filteredOn(report -> report.devices() > 0)
+        .singleElement()
+        .satisfies(
+            report ->
+                assertThat(report.receiverExpiry().firstShownMs())
+                    .isBetween(nowMs - 3_600_000, nowMs));
+
+    delete(cloud, "root.v.d.*", nowMs, nowMs + 1);
+    reports(Long.MIN_VALUE, true);
+    assertThat(
+            edge.regions().stream()
+                .flatMap(region -> region.image().quarantine().resends(1).stream())
+                .flatMap(resend -> resend.parts().stream()))
+        .containsExactly(new Resend.Part("root.v.d", new TimeRange(nowMs, nowMs + 1)));
+  }
+
+  @Test
+  void receiverTtlsOfDevicesAndPatternsApplyToPrefixedPaths() throws Exception {
+    scope = new PipeScope(PipeSelection.ALL, PathPrefix.parse("root.fleet.e1"), false);
+    cloud.write(row("root.fleet.own", "s", 1, 1), "root.fleet.own");
+    for (String device : List.of("root.v.d", "root.v.kept", "root.v.line.a", "root.v.line.b")) {
+      edge.write(tablet(device, 0, 5, 1), device);
+    }
+    run(1);
+    assertThat(differences(Long.MIN_VALUE)).isEmpty();
+    delete(cloud, "root.fleet.e1.**", 2, 2);
+    cloud.setTtlRules(
+        Map.of(
+            "root.fleet.e1.**",
+            60_000L,
+            "root.fleet.e1.v.kept",
+            0L,
+            "root.fleet.e1.v.line.**",
+            0L,
+            "root.fleet.e1.v.line.b",
+            60_000L));
+
+    assertThat(differences(Long.MIN_VALUE))
+        .containsExactly(
+            "root.v.kept 2..2 missing 1, changed 0, extra 0",
+            "root.v.line.a 2..2 missing 1, changed 0, extra 0");
+  }
+
+  /** One row expires in each millisecond. A lost connection loses the receiver's fixed cutoffs. */
+  @Test
+  void cutoffThatMovesDuringTheComparisonIsNoDifference() throws Exception {
+    long firstMs = WallClock.SYSTEM.nowMs() - 3_600_000;
+    for (int batch = 0; batch < 20; batch++) {
+      edge.write(tablet("root.v.d", firstMs + batch * 5_000, 5_000, 1), "root.v.d");
+    }
+    run(1);
+    assertThat(differences(Long.MIN_VALUE)).isEmpty();
+    cloud.setTtl("root.v", 3_600_000);
+
+    assertThat(verify(Long.MIN_VALUE))
+        .allMatch(report -> report.equal() && report.exchangedBytes() < 1_000);
+    assertThat(reports(restartingOnce(), Long.MIN_VALUE, false)).allMatch(RegionReport::equal);
   }
 
   @Test
@@ -284,11 +341,10 @@ class VerifiedPipeTest extends ConnectedClusters {
     cloud.setTtl("root.v", 3_600_000);
     edge.setTtl("root.v", 3_600_000);
     edge.setTtlRules(Map.of("root.v.kept", 0L));
+    cloud.setTtlRules(Map.of("root.v.kept", 0L));
+    delete(cloud, "root.v.**", 0, 4);
     assertThat(differences(Long.MIN_VALUE))
         .containsExactly("root.v.kept 0..4 missing 5, changed 0, extra 0");
-
-    cloud.setTtlRules(Map.of("root.v.kept", 0L));
-    assertThat(verify(Long.MIN_VALUE)).allMatch(RegionReport::equal);
   }
 
   @Test
@@ -303,8 +359,22 @@ class VerifiedPipeTest extends ConnectedClusters {
         .satisfies(report -> assertThat(report.differences()).isEmpty());
   }
 
-  /** Restarts before it is queried. */
-  private record RestartedReceiver(Receiver real, PipeNode node) implements Receiver {
+  private Receiver.Reaching restartingOnce() {
+    return (pipe, region, database, alsoAt) ->
+        new RestartedReceiver(
+            edge.pipes().receivers().reach(pipe, region, database, alsoAt),
+            cloud,
+            new AtomicBoolean());
+  }
+
+  /** Restarts before it is first asked for hashes. */
+  private record RestartedReceiver(Receiver real, PipeNode node, AtomicBoolean restarted)
+      implements Receiver {
+    @Override
+    public Optional<ToLongFunction<String>> cutoffs() throws StatusException {
+      return real.cutoffs();
+    }
+
     @Override
     public UUID clusterId() {
       return real.clusterId();
@@ -318,8 +388,10 @@ class VerifiedPipeTest extends ConnectedClusters {
     @Override
     public List<RangeHash> ranges(List<DigestSpans> parts) throws StatusException {
       try {
-        node.stop();
-        node.start();
+        if (!restarted.getAndSet(true)) {
+          node.stop();
+          node.start();
+        }
       } catch (Exception e) {
         throw new AssertionError(e);
       }

@@ -18,9 +18,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.ToLongFunction;
 
 /** Either side of a comparison, with rows in maps. Its answers are short, to test paging. */
 final class MapSide implements Here, Receiver {
@@ -133,6 +135,11 @@ final class MapSide implements Here, Receiver {
             .toList();
     rowsAsked += page.size();
     return new RowPage(page, page.size() == within(part, span).size());
+  }
+
+  @Override
+  public Optional<ToLongFunction<String>> cutoffs() {
+    return Optional.empty();
   }
 
   @Override

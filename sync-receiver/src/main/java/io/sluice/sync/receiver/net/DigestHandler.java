@@ -20,40 +20,61 @@ final class DigestHandler {
 
   private final FedDatabases fed;
 
+  /** The last asker; null before the first question. */
+  private Frame.Asker asker;
+
+  /** Keeps the cutoffs that {@link #asker} has been sent. */
+  private TargetDigests digests;
+
   DigestHandler(SessionHost host, FedDatabases fed) {
     this.host = host;
     this.fed = fed;
   }
 
   static boolean isFor(Frame.FromSender frame) {
-    return frame instanceof Frame.DigestsWanted || frame instanceof Frame.RowsWanted;
+    return frame instanceof Frame.DigestsWanted
+        || frame instanceof Frame.RowsWanted
+        || frame instanceof Frame.TtlsWanted;
   }
 
   /**
    * @param frame one of those {@link #isFor} is true of
    */
   Frame.FromReceiver answer(Frame.FromSender frame) throws TargetUnavailableException {
-    Frame.Asker asker =
-        frame instanceof Frame.DigestsWanted wanted
-            ? wanted.asker()
-            : ((Frame.RowsWanted) frame).asker();
+    Frame.Asker asking = askerOf(frame);
+    if (!asking.equals(asker)) {
+      asker = asking;
+      digests = host.cluster().digests(asker.source().clusterId());
+    }
     Optional<String> database = fed.databaseOf(asker);
     if (database.isEmpty()) {
       return FedDatabases.neverFed(asker);
+    }
+    if (frame instanceof Frame.TtlsWanted) {
+      return new Frame.Ttls(digests.fixCutoffs(database.get()).below(asker.database()));
     }
     if (!host.comparing().tryAcquire()) {
       return new Frame.Wait();
     }
     try {
-      return held(frame, asker, database.get());
+      return held(frame, database.get());
     } finally {
       host.comparing().release();
     }
   }
 
-  private Frame.FromReceiver held(Frame.FromSender frame, Frame.Asker asker, String database)
+  private static Frame.Asker askerOf(Frame.FromSender frame) {
+    if (frame instanceof Frame.DigestsWanted wanted) {
+      return wanted.asker();
+    }
+    return frame instanceof Frame.RowsWanted wanted
+        ? wanted.asker()
+        : ((Frame.TtlsWanted) frame).asker();
+  }
+
+  private Frame.FromReceiver held(Frame.FromSender frame, String database)
       throws TargetUnavailableException {
-    TargetDigests digests = host.cluster().digests(asker.source().clusterId());
+
     if (frame instanceof Frame.DigestsWanted wanted) {
       for (DigestSpans part : wanted.parts()) {
         if (!below(database, part.part())) {

@@ -112,6 +112,8 @@ final class SenderIdentity {
       return lackingToCompare(wanted.asker(), wanted.parts().stream().map(DigestSpans::part));
     } else if (frame instanceof Frame.RowsWanted wanted) {
       return lackingToCompare(wanted.asker(), Stream.of(wanted.part()));
+    } else if (frame instanceof Frame.TtlsWanted wanted) {
+      return lacking(wanted.asker().database(), Act.COMPARE);
     } else if (frame instanceof Frame.CorruptWanted wanted) {
       return lacking(wanted.asker().database(), Act.WRITE);
     } else if (frame instanceof Frame.UnselectedWanted wanted) {

@@ -5,6 +5,7 @@ import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.digest.RangeHash;
 import io.sluice.common.sync.digest.RowPage;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.ttl.ExpiryCutoffs;
 import java.util.List;
 
 /** What the receiving cluster holds, in hashes. Calls may block. Thread-safe. */
@@ -16,4 +17,10 @@ public interface TargetDigests {
 
   /** The span's first rows, {@link io.sluice.common.sync.digest.DigestLimits#PAGE_ROWS_MAX}. */
   RowPage rows(DigestPart part, TimeRange span) throws TargetUnavailableException;
+
+  /**
+   * Returns the current cutoffs of a database, and keeps them for later hashes. Otherwise the rows
+   * that expire during a comparison would change the hashes at this end only.
+   */
+  ExpiryCutoffs fixCutoffs(String database);
 }

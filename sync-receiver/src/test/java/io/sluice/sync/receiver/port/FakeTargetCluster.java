@@ -16,6 +16,8 @@ import io.sluice.common.sync.digest.RowDigest;
 import io.sluice.common.sync.digest.RowPage;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.ttl.DatabaseTtl;
+import io.sluice.common.ttl.ExpiryCutoffs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -189,6 +191,12 @@ public final class FakeTargetCluster implements TargetCluster, ChangesetSplitter
   @Override
   public TargetDigests digests(UUID sender) {
     return new TargetDigests() {
+      @Override
+      public ExpiryCutoffs fixCutoffs(String database) {
+        return new ExpiryCutoffs(
+            new DatabaseTtl(database, DatabaseTtl.FOREVER, new TreeMap<>()), 0);
+      }
+
       @Override
       public List<RangeHash> ranges(List<DigestSpans> parts) {
         beforeDigests.run();

@@ -19,6 +19,7 @@ import io.sluice.datanode.task.TaskProgress;
 import io.sluice.datanode.verify.CorruptFileRepair;
 import io.sluice.datanode.verify.PipeVerifier;
 import io.sluice.datanode.verify.Progress;
+import io.sluice.datanode.verify.ReceiverExpiry;
 import io.sluice.datanode.verify.RegionReport;
 import io.sluice.datanode.verify.RowDifference;
 import io.sluice.datanode.verify.VerifiedPipe;
@@ -215,7 +216,7 @@ public final class PipeVerification {
     };
   }
 
-  private static String summary(RegionReport report, ZoneId zone) {
+  static String summary(RegionReport report, ZoneId zone) {
     StringBuilder text = new StringBuilder();
     int differences = report.differences().size();
     String verdict = differences == 0 ? "incomplete" : differences + " difference(s)";
@@ -243,10 +244,26 @@ public final class PipeVerification {
           .append(" have expired here and were not compared")
           .append(report.ttlVaries() ? ", except on devices with a longer TTL" : "");
     }
+    text.append(receiverExpiry(report, zone));
     if (!report.exact()) {
       text.append("; so much differs that not all of it was compared row by row");
     }
     return text.toString();
+  }
+
+  private static String receiverExpiry(RegionReport report, ZoneId zone) {
+    ReceiverExpiry expiry = report.receiverExpiry();
+    if (!expiry.known() && report.differences().stream().anyMatch(RowDifference::repairable)) {
+      return "; missing rows may have expired at the receiver, which is older than version 0.4.0"
+          + " and does not report its TTL";
+    }
+    if (expiry.firstShownMs() == Long.MIN_VALUE) {
+      return "";
+    }
+    return "; rows before %s have expired at the receiver and were not compared%s"
+        .formatted(
+            ShownTime.of(expiry.firstShownMs(), zone),
+            expiry.varies() ? ", except on devices with a longer TTL there" : "");
   }
 
   private static String names(List<SeriesKey> keys) {

@@ -9,6 +9,7 @@ import io.sluice.common.sync.digest.RangeHash;
 import io.sluice.common.sync.digest.RowDigest;
 import io.sluice.common.sync.digest.RowPage;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.ttl.ExpiryCutoffs;
 import io.sluice.datanode.request.DigestRequest;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.storage.digest.DigestAnswer;
@@ -21,6 +22,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.ToLongFunction;
 
 /**
  * Computes digests of this cluster's data through the leader of each device's region. Expired rows,
@@ -29,10 +31,19 @@ import java.util.UUID;
 final class CatalogDigests implements TargetDigests {
   private final ClusterRegions regions;
   private final UUID sender;
+  private volatile ToLongFunction<String> firstShownMs;
 
   CatalogDigests(ClusterRegions regions, UUID sender) {
     this.regions = regions;
     this.sender = sender;
+    this.firstShownMs = regions::firstShownMs;
+  }
+
+  @Override
+  public ExpiryCutoffs fixCutoffs(String database) {
+    ExpiryCutoffs cutoffs = regions.cutoffs(database);
+    firstShownMs = cutoffs::firstShownMs;
+    return cutoffs;
   }
 
   @Override
@@ -72,7 +83,7 @@ final class CatalogDigests implements TargetDigests {
 
   /** Removes the expired times from ascending spans, so that only leading spans can vanish. */
   private List<TimeRange> unexpired(DigestPart part, List<TimeRange> spans) {
-    long firstMs = regions.firstShownMs(part.device());
+    long firstMs = firstShownMs.applyAsLong(part.device());
     return spans.stream()
         .filter(span -> span.last() >= firstMs)
         .map(span -> new TimeRange(Math.max(span.first(), firstMs), span.last()))
