@@ -159,6 +159,26 @@ final class Heartbeats implements AutoCloseable {
       return;
     }
     try {
+      replaceTable(node);
+    } finally {
+      sentTable.remove(node.id());
+    }
+  }
+
+  /**
+   * Sends the current pipe table to the running DataNodes. Completes when each has answered or
+   * failed to.
+   */
+  CompletableFuture<Void> sendTables() {
+    Map<Integer, DataNodeMember> nodes = image.get().nodes().dataNodes();
+    return CompletableFuture.allOf(
+        health.running(nodes.keySet()).stream()
+            .map(id -> CompletableFuture.runAsync(() -> replaceTable(nodes.get(id)), questions))
+            .toArray(CompletableFuture[]::new));
+  }
+
+  private void replaceTable(DataNodeMember node) {
+    try {
       PipeTable table = ImageConverter.pipeTable(image.get());
       Status status = calls.operate(node, client -> client.replacePipeTable(table));
       if (status.getCode() != StatusCode.SUCCESS) {
@@ -170,8 +190,6 @@ final class Heartbeats implements AutoCloseable {
       }
     } catch (TException e) {
       failed(node, CallFailure.of(node, e).cause());
-    } finally {
-      sentTable.remove(node.id());
     }
   }
 

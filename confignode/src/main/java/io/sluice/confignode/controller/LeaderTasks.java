@@ -32,6 +32,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -335,6 +336,18 @@ public final class LeaderTasks implements AutoCloseable {
   public void pipeStatement(PipeRequest statement)
       throws StatusException, NotLeadingException, InterruptedException {
     pipes.run(statement);
+  }
+
+  /**
+   * Sends the pipe table to the DataNodes and waits for a bounded time, so that the next statement
+   * finds a changed sink in force.
+   */
+  public void settlePipeTable() throws InterruptedException {
+    try {
+      heartbeats.sendTables().get(SETTLE_MS_MAX, TimeUnit.MILLISECONDS);
+    } catch (TimeoutException | ExecutionException | RejectedExecutionException e) {
+      LOG.info("A DataNode gets the pipe table with a later heartbeat: {}", e.toString());
+    }
   }
 
   /**

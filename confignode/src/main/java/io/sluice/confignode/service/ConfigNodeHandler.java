@@ -318,25 +318,33 @@ public final class ConfigNodeHandler extends RightsCalls {
     return withOptions(
         req.getOptions(),
         options ->
-            new PipeSinkCommand.CreatePipeSink(
-                req.getName(), req.getType(), req.getHost(), req.getPort(), options));
+            leading.decide(
+                new PipeSinkCommand.CreatePipeSink(
+                    req.getName(), req.getType(), req.getHost(), req.getPort(), options)));
   }
 
   @Override
   public Status alterPipeSink(String name, PipeSinkChange change) {
     return withOptions(
         change,
-        options -> new PipeSinkCommand.AlterPipeSink(name, options, SinkConverter.move(change)));
+        options ->
+            leading.run(
+                leader -> {
+                  leader.decide(
+                      new PipeSinkCommand.AlterPipeSink(name, options, SinkConverter.move(change)));
+                  leader.settlePipeTable();
+                }));
   }
 
-  private Status withOptions(PipeSinkChange change, Function<SinkOptions.Change, Command> command) {
+  private static Status withOptions(
+      PipeSinkChange change, Function<SinkOptions.Change, Status> statement) {
     SinkOptions.Change options;
     try {
       options = SinkConverter.change(change);
     } catch (IllegalArgumentException e) {
       return new Status(StatusCode.PIPESINK_ERROR, e.getMessage());
     }
-    return leading.decide(command.apply(options));
+    return statement.apply(options);
   }
 
   @Override

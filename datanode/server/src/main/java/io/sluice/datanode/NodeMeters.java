@@ -19,6 +19,7 @@ import io.sluice.storage.region.UnsentDrop;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.tsfile.read.ReadCacheStats;
 import io.sluice.storage.tsfile.read.SealedFileReader;
+import io.sluice.sync.sender.budget.BudgetState;
 import io.sluice.sync.sender.core.Health;
 import io.sluice.sync.sender.core.Trouble;
 import io.sluice.sync.sender.report.FeedReport;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.ToDoubleFunction;
@@ -60,6 +62,8 @@ final class NodeMeters {
   private final MultiGauge failures;
   private final MultiGauge backlogs;
   private final MultiGauge healths;
+  private final MultiGauge budgetUses;
+  private final MultiGauge budgetLimits;
   private final MultiGauge droppedUnsent;
 
   /**
@@ -103,6 +107,8 @@ final class NodeMeters {
     feed("sluice.pipe.backlog.seconds", this::backlogSeconds, Math::max);
     feed("sluice.pipe.bytes.per.second", FeedReport::bytesPerSecond, Double::sum);
     this.healths = MultiGauge.builder("sluice.pipe.health").register(registry);
+    this.budgetUses = MultiGauge.builder("sluice.pipe.budget.used.bytes").register(registry);
+    this.budgetLimits = MultiGauge.builder("sluice.pipe.budget.limit.bytes").register(registry);
     this.failures = MultiGauge.builder("sluice.pipe.failures").register(registry);
     this.droppedUnsent =
         MultiGauge.builder("sluice.region.dropped.unsent.bytes").register(registry);
@@ -256,7 +262,13 @@ final class NodeMeters {
         true);
     Map<String, Long> unsent = pipes.backlog().bytes();
     Map<String, Health.Level> levels = pipes.health();
-    namedPipes.see(Stream.concat(unsent.keySet().stream(), levels.keySet().stream()).toList());
+    Map<String, BudgetState> budgets = pipes.budgets();
+    namedPipes.see(
+        Stream.of(unsent.keySet(), levels.keySet(), budgets.keySet())
+            .flatMap(Set::stream)
+            .toList());
+    budgetUses.register(ofPipes(budgets, BudgetState::usedBytes, Double::sum), true);
+    budgetLimits.register(ofPipes(budgets, BudgetState::limitBytes, Double::sum), true);
     backlogs.register(ofPipes(unsent, Long::doubleValue, Double::sum), true);
     healths.register(ofPipes(levels, NodeMeters::severity, Math::max), true);
   }

@@ -13,7 +13,8 @@ final class TypedSecret {
 
   private static final int LOOKED_BACK_CHARS = 200;
   private static final Pattern ANNOUNCED =
-      Pattern.compile("\\b((create|alter)\\s+user|password|\\w*pwd)\\b", Pattern.CASE_INSENSITIVE);
+      Pattern.compile(
+          "\\b((create|alter)\\s+user|\\w*password|\\w*pwd)\\b", Pattern.CASE_INSENSITIVE);
 
   private TypedSecret() {}
 

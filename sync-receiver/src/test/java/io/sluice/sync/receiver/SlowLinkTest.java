@@ -111,7 +111,8 @@ class SlowLinkTest extends LoopbackPair {
             pipe.scope(),
             false,
             pipe.terms(),
-            Optional.of(cluster.clusterId())));
+            Optional.of(cluster.clusterId()),
+            pipe.sinkName()));
 
     await().atMost(PATIENCE).until(() -> sender.health(1).cause().contains("another cluster"));
     assertThat(sender.reports().get(0).position()).isPositive().isEqualTo(position);

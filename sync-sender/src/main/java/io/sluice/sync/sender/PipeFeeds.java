@@ -200,7 +200,7 @@ final class PipeFeeds {
 
   /** The worst health of all feeds. */
   Health health() {
-    Health worst = Health.NORMAL;
+    Health worst = feeds.isEmpty() ? terms.restriction().health() : Health.NORMAL;
     for (Feed feed : feeds.values()) {
       worst = worst.worse(feed.health());
     }

@@ -9,6 +9,7 @@ import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
+import io.sluice.sync.sender.budget.Restriction;
 import io.sluice.sync.sender.config.PipeSpec;
 import io.sluice.sync.sender.core.Health;
 import io.sluice.sync.sender.net.CurrentTerms;
@@ -157,7 +158,9 @@ final class PipeHeartbeats {
         return State.STOPPED;
       }
       boolean failing = sender.health(spec.number()).level() == Health.Level.ERROR;
-      return failing ? State.BEHIND : State.CURRENT;
+      return failing || terms.restriction().mode() != Restriction.Mode.NONE
+          ? State.BEHIND
+          : State.CURRENT;
     }
 
     @Override
@@ -185,7 +188,7 @@ final class PipeHeartbeats {
             State.STOPPED, "", complete ? conditions.backlog(feeds) : Optional.empty());
       }
       boolean quarantined = shipped.stream().anyMatch(region -> region.quarantined(number) > 0);
-      Health paused = sender.resting() ? sender.health(number) : Health.NORMAL;
+      Health paused = sender.resting() ? sender.health(number) : terms.restriction().health();
       PipeCondition condition =
           conditions.running(feeds, paused, quarantined, spec.terms().heartbeatInterval());
       return complete

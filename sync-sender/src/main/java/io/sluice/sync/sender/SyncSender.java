@@ -10,7 +10,11 @@ import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.WallClock;
+import io.sluice.sync.sender.budget.BudgetState;
+import io.sluice.sync.sender.budget.SinkMeters;
 import io.sluice.sync.sender.config.PipeSpec;
+import io.sluice.sync.sender.config.SinkTarget;
 import io.sluice.sync.sender.config.SinkTerms;
 import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.core.Health;
@@ -66,6 +70,8 @@ public final class SyncSender implements AutoCloseable {
   private final EventLoopGroup loops;
   private final Lane openers;
   private final Lane handshakes = Lane.serial("sync-handshake");
+  private final Lane budgetWriter = Lane.serial("sync-budget");
+  private final SinkMeters meters;
   private final FeedClaims claims = new FeedClaims();
   private final KnownReceivers receivers;
   private final Map<Long, PipeFeeds> pipes = new HashMap<>();
@@ -95,6 +101,17 @@ public final class SyncSender implements AutoCloseable {
       SourceRegions regions,
       TlsContexts contexts,
       MonotonicClock clock) {
+    this(options, regions, contexts, clock, WallClock.SYSTEM);
+  }
+
+  /** Creates a sender whose budgets and schedules follow {@code wallClock}. */
+  public SyncSender(
+      SyncSenderOptions options,
+      SourceRegions regions,
+      TlsContexts contexts,
+      MonotonicClock clock,
+      WallClock wallClock) {
+    this.meters = new SinkMeters(wallClock, clock, budgetWriter::offer);
     this.contexts = contexts;
     this.options = options;
     this.regions = regions;
@@ -185,7 +202,8 @@ public final class SyncSender implements AutoCloseable {
 
   private PipeFeeds newFeeds(PipeSpec spec) {
     CurrentTerms terms =
-        new CurrentTerms(spec.terms(), spec.receiverCluster(), contexts, handshakes);
+        new CurrentTerms(
+            spec.terms(), spec.receiverCluster(), meters.of(spec.sinkName()), contexts, handshakes);
     var sink = new HostPort(spec.host(), spec.port());
     var iotdb =
         new IotdbLink(
@@ -240,6 +258,25 @@ public final class SyncSender implements AutoCloseable {
    */
   public void keepReceiversIn(Path file) {
     receivers.keepIn(file);
+  }
+
+  /**
+   * Keeps the use of byte budgets in {@code file}, for the next process. Call before the first
+   * start.
+   */
+  public void keepBudgetsIn(Path file) {
+    meters.keepIn(file);
+  }
+
+  /** Returns the byte budgets of the pipes that have one, by pipe name. */
+  public synchronized Map<String, BudgetState> budgets() {
+    Map<String, BudgetState> byPipe = new HashMap<>();
+    pipes
+        .values()
+        .forEach(
+            pipe ->
+                pipe.terms().budget().ifPresent(budget -> byPipe.put(pipe.spec().name(), budget)));
+    return byPipe;
   }
 
   /** Makes every pipe send heartbeats, with which the receiver fills SHOW SENDERS. Call once. */
@@ -345,6 +382,7 @@ public final class SyncSender implements AutoCloseable {
           "it is IoTDB, and VERIFY PIPE, REPAIR PIPE and FETCH PIPE need a Sluice receiver."
               + " Compare or copy the data with queries instead");
     }
+    pipe.terms().requireUnrestricted();
     HostPort sink = pipe.sink();
     Supplier<List<HostPort>> addresses =
         () -> {
@@ -368,25 +406,34 @@ public final class SyncSender implements AutoCloseable {
   /**
    * Connects without credentials and returns the cluster that answers. Blocks.
    *
-   * @param trustStore see {@link SinkTerms#trustStore}
    * @throws IOException if nothing answers or the connection is rejected
    */
-  public UUID clusterAt(HostPort address, Optional<String> trustStore) throws IOException {
+  public UUID clusterAt(SinkTarget target) throws IOException {
     try (DigestLink link =
-        DigestLink.open(loops.next(), address, anonymous(trustStore), true, options, clock)) {
+        DigestLink.open(loops.next(), target.address(), anonymous(target), true, options, clock)) {
       return link.receiver();
     }
   }
 
   /** Returns whether IoTDB answers at an address. Blocks for a few seconds at most. */
-  public boolean isIotdb(HostPort address, Optional<String> trustStore) {
-    return IotdbClient.answersAt(
-        address, anonymous(trustStore), options.connectMsMax(), loops.next(), clock);
+  public boolean isIotdb(SinkTarget target) {
+    return sendsToIotdbAt(target.address())
+        || IotdbClient.answersAt(
+            target.address(), anonymous(target), options.connectMsMax(), loops.next(), clock);
   }
 
-  private CurrentTerms anonymous(Optional<String> trustStore) {
+  private synchronized boolean sendsToIotdbAt(HostPort address) {
+    return pipes.values().stream()
+        .anyMatch(pipe -> pipe.sink().equals(address) && pipe.iotdb().inUse());
+  }
+
+  private CurrentTerms anonymous(SinkTarget target) {
     return new CurrentTerms(
-        new SinkTerms(null, Compression.NONE, 0, trustStore), contexts, handshakes);
+        new SinkTerms(null, Compression.NONE, 0, target.trustStore()).with(target.link()),
+        Optional.empty(),
+        meters.of(target.sinkName()),
+        contexts,
+        handshakes);
   }
 
   /**
@@ -396,6 +443,11 @@ public final class SyncSender implements AutoCloseable {
    */
   public PathPrefix prefixOf(long pipeNumber) throws IOException {
     return existing(pipeNumber).spec().scope().prefix();
+  }
+
+  /** Fails if the pipe's budget or schedule holds data back. */
+  public void requireUnrestricted(long pipeNumber) throws IOException {
+    existing(pipeNumber).terms().requireUnrestricted();
   }
 
   private synchronized PipeFeeds existing(long pipeNumber) throws IOException {
@@ -529,5 +581,7 @@ public final class SyncSender implements AutoCloseable {
     loops
         .shutdownGracefully(0, CLOSE_WAIT_MS, TimeUnit.MILLISECONDS)
         .awaitUninterruptibly(CLOSE_WAIT_MS);
+    budgetWriter.shutdown();
+    meters.close();
   }
 }

@@ -33,6 +33,7 @@ import io.sluice.common.rpc.TemplateInfo;
 import io.sluice.common.rpc.UserInfo;
 import io.sluice.common.rpc.VariablesResp;
 import io.sluice.common.status.StatusCode;
+import io.sluice.common.sync.LinkAttributes;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.datanode.membership.FakeConfigNode;
 import java.util.ArrayList;
@@ -153,6 +154,8 @@ public final class FakePipesConfigNode extends FakeConfigNode {
     sinkOptions = req.getOptions();
     if (sinkOptions != null) {
       sink.setUser(sinkOptions.getUser());
+      sink.setLinkAttributes(
+          LinkAttributes.NONE.with(new LinkAttributes(sinkOptions.getLinkAttributes())).texts());
       sink.setPasswordKept(sinkOptions.isSetPassword());
       sink.setCompression(sinkOptions.getCompression());
       if (sinkOptions.isTls()) {

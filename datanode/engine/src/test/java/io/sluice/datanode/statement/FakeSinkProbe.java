@@ -2,6 +2,7 @@ package io.sluice.datanode.statement;
 
 import io.sluice.common.config.HostPort;
 import io.sluice.datanode.pipe.SinkProbe;
+import io.sluice.sync.sender.config.SinkTarget;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,13 +23,13 @@ final class FakeSinkProbe implements SinkProbe {
   }
 
   @Override
-  public UUID clusterAt(HostPort address, Optional<String> trustStore) throws IOException {
-    return Optional.ofNullable(answering.get(address.port()))
+  public UUID clusterAt(SinkTarget target) throws IOException {
+    return Optional.ofNullable(answering.get(target.address().port()))
         .orElseThrow(() -> new IOException("Connection refused"));
   }
 
   @Override
-  public boolean isIotdb(HostPort address, Optional<String> trustStore) {
-    return iotdb.contains(address.port());
+  public boolean isIotdb(SinkTarget target) {
+    return iotdb.contains(target.address().port());
   }
 }

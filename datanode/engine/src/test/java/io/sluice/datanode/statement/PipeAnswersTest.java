@@ -364,9 +364,10 @@ class PipeAnswersTest extends ExecutedStatements {
         "CREATE PIPESINK s AS IoTDB (user='edge', password='secret', keep_password=true, ssl=true)");
     String rejection =
         "1106: PIPESINK [s] stores its password, and would send it to whichever server answers."
-            + " To change its address or TLS settings, specify user and password again.";
+            + " To change its address, proxy or TLS settings, specify user and password again.";
     refused("ALTER PIPESINK s (port=7001)", rejection);
     refused("ALTER PIPESINK s (ssl=false)", rejection);
+    refused("ALTER PIPESINK s (proxy='gate:3128')", rejection);
     run("ALTER PIPESINK s (port=7001, user='edge', password='secret')");
   }
 

@@ -63,7 +63,8 @@ public final class PipeConverter {
         PipeScopeConverter.of(pipe),
         pipe.isSyncDeletions(),
         terms(sink),
-        Optional.ofNullable(sink.getReceiverCluster()).map(UUID::fromString));
+        Optional.ofNullable(sink.getReceiverCluster()).map(UUID::fromString),
+        sink.getName());
   }
 
   private static SinkTerms terms(PipeSinkInfo sink) {

@@ -20,6 +20,7 @@ import io.sluice.common.ttl.ExpiryCutoffs;
 import io.sluice.datanode.verify.Receiver;
 import io.sluice.datanode.verify.RowsFiles;
 import io.sluice.sync.sender.SyncSender;
+import io.sluice.sync.sender.config.SinkTarget;
 import io.sluice.sync.sender.net.ReceiverQuestions;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -58,18 +59,27 @@ final class PipeReceivers implements Receiver.Reaching, SinkProbe {
   }
 
   @Override
+  public void requireUnrestricted(long pipeNumber) throws StatusException {
+    try {
+      sender.requireUnrestricted(pipeNumber);
+    } catch (IOException e) {
+      throw refused(e);
+    }
+  }
+
+  @Override
   public Optional<UUID> lastClusterAt(HostPort sink) {
     return sender.lastClusterAt(sink);
   }
 
   @Override
-  public UUID clusterAt(HostPort address, Optional<String> trustStore) throws IOException {
-    return sender.clusterAt(address, trustStore);
+  public UUID clusterAt(SinkTarget target) throws IOException {
+    return sender.clusterAt(target);
   }
 
   @Override
-  public boolean isIotdb(HostPort address, Optional<String> trustStore) {
-    return sender.isIotdb(address, trustStore);
+  public boolean isIotdb(SinkTarget target) {
+    return sender.isIotdb(target);
   }
 
   private static StatusException refused(IOException e) {

@@ -27,6 +27,7 @@ import io.sluice.sync.receiver.SenderRules;
 import io.sluice.sync.receiver.SyncReceiver;
 import io.sluice.sync.receiver.port.SenderUsers;
 import io.sluice.sync.sender.SyncSender;
+import io.sluice.sync.sender.budget.BudgetState;
 import io.sluice.sync.sender.core.Health;
 import io.sluice.sync.sender.report.FeedReport;
 import java.io.IOException;
@@ -207,6 +208,11 @@ public final class PipeService implements AutoCloseable {
   /** The health of each running pipe on this node, by name. */
   public Map<String, Health.Level> health() {
     return table.healthByName();
+  }
+
+  /** Returns the byte budgets of the pipes that have one, by pipe name. */
+  public Map<String, BudgetState> budgets() {
+    return sender.budgets();
   }
 
   public SyncReceiver receiver() {

@@ -89,6 +89,7 @@ public final class PipeTableHolder implements PipeControl {
     PipeTableHolder holder = new PipeTableHolder(sender, stored, dropped, baselines, clock);
     sender.whenTold(dropped::told);
     sender.keepReceiversIn(file.resolveSibling("receivers"));
+    sender.keepBudgetsIn(file.resolveSibling("budgets"));
     for (PipeInfo pipe : dropped.untold()) {
       baselines.drop(pipe.getNumber());
       sender.drop(PipeConverter.spec(pipe));

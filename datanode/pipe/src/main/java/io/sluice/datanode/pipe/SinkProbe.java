@@ -1,6 +1,7 @@
 package io.sluice.datanode.pipe;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.sync.sender.config.SinkTarget;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.UUID;
@@ -13,11 +14,10 @@ public interface SinkProbe {
   /**
    * Connects to the address and returns the cluster that answers. Sends no credentials.
    *
-   * @param trustStore as in the sink's settings; empty for a plain connection
    * @throws IOException if nothing answers or the connection is rejected
    */
-  UUID clusterAt(HostPort address, Optional<String> trustStore) throws IOException;
+  UUID clusterAt(SinkTarget target) throws IOException;
 
   /** Returns whether IoTDB answers at the address within a few seconds. Sends no credentials. */
-  boolean isIotdb(HostPort address, Optional<String> trustStore);
+  boolean isIotdb(SinkTarget target);
 }

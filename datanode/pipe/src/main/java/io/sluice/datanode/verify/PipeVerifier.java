@@ -100,6 +100,7 @@ public final class PipeVerifier {
   /** Like {@link #verify}, limited to a time range. */
   RegionReport within(TimeRange times, VerifiedPipe pipe, RegionAccess region, String database)
       throws StatusException {
+    receivers.requireUnrestricted(pipe.number());
     Progress progress = progress(pipe.feeds());
     progress.awaitShipped(region);
     if (pipe.scope().revision() > 0) {

@@ -80,5 +80,11 @@ public interface Receiver extends AutoCloseable {
      */
     Receiver reach(long pipeNumber, UUID region, String database, Supplier<List<HostPort>> alsoAt)
         throws StatusException;
+
+    /**
+     * Fails if the sink's budget or schedule holds data back, so that waiting for the pipe would be
+     * in vain.
+     */
+    default void requireUnrestricted(long pipeNumber) throws StatusException {}
   }
 }

@@ -14,6 +14,7 @@ import io.sluice.common.time.TimeRange;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Random;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -162,6 +163,29 @@ class IotdbReceiverTest extends SelectingClusters {
     iotdb.crash();
 
     awaitSameAsEdge();
+  }
+
+  @Test
+  void sendsInOrderAndWarnsIfTheSinkWantsLiveRowsFirst() throws Exception {
+    sinkOptions = sink -> sink.putToLinkAttributes("backlog_order", "live_first");
+    startWithHistory();
+    assertThat(feed(1).getCause()).contains("no effect because the receiver is IoTDB");
+  }
+
+  @Test
+  void aBudgetInterruptsAFileEvenForPrioritySeries() throws Exception {
+    sinkOptions =
+        sink -> sink.setLinkAttributes(Map.of("byte_budget", "10kB/month", "priority", "root.**"));
+    write(edge, "a b", 1.5, new Random(1).longs(40_000, 0, 1L << 40).sorted().toArray());
+    run(1);
+    soon(() -> assertThat(feed(1).getCause()).contains("sending is paused until"));
+    await().during(Duration.ofSeconds(1)).atMost(PATIENCE).until(iotdb.loadedVersions::isEmpty);
+    assertThat(edge.pipes().budgets().get("p1").usedBytes()).isLessThan(100_000);
+
+    sinkOptions = sink -> {};
+    operate(PipeOperation.START, 1);
+    awaitSameAsEdge();
+    assertThat(iotdb.logins).as("the file continued on its connection").hasSize(1);
   }
 
   @Test

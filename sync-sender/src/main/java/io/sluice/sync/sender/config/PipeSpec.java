@@ -13,6 +13,7 @@ import java.util.UUID;
  * @param scope what the pipe sends
  * @param terms with its sink
  * @param receiverCluster the only cluster that may receive; empty for any
+ * @param sinkName under which the use of a byte budget is counted
  */
 public record PipeSpec(
     String name,
@@ -23,7 +24,8 @@ public record PipeSpec(
     PipeScope scope,
     boolean syncDeletions,
     SinkTerms terms,
-    Optional<UUID> receiverCluster) {
+    Optional<UUID> receiverCluster,
+    String sinkName) {
   /** For whichever cluster answers at the sink's address. */
   public PipeSpec(
       String name,
@@ -34,7 +36,17 @@ public record PipeSpec(
       PipeScope scope,
       boolean syncDeletions,
       SinkTerms terms) {
-    this(name, number, host, port, createdAtMs, scope, syncDeletions, terms, Optional.empty());
+    this(
+        name,
+        number,
+        host,
+        port,
+        createdAtMs,
+        scope,
+        syncDeletions,
+        terms,
+        Optional.empty(),
+        host + ":" + port);
   }
 
   /** Returns whether both have the same sink address and admit the same receivers. */

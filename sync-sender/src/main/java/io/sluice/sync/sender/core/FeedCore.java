@@ -14,6 +14,11 @@ import java.util.UUID;
  * survive a restart: at each handshake the receiver says where to continue.
  */
 public final class FeedCore {
+  /** After so many failures in a row, the handshakes of a paused feed must stop costing bytes. */
+  private static final int PAUSED_ATTEMPTS = 10;
+
+  private static final long PAUSED_RETRY_MS = 300_000;
+
   private final SyncSenderOptions options;
   private final Receivers receivers;
   private final RangeFlow ranges;
@@ -30,6 +35,14 @@ public final class FeedCore {
   private Goal told;
 
   private long nowMs;
+
+  /**
+   * Whether no data may be sent. The feed still shakes hands once, because only the receiver knows
+   * the position.
+   */
+  private boolean paused;
+
+  private Health restrictionNotice = Health.NORMAL;
 
   /** The first series of the last conflict. */
   private SeriesConflict refused;
@@ -132,6 +145,10 @@ public final class FeedCore {
       health.shared(overwritten.shared(), nowMs);
     } else if (event instanceof FeedEvent.Heard) {
       watchdog.moved(nowMs);
+    } else if (event instanceof FeedEvent.Restricted restricted) {
+      restricted(restricted);
+    } else if (paused && meansData(event)) {
+      pause();
     } else if (event instanceof FeedEvent.Tick) {
       tick();
     } else {
@@ -156,6 +173,48 @@ public final class FeedCore {
     } else if (link.isDown()) {
       link.connect(nowMs);
     }
+  }
+
+  private void restricted(FeedEvent.Restricted restricted) {
+    paused = restricted.paused();
+    restrictionNotice = restricted.notice();
+    if (!restricted.newSession()) {
+      return;
+    }
+    if (feeding() && paused && ranges.nothingLeft() && !properties.pending()) {
+      link.closeWhileIdle(nowMs);
+    } else if (feeding() && paused) {
+      pause();
+    } else if (feeding()) {
+      link.close(FeedPhase.CONNECTING);
+      link.connect(nowMs);
+    } else if (!paused && resting()) {
+      link.connect(nowMs);
+    }
+  }
+
+  /** Returns whether an event would lead to data being sent. */
+  private boolean meansData(FeedEvent event) {
+    return event instanceof FeedEvent.Opened
+        || event instanceof FeedEvent.OpenedRows
+        || (event instanceof FeedEvent.PropertiesRead read && read.batch().isPresent())
+        || (event instanceof FeedEvent.Advanced && quiet());
+  }
+
+  private void pause() {
+    link.close(FeedPhase.PAUSED);
+  }
+
+  /**
+   * Returns whether it is time to connect again. A paused feed that has sent everything has no
+   * reason to.
+   */
+  private boolean retryDue() {
+    if (paused && quiet()) {
+      return false;
+    }
+    boolean sparing = paused && goal == Goal.RUN && health.failuresInRow() > PAUSED_ATTEMPTS;
+    return link.retryDue(sparing ? nowMs - PAUSED_RETRY_MS : nowMs);
   }
 
   private boolean feeding() {
@@ -297,9 +356,9 @@ public final class FeedCore {
   private void tick() {
     health.tick(nowMs);
     switch (link.phase()) {
-      case IDLE, QUARANTINING -> {}
+      case IDLE, PAUSED, QUARANTINING -> {}
       case WAITING, QUIET -> {
-        if (link.retryDue(nowMs)) {
+        if (retryDue()) {
           link.connect(nowMs);
         }
       }
@@ -326,7 +385,7 @@ public final class FeedCore {
     if (ranges.nothingLeft()
         && !properties.pending()
         && !properties.reading()
-        && watchdog.unmovedMs(nowMs) >= options.idleMsMax()) {
+        && (paused || watchdog.unmovedMs(nowMs) >= options.idleMsMax())) {
       // A receiver of a thousand feeds need not keep connections of those with nothing to send.
       link.closeWhileIdle(nowMs);
       return;
@@ -412,7 +471,9 @@ public final class FeedCore {
 
   /** Always normal for a pipe that does not run. */
   public Health health() {
-    return goal == Goal.RUN ? health.health().worse(properties.health()) : Health.NORMAL;
+    return goal == Goal.RUN
+        ? health.health().worse(properties.health()).and(restrictionNotice)
+        : Health.NORMAL;
   }
 
   /** The log index up to which the receiver has confirmed everything as applied. */
@@ -430,12 +491,20 @@ public final class FeedCore {
     return link.phase() == FeedPhase.QUIET;
   }
 
+  /**
+   * Returns whether the feed has closed its connection because it has nothing to send, or may send
+   * nothing.
+   */
+  public boolean resting() {
+    return quiet() || link.phase() == FeedPhase.PAUSED;
+  }
+
   /** As of the last step. */
   public FeedState state() {
     return new FeedState(
         health(),
         receivers.current(),
-        feeding() || quiet(),
+        feeding() || resting(),
         position(),
         properties.completeTo(),
         ranges.announcedTo(),

@@ -138,6 +138,16 @@ public sealed interface FeedEvent {
   /** The region's log grew, or more of it became durable. */
   record Advanced() implements FeedEvent {}
 
+  /**
+   * The sink's budget or schedule allows something else than before.
+   *
+   * @param paused whether no data may be sent
+   * @param newSession whether the data that may be sent has changed, so that an open session must
+   *     end
+   * @param notice the warning that says what is held back
+   */
+  record Restricted(boolean paused, boolean newSession, Health notice) implements FeedEvent {}
+
   /** Time passes. */
   record Tick() implements FeedEvent {}
 }

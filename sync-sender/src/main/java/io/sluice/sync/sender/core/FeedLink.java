@@ -74,7 +74,10 @@ final class FeedLink {
 
   /** Whether there is neither a connection nor anything that will lead to one by itself soon. */
   boolean isDown() {
-    return phase == FeedPhase.IDLE || phase == FeedPhase.WAITING || phase == FeedPhase.QUIET;
+    return phase == FeedPhase.IDLE
+        || phase == FeedPhase.WAITING
+        || phase == FeedPhase.QUIET
+        || phase == FeedPhase.PAUSED;
   }
 
   void enter(FeedPhase next, long nowMs) {

@@ -24,8 +24,13 @@ import io.sluice.common.sync.frame.Frame;
  *               OpenFailed                 WAITING
  *               Tick, with nothing to send QUIET
  *               for long
+ *               Restricted, or data while  PAUSED, or QUIET when all is sent, or CONNECTING
+ *               paused                     when some data may still be sent
  * QUIET         Advanced, Tick at its      CONNECTING
  *               time, Run, Stop, Drop
+ *               Advanced while paused      PAUSED
+ * PAUSED        Restricted, Run, Stop,     CONNECTING
+ *               Drop
  * QUARANTINING  SeriesQuarantined          CONNECTING, or WAITING when all were quarantined already
  *               QuarantineFailed           WAITING
  * NOTICE        NoticeDone                 IDLE, or CONNECTING when it is to do something else now
@@ -45,6 +50,8 @@ enum FeedPhase {
   FEEDING,
   /** All is sent; without a connection until there is more. */
   QUIET,
+  /** The sink's budget or schedule allows no data; without a connection. */
+  PAUSED,
   /** The refused series are being recorded; without a connection. */
   QUARANTINING,
   /** STOP or DROP is sent. */
@@ -53,7 +60,7 @@ enum FeedPhase {
   boolean connected() {
     return switch (this) {
       case OPENING, HELLO, FEEDING, NOTICE -> true;
-      case IDLE, WAITING, CONNECTING, QUIET, QUARANTINING -> false;
+      case IDLE, WAITING, CONNECTING, QUIET, PAUSED, QUARANTINING -> false;
     };
   }
 

@@ -19,4 +19,12 @@ public record Health(Level level, String cause) {
   public Health worse(Health other) {
     return other.level.compareTo(level) > 0 ? other : this;
   }
+
+  /** Returns the more severe level with both causes, this one's first. */
+  public Health and(Health other) {
+    if (level == Level.NORMAL || other.level == Level.NORMAL) {
+      return worse(other);
+    }
+    return new Health(worse(other).level, cause + "; " + other.cause);
+  }
 }

@@ -1,6 +1,7 @@
 package io.sluice.sync.sender.iotdb;
 
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.sync.sender.budget.Restriction;
 import io.sluice.sync.sender.config.PipeSpec;
 import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.core.FeedHealth;
@@ -132,6 +133,10 @@ public final class IotdbFeed implements Feed {
     return current != null && current.connection().isOpen();
   }
 
+  private boolean paused() {
+    return link.restriction().mode() == Restriction.Mode.PAUSED;
+  }
+
   private boolean caughtUp() {
     return delivery.sentTo() >= region.lastDataIndex();
   }
@@ -144,11 +149,12 @@ public final class IotdbFeed implements Feed {
     }
     queued.set(false);
     try {
-      if (running) {
+      if (running && !paused()) {
         step();
       }
     } catch (IOException | RuntimeException | Error e) {
-      if (running) {
+      // A connection that has waited for the end of a pause may be lost, and needs no operator.
+      if (running && !paused()) {
         failed(e);
       }
     }
@@ -202,6 +208,10 @@ public final class IotdbFeed implements Feed {
 
   private void fileReached(long offset) throws IOException {
     count(offset);
+    // IoTDB discards an incomplete file with its connection, so the transfer waits on it.
+    while (running && paused()) {
+      session.connection().pause(DELAY_CHECK_MS);
+    }
     if (!running) {
       throw new IOException("the feed has stopped");
     }
@@ -276,7 +286,10 @@ public final class IotdbFeed implements Feed {
       health.welcomed(false);
     }
     health.quarantined(region.quarantined(pipe.number()));
-    return health.health().worse(pipe.scope().syncProperties() ? NO_PROPERTIES : Health.NORMAL);
+    return health
+        .health()
+        .worse(pipe.scope().syncProperties() ? NO_PROPERTIES : Health.NORMAL)
+        .and(link.restriction().health());
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.netty.channel.EventLoop;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.sync.sender.budget.Restriction;
 import io.sluice.sync.sender.config.SinkTerms;
 import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.core.Trouble;
@@ -135,6 +136,7 @@ public final class IotdbLink {
     found.ifPresent(iotdb -> version = iotdb.text());
     if (found.isPresent() != inUse) {
       inUse = found.isPresent();
+      terms.receiverIsIotdb(inUse);
       LOG.info("The receiver at {} is {}", sink, inUse ? "IoTDB " + version : "Sluice");
       receiverChanged.run();
     }
@@ -239,6 +241,10 @@ public final class IotdbLink {
 
   HostPort sink() {
     return sink;
+  }
+
+  Restriction restriction() {
+    return terms.restriction();
   }
 
   SinkTerms terms() {

@@ -1,25 +1,19 @@
 package io.sluice.sync.sender.net;
 
-import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.sluice.common.config.HostPort;
-import io.sluice.common.net.NetworkBuffers;
 import io.sluice.common.thread.NodeRuntime;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.sender.core.RateLimit;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -52,42 +46,17 @@ public final class CallConnection implements AutoCloseable {
   private volatile CompletableFuture<byte[]> response = new CompletableFuture<>();
 
   /** Begins to connect. {@link #awaitConnected} must precede the first call. */
-  @SuppressWarnings("FutureReturnValueIgnored") // The listener handles the failure.
   public CallConnection(
       HostPort address, CurrentTerms terms, EventLoop loop, MonotonicClock clock) {
     this.address = address;
     this.terms = terms;
     this.clock = clock;
-    this.channel =
-        new Bootstrap()
-            .group(loop)
-            .channel(NioSocketChannel.class)
-            .option(ChannelOption.ALLOCATOR, NetworkBuffers.POOL)
-            .option(ChannelOption.TCP_NODELAY, true)
-            .option(ChannelOption.SO_KEEPALIVE, true)
-            .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0)
-            .handler(
-                new ChannelInitializer<Channel>() {
-                  @Override
-                  protected void initChannel(Channel made) {
-                    addHandlers(made);
-                  }
-                })
-            .connect(address.host(), address.port())
-            .addListener(
-                future -> {
-                  if (!future.isSuccess()) {
-                    end(address + ": " + FeedConnection.textOf(future.cause()));
-                  }
-                })
-            .channel();
+    var wire = new WireMonitor(clock, roundTripMs -> {}, () -> {});
+    wire.countSentBytes(sentBytes::add);
+    this.channel = SinkChannel.open(loop, address, terms, wire, this::addHandlers, this::end);
   }
 
   private void addHandlers(Channel made) {
-    var wire = new WireMonitor(clock, roundTripMs -> {}, () -> {});
-    wire.countSentBytes(sentBytes::add);
-    made.pipeline().addLast(wire);
-    Optional.ofNullable(terms.tls(address)).ifPresent(made.pipeline()::addLast);
     made.pipeline()
         .addLast(
             new LengthFieldBasedFrameDecoder(
@@ -115,9 +84,8 @@ public final class CallConnection implements AutoCloseable {
   }
 
   private void awaitTurn(int bytes) throws IOException {
-    RateLimit limit = terms.limit();
-    RateLimit.Turn turn = limit.take(bytes, clock.nowMs());
-    while (turn.atMs() > clock.nowMs() && limit.holds(turn)) {
+    RateLimit.Turn turn = terms.limit().take(bytes, clock.nowMs());
+    while (turn.atMs() > clock.nowMs() && terms.limit().holds(turn)) {
       pause(Math.min(LIMIT_CHECK_MS, turn.atMs() - clock.nowMs()));
     }
   }

@@ -1,12 +1,17 @@
 package io.sluice.sync.sender.net;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.sync.sender.budget.BudgetState;
+import io.sluice.sync.sender.budget.LinkGovernor;
+import io.sluice.sync.sender.budget.Restriction;
+import io.sluice.sync.sender.budget.SinkMeter;
 import io.sluice.sync.sender.config.SinkCredentials;
 import io.sluice.sync.sender.config.SinkTerms;
 import io.sluice.sync.sender.core.RateLimit;
 import io.sluice.sync.sender.core.RoundTrip;
 import io.sluice.sync.sender.port.SourceRegion;
 import io.sluice.sync.sender.port.TlsContexts;
+import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -17,13 +22,15 @@ import java.util.function.Consumer;
 
 /** A pipe's terms as they are now; one for all of its feeds here. Thread-safe. */
 public final class CurrentTerms {
-  private final RateLimit limit;
+  private final SinkMeter meter;
+  private final LinkGovernor governor;
   private final RoundTrip roundTrip = new RoundTrip();
   private final TlsContexts contexts;
   private final Executor handshakes;
   private final Optional<UUID> receiverCluster;
   private final Map<UUID, HandshakeRecovery> recoveries = new ConcurrentHashMap<>();
   private volatile SinkTerms terms;
+  private volatile boolean iotdb;
   private volatile Consumer<HostPort> openingIgnored = address -> {};
 
   /**
@@ -31,17 +38,22 @@ public final class CurrentTerms {
    *     file to read. Never behind the files of changesets, or nobody could connect for minutes
    */
   public CurrentTerms(SinkTerms terms, TlsContexts contexts, Executor handshakes) {
-    this(terms, Optional.empty(), contexts, handshakes);
+    this(terms, Optional.empty(), new SinkMeter(), contexts, handshakes);
   }
 
   /** Creates terms whose connections accept only {@code receiverCluster}, if it is present. */
   public CurrentTerms(
-      SinkTerms terms, Optional<UUID> receiverCluster, TlsContexts contexts, Executor handshakes) {
+      SinkTerms terms,
+      Optional<UUID> receiverCluster,
+      SinkMeter meter,
+      TlsContexts contexts,
+      Executor handshakes) {
     this.receiverCluster = receiverCluster;
     this.terms = terms;
     this.contexts = contexts;
     this.handshakes = handshakes;
-    this.limit = new RateLimit(terms.bytesPerSecondMax());
+    this.meter = meter;
+    this.governor = new LinkGovernor(meter);
   }
 
   /**
@@ -62,7 +74,6 @@ public final class CurrentTerms {
             to.heartbeatInterval(),
             to.linger(),
             to.link());
-    limit.change(to.bytesPerSecondMax());
   }
 
   /** Lets the connections of a region's new feed recover from a restore, on {@code workers}. */
@@ -113,7 +124,39 @@ public final class CurrentTerms {
    * Does not block.
    */
   public boolean budgetUsedUp() {
-    return false;
+    return budget().filter(BudgetState::usedUp).isPresent();
+  }
+
+  /** Returns the state of the sink's byte budget, if it has one. */
+  public Optional<BudgetState> budget() {
+    return meter.state(terms.link());
+  }
+
+  /** Returns what the sink's budget and schedule allow now. Does not block. */
+  public Restriction restriction() {
+    return governor.restriction(terms.link(), iotdb);
+  }
+
+  /** Sets whether the receiver is IoTDB, to which no series can overtake others. */
+  public void receiverIsIotdb(boolean is) {
+    iotdb = is;
+  }
+
+  /** Charges bytes that a connection has sent or received to the sink's budget. */
+  void count(long bytes) {
+    meter.count(bytes, terms.link());
+  }
+
+  /**
+   * Fails if the budget or the schedule holds data back, because comparing and fetching would use
+   * the link too.
+   */
+  public void requireUnrestricted() throws IOException {
+    Restriction now = restriction();
+    if (now.mode() != Restriction.Mode.NONE) {
+      throw new IOException(
+          now.notice() + ". Wait until then, or change the attribute with ALTER PIPESINK");
+    }
   }
 
   public SinkTerms now() {
@@ -125,6 +168,7 @@ public final class CurrentTerms {
   }
 
   RateLimit limit() {
-    return limit;
+    SinkTerms now = terms;
+    return governor.limit(now.link(), now.bytesPerSecondMax());
   }
 }

@@ -42,6 +42,7 @@ public final class DigestLink implements AutoCloseable {
   private final HostPort address;
   private final SyncSenderOptions options;
   private final MonotonicClock clock;
+  private final CurrentTerms terms;
   private final RoundTrip roundTrip;
   private final long silenceMsMax;
   private final FeedConnection connection;
@@ -75,6 +76,7 @@ public final class DigestLink implements AutoCloseable {
     this.address = address;
     this.options = options;
     this.clock = clock;
+    this.terms = terms;
     this.roundTrip = terms.roundTrip();
     this.silenceMsMax = onlyAddress ? 2 * options.progressMsMax() : options.silenceMsMax();
     this.connection = new FeedConnection(terms, clock, this::hear);
@@ -197,6 +199,7 @@ public final class DigestLink implements AutoCloseable {
     if (question instanceof Frame.History && connection.version() < Opening.VERSION_4) {
       throw new IOException(named() + " is older than version 0.3.0. Upgrade the receiver.");
     }
+    terms.requireUnrestricted();
     long questionBytes = FrameEncoder.lengthBytes(question);
     Backoff busy = null;
     while (true) {

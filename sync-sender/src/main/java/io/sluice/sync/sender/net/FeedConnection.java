@@ -1,20 +1,16 @@
 package io.sluice.sync.sender.net;
 
-import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.DecoderException;
 import io.netty.util.ReferenceCountUtil;
 import io.sluice.common.config.HostPort;
-import io.sluice.common.net.NetworkBuffers;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.FrameDecoder;
 import io.sluice.common.sync.frame.FrameEncoder;
@@ -25,6 +21,7 @@ import io.sluice.sync.sender.core.FeedEvent;
 import io.sluice.sync.sender.core.SendWindow;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import javax.net.ssl.SSLException;
@@ -40,6 +37,7 @@ final class FeedConnection {
   private final WireMonitor wire;
   private final SendWindow window = new SendWindow();
   private Runnable whenAcknowledged = () -> {};
+  private BooleanSupplier mayStream = () -> true;
   private long reportedCapacityBytes;
   private final ChannelHandler[] greetingChecks;
 
@@ -88,40 +86,23 @@ final class FeedConnection {
       HostPort address,
       Optional<UUID> expectedCluster,
       CredentialsExchange exchange) {
-    TlsOpening tls = terms.tls(address);
-    new Bootstrap()
-        .group(loop)
-        .channel(NioSocketChannel.class)
-        .option(ChannelOption.ALLOCATOR, NetworkBuffers.POOL)
-        .option(ChannelOption.TCP_NODELAY, true)
-        .option(ChannelOption.SO_KEEPALIVE, true)
-        .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0)
-        .handler(
-            new ChannelInitializer<Channel>() {
-              @Override
-              protected void initChannel(Channel made) {
-                channel = made;
-                made.pipeline().addLast(wire);
-                if (tls != null) {
-                  made.pipeline().addLast(tls);
-                }
-                made.pipeline().addLast(new FrameDecoder(false), new FrameEncoder());
-                expectedCluster.ifPresent(
-                    id -> made.pipeline().addLast(new ReceiverClusterCheck(address, id)));
-                made.pipeline().addLast(greetingChecks);
-                if (exchange != null) {
-                  made.pipeline().addLast(exchange);
-                }
-                made.pipeline().addLast(new Inbound(address));
-              }
-            })
-        .connect(address.host(), address.port())
-        .addListener(
-            future -> {
-              if (!future.isSuccess()) {
-                lost(address.host() + ":" + address.port() + ": " + textOf(future.cause()));
-              }
-            });
+    SinkChannel.open(
+        loop,
+        address,
+        terms,
+        wire,
+        made -> {
+          channel = made;
+          made.pipeline().addLast(new FrameDecoder(false), new FrameEncoder());
+          expectedCluster.ifPresent(
+              id -> made.pipeline().addLast(new ReceiverClusterCheck(address, id)));
+          made.pipeline().addLast(greetingChecks);
+          if (exchange != null) {
+            made.pipeline().addLast(exchange);
+          }
+          made.pipeline().addLast(new Inbound(address));
+        },
+        this::lost);
   }
 
   /** Reports the length of everything that is written from now on, after encryption. */
@@ -145,6 +126,15 @@ final class FeedConnection {
   /** Sets what runs whenever the window may have room again. */
   void whenAcknowledged(Runnable task) {
     whenAcknowledged = task;
+  }
+
+  /** Sets the condition without which the next chunk of a file waits. */
+  void streamOnlyWhile(BooleanSupplier condition) {
+    mayStream = condition;
+  }
+
+  boolean mayStream() {
+    return mayStream.getAsBoolean();
   }
 
   /** Flushes what was written, and reports {@code delivery} once the receiver has read it. */

@@ -112,7 +112,7 @@ final class FileStream {
     if (turn == null || !terms.limit().holds(turn)) {
       turn = terms.limit().take(next.wireBytes(), nowMs);
     }
-    long waitMs = turn.atMs() - nowMs;
+    long waitMs = connection.mayStream() ? turn.atMs() - nowMs : LOOK_MS;
     if (waitMs <= 0) {
       turn = null;
       return true;

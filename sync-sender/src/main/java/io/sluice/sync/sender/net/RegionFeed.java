@@ -57,6 +57,7 @@ public final class RegionFeed implements Feed {
   private volatile ScheduledFuture<?> nextTick;
 
   private final AdvanceSignal advances;
+  private final FeedRestriction restriction;
 
   /** Bytes written to all connections so far. */
   private final LongAdder sentBytes = new LongAdder();
@@ -117,6 +118,7 @@ public final class RegionFeed implements Feed {
         new FeedCore(options, region.id(), sink, pipe.scope().syncProperties(), terms.roundTrip());
     this.properties = new PropertyReader(pipe, region, terms, loop, clock, this::post);
     this.changesets = new OpenChangesets(pipe, region, terms, loop, clock, this::step, this::post);
+    this.restriction = new FeedRestriction(terms);
     this.advances = new AdvanceSignal(loop, this::step);
     FeedEvent.Learned known = receivers.behind(sink);
     if (known != null) {
@@ -131,7 +133,7 @@ public final class RegionFeed implements Feed {
       return;
     }
     nextTick =
-        loop.schedule(this::tick, core.quiet() ? QUIET_TICK_MS : TICK_MS, TimeUnit.MILLISECONDS);
+        loop.schedule(this::tick, core.resting() ? QUIET_TICK_MS : TICK_MS, TimeUnit.MILLISECONDS);
     int held = region.quarantined(pipe.number());
     if (held != toldHeld) {
       toldHeld = held;
@@ -280,9 +282,10 @@ public final class RegionFeed implements Feed {
       }
       return;
     }
-    for (FeedEffect effect : core.step(event, clock.nowMs())) {
-      carryOut(effect);
-    }
+    core.step(event, clock.nowMs()).forEach(this::carryOut);
+    restriction
+        .poll(connection != null && connection.window().inFlightBytes() > 0, clock.nowMs())
+        .ifPresent(change -> core.step(change, clock.nowMs()).forEach(this::carryOut));
     state = core.state();
     if (state.connected()) {
       inheritedPosition = 0;
@@ -369,6 +372,7 @@ public final class RegionFeed implements Feed {
             terms, clock, event -> loop.execute(() -> fromConnection(made[0], event)));
     connection = made[0];
     connection.countSentBytes(sentBytes::add);
+    connection.streamOnlyWhile(restriction::isCurrent);
     connection.connect(loop, address);
   }
 

@@ -17,6 +17,7 @@ final class WireMonitor extends ChannelDuplexHandler {
   private final LongConsumer firstRoundTrip;
   private final Runnable partialProgress;
   private LongConsumer sentBytes = bytes -> {};
+  private LongConsumer traffic = bytes -> {};
   private long firstSentAtMs;
   private boolean sent;
   private boolean answered;
@@ -50,13 +51,23 @@ final class WireMonitor extends ChannelDuplexHandler {
     sentBytes = counter;
   }
 
+  /** Reports the length of everything that is written or read. */
+  void countTraffic(LongConsumer counter) {
+    traffic = counter;
+  }
+
+  private void wrote(long bytes) {
+    sentBytes.accept(bytes);
+    traffic.accept(bytes);
+  }
+
   @Override
   @SuppressWarnings("FutureReturnValueIgnored") // The caller has the promise.
   public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
     if (message instanceof ByteBuf bytes) {
-      sentBytes.accept(bytes.readableBytes());
+      wrote(bytes.readableBytes());
     } else if (message instanceof FileRegion file) {
-      sentBytes.accept(file.count());
+      wrote(file.count());
     }
     ctx.write(message, promise);
   }
@@ -72,6 +83,9 @@ final class WireMonitor extends ChannelDuplexHandler {
 
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object bytes) {
+    if (bytes instanceof ByteBuf received) {
+      traffic.accept(received.readableBytes());
+    }
     if (sent && !answered) {
       answered = true;
       firstRoundTrip.accept(clock.nowMs() - firstSentAtMs);

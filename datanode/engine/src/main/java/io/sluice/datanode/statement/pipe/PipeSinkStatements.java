@@ -1,6 +1,5 @@
 package io.sluice.datanode.statement.pipe;
 
-import io.sluice.common.config.HostPort;
 import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.rpc.CreatePipeSinkReq;
@@ -10,6 +9,8 @@ import io.sluice.common.rpc.PipeSinksResp;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.BacklogOrder;
+import io.sluice.common.sync.LinkAttribute;
 import io.sluice.common.sync.LinkAttributes;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
@@ -17,6 +18,7 @@ import io.sluice.datanode.pipe.SinkProbe;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.sql.statement.PipeSinkStatement;
+import io.sluice.sync.sender.config.SinkTarget;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -102,7 +104,7 @@ public final class PipeSinkStatements {
       throw refused(
           "PIPESINK type [%s] is not supported, only %s is".formatted(create.type(), ONLY_TYPE));
     }
-    SinkAttributes given = SinkAttributes.of(create.attributes());
+    SinkAttributes given = SinkAttributes.of(create.attributes(), Optional.empty());
     CreatePipeSinkReq request =
         new CreatePipeSinkReq(
             create.name(),
@@ -110,30 +112,30 @@ public final class PipeSinkStatements {
             given.host().orElse(DEFAULT_HOST),
             given.port().orElse(DEFAULT_PORT));
     given.options().ifPresent(request::setOptions);
-    addPassword(
-        request.getOptions(),
-        given,
-        new PipeSinkInfo().setHost(request.getHost()).setPort(request.getPort()));
+    checkFeatures(request.getOptions());
+    var blank =
+        new PipeSinkInfo()
+            .setName(create.name())
+            .setHost(request.getHost())
+            .setPort(request.getPort());
+    SinkTarget target = SinkTargets.after(given, blank);
+    checkBacklogOrder(target);
+    addPassword(request.getOptions(), given, blank, target);
     return request;
   }
 
   /**
    * Adds the password itself if the statement asks for that, or if the receiver is IoTDB (ADR 64).
    */
-  private void addPassword(PipeSinkChange change, SinkAttributes given, PipeSinkInfo before)
+  private void addPassword(
+      PipeSinkChange change, SinkAttributes given, PipeSinkInfo before, SinkTarget target)
       throws StatusException {
     if (given.password().isEmpty()) {
       return;
     }
-    var address =
-        new HostPort(given.host().orElse(before.getHost()), given.port().orElse(before.getPort()));
+
     boolean keep =
-        given
-            .keepPassword()
-            .orElseGet(
-                () ->
-                    before.isPasswordKept()
-                        || probe.isIotdb(address, SinkMove.trustStoreAfter(change, before)));
+        given.keepPassword().orElseGet(() -> before.isPasswordKept() || probe.isIotdb(target));
     if (keep) {
       features.get().require(Feature.IOTDB_RECEIVERS);
       change.setPassword(given.password().get().toArray());
@@ -142,43 +144,67 @@ public final class PipeSinkStatements {
 
   private Status create(PipeSinkStatement.Create create) throws StatusException {
     CreatePipeSinkReq request = request(create);
-    checkFeatures(request.getOptions());
     return configNode.call(node -> node.createPipeSink(request));
   }
 
   private StatementResult alter(PipeSinkStatement.Alter alter) throws StatusException {
-    SinkAttributes given = SinkAttributes.of(alter.attributes());
+    Optional<PipeSinkInfo> found = find(alter.name());
+    SinkAttributes given = SinkAttributes.of(alter.attributes(), found.map(PipeSinkInfo::getUser));
     PipeSinkChange change = given.options().orElseGet(PipeSinkChange::new);
     checkFeatures(change);
-    String warning = "";
-    if (given.host().isPresent()
-        || given.port().isPresent()
-        || given.password().isPresent()
-        || change.isSetTls()) {
-      PipeSinkInfo sink =
-          find(alter.name())
-              .orElseThrow(() -> refused("PIPESINK [" + alter.name() + "] does not exist"));
-      HostPort address =
-          new HostPort(given.host().orElse(sink.getHost()), given.port().orElse(sink.getPort()));
-      boolean rerouted =
-          !address.equals(new HostPort(sink.getHost(), sink.getPort()))
-              || !SinkMove.trustStoreAfter(change, sink)
-                  .equals(Optional.ofNullable(sink.getTrustStore()));
-      if (sink.isPasswordKept() && rerouted && !change.isSetUser()) {
-        throw refused(
-            "PIPESINK ["
-                + alter.name()
-                + "] stores its password, and would send it to whichever server answers."
-                + " To change its address or TLS settings, specify user and password again.");
-      }
-      warning = move.addTo(change, sink, address);
-      addPassword(change, given, sink);
+    PipeSinkInfo sink =
+        found.orElseThrow(() -> refused("PIPESINK [" + alter.name() + "] does not exist"));
+    SinkTarget before = SinkTargets.of(sink);
+    SinkTarget after = SinkTargets.after(given, sink);
+    checkStoredPasswords(sink, given, before, after);
+    if (SinkTargets.isRerouted(before, after)
+        || !before.link().backlogOrder().equals(after.link().backlogOrder())) {
+      checkBacklogOrder(after);
     }
+    String warning = move.addTo(change, sink, after);
+    addPassword(change, given, sink, after);
     RemoteFailure.check(configNode.call(node -> node.alterPipeSink(alter.name(), change)));
     // A row, since few clients show the text of a success.
     return warning.isEmpty()
         ? new StatementResult.Done()
         : new ResultTable().text("Warning").row(warning).result();
+  }
+
+  /**
+   * Rejects a change that would send a stored password to another server, unless the statement
+   * repeats the password.
+   */
+  private static void checkStoredPasswords(
+      PipeSinkInfo sink, SinkAttributes given, SinkTarget before, SinkTarget after)
+      throws StatusException {
+    if (sink.isPasswordKept()
+        && SinkTargets.isRerouted(before, after)
+        && given.options().filter(PipeSinkChange::isSetUser).isEmpty()) {
+      throw refused(
+          "PIPESINK ["
+              + sink.getName()
+              + "] stores its password, and would send it to whichever server answers."
+              + " To change its address, proxy or TLS settings, specify user and password again.");
+    }
+    boolean proxyLogin = after.link().proxy().filter(proxy -> !proxy.user().isEmpty()).isPresent();
+    if (proxyLogin
+        && !SinkTargets.proxyOf(before).equals(SinkTargets.proxyOf(after))
+        && !given.link().names(LinkAttribute.PROXY_PASSWORD)) {
+      throw refused(
+          "PIPESINK ["
+              + sink.getName()
+              + "] would send its proxy_password to the new proxy."
+              + " Specify proxy_password again, or remove the credentials with proxy_user=''.");
+    }
+  }
+
+  private void checkBacklogOrder(SinkTarget target) throws StatusException {
+    if (!target.link().backlogOrder().equals(BacklogOrder.IN_ORDER) && probe.isIotdb(target)) {
+      throw refused(
+          "Cannot use backlog_order='live_first' ('realtime-first') or priority because the receiver at "
+              + target.address()
+              + " is IoTDB, where older values that arrive later would overwrite newer ones. Use backlog_order='in_order' and priority=''.");
+    }
   }
 
   private Optional<PipeSinkInfo> find(String name) throws StatusException {

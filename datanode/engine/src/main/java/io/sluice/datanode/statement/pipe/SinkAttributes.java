@@ -43,10 +43,12 @@ record SinkAttributes(
               .collect(Collectors.joining(", "));
 
   /**
+   * @param formerUser the user to whom a password without a user belongs
    * @throws StatusException naming the attribute that is unknown, given twice, or has a value that
    *     a sink cannot have
    */
-  static SinkAttributes of(List<Attribute> attributes) throws StatusException {
+  static SinkAttributes of(List<Attribute> attributes, Optional<String> formerUser)
+      throws StatusException {
     Optional<String> host = Optional.empty();
     Optional<Integer> port = Optional.empty();
     PipeSinkChange options = new PipeSinkChange();
@@ -93,6 +95,9 @@ record SinkAttributes(
     }
     if (keepPassword.isPresent() && password == null) {
       throw refused("Attribute keep_password requires user and password in the same statement.");
+    }
+    if (user == null && password != null) {
+      user = formerUser.orElse(null);
     }
     if (user != null || password != null) {
       setCredentials(options, user, password);
@@ -218,5 +223,10 @@ record SinkAttributes(
 
   static StatusException refused(String text) {
     return new StatusException(StatusCode.PIPESINK_ERROR, text);
+  }
+
+  /** Returns the link attributes that the statement changes. */
+  LinkAttributes link() {
+    return new LinkAttributes(options.map(PipeSinkChange::getLinkAttributes).orElse(null));
   }
 }

@@ -11,6 +11,7 @@ import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.pipe.SinkProbe;
 import io.sluice.datanode.routing.ClusterRegions;
+import io.sluice.sync.sender.config.SinkTarget;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.UUID;
@@ -37,7 +38,8 @@ public final class SinkMove {
    * @return a warning for the client if the address could not be checked, otherwise an empty string
    * @throws StatusException if another cluster answers at the address
    */
-  String addTo(PipeSinkChange change, PipeSinkInfo sink, HostPort address) throws StatusException {
+  String addTo(PipeSinkChange change, PipeSinkInfo sink, SinkTarget after) throws StatusException {
+    HostPort address = after.address();
     HostPort old = new HostPort(sink.getHost(), sink.getPort());
     if (address.equals(old)) {
       return "";
@@ -51,7 +53,7 @@ public final class SinkMove {
     change.setReceiverCluster(expected.get().toString());
     UUID found;
     try {
-      found = probe.clusterAt(address, trustStoreAfter(change, sink));
+      found = probe.clusterAt(after);
     } catch (IOException e) {
       String warning =
           "The new address %s could not be checked: %s. The pipes continue when cluster %s answers there."
@@ -86,10 +88,11 @@ public final class SinkMove {
       return remembered;
     }
     // Other DataNodes may have sent data, although this one has not.
+    SinkTarget before = SinkTargets.of(sink);
     try {
-      return Optional.of(probe.clusterAt(old, Optional.ofNullable(sink.getTrustStore())));
+      return Optional.of(probe.clusterAt(before));
     } catch (IOException e) {
-      if (probe.isIotdb(old, Optional.ofNullable(sink.getTrustStore()))) {
+      if (probe.isIotdb(before)) {
         return Optional.empty();
       }
       throw SinkAttributes.refused(
@@ -98,13 +101,5 @@ public final class SinkMove {
                   + " PIPE ... DETAILS lists. If the pipe has never connected, drop it first.")
               .formatted(sink.getName(), e.getMessage()));
     }
-  }
-
-  static Optional<String> trustStoreAfter(PipeSinkChange change, PipeSinkInfo sink) {
-    if (!change.isSetTls()) {
-      return Optional.ofNullable(sink.getTrustStore());
-    }
-    String named = change.isSetTrustStore() ? change.getTrustStore() : "";
-    return change.isTls() ? Optional.of(named) : Optional.empty();
   }
 }

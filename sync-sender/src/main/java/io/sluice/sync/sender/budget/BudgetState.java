@@ -1,0 +1,12 @@
+package io.sluice.sync.sender.budget;
+
+/**
+ * The state of a sink's byte budget on this node.
+ *
+ * @param renewsAtMs when the next period begins, in epoch milliseconds
+ */
+public record BudgetState(long usedBytes, long limitBytes, long renewsAtMs) {
+  public boolean usedUp() {
+    return usedBytes >= limitBytes;
+  }
+}

@@ -1,0 +1,80 @@
+package io.sluice.sync.sender.budget;
+
+import io.sluice.common.sync.BacklogOrder;
+import io.sluice.common.sync.LinkPolicy;
+import io.sluice.common.sync.RateSchedule;
+import io.sluice.sync.sender.core.Health;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * What a sink's budget and schedule allow a pipe to send at one time.
+ *
+ * @param notice tells the operator what is held back and until when; empty if there is nothing to
+ *     tell
+ */
+public record Restriction(Mode mode, String notice) {
+  public static final Restriction NONE = new Restriction(Mode.NONE, "");
+
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mmXXX", Locale.ROOT);
+
+  /** Which data is held back. Heartbeats never are. */
+  public enum Mode {
+    NONE,
+    PRIORITY_ONLY,
+    PAUSED
+  }
+
+  /**
+   * Decides at a time in epoch milliseconds. IoTDB as the receiver gets everything in order or
+   * nothing.
+   */
+  static Restriction of(
+      LinkPolicy policy, Optional<BudgetState> budget, boolean iotdb, long nowMs) {
+    boolean scheduled = policy.schedule().rateAt(nowMs, policy.zone(), 0) == RateSchedule.PAUSE;
+    Optional<BudgetState> usedUp = budget.filter(BudgetState::usedUp);
+    boolean priorities = !iotdb && !policy.backlogOrder().priorities().isEmpty();
+    Mode mode = Mode.NONE;
+    List<String> notices = new ArrayList<>();
+    if (usedUp.isPresent() && !priorities) {
+      mode = Mode.PAUSED;
+      notices.add(
+          "the sink's byte_budget is used up, so sending is paused until "
+              + resumption(policy, usedUp.get().renewsAtMs()));
+    } else {
+      if (scheduled) {
+        mode = Mode.PAUSED;
+        notices.add("the sink's rate_schedule pauses sending until " + resumption(policy, nowMs));
+      }
+      if (usedUp.isPresent()) {
+        mode = scheduled ? Mode.PAUSED : Mode.PRIORITY_ONLY;
+        notices.add(
+            "the sink's byte_budget is used up, so only priority series are sent until "
+                + resumption(policy, usedUp.get().renewsAtMs()));
+      }
+    }
+    if (iotdb && !policy.backlogOrder().equals(BacklogOrder.IN_ORDER)) {
+      notices.add(
+          "backlog_order and priority have no effect because the receiver is IoTDB, so data is sent in order");
+    }
+    return new Restriction(mode, String.join("; ", notices));
+  }
+
+  private static String resumption(LinkPolicy policy, long fromMs) {
+    OptionalLong atMs = policy.schedule().resumesAt(fromMs, policy.zone());
+    return atMs.isEmpty()
+        ? "the rate_schedule is changed"
+        : TIME.format(Instant.ofEpochMilli(atMs.getAsLong()).atZone(policy.zone()));
+  }
+
+  /** Returns a warning if there is a notice. */
+  public Health health() {
+    return notice.isEmpty() ? Health.NORMAL : new Health(Health.Level.WARN, notice);
+  }
+}

@@ -1,0 +1,60 @@
+package io.sluice.sync.sender.net;
+
+import io.sluice.common.sync.BacklogOrder;
+import io.sluice.sync.sender.budget.Restriction;
+import io.sluice.sync.sender.core.FeedEvent;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Turns changes of a pipe's {@link Restriction} into events for one of its feeds. Runs on the
+ * feed's event loop.
+ */
+final class FeedRestriction {
+  /**
+   * Bytes in flight are already charged to the budget, so a session may last this much longer to
+   * deliver them.
+   */
+  private static final long DRAIN_MS_MAX = 5_000;
+
+  private final CurrentTerms terms;
+  private Restriction told = Restriction.NONE;
+  private BacklogOrder toldOrder = BacklogOrder.IN_ORDER;
+  private OptionalLong drainsUntilMs = OptionalLong.empty();
+
+  FeedRestriction(CurrentTerms terms) {
+    this.terms = terms;
+  }
+
+  /** Returns whether the feed knows which data may be sent now. */
+  boolean isCurrent() {
+    return terms.restriction().mode() == told.mode();
+  }
+
+  /**
+   * Returns the event that the feed has yet to handle.
+   *
+   * @param inFlight whether chunks of a file are unacknowledged
+   */
+  Optional<FeedEvent> poll(boolean inFlight, long nowMs) {
+    Restriction now = terms.restriction();
+    BacklogOrder order = terms.now().backlogOrder();
+    boolean newSession =
+        now.mode() != told.mode()
+            || (now.mode() == Restriction.Mode.PRIORITY_ONLY && !order.equals(toldOrder));
+    if (newSession && inFlight) {
+      drainsUntilMs = OptionalLong.of(drainsUntilMs.orElse(nowMs + DRAIN_MS_MAX));
+      if (nowMs < drainsUntilMs.getAsLong()) {
+        return Optional.empty();
+      }
+    }
+    drainsUntilMs = OptionalLong.empty();
+    if (!newSession && now.equals(told)) {
+      return Optional.empty();
+    }
+    told = now;
+    toldOrder = order;
+    return Optional.of(
+        new FeedEvent.Restricted(now.mode() == Restriction.Mode.PAUSED, newSession, now.health()));
+  }
+}

@@ -1,0 +1,62 @@
+package io.sluice.sync.sender.net;
+
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.sluice.common.config.HostPort;
+import io.sluice.common.net.NetworkBuffers;
+import java.util.function.Consumer;
+
+/**
+ * Opens every connection to a sink, so that its budget and its TLS settings apply to all of them.
+ */
+final class SinkChannel {
+  private SinkChannel() {}
+
+  /**
+   * Begins to connect. There is no time-out: the caller closes the channel.
+   *
+   * @param protocol adds the caller's handlers, for which the channel becomes active when it can
+   *     carry their bytes
+   * @param unreachable is told why TCP could not connect; later failures reach the handlers
+   */
+  static Channel open(
+      EventLoop loop,
+      HostPort address,
+      CurrentTerms terms,
+      WireMonitor wire,
+      Consumer<Channel> protocol,
+      Consumer<String> unreachable) {
+    TlsOpening tls = terms.tls(address);
+    wire.countTraffic(terms::count);
+    return new Bootstrap()
+        .group(loop)
+        .channel(NioSocketChannel.class)
+        .option(ChannelOption.ALLOCATOR, NetworkBuffers.POOL)
+        .option(ChannelOption.TCP_NODELAY, true)
+        .option(ChannelOption.SO_KEEPALIVE, true)
+        .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0)
+        .handler(
+            new ChannelInitializer<Channel>() {
+              @Override
+              protected void initChannel(Channel made) {
+                made.pipeline().addLast(wire);
+                if (tls != null) {
+                  made.pipeline().addLast(tls);
+                }
+                protocol.accept(made);
+              }
+            })
+        .connect(address.host(), address.port())
+        .addListener(
+            future -> {
+              if (!future.isSuccess()) {
+                unreachable.accept(address + ": " + FeedConnection.textOf(future.cause()));
+              }
+            })
+        .channel();
+  }
+}
