@@ -7,6 +7,10 @@
   <dependencies>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-common</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
+    <dependency>
+      <groupId>io.netty</groupId><artifactId>netty-handler-proxy</artifactId>
+      <exclusions><exclusion><groupId>io.netty</groupId><artifactId>netty-codec-socks</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-base</artifactId></dependency>
     <dependency><groupId>org.apache.iotdb</groupId><artifactId>iotdb-thrift</artifactId></dependency>

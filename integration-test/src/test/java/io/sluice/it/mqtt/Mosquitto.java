@@ -2,10 +2,9 @@ package io.sluice.it.mqtt;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.sluice.common.tls.TestAuthority;
-import java.io.File;
+import io.sluice.it.InstalledPrograms;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -14,11 +13,9 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 
 /** A Mosquitto broker on loopback with a plain and a TLS port, and the program that publishes. */
 public final class Mosquitto implements AutoCloseable {
@@ -66,25 +63,15 @@ public final class Mosquitto implements AutoCloseable {
 
   /** Skips the test if Mosquitto is not installed, except in CI, where it fails. */
   public static void assumeInstalled() {
-    boolean installed = find("mosquitto").isPresent() && find("mosquitto_pub").isPresent();
-    assumeTrue(
-        installed || Boolean.parseBoolean(System.getenv("CI")),
-        "install the packages mosquitto and mosquitto-clients to run this test");
-  }
-
-  private static Optional<String> find(String program) {
-    return Arrays.stream((System.getenv("PATH") + ":/usr/sbin").split(File.pathSeparator, -1))
-        .map(directory -> Path.of(directory, program))
-        .filter(Files::isExecutable)
-        .map(Path::toString)
-        .findFirst();
+    InstalledPrograms.assume(
+        "the packages mosquitto and mosquitto-clients", "mosquitto", "mosquitto_pub");
   }
 
   void start() throws IOException {
     Path log = folder.resolve("mosquitto.log");
     process =
         new ProcessBuilder(
-                find("mosquitto").orElse("mosquitto"),
+                InstalledPrograms.find("mosquitto").orElse("mosquitto"),
                 "-c",
                 folder.resolve("mosquitto.conf").toString())
             .redirectErrorStream(true)

@@ -8,10 +8,13 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.net.NetworkBuffers;
+import io.sluice.common.sync.HttpProxy;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Opens every connection to a sink, so that its budget and its TLS settings apply to all of them.
+ * Opens every connection to a sink, so that its budget, its proxy and its TLS settings apply to all
+ * of them.
  */
 final class SinkChannel {
   private SinkChannel() {}
@@ -31,6 +34,8 @@ final class SinkChannel {
       Consumer<Channel> protocol,
       Consumer<String> unreachable) {
     TlsOpening tls = terms.tls(address);
+    Optional<HttpProxy> proxy = terms.now().link().proxy();
+    HostPort peer = proxy.map(HttpProxy::address).orElse(address);
     wire.countTraffic(terms::count);
     return new Bootstrap()
         .group(loop)
@@ -44,17 +49,22 @@ final class SinkChannel {
               @Override
               protected void initChannel(Channel made) {
                 made.pipeline().addLast(wire);
+                proxy.ifPresent(via -> made.pipeline().addLast(new ProxyTunnel(via, address)));
                 if (tls != null) {
                   made.pipeline().addLast(tls);
                 }
                 protocol.accept(made);
               }
             })
-        .connect(address.host(), address.port())
+        .connect(peer.host(), peer.port())
         .addListener(
             future -> {
               if (!future.isSuccess()) {
-                unreachable.accept(address + ": " + FeedConnection.textOf(future.cause()));
+                unreachable.accept(
+                    (proxy.isPresent() ? "the proxy " : "")
+                        + peer
+                        + ": "
+                        + FeedConnection.textOf(future.cause()));
               }
             })
         .channel();
