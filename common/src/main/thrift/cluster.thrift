@@ -100,6 +100,17 @@ struct PartingRegion {
   3: optional i64 ttlMs
 }
 
+/** A region whose drop a pipe with SyncDelOp has delivered; see DeliveredDrop. */
+struct DeliveredDropInfo {
+  1: required i64 pipeNumber
+  2: required i32 regionId
+  3: required string regionUuid
+  4: required string database
+  5: required i64 createdAtMs
+  6: required i64 index
+  7: required binary content
+}
+
 /** One series of a template; its type and storage as the TsFile format numbers them. */
 struct TemplateMeasurement {
   1: required string name
@@ -162,6 +173,8 @@ struct Catalog {
   15: optional map<string, string> functions
   /** By database, since 0.3.0; absent: none. */
   21: optional map<string, SpaceQuotaInfo> quotas
+  /** Since 0.4.0; absent: none. */
+  22: optional list<DeliveredDropInfo> deliveredDrops
   /** Only in the answer to a registration, since 0.3.0. Heartbeats keep it current. */
   16: optional FeatureLevelInfo features
   /** TTLs by device, or by a path that ends in .**; 0: points never expire. Absent: none. */
@@ -190,6 +203,7 @@ struct CatalogChange {
   14: optional map<string, string> functions
   20: optional map<string, i64> ttlRules
   21: optional map<string, SpaceQuotaInfo> quotas
+  22: optional list<DeliveredDropInfo> deliveredDrops
 }
 
 /** At most one of catalog and change is there; neither when the caller's version is the current one. */
@@ -834,6 +848,10 @@ struct PartRegionResp {
   1: required Status status
   /** Pipes whose receivers have all of the region and, where they take deletions, that it was dropped. */
   2: optional list<i64> passedPipes
+  /** The log index of the drop. Since 0.4.0. */
+  3: optional i64 dropIndex
+  /** A DropContent for each passed pipe that can repeat the drop. Since 0.4.0. */
+  4: optional map<i64, binary> dropContents
 }
 
 struct CreateRegionReq {

@@ -80,7 +80,7 @@ final class PendingDropRegions {
         regionId,
         () ->
             CompletableFuture.supplyAsync(() -> passed(regionId), executor)
-                .thenCompose(passed -> record(new PendingDropCommand.Passed(regionId, passed))));
+                .thenCompose(this::record));
   }
 
   /** Pipes that are dropped are through without any DataNode: it may be long gone. */
@@ -90,18 +90,19 @@ final class PendingDropRegions {
         : decider.apply(passed);
   }
 
-  private List<Long> passed(int regionId) {
+  private PendingDropCommand.Passed passed(int regionId) {
+    var nobody = new PendingDropCommand.Passed(regionId, List.of());
     ClusterImage now = image.get();
     Region region = now.databases().regions().get(regionId);
     if (region == null || !now.databases().pendingDrops().containsKey(regionId)) {
-      return List.of();
+      return nobody;
     }
     Optional<DataNodeMember> leader =
         ReplicaSeen.leader(health.replicas(now.databases().logOf(region)))
             .map(seen -> now.nodes().dataNodes().get(seen.dataNode()));
     if (leader.isEmpty()) {
       trouble(region, "no replica leads");
-      return List.of();
+      return nobody;
     }
     try {
       PartRegionResp answer =
@@ -109,14 +110,18 @@ final class PendingDropRegions {
       Optional<CallFailure> failure = CallFailure.of(leader.get(), answer.getStatus());
       if (failure.isPresent()) {
         trouble(region, failure.get().text());
-        return List.of();
+        return nobody;
       }
       troubles.remove(regionId);
       closed.add(regionId);
-      return answer.getPassedPipes();
+      return new PendingDropCommand.Passed(
+          regionId,
+          answer.getPassedPipes(),
+          answer.getDropIndex(),
+          answer.isSetDropContents() ? answer.getDropContents() : Map.of());
     } catch (TException e) {
       trouble(region, CallFailure.of(leader.get(), e).text());
-      return List.of();
+      return nobody;
     }
   }
 

@@ -96,6 +96,8 @@ final class RecordPayload {
       return PendingDropPayload.REGION_PARTING_SET;
     } else if (record instanceof MetadataRecord.RegionPendingDropGone) {
       return PendingDropPayload.REGION_PARTING_GONE;
+    } else if (record instanceof MetadataRecord.DropDelivered) {
+      return PendingDropPayload.DROP_DELIVERED;
     } else if (record instanceof MetadataRecord.UserSet) {
       return UserPayload.USER_SET;
     } else if (record instanceof MetadataRecord.UserGone) {
@@ -204,6 +206,8 @@ final class RecordPayload {
       FieldBytes.writeInts(out, silent.ids());
     } else if (record instanceof MetadataRecord.RegionPendingDropSet set) {
       PendingDropPayload.write(out, set.pendingDrop());
+    } else if (record instanceof MetadataRecord.DropDelivered delivered) {
+      PendingDropPayload.write(out, delivered.drop());
     } else if (record instanceof MetadataRecord.RegionPendingDropGone gone) {
       out.writeInt(gone.regionId());
     } else if (record instanceof MetadataRecord.UserSet set) {

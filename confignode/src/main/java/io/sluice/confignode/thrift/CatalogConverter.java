@@ -5,6 +5,7 @@ import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.CatalogChange;
 import io.sluice.common.rpc.DataNodeLocation;
 import io.sluice.common.rpc.DatabaseInfo;
+import io.sluice.common.rpc.DeliveredDropInfo;
 import io.sluice.common.rpc.PartingRegion;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.rpc.SpaceQuotaInfo;
@@ -13,6 +14,7 @@ import io.sluice.confignode.core.metadata.Database;
 import io.sluice.confignode.core.metadata.Identity;
 import io.sluice.confignode.core.metadata.PendingDrop;
 import io.sluice.confignode.core.metadata.Region;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -32,6 +34,7 @@ public final class CatalogConverter {
         .setRoles(UserConverter.roles(image))
         .setQuotas(quotas(image))
         .setPartings(pendingDrops(image))
+        .setDeliveredDrops(deliveredDrops(image))
         .setTemplates(TemplateConverter.templates(image))
         .setTemplatePaths(TemplateConverter.paths(image))
         .setFunctions(image.functions());
@@ -90,6 +93,9 @@ public final class CatalogConverter {
     if (!before.nodes().configNodes().equals(image.nodes().configNodes())) {
       change.setConfigNodes(ImageConverter.configNodes(image));
     }
+    if (!before.deliveredDrops().equals(image.deliveredDrops())) {
+      change.setDeliveredDrops(deliveredDrops(image));
+    }
     if (!before.quotas().equals(image.quotas())) {
       change.setQuotas(quotas(image));
     }
@@ -119,6 +125,26 @@ public final class CatalogConverter {
                     database,
                     new SpaceQuotaInfo(quota.devices(), quota.series(), quota.diskBytes())));
     return quotas;
+  }
+
+  private static List<DeliveredDropInfo> deliveredDrops(ClusterImage image) {
+    return image.deliveredDrops().drops().stream()
+        .map(
+            drop ->
+                new DeliveredDropInfo(
+                    drop.pipeNumber(),
+                    drop.regionId(),
+                    drop.region().toString(),
+                    drop.database(),
+                    drop.createdAtMs(),
+                    drop.index(),
+                    copyOf(drop.content())))
+        .toList();
+  }
+
+  /** Thrift needs a buffer whose array it can access. */
+  private static ByteBuffer copyOf(ByteBuffer content) {
+    return ByteBuffer.allocate(content.remaining()).put(content).flip();
   }
 
   private static List<DataNodeLocation> dataNodes(ClusterImage image) {

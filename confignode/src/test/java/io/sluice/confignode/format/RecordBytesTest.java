@@ -11,6 +11,7 @@ import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.rights.Grants;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.sync.Compression;
+import io.sluice.common.sync.DeliveredDrop;
 import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.common.sync.Linger;
 import io.sluice.common.sync.LinkAttributes;
@@ -331,6 +332,11 @@ class RecordBytesTest {
           new MetadataRecord.ReceiptsAdded("s", 5, List.of(-1L, 2L)),
           new MetadataRecord.ReceiptsGone("t"));
 
+  private static final List<MetadataRecord> DELIVERED_DROPS =
+      List.of(
+          new MetadataRecord.DropDelivered(
+              new DeliveredDrop(3, 4, ID, "root.a", 5, 6, ByteBuffer.wrap(new byte[] {7, 8}))));
+
   private static final Proposal PROPOSAL = new Proposal(ID, 5, 29, RECORDS);
 
   @Test
@@ -351,6 +357,7 @@ class RecordBytesTest {
                 QUOTAS,
                 SENDERS,
                 RECEIPTS,
+                DELIVERED_DROPS,
                 List.of(new MetadataRecord.FeatureLevelSet(3)))
             .flatMap(List::stream)
             .map(MetadataRecord::getClass)
@@ -496,6 +503,14 @@ class RecordBytesTest {
     ClusterImage image = ClusterImage.EMPTY.replay(RECORDS).replay(CONTINUOUS_QUERIES);
     assertThat(image.continuousQueries().get("stündlich").dueAtMs()).isEqualTo(1_700_003_600_013L);
     assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
+  }
+
+  @Test
+  void deliveredDropsAreTheGoldenBytes() throws IOException {
+    Proposal proposal = new Proposal(ID, 5, 39, DELIVERED_DROPS);
+    assertThat(hex(proposal.toBytes())).isEqualTo(golden("delivered-drops-v1.hex"));
+    assertThat(Proposal.fromBytes(ByteBuffer.wrap(proposal.toBytes()), "entry"))
+        .isEqualTo(proposal);
   }
 
   @Test

@@ -11,9 +11,11 @@ import io.sluice.common.credential.SaltedKey;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.credential.Verifier;
 import io.sluice.common.sync.Compression;
+import io.sluice.common.sync.DropContent;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.Source;
+import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.sync.StoredSeries;
 import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.DigestSpans;
@@ -38,6 +40,7 @@ import io.sluice.sync.sender.core.Health;
 import io.sluice.sync.sender.net.ReceiverQuestions;
 import io.sluice.sync.sender.port.FakeSourceRegion;
 import io.sluice.sync.sender.port.FakeSourceRegions;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -567,5 +570,47 @@ class SenderCredentialsTest {
     assertThat(challenges)
         .extracting(frame -> ((Frame.ProofWanted) frame).salt())
         .satisfies(salts -> assertThat(salts.get(0)).isEqualTo(salts.get(1)));
+  }
+
+  /** Sends one point, and returns a frame that repeats the drop of its region. */
+  private Frame.RepeatDrop dropAfterOnePoint(SyncSender sender) {
+    fill();
+    awaitArrived(sender);
+    SourceCheckpoint fed = cluster.checkpoints().get(0);
+    ByteBuffer content =
+        new DropContent(fed.epochs(), Map.of("root.a.d", List.of("s"))).encode().orElseThrow();
+    return new Frame.RepeatDrop(
+        fed.source().clusterId(),
+        1,
+        new Frame.DropId(fed.source().regionId(), "root.a", 99),
+        List.of(),
+        content);
+  }
+
+  private static Frame.DropsMissing ask(SyncSender sender, Frame.FromSender frame)
+      throws IOException {
+    try (ReceiverQuestions questions = sender.compare(1, List::of)) {
+      return questions.ask(frame, Frame.DropsMissing.class);
+    }
+  }
+
+  @Test
+  void repeatedDropNeedsThePrivilegeOnlyWhileItIsMissing() throws Exception {
+    users.set("edge", "secret");
+    SyncSender sender = started(receiver(), "edge", "secret");
+    Frame.RepeatDrop drop = dropAfterOnePoint(sender);
+    var list = new Frame.Drops(drop.clusterId(), 1, List.of(drop.drop()));
+    assertThat(ask(sender, list).regions()).containsExactly(drop.drop().region());
+
+    users.deniedDevices.put(SenderUsers.Act.DELETE, "root.a.d");
+    assertThatThrownBy(() -> ask(sender, drop)).hasMessageContaining("DELETE on root.a.d");
+    users.lacking.add(SenderUsers.Act.DELETE);
+    assertThatThrownBy(() -> ask(sender, list)).hasMessageContaining("DELETE on root.a");
+    assertThat(cluster.points()).hasSize(1);
+
+    users.deniedDevices.clear();
+    assertThat(ask(sender, drop).failure()).isEmpty();
+    assertThat(cluster.points()).isEmpty();
+    assertThat(ask(sender, list).regions()).isEmpty();
   }
 }

@@ -14,6 +14,7 @@ import io.sluice.common.time.WallClock;
 import io.sluice.sync.sender.budget.BudgetState;
 import io.sluice.sync.sender.budget.SinkMeters;
 import io.sluice.sync.sender.config.PipeSpec;
+import io.sluice.sync.sender.config.RepeatableDrops;
 import io.sluice.sync.sender.config.SinkTarget;
 import io.sluice.sync.sender.config.SinkTerms;
 import io.sluice.sync.sender.config.SyncSenderOptions;
@@ -26,6 +27,7 @@ import io.sluice.sync.sender.net.DigestLink;
 import io.sluice.sync.sender.net.Feed;
 import io.sluice.sync.sender.net.FeedClaims;
 import io.sluice.sync.sender.net.KnownReceivers;
+import io.sluice.sync.sender.net.PipeDrops;
 import io.sluice.sync.sender.net.ReceiverQuestions;
 import io.sluice.sync.sender.net.RegionFeed;
 import io.sluice.sync.sender.port.SourceRegion;
@@ -85,6 +87,7 @@ public final class SyncSender implements AutoCloseable {
 
   private SyncSenderOptions options;
   private LongConsumer told = pipeNumber -> {};
+  private RepeatableDrops drops = pipeNumber -> List.of();
   private boolean resting;
   private boolean closed;
 
@@ -204,6 +207,8 @@ public final class SyncSender implements AutoCloseable {
     CurrentTerms terms =
         new CurrentTerms(
             spec.terms(), spec.receiverCluster(), meters.of(spec.sinkName()), contexts, handshakes);
+
+    terms.repeat(new PipeDrops(regions.clusterId(), spec.number(), spec.scope().prefix(), drops));
     var sink = new HostPort(spec.host(), spec.port());
     var iotdb =
         new IotdbLink(
@@ -250,6 +255,11 @@ public final class SyncSender implements AutoCloseable {
    */
   public synchronized void whenTold(LongConsumer told) {
     this.told = told;
+  }
+
+  /** Makes pipes repeat these drops for a restored receiver. Call before the first start. */
+  public synchronized void repeatDrops(RepeatableDrops drops) {
+    this.drops = drops;
   }
 
   /**

@@ -402,6 +402,52 @@ public sealed interface Frame {
     }
   }
 
+  /**
+   * A frame that repeats the drop of a database for a restored receiver (ADR 78). Since version 5.
+   */
+  sealed interface OfDrops extends Frame {}
+
+  /**
+   * The drop of a region.
+   *
+   * @param database with the pipe's prefix
+   * @param index of the drop in the region's log
+   */
+  record DropId(UUID region, String database, long index) {}
+
+  /** Lists drops that a pipe has delivered. */
+  record Drops(UUID clusterId, long pipeNumber, List<DropId> drops) implements FromSender, OfDrops {
+    public Drops {
+      drops = List.copyOf(drops);
+    }
+  }
+
+  /**
+   * Repeats a drop that the receiver lacks.
+   *
+   * @param successors the regions of later databases that can have the same series
+   * @param content a {@link io.sluice.common.sync.DropContent}
+   */
+  record RepeatDrop(
+      UUID clusterId, long pipeNumber, DropId drop, List<UUID> successors, ByteBuffer content)
+      implements FromSender, OfDrops {
+    public RepeatDrop {
+      successors = List.copyOf(successors);
+    }
+  }
+
+  /**
+   * Answers {@link Drops} and {@link RepeatDrop}.
+   *
+   * @param regions whose drops the sender must repeat
+   * @param failure why the request must be made again later; empty if it has succeeded
+   */
+  record DropsMissing(List<UUID> regions, String failure) implements FromReceiver, OfDrops {
+    public DropsMissing {
+      regions = List.copyOf(regions);
+    }
+  }
+
   /** Answers {@link UnselectedWanted}. */
   record Unselected(long series) implements FromReceiver {}
 

@@ -108,6 +108,8 @@ final class FrameBody {
       return HistoryBody.type(history);
     } else if (frame instanceof Frame.OfRows rows) {
       return RowsBody.type(rows);
+    } else if (frame instanceof Frame.OfDrops drops) {
+      return DropsBody.type(drops);
     } else if (frame instanceof Frame.OfProperties properties) {
       return PropertyBody.type(properties);
     }
@@ -121,6 +123,8 @@ final class FrameBody {
             || type == WELCOME
             || type == CONFLICT
             || type == DigestBody.TTLS
+            || type == DropsBody.DROPS
+            || type == DropsBody.REPEAT_DROP
             || type == HistoryBody.POINTS
             || type == PropertyBody.PROPERTIES
         ? FrameLimits.BODY_BYTES_MAX
@@ -172,6 +176,8 @@ final class FrameBody {
       PropertyBody.write(properties, out);
     } else if (frame instanceof Frame.OfRows rows) {
       RowsBody.write(rows, out);
+    } else if (frame instanceof Frame.OfDrops drops) {
+      DropsBody.write(drops, out);
     } else if (frame instanceof Frame.History history) {
       HistoryBody.write(history, out);
     } else if (frame instanceof Frame.FromReceiver answer) {
@@ -320,6 +326,8 @@ final class FrameBody {
         yield new Frame.Shared(device, SyncBytes.readUuid(in));
       }
       case CONFLICT -> ConflictBody.read(in);
+      case DropsBody.DROPS, DropsBody.DROPS_MISSING, DropsBody.REPEAT_DROP ->
+          DropsBody.read(type, in);
       case PropertyBody.PROPERTIES_OFFERED,
           PropertyBody.PROPERTY_POSITIONS,
           PropertyBody.PROPERTIES,

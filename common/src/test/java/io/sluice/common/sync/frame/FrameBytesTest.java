@@ -91,6 +91,13 @@ class FrameBytesTest {
                 new DigestSpans(part, List.of(span, new TimeRange(1_001, Long.MAX_VALUE))),
                 new DigestSpans(new DigestPart("root.a.e", List.of()), List.of(span)))));
     frames.put("rows_wanted", new Frame.RowsWanted(asker, part, span));
+    var drop = new Frame.DropId(REGION, "root.a", 9);
+    frames.put("drops", new Frame.Drops(CLUSTER, 3, List.of(drop)));
+    frames.put("drops_missing", new Frame.DropsMissing(List.of(REGION), "x"));
+    frames.put(
+        "repeat_drop",
+        new Frame.RepeatDrop(
+            CLUSTER, 3, drop, List.of(CLUSTER), ByteBuffer.wrap(new byte[] {1, 2})));
     frames.put("ttls_wanted", new Frame.TtlsWanted(asker));
     var ttl = new DatabaseTtl("root.a", 1_000, new TreeMap<>(Map.of("root.a.d", 5L)));
     frames.put("ttls", new Frame.Ttls(new ExpiryCutoffs(ttl, 1_700)));

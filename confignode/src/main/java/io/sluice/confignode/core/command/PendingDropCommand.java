@@ -1,14 +1,18 @@
 package io.sluice.confignode.core.command;
 
+import io.sluice.common.feature.Feature;
+import io.sluice.common.sync.DeliveredDrop;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.Database;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.PendingDrop;
 import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.core.metadata.RegionChange;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 
 /** Wishes about regions of dropped databases that pipes have still to ship. */
@@ -16,10 +20,21 @@ public sealed interface PendingDropCommand extends Command {
   /**
    * These pipes' receivers have all of the region and know that it was dropped. The last one lets
    * it go; pipes that were dropped meanwhile are waited for no more.
+   *
+   * @param dropIndex of the drop in the region's log
+   * @param contents by pipe number, what the pipes need to repeat the drop
    */
-  record Passed(int regionId, Collection<Long> pipes) implements PendingDropCommand {
+  record Passed(
+      int regionId, Collection<Long> pipes, long dropIndex, Map<Long, ByteBuffer> contents)
+      implements PendingDropCommand {
     public Passed {
       pipes = List.copyOf(pipes);
+      contents = Map.copyOf(contents);
+    }
+
+    /** Creates the command for a drop that no pipe can repeat. */
+    public Passed(int regionId, Collection<Long> pipes) {
+      this(regionId, pipes, 0, Map.of());
     }
 
     @Override
@@ -31,13 +46,40 @@ public sealed interface PendingDropCommand extends Command {
       SortedSet<Long> rest = pendingDrop.without(pipes, image);
       if (rest.equals(pendingDrop.pipes())) {
         return List.of();
-      } else if (!rest.isEmpty()) {
-        return List.of(new MetadataRecord.RegionPendingDropSet(pendingDrop.withPipes(rest)));
       }
-      List<MetadataRecord> records = new ArrayList<>();
-      records.add(new MetadataRecord.RegionPendingDropGone(regionId));
-      records.addAll(draining(image, regionId));
+      // One catalog version both publishes the drop and lets the pipe send the database's
+      // successor.
+      List<MetadataRecord> records = new ArrayList<>(delivered(image, pendingDrop));
+      if (rest.isEmpty()) {
+        records.add(new MetadataRecord.RegionPendingDropGone(regionId));
+        records.addAll(draining(image, regionId));
+      } else {
+        records.add(new MetadataRecord.RegionPendingDropSet(pendingDrop.withPipes(rest)));
+      }
       return records;
+    }
+
+    private List<MetadataRecord> delivered(ClusterImage image, PendingDrop pendingDrop) {
+      if (image.featureLevel() < Feature.DELIVERED_DROPS.level()) {
+        return List.of();
+      }
+      Region region = image.databases().regions().get(regionId);
+      return PendingDrop.shipping(image).stream()
+          .filter(pipe -> pipes.contains(pipe) && pendingDrop.pipes().contains(pipe))
+          .filter(pipe -> image.pipes().pipes().get(pipe).syncDeletions())
+          .map(
+              pipe ->
+                  new DeliveredDrop(
+                      pipe,
+                      regionId,
+                      region.uuid(),
+                      region.database(),
+                      region.createdAtMs(),
+                      dropIndex,
+                      contents.getOrDefault(pipe, ByteBuffer.allocate(0))))
+          .filter(image.deliveredDrops()::needs)
+          .<MetadataRecord>map(MetadataRecord.DropDelivered::new)
+          .toList();
     }
   }
 

@@ -34,6 +34,7 @@ public record ClusterImage(
     PersistentMap<String, Sender> senders,
     PersistentMap<String, SpaceQuota> quotas,
     PersistentMap<String, Receipts> receipts,
+    DeliveredDrops deliveredDrops,
     int featureLevel,
     long catalogVersion,
     long revision) {
@@ -51,6 +52,7 @@ public record ClusterImage(
           PersistentMap.empty(),
           PersistentMap.empty(),
           PersistentMap.empty(),
+          DeliveredDrops.NONE,
           FeatureLevels.OF_0_1_0,
           0,
           0);
@@ -116,6 +118,7 @@ public record ClusterImage(
         (stream, r) ->
             records.add(
                 new MetadataRecord.ReceiptsAdded(stream, r.updatedAtMs(), r.fingerprints())));
+    deliveredDrops.drops().forEach(drop -> records.add(new MetadataRecord.DropDelivered(drop)));
     records.add(
         new MetadataRecord.CountersSet(
             nodes.nextId(),
@@ -159,6 +162,17 @@ public record ClusterImage(
   ClusterImage with(PipesImage changed) {
     Draft next = new Draft();
     next.pipes = changed;
+    next.deliveredDrops = deliveredDrops.ofExisting(changed);
+    if (!next.deliveredDrops.equals(deliveredDrops)) {
+      next.catalogVersion++;
+    }
+    return next.image();
+  }
+
+  ClusterImage with(DeliveredDrops changed) {
+    Draft next = new Draft();
+    next.deliveredDrops = changed;
+    next.catalogVersion++;
     return next.image();
   }
 
@@ -230,6 +244,7 @@ public record ClusterImage(
     private PersistentMap<String, Sender> senders = ClusterImage.this.senders;
     private PersistentMap<String, SpaceQuota> quotas = ClusterImage.this.quotas;
     private PersistentMap<String, Receipts> receipts = ClusterImage.this.receipts;
+    private DeliveredDrops deliveredDrops = ClusterImage.this.deliveredDrops;
     private int featureLevel = ClusterImage.this.featureLevel;
     private long catalogVersion = ClusterImage.this.catalogVersion;
     private long revision = ClusterImage.this.revision;
@@ -247,6 +262,7 @@ public record ClusterImage(
           senders,
           quotas,
           receipts,
+          deliveredDrops,
           featureLevel,
           catalogVersion,
           revision);

@@ -1,6 +1,7 @@
 package io.sluice.confignode.core.metadata;
 
 import io.sluice.common.rights.Grants;
+import io.sluice.common.sync.DeliveredDrop;
 import java.util.List;
 
 /**
@@ -211,6 +212,14 @@ public sealed interface MetadataRecord {
     }
   }
 
+  /** A pipe with SyncDelOp has delivered the drop of a region. */
+  record DropDelivered(DeliveredDrop drop) implements MetadataRecord {
+    @Override
+    public ClusterImage replayOn(ClusterImage image) {
+      return image.with(image.deliveredDrops().with(drop));
+    }
+  }
+
   /** The last record of a snapshot: the counters exactly as they were. */
   record CountersSet(
       int nextNodeId,
@@ -236,6 +245,7 @@ public sealed interface MetadataRecord {
           image.senders(),
           image.quotas(),
           image.receipts(),
+          image.deliveredDrops(),
           image.featureLevel(),
           catalogVersion,
           revision);

@@ -41,6 +41,9 @@ final class CatalogModel {
     if (change.isSetUsers()) {
       catalog.setUsers(change.getUsers()).setRoles(change.getRoles());
     }
+    if (change.isSetDeliveredDrops()) {
+      catalog.setDeliveredDrops(change.getDeliveredDrops());
+    }
     if (change.isSetPartings()) {
       catalog.setPartings(change.getPartings());
     }

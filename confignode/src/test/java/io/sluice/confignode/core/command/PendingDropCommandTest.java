@@ -12,11 +12,21 @@ import static io.sluice.confignode.core.command.Images.running;
 import static io.sluice.confignode.core.command.Images.sink;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.sync.DeliveredDrop;
+import io.sluice.common.sync.DropContent;
+import io.sluice.common.sync.PipeScope;
 import io.sluice.confignode.core.metadata.ClusterImage;
+import io.sluice.confignode.core.metadata.DeliveredDrops;
+import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.core.region.RegionSteps;
+import io.sluice.confignode.thrift.CatalogConverter;
+import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What becomes of a dropped database's regions while there are pipes. */
@@ -116,5 +126,81 @@ class PendingDropCommandTest {
     assertThat(ClusterImage.EMPTY.replay(image.asRecords())).isEqualTo(image);
     assertThat(image.databases().pendingDrops().get(0).pipes())
         .isEqualTo(new TreeSet<>(List.of(1L)));
+  }
+
+  private static ClusterImage withDeletingPipe(int featureLevel) {
+    ClusterImage image =
+        TWO_PIPES.replay(List.of(new MetadataRecord.FeatureLevelSet(featureLevel)));
+    image =
+        after(
+            image,
+            new PipeCommand.Begin(
+                new PipeRequest.Create("r", "s", PipeScope.from(0), true), ids(1, 2)));
+    return dropped(after(image, end(image, true)));
+  }
+
+  private static PendingDropCommand.Passed delivered(int region, int contentBytes) {
+    ByteBuffer content = ByteBuffer.allocate(contentBytes);
+    return new PendingDropCommand.Passed(
+        region, List.of(1L, 2L, 3L), 9, Map.of(1L, content, 3L, content));
+  }
+
+  @Test
+  void deliveredDropIsKeptUntilItsPipeIsDropped() {
+    ClusterImage before = withDeletingPipe(4);
+    ClusterImage image = after(before, delivered(0, 5), delivered(0, 5));
+
+    assertThat(CatalogConverter.change(before, image).getDeliveredDrops())
+        .extracting(drop -> List.of(drop.getPipeNumber(), drop.getDatabase(), drop.getIndex()))
+        .containsExactly(List.of(3L, "root.a", 9L));
+    assertThat(ClusterImage.EMPTY.replay(image.asRecords())).isEqualTo(image);
+
+    ClusterImage later = after(image, new PipeCommand.Begin(new PipeRequest.Drop("r"), ids(1, 2)));
+    assertThat(later.catalogVersion()).isGreaterThan(image.catalogVersion());
+    assertThat(CatalogConverter.change(image, later).getDeliveredDrops()).isEmpty();
+  }
+
+  @Test
+  void dropIsNotKeptWithoutDeliveryOrBeforeAllNodesAreUpgraded() {
+    assertThat(after(withDeletingPipe(3), delivered(0, 5)).deliveredDrops().drops()).isEmpty();
+    var ofOthers = new PendingDropCommand.Passed(0, List.of(1L), 9, delivered(0, 5).contents());
+    assertThat(after(withDeletingPipe(4), ofOthers).deliveredDrops().drops()).isEmpty();
+  }
+
+  @Test
+  void dropWithoutContentIsKeptOnlyAsASuccessor() throws Exception {
+    ClusterImage image = after(withDeletingPipe(4), delivered(0, 5), delivered(1, 0));
+    image = image.replay(database("root.a", 1).decide(image, 77));
+    image = after(dropped(image), delivered(2, 0));
+
+    assertThat(image.deliveredDrops().drops())
+        .extracting(DeliveredDrop::regionId)
+        .containsExactly(0, 2);
+  }
+
+  @Test
+  void oldestDropsMakeRoom() {
+    assertThat(keptOf(200, 1)).hasSize(DeliveredDrops.REGIONS_MAX).startsWith(72).endsWith(199);
+    assertThat(keptOf(10, DropContent.BYTES_MAX)).containsExactly(2, 3, 4, 5, 6, 7, 8, 9);
+  }
+
+  private static List<Integer> keptOf(int regions, int contentBytes) {
+    List<MetadataRecord> records =
+        IntStream.range(0, regions)
+            .<MetadataRecord>mapToObj(
+                id ->
+                    new MetadataRecord.DropDelivered(
+                        new DeliveredDrop(
+                            3,
+                            id,
+                            new UUID(0, id),
+                            "root.a",
+                            id,
+                            9,
+                            ByteBuffer.allocate(contentBytes))))
+            .toList();
+    return withDeletingPipe(4).replay(records).deliveredDrops().drops().stream()
+        .map(DeliveredDrop::regionId)
+        .toList();
   }
 }

@@ -122,6 +122,8 @@ public final class CatalogIndex {
         .setTtlRules(change.isSetTtlRules() ? change.getTtlRules() : before.getTtlRules())
         .setRoles(change.isSetRoles() ? change.getRoles() : before.getRoles())
         .setQuotas(change.isSetQuotas() ? change.getQuotas() : before.getQuotas())
+        .setDeliveredDrops(
+            change.isSetDeliveredDrops() ? change.getDeliveredDrops() : before.getDeliveredDrops())
         .setPartings(change.isSetPartings() ? change.getPartings() : before.getPartings())
         .setTemplates(change.isSetTemplates() ? change.getTemplates() : before.getTemplates())
         .setTemplatePaths(

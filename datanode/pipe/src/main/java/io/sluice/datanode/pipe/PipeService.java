@@ -113,6 +113,7 @@ public final class PipeService implements AutoCloseable {
             () -> options.streaming() && clusterRegions.features().supports(Feature.STREAMED_ROWS));
     sources.poll();
     sender = new SyncSender(options.sender(), sources, options.contexts(), clock);
+    sender.repeatDrops(new CatalogDrops(clusterRegions::catalog));
     history = new HistoryFetch(sender, clusterRegions, files.writer(), parts);
     backlog = new PipeBacklog(sources::led, sender::shipped, clock);
     table = openTable(options, baselines, clock);

@@ -14,13 +14,16 @@ import io.sluice.common.time.WallClock;
 import io.sluice.datanode.internal.server.PipeControl;
 import io.sluice.datanode.pipe.core.KnownPipe;
 import io.sluice.datanode.pipe.core.KnownPipes;
+import io.sluice.datanode.pipe.outgoing.DroppedSeries;
 import io.sluice.datanode.pipe.outgoing.PipeBaselines;
 import io.sluice.storage.region.SelectionStep;
 import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.sync.sender.SyncSender;
 import io.sluice.sync.sender.config.PipeSpec;
 import io.sluice.sync.sender.core.Health;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -296,6 +299,12 @@ public final class PipeTableHolder implements PipeControl {
   @Override
   public List<Long> past(UUID region, long index) {
     return sender.past(region, index);
+  }
+
+  @Override
+  public Optional<ByteBuffer> dropContent(LocalRegion region, long pipeNumber) {
+    return Optional.ofNullable(known.pipes().get(pipeNumber))
+        .flatMap(pipe -> DroppedSeries.of(region, PipeConverter.spec(pipe.what())));
   }
 
   @Override

@@ -5,18 +5,29 @@ import static io.sluice.storage.region.Writes.tablet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.common.file.DurableFiles;
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.Catalog;
+import io.sluice.common.rpc.DeliveredDropInfo;
 import io.sluice.common.rpc.PartRegionResp;
 import io.sluice.common.rpc.PartingRegion;
 import io.sluice.common.rpc.PipeOperation;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.status.StatusCode;
+import io.sluice.common.sync.PathPrefix;
+import io.sluice.common.sync.PipeScope;
+import io.sluice.common.sync.PipeSelection;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.internal.server.InternalService;
+import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.replica.LocalRegion;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +40,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class DroppedDatabaseTest extends ConnectedClusters {
   private static final String DEVICE = "root.vehicle.d";
+
+  private final List<DeliveredDropInfo> delivered = new ArrayList<>();
+
+  /** False has the effect of a receiver that is too old to be told of delivered drops. */
+  private boolean repeatsDrops = true;
 
   DroppedDatabaseTest() {
     super(2, 3);
@@ -71,13 +87,29 @@ class DroppedDatabaseTest extends ConnectedClusters {
       assertThat(answer.getStatus().getCode()).isEqualTo(StatusCode.SUCCESS);
       List<Long> pipes = new ArrayList<>(pendingDrop.getPipeNumbers());
       pipes.removeAll(answer.getPassedPipes());
+      RegionInfo region = pendingDrop.getRegion();
+      answer
+          .getDropContents()
+          .forEach(
+              (pipe, content) ->
+                  delivered.add(
+                      new DeliveredDropInfo(
+                          pipe,
+                          region.getId(),
+                          uuid,
+                          region.getDatabase(),
+                          region.getCreatedAtMs(),
+                          answer.getDropIndex(),
+                          content)));
       if (pipes.isEmpty()) {
         assertThat(service.deleteRegion(uuid).getCode()).isEqualTo(StatusCode.SUCCESS);
       } else {
         rest.add(new PartingRegion(pendingDrop.getRegion(), pipes));
       }
     }
-    edge.decide(now -> now.setPartings(rest));
+    edge.decide(
+        now ->
+            now.setPartings(rest).setDeliveredDrops(repeatsDrops ? List.copyOf(delivered) : null));
   }
 
   /** STOP is answered before the feeds have stopped; then they tell the receiver. */
@@ -204,5 +236,118 @@ class DroppedDatabaseTest extends ConnectedClusters {
     settle();
     assertThat(edge.pipes().reports())
         .allMatch(report -> report.pipeNumber() != 2 || report.database().equals("root.ship"));
+  }
+
+  private void backUpCloud() throws Exception {
+    cloud.stop();
+    try (Stream<Path> files = Files.walk(cloud.folder)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, folder.resolve("backup").resolve(cloud.folder.relativize(file)));
+      }
+    }
+    cloud.start();
+  }
+
+  private void restoreCloud() throws Exception {
+    cloud.stop();
+    DurableFiles.deleteTree(cloud.folder);
+    Files.move(folder.resolve("backup"), cloud.folder);
+    cloud.start();
+  }
+
+  private void sendHeartbeats() {
+    edge.pipes().sendHeartbeats("edge", "test");
+  }
+
+  @Test
+  void heartbeatRepeatsADropForARestoredReceiverAndSparesOtherPoints() throws Exception {
+    sinkOptions = sink -> sink.setHeartbeatIntervalSeconds(1);
+    scope = new PipeScope(PipeSelection.ALL, PathPrefix.parse("root.site"), false);
+    cloud.write(row("root.site.vehicle.d1", "own", 5, 5), "root.site.vehicle.d1");
+    run(1);
+    sendHeartbeats();
+    for (String measurement : List.of("gone", "deleted", "deselected")) {
+      edge.write(row(DEVICE + 1, measurement, 1, 1), DEVICE + 1);
+    }
+    await().atMost(PATIENCE).until(() -> cloud.points().size() == 4);
+    cloud.write(row("root.site.vehicle.d1", "gone", 6, 6), "root.site.vehicle.d1");
+    backUpCloud();
+    scope =
+        scope.alteredTo(
+            SelectingClusters.selection(TimeRange.ALL, "root.**.gone", "root.**.deleted"));
+    operate(PipeOperation.ALTER, 1);
+    edge.write(
+        new LogEntry.DeleteSeries(List.of(PathPattern.parse("root.**.deleted"))), DEVICE + 1);
+    drop("root.vehicle", 1L);
+    awaitGone();
+    Map<String, String> expected =
+        Map.of(
+            "root.site.vehicle.d1.own 5",
+            "5",
+            "root.site.vehicle.d1.gone 6",
+            "6",
+            "root.site.vehicle.d1.deselected 1",
+            "1");
+    awaitAtCloud(expected);
+    scope = scope.alteredTo(PipeSelection.ALL);
+    operate(PipeOperation.ALTER, 1);
+
+    restoreCloud();
+
+    assertThat(edge.regions()).isEmpty();
+    awaitAtCloud(expected);
+  }
+
+  /** Drops root.vehicle after a backup of the cloud, and returns the points in that backup. */
+  private Map<String, String> dropAfterBackup() throws Exception {
+    sinkOptions = sink -> sink.setHeartbeatIntervalSeconds(1);
+    run(1);
+    write(1_000);
+    Map<String, String> backedUp = edge.points();
+    awaitAtCloud(backedUp);
+    backUpCloud();
+    drop("root.vehicle", 1L);
+    awaitGone();
+    return backedUp;
+  }
+
+  @Test
+  void dropIsRepeatedBeforeTheRowsOfItsSuccessor() throws Exception {
+    dropAfterBackup();
+    write(2_000);
+    awaitAtCloud(edge.points());
+
+    restoreCloud();
+
+    awaitAtCloud(edge.points());
+    sendHeartbeats();
+    cloud.stop();
+    cloud.start();
+    write(3_000);
+    awaitAtCloud(edge.points());
+  }
+
+  @Test
+  void dropIsNotRepeatedAfterItsSuccessorHasArrived() throws Exception {
+    repeatsDrops = false;
+    Map<String, String> all = dropAfterBackup();
+    restoreCloud();
+    write(2_000);
+    all.putAll(edge.points());
+    awaitAtCloud(all);
+
+    repeatsDrops = true;
+    settle();
+    sendHeartbeats();
+
+    await().atMost(PATIENCE).until(() -> delivered.stream().allMatch(this::isSettledAtCloud));
+    assertThat(cloud.points()).isEqualTo(all);
+  }
+
+  private boolean isSettledAtCloud(DeliveredDropInfo drop) {
+    return cloud.regions().stream()
+        .flatMap(region -> region.image().appliedPositions().entrySet().stream())
+        .filter(applied -> applied.getKey().regionId().toString().equals(drop.getRegionUuid()))
+        .allMatch(applied -> applied.getValue().index() == drop.getIndex());
   }
 }

@@ -74,7 +74,7 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
   /** A HELLO, a NOTICE or a question has come. */
   private boolean shaken;
 
-  /** A HELLO or a NOTICE has come: this connection does not ask. */
+  /** A HELLO, a NOTICE or a list of drops has come: WAIT is no answer on this connection. */
   private boolean feeds;
 
   /** Whether the session has accepted a HELLO or answered a question. */
@@ -152,7 +152,9 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
     } else if (message instanceof Frame.Introduction
         || message instanceof Frame.Heartbeat
         || heartbeats != null
-            && !(message instanceof Frame.Identify || message instanceof Frame.Proof)) {
+            && !(message instanceof Frame.Identify
+                || message instanceof Frame.Proof
+                || message instanceof Frame.OfDrops)) {
       heartbeatFrame(message);
     } else if (message instanceof Frame.FromSender frame) {
       long bytes = FRAME_BYTES;
@@ -162,7 +164,7 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
         bytes += 16L * history.epochs().spans().size();
       } else if (frame instanceof Frame.CurrentPipes current) {
         bytes += 16L * current.pipes().size();
-      } else if (asks(frame)) {
+      } else if (asks(frame) || frame instanceof Frame.OfDrops) {
         bytes = DigestHandler.QUESTION_BYTES;
       } else if (frame instanceof Frame.Properties properties) {
         bytes += properties.content().remaining();
@@ -171,7 +173,10 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
       } else if (frame instanceof Frame.RowRange range) {
         bytes += range.content().remaining();
       }
-      feeds |= frame instanceof Frame.Hello || frame instanceof Frame.Notice;
+      feeds |=
+          frame instanceof Frame.Hello
+              || frame instanceof Frame.Notice
+              || frame instanceof Frame.OfDrops;
       shaken |= feeds || asks(frame);
       count(bytes);
       turn.add(

@@ -129,6 +129,8 @@ public final class ReceiverSession {
       say(digests.answer(frame));
     } else if (frame instanceof Frame.History question) {
       say(new HistoryHandler(host, identity).answer(question));
+    } else if (frame instanceof Frame.OfDrops drops) {
+      say(new DropHandler(host, identity, senderAddress).answer(drops));
     } else if (RepairHandler.isFor(frame)) {
       say(repairs.answer(frame));
     } else if (frame instanceof Frame.OfProperties ofProperties && core.open()) {

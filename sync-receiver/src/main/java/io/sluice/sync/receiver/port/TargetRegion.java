@@ -4,6 +4,7 @@ import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.sync.SourceHistory;
+import java.util.List;
 import java.util.UUID;
 
 /** A region that takes changesets, wherever its leader is. Calls may block. Thread-safe. */
@@ -36,4 +37,14 @@ public interface TargetRegion {
    * applied position, unless they are of a pipe above this number.
    */
   void forget(Source source, long pipeNumber) throws TargetUnavailableException;
+
+  /**
+   * Deletes the points that the source's cluster has sent to these series, by compare-and-set on
+   * the applied position. Series that the region does not have are ignored.
+   *
+   * @return false if the position is neither {@code expect} nor {@code set}
+   */
+  boolean deleteSeries(
+      Source source, AppliedPosition expect, AppliedPosition set, List<DeviceSeries> series)
+      throws TargetUnavailableException;
 }

@@ -437,6 +437,13 @@ public final class FakeTargetCluster implements TargetCluster, ChangesetSplitter
     }
 
     @Override
+    public boolean deleteSeries(
+        Source source, AppliedPosition expect, AppliedPosition set, List<DeviceSeries> series) {
+      return apply(series.stream().map(DeviceSeries::device).toList(), source, expect, set)
+          instanceof LoadOutcome.Applied;
+    }
+
+    @Override
     public synchronized void forget(Source source, long pipeNumber) {
       AppliedPosition record = records.get(source);
       if (record == null || record.pipeNumber() <= pipeNumber) {

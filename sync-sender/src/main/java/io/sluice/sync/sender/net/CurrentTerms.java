@@ -31,6 +31,7 @@ public final class CurrentTerms {
   private final Map<UUID, HandshakeRecovery> recoveries = new ConcurrentHashMap<>();
   private volatile SinkTerms terms;
   private volatile boolean iotdb;
+  private volatile Optional<PipeDrops> drops = Optional.empty();
   private volatile Consumer<HostPort> openingIgnored = address -> {};
 
   /**
@@ -79,6 +80,15 @@ public final class CurrentTerms {
   /** Lets the connections of a region's new feed recover from a restore, on {@code workers}. */
   public void addRegion(SourceRegion region, Executor workers) {
     recoveries.put(region.id(), new HandshakeRecovery(region, workers));
+  }
+
+  /** Makes the connections repeat these drops for a receiver that has lost them. */
+  public void repeat(PipeDrops drops) {
+    this.drops = Optional.of(drops);
+  }
+
+  Optional<PipeDrops> drops() {
+    return drops;
   }
 
   /** Sets who is told of an address that closes a connection instead of answering the opening. */

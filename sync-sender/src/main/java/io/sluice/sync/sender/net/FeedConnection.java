@@ -100,6 +100,7 @@ final class FeedConnection {
           if (exchange != null) {
             made.pipeline().addLast(exchange);
           }
+          terms.drops().ifPresent(drops -> made.pipeline().addLast(new DropExchange(drops)));
           made.pipeline().addLast(new Inbound(address));
         },
         this::lost);

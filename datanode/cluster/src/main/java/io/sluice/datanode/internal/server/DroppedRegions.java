@@ -10,6 +10,10 @@ import io.sluice.datanode.routing.RegionRoutes;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.replica.LocalRegion;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
@@ -45,8 +49,16 @@ final class DroppedRegions {
     if (region.durableIndex() < region.image().droppedIndex()) {
       region.sealSoon();
     }
+    long dropIndex = region.image().droppedIndex();
+    List<Long> passed = pipes.past(id, dropIndex);
+    Map<Long, ByteBuffer> contents = new HashMap<>();
+    for (long pipe : passed) {
+      pipes.dropContent(region, pipe).ifPresent(content -> contents.put(pipe, content));
+    }
     return new PartRegionResp(RegionMessages.OK)
-        .setPassedPipes(pipes.past(id, region.image().droppedIndex()));
+        .setPassedPipes(passed)
+        .setDropIndex(dropIndex)
+        .setDropContents(contents);
   }
 
   private static void drop(LocalRegion region) throws StatusException, ElsewhereException {

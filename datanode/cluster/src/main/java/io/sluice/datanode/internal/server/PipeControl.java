@@ -6,7 +6,10 @@ import io.sluice.common.rpc.PipeOperation;
 import io.sluice.common.rpc.PipeReport;
 import io.sluice.common.rpc.PipeTable;
 import io.sluice.common.status.StatusException;
+import io.sluice.storage.region.replica.LocalRegion;
+import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -37,6 +40,9 @@ public interface PipeControl {
 
   /** Pipes whose receivers have all of a region up to {@code index}, by what is known here. */
   List<Long> past(UUID region, long index);
+
+  /** Returns the content with which a pipe can repeat a region's drop; empty if there is none. */
+  Optional<ByteBuffer> dropContent(LocalRegion dropped, long pipeNumber);
 
   /** Every feed of a pipe here, as of now; may block for the regions. */
   List<FeedDetails> details(long pipeNumber);

@@ -7,7 +7,10 @@ import io.sluice.common.rpc.PipeReport;
 import io.sluice.common.rpc.PipeTable;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.storage.region.replica.LocalRegion;
+import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -55,5 +58,10 @@ public final class FakePipeControl implements PipeControl {
   @Override
   public List<FeedDetails> details(long pipeNumber) {
     return List.of();
+  }
+
+  @Override
+  public Optional<ByteBuffer> dropContent(LocalRegion dropped, long pipeNumber) {
+    return Optional.empty();
   }
 }

@@ -2,15 +2,20 @@ package io.sluice.datanode.pipe.incoming;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.sync.SourceHistory;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.request.SyncStateRequest;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.storage.region.ApplyResult;
+import io.sluice.storage.region.Deletion;
 import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.sync.receiver.port.DeviceSeries;
 import io.sluice.sync.receiver.port.TargetRegion;
 import io.sluice.sync.receiver.port.TargetUnavailableException;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -63,6 +68,16 @@ public record RoutedTarget(RegionAccess region, TargetCalls calls) implements Ta
   public void forget(Source source, long pipeNumber) throws TargetUnavailableException {
     // Refused when the state belongs to a later pipe: then there is nothing to forget.
     refused(new LogEntry.ForgetSource(source, pipeNumber));
+  }
+
+  @Override
+  public boolean deleteSeries(
+      Source source, AppliedPosition expect, AppliedPosition set, List<DeviceSeries> series)
+      throws TargetUnavailableException {
+    List<Deletion.Device> devices =
+        series.stream().map(one -> new Deletion.Device(one.device(), one.measurements())).toList();
+    return !refused(
+        new LogEntry.LoadDeletion(source, expect, set, new Deletion(TimeRange.ALL, true, devices)));
   }
 
   private boolean refused(LogEntry entry) throws TargetUnavailableException {
