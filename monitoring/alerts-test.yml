@@ -269,3 +269,15 @@ tests:
             exp_annotations:
               summary: The clock of n:9092 keeps jumping.
               description: Expired data is not removed until time synchronization is fixed.
+  - interval: 1m
+    input_series:
+      - {series: 'sluice_node_problem{cluster="c",instance="n:9092",kind="mqtt_broker"}', values: 0x9 1x300}
+    alert_rule_test:
+      - {alertname: SluiceNodeProblem, eval_time: 14m, exp_alerts: []}
+      - alertname: SluiceNodeProblem
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: c, instance: 'n:9092', kind: mqtt_broker}
+            exp_annotations:
+              summary: Node n:9092 has a problem of kind mqtt_broker.
+              description: SHOW CONTINUOUS QUERIES or the node's log gives the cause.

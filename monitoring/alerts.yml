@@ -97,6 +97,13 @@ groups:
         annotations:
           summary: Node {{ $labels.instance }} rejects writes.
           description: Its disk is nearly full, or the backlog of its pipes has reached the limit.
+      - alert: SluiceNodeProblem
+        expr: sluice_node_problem == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: Node {{ $labels.instance }} has a problem of kind {{ $labels.kind }}.
+          description: SHOW CONTINUOUS QUERIES or the node's log gives the cause.
       - alert: SluiceCertificateExpiring
         expr: min by (cluster, instance) ({__name__=~"sluice_(internal_)?certificate_seconds_left"}) < 14 * 86400
         labels: {severity: warning}

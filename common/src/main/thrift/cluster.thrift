@@ -360,10 +360,18 @@ struct PipeDetail {
   /** Of a row without feed: the region was never written, so the running pipe has nothing to send. */
   8: optional bool unwritten
 }
+/** A problem of a pipe on a DataNode that concerns no single region. */
+struct PipeProblem {
+  1: required DataNodeLocation dataNode
+  2: required PipeHealth health
+  3: required string cause
+}
 struct PipeDetailsResp {
   1: required Status status
   2: optional PipeInfo pipe
   3: optional list<PipeDetail> details // by region
+  /** Of the DataNodes that have no row in details. Absent before 0.4.0. */
+  4: optional list<PipeProblem> problems
 }
 
 // ---------------------------------------------------------------- senders of other clusters
@@ -446,6 +454,55 @@ struct SendersReportResp {
   1: required Status status
   /** What to tell senders, by SenderContact.channel. */
   2: optional map<string, DeviceOverwrite> overwrites
+}
+
+/** One run of a DataNode of a sending cluster, as one user. Copies of a node differ only in the number. */
+struct SenderProcessId {
+  1: required string clusterId
+  2: required i32 dataNode
+  3: required string user
+  4: required i64 number
+}
+
+/** What one DataNode of the receiver knows of a process. Times are on the clock of ProcessReport.nowMs. */
+struct ProcessSighting {
+  1: required SenderProcessId id
+  2: required string address
+  /** When the receiver sent the latest frame that the process has answered. */
+  3: required i64 aliveAtMs
+  4: required i64 heardAtMs
+  /** The time without contact after which the process is presumed to have ended. */
+  5: required i64 timeoutMs
+  6: required bool connected
+  /** The process says that this cluster has refused it as a copy. */
+  7: required bool refusedBefore
+  /** The history of a source shows that the process's log fed it before the present sender's. */
+  8: required bool original
+}
+
+struct ProcessReport {
+  1: required i32 dataNode
+  /** The DataNode's monotonic clock. */
+  2: required i64 nowMs
+  /** What has changed since the last report. */
+  3: required list<ProcessSighting> sightings
+}
+
+/** CHECK: ask the process whether it is alive. RECONNECT: close its connections. */
+enum ProcessRuling { ADMIT = 1, WAIT = 2, REFUSE = 3, CHECK = 4, RECONNECT = 5 }
+
+struct ProcessVerdict {
+  1: required SenderProcessId id
+  2: required ProcessRuling ruling
+  /** The message for REFUSE and RECONNECT. */
+  3: optional string cause
+}
+struct ProcessReportResp {
+  1: required Status status
+  /** Changes with the leader, which must then be told of all connected processes. */
+  2: optional i64 arbiterId
+  /** For the reported processes, and recent ones that concern all DataNodes. */
+  3: optional list<ProcessVerdict> verdicts
 }
 
 /** One row of SHOW SENDERS. */
@@ -665,6 +722,8 @@ struct ContinuousQueryInfo {
   7: required i64 endOffsetMs
   /** Runs that are late are left out, else made up for. */
   8: required bool discards
+  /** In answers only: why the latest run has failed. */
+  9: optional string lastError
 }
 struct ContinuousQueriesResp {
   1: required Status status
@@ -741,6 +800,8 @@ service ConfigNodeService {
 
   /** These three need feature level 3. A report may be repeated. */
   SendersReportResp reportSenders(1: SendersReport report)
+  /** From feature level 4. */
+  ProcessReportResp reportSenderProcesses(1: ProcessReport report)
   SendersResp getSenders()
   /** sender is a cluster name or a cluster id; an empty pipe stands for all of its pipes. */
   Status dropSender(1: string sender, 2: string pipe)
@@ -783,6 +844,8 @@ struct HeartbeatReq {
   5: required i64 sentAtMs
   /** Absent before 0.3.0. */
   6: optional FeatureLevelInfo features
+  /** Describes the continuous queries whose latest run has failed; absent if there are none. */
+  7: optional string continuousQueryFailure
 }
 /** A DataNode that takes part in a region, at the address of its Raft server. */
 struct RegionPeer {
@@ -842,6 +905,8 @@ struct FeedDetailsResp {
   2: optional list<FeedDetails> feeds
   /** UUIDs of the regions led here that were never written, and so have no feed. */
   3: optional list<string> unwrittenRegions
+  /** The part of the pipe's health that concerns no single region. Absent before 0.4.0. */
+  4: optional PipeReport general
 }
 
 struct PartRegionResp {

@@ -33,6 +33,7 @@ public enum Feature {
   PIPE_SCOPES(3, "pipes with a selection, a prefix or SyncProperties"),
   DURABLE_FILE_ORDERS(4, "merges and removals that every replica executes"),
   DELIVERED_DROPS(4, "the repetition of database drops for a restored receiver"),
+  SENDER_PROCESSES(4, "the detection of two running copies of a sender"),
   RECEIVER_EDITS(4, "the protection of a receiver's edits from resends"),
   LINK_POLICIES(4, "the sink attributes for a byte budget, a rate schedule and a proxy"),
   DEFERRED_BACKLOGS(4, "the sink attributes backlog_order and priority");

@@ -22,7 +22,11 @@ public record Claimant(PipeId pipe, EpochHistory epochs, long reach, String addr
     return reach >= earlier.reach && descendsFrom(earlier);
   }
 
-  private boolean descendsFrom(Claimant earlier) {
+  /**
+   * Whether this sender's epochs agree with an earlier sender's log, however far its own log
+   * reaches.
+   */
+  public boolean descendsFrom(Claimant earlier) {
     return (epochs.equals(earlier.epochs) || earlier.epochs.goesOnIn(epochs))
         && epochs.agreesUpTo(earlier.epochs, earlier.reach) >= earlier.reach;
   }

@@ -1,6 +1,9 @@
 package io.sluice.common.sync;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What one DataNode of a sender reports about a pipe in a heartbeat.
@@ -14,6 +17,15 @@ public record PipeCondition(State state, String cause, Optional<Unsent> backlog)
 
   public PipeCondition {
     cause = cause.length() <= CAUSE_CHARS_MAX ? cause : cause.substring(0, CAUSE_CHARS_MAX);
+  }
+
+  /** Returns this condition with further problems appended to its cause. */
+  public PipeCondition withWarnings(List<String> warnings) {
+    String all =
+        Stream.concat(Stream.of(cause), warnings.stream())
+            .filter(text -> !text.isEmpty())
+            .collect(Collectors.joining("; "));
+    return new PipeCondition(state, all, backlog);
   }
 
   /** Whether data flows. The ids are part of the protocol. */

@@ -15,7 +15,10 @@ import io.sluice.confignode.raft.NotLeadingException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.apache.thrift.TException;
@@ -69,6 +72,31 @@ final class ContinuousQueryRuns implements AutoCloseable {
 
     this.clock = clock;
     this.wallClock = wallClock;
+  }
+
+  /** Returns why the latest run of each active query has failed, by name. */
+  SortedMap<String, String> failures() {
+    Map<String, ContinuousQuery> queries = image.get().continuousQueries();
+    SortedMap<String, String> failures = new TreeMap<>();
+    troubled.forEach(
+        (name, trouble) -> {
+          ContinuousQuery query = queries.get(name);
+          if (query != null && query.active() && query.generation() == trouble.generation()) {
+            failures.put(name, trouble.what());
+          }
+        });
+    return failures;
+  }
+
+  /** Describes the failing queries in one line, for the DataNodes. */
+  Optional<String> failureSummary() {
+    SortedMap<String, String> failures = failures();
+    if (failures.isEmpty()) {
+      return Optional.empty();
+    }
+    String others = failures.size() == 1 ? "" : " (and " + (failures.size() - 1) + " more)";
+    return Optional.of(
+        failures.firstKey() + others + " fails: " + failures.get(failures.firstKey()));
   }
 
   /** Begins what is due. Does not wait. */

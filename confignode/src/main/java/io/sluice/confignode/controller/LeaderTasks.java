@@ -156,7 +156,17 @@ public final class LeaderTasks implements AutoCloseable {
     this.featureLevels =
         new FeatureLevelTracker(
             group::image, self, decider::submit, workers, options.tls(), PROBE_MS_MAX);
-    this.heartbeats = new Heartbeats(group::image, calls, health, featureLevels, clock, wallClock);
+    this.continuousQueries =
+        new ContinuousQueryRuns(group::image, calls, health, this::decide, clock, wallClock);
+    this.heartbeats =
+        new Heartbeats(
+            group::image,
+            calls,
+            health,
+            featureLevels,
+            continuousQueries::failureSummary,
+            clock,
+            wallClock);
     this.broadcast = new CatalogBroadcast(group::image, calls, health, workers);
     this.silence = new UnresponsiveNodes(group::image, health, decider::submit);
     this.regions = new RegionKeeper(group::image, calls, health, decider::submit);
@@ -197,8 +207,7 @@ public final class LeaderTasks implements AutoCloseable {
             options.callTimeoutMs(),
             FIRST_ROUND_MS_MAX);
     this.pipeHealth = new PipeHealthCheck(health, calls, workers, wallClock);
-    this.continuousQueries =
-        new ContinuousQueryRuns(group::image, calls, health, this::decide, clock, wallClock);
+
     this.senders =
         new SenderMonitor(
             group::image, command -> decider.submit(command, term), registry, clock, wallClock);
@@ -237,6 +246,11 @@ public final class LeaderTasks implements AutoCloseable {
   /** Returns the table of the pipes that other clusters send to this one. */
   public SenderMonitor senders() {
     return senders;
+  }
+
+  /** Returns why the latest run of each failing continuous query has failed, by name. */
+  public Map<String, String> continuousQueryFailures() {
+    return continuousQueries.failures();
   }
 
   /** How pipes are; ask after {@link #awaitFirstRound}. */

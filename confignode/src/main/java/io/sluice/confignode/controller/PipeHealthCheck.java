@@ -3,7 +3,9 @@ package io.sluice.confignode.controller;
 import io.sluice.common.rpc.FeedDetails;
 import io.sluice.common.rpc.FeedDetailsResp;
 import io.sluice.common.rpc.PipeDetail;
+import io.sluice.common.rpc.PipeDetailsResp;
 import io.sluice.common.rpc.PipeHealth;
+import io.sluice.common.rpc.PipeProblem;
 import io.sluice.common.rpc.PipeReport;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.time.WallClock;
@@ -151,13 +153,14 @@ public final class PipeHealthCheck {
   }
 
   /** Rows of SHOW PIPE ... DETAILS, by region; asks the DataNodes, each for a bounded time. */
-  public List<PipeDetail> details(ClusterImage image, Pipe pipe) {
+  public PipeDetailsResp details(ClusterImage image, Pipe pipe) {
     Map<DataNodeMember, CompletableFuture<Feeds>> asked = new LinkedHashMap<>();
     for (DataNodeMember node : image.nodes().dataNodes().values()) {
       asked.put(node, CompletableFuture.supplyAsync(() -> ask(node, pipe.number()), executor));
     }
     Map<UUID, List<PipeDetail>> byRegion = new LinkedHashMap<>();
     Map<Integer, String> silent = new LinkedHashMap<>();
+    List<PipeProblem> problems = new ArrayList<>();
     Map<UUID, DataNodeMember> unwritten = new HashMap<>();
     Map<UUID, Region> regions = new LinkedHashMap<>();
     shipped(image, pipe).forEach(region -> regions.put(region.uuid(), region));
@@ -167,6 +170,16 @@ public final class PipeHealthCheck {
           if (feeds.failure() != null) {
             silent.put(node.id(), feeds.failure());
           }
+          feeds
+              .general()
+              .filter(report -> report.getHealth() != PipeHealth.NORMAL)
+              .ifPresent(
+                  report ->
+                      problems.add(
+                          new PipeProblem(
+                              ImageConverter.location(node),
+                              report.getHealth(),
+                              report.getCause())));
           feeds.unwritten().forEach(id -> unwritten.put(UUID.fromString(id), node));
           for (FeedDetails feed : feeds.feeds()) {
             Region region = regions.get(UUID.fromString(feed.getRegion()));
@@ -193,19 +206,44 @@ public final class PipeHealthCheck {
         rows.subList(first, rows.size()).forEach(row -> row.setDropped(true));
       }
     }
-    return rows;
+    return withProblems(rows, problems);
   }
 
-  private record Feeds(List<FeedDetails> feeds, List<String> unwritten, String failure) {
+  /** Shows each node's problem in that node's rows, or on its own if the node has none. */
+  private static PipeDetailsResp withProblems(List<PipeDetail> rows, List<PipeProblem> problems) {
+    List<PipeProblem> withoutRow = new ArrayList<>();
+    for (PipeProblem problem : problems) {
+      List<PipeDetail> ofNode =
+          rows.stream()
+              .filter(row -> row.getDataNode().getId() == problem.getDataNode().getId())
+              .toList();
+      if (ofNode.isEmpty()) {
+        withoutRow.add(problem);
+      }
+      for (PipeDetail row : ofNode) {
+        if (row.getHealth().getValue() < problem.getHealth().getValue()) {
+          row.setHealth(problem.getHealth()).setMessage(problem.getCause());
+        }
+      }
+    }
+    return new PipeDetailsResp().setDetails(rows).setProblems(withoutRow);
+  }
+
+  private record Feeds(
+      List<FeedDetails> feeds,
+      List<String> unwritten,
+      Optional<PipeReport> general,
+      String failure) {
     static Feeds of(FeedDetailsResp answer) {
       return new Feeds(
           answer.getFeeds(),
           answer.isSetUnwrittenRegions() ? answer.getUnwrittenRegions() : List.of(),
+          Optional.ofNullable(answer.getGeneral()),
           null);
     }
 
     static Feeds failed(String failure) {
-      return new Feeds(List.of(), List.of(), failure);
+      return new Feeds(List.of(), List.of(), Optional.empty(), failure);
     }
   }
 

@@ -3,6 +3,8 @@ package io.sluice.confignode.senders;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.rpc.DeviceOverwrite;
+import io.sluice.common.rpc.ProcessReport;
+import io.sluice.common.rpc.ProcessReportResp;
 import io.sluice.common.rpc.SenderInfo;
 import io.sluice.common.rpc.SendersReport;
 import io.sluice.common.status.StatusCode;
@@ -12,6 +14,7 @@ import io.sluice.common.time.WallClock;
 import io.sluice.confignode.core.command.Command;
 import io.sluice.confignode.core.command.SaveSenders;
 import io.sluice.confignode.core.metadata.ClusterImage;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -39,6 +42,7 @@ public final class SenderMonitor implements AutoCloseable {
   private final MonotonicClock clock;
   private final WallClock wallClock;
   private final SenderTable table;
+  private final ProcessArbiter arbiter;
   private final SavePlan plan;
   private final SenderMeters meters;
 
@@ -58,6 +62,7 @@ public final class SenderMonitor implements AutoCloseable {
     this.wallClock = wallClock;
     this.tickedAtMs = clock.nowMs();
     this.table = new SenderTable(image.get().senders().values(), ROWS_MAX, tickedAtMs);
+    this.arbiter = new ProcessArbiter(new SecureRandom().nextLong(), ROWS_MAX, tickedAtMs);
     this.plan = new SavePlan(tickedAtMs);
     this.meters = new SenderMeters(registry);
     meters.update(table.unsorted());
@@ -66,6 +71,13 @@ public final class SenderMonitor implements AutoCloseable {
   /** Applies a DataNode's report, and returns what it is to tell senders, by channel. */
   public synchronized Map<String, DeviceOverwrite> report(SendersReport report) {
     return table.report(report, new ClockReading(clock.nowMs(), wallClock.nowMs()));
+  }
+
+  /** Applies a DataNode's report of senders' processes, and returns the verdicts. */
+  public ProcessReportResp arbitrate(ProcessReport report) {
+    return new ProcessReportResp()
+        .setArbiterId(arbiter.id())
+        .setVerdicts(arbiter.report(report, clock.nowMs()));
   }
 
   /** Returns the rows, including the retired ones, with problems first. */

@@ -17,6 +17,8 @@ import io.sluice.common.rpc.PipeSelectionInfo;
 import io.sluice.common.rpc.PipeSinkChange;
 import io.sluice.common.rpc.PipeSinksResp;
 import io.sluice.common.rpc.PipesResp;
+import io.sluice.common.rpc.ProcessReport;
+import io.sluice.common.rpc.ProcessReportResp;
 import io.sluice.common.rpc.Receipt;
 import io.sluice.common.rpc.ReceiptResp;
 import io.sluice.common.rpc.RegisterConfigNodeReq;
@@ -54,6 +56,7 @@ import io.sluice.confignode.thrift.ImageConverter;
 import io.sluice.confignode.thrift.SinkConverter;
 import io.sluice.confignode.thrift.TemplateConverter;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -268,12 +271,15 @@ public final class ConfigNodeHandler extends RightsCalls {
   @Override
   public ContinuousQueriesResp getContinuousQueries() {
     return leading.answer(
-        leader ->
-            new ContinuousQueriesResp(success())
-                .setQueries(
-                    group.image().continuousQueries().values().stream()
-                        .map(ContinuousQueryConverter::info)
-                        .toList()),
+        leader -> {
+          Map<String, String> failures = leader.continuousQueryFailures();
+          return new ContinuousQueriesResp(success())
+              .setQueries(
+                  group.image().continuousQueries().values().stream()
+                      .map(ContinuousQueryConverter::info)
+                      .map(query -> query.setLastError(failures.get(query.getName())))
+                      .toList());
+        },
         ContinuousQueriesResp::new);
   }
 
@@ -413,6 +419,12 @@ public final class ConfigNodeHandler extends RightsCalls {
     return leading.answer(
         leader -> new SendersReportResp(success()).setOverwrites(leader.senders().report(report)),
         SendersReportResp::new);
+  }
+
+  @Override
+  public ProcessReportResp reportSenderProcesses(ProcessReport report) {
+    return leading.answer(
+        leader -> leader.senders().arbitrate(report).setStatus(success()), ProcessReportResp::new);
   }
 
   @Override

@@ -50,9 +50,10 @@ record PipeStates(ClusterImage image, PipeHealthCheck health) {
 
   PipeDetailsResp details(String name) throws StatusException {
     Pipe pipe = pipe(name);
-    return new PipeDetailsResp(new Status(StatusCode.SUCCESS, ""))
-        .setPipe(ImageConverter.pipe(image, pipe))
-        .setDetails(health.details(image, pipe));
+    return health
+        .details(image, pipe)
+        .setStatus(new Status(StatusCode.SUCCESS, ""))
+        .setPipe(ImageConverter.pipe(image, pipe));
   }
 
   private Pipe pipe(String name) throws StatusException {

@@ -7,8 +7,10 @@ import io.sluice.common.net.InternalServer;
 import io.sluice.common.node.ClusterCertificates;
 import io.sluice.common.node.NodeConfiguration;
 import io.sluice.common.node.NodeFault;
+import io.sluice.common.node.NodeProblems;
 import io.sluice.common.node.Reconfiguration;
 import io.sluice.common.rpc.DataNodeService;
+import io.sluice.common.rpc.HeartbeatReq;
 import io.sluice.common.rpc.MetadataVersions;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.frame.Opening;
@@ -29,6 +31,7 @@ import io.sluice.datanode.lineprotocol.LineWriter;
 import io.sluice.datanode.membership.MetadataVersionWatch;
 import io.sluice.datanode.pipe.ExpiredFiles;
 import io.sluice.datanode.pipe.PipeService;
+import io.sluice.datanode.pipe.ProcessReporter;
 import io.sluice.datanode.pipe.SenderReporter;
 import io.sluice.datanode.pipe.TsFileTools;
 import io.sluice.datanode.provision.Provisioning;
@@ -59,6 +62,7 @@ import org.slf4j.LoggerFactory;
 public final class DataNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DataNode.class);
 
+  private final NodeProblems problems = new NodeProblems();
   private final Resources resources;
   private final NodeEnvironment node;
   private final ClusterServices cluster;
@@ -124,7 +128,7 @@ public final class DataNode implements AutoCloseable {
     LineWriter lines = new LineWriter(node.metrics.registry(), WallClock.SYSTEM, node.clock);
     HistorySampler sampler = new HistorySampler(cluster.nodeId(), regions.host, pipes, node.clock);
     HttpService.start(node, sessions, lines, sampler, resources);
-    MqttStartup.start(node, cluster, sessions, lines, resources);
+    MqttStartup.start(node, cluster, sessions, lines, problems, resources);
     publishMetrics(pipes, clients, unknown);
     LOG.info(
         "DataNode {} serves clients on port {}",
@@ -169,8 +173,14 @@ public final class DataNode implements AutoCloseable {
     node.reconfiguration.onReload(new PipeReload(pipes, senders, node.certificates));
     node.reconfiguration.onReload(new EmptyWhiteListWarning(node.settings));
     pipes.sendHeartbeats(
-        cluster.catalog.catalog().getClusterName(), ServerVersion.ofBuild().version());
+        cluster.catalog.catalog().getClusterName(), ServerVersion.ofBuild().version(), problems);
     regions.host.beginRegionsWith(pipes.firstEntries());
+    resources.add(
+        new ProcessReporter(
+            pipes.receiver().processes(),
+            cluster.nodeId(),
+            cluster.configNode,
+            regions.all::features));
     resources.add(
         new SenderReporter(pipes.receiver().contacts(), cluster.configNode, regions.all::features));
     return pipes;
@@ -232,6 +242,7 @@ public final class DataNode implements AutoCloseable {
                     heartbeat -> {
                       cluster.heartbeatReceived();
                       versions.heartbeatReceived(heartbeat);
+                      noteContinuousQueries(heartbeat);
                     },
                     regions.peers,
                     pipes.control(),
@@ -252,6 +263,17 @@ public final class DataNode implements AutoCloseable {
                 new DataNodeService.Processor<>(service)))
         .start();
     cluster.identity.start();
+  }
+
+  /**
+   * Only the leading ConfigNode knows whether a continuous query fails, since any node may run it.
+   */
+  private void noteContinuousQueries(HeartbeatReq heartbeat) {
+    if (heartbeat.isSetContinuousQueryFailure()) {
+      problems.report(NodeProblems.Kind.CONTINUOUS_QUERY, heartbeat.getContinuousQueryFailure());
+    } else {
+      problems.clear(NodeProblems.Kind.CONTINUOUS_QUERY);
+    }
   }
 
   private MetadataVersionWatch watchMetadataVersions(PipeService pipes) {
@@ -286,6 +308,7 @@ public final class DataNode implements AutoCloseable {
         .withScrub()
         .withSchema()
         .withReplicas()
+        .withProblems(problems)
         .withUnknownRegions(unknown)
         .withPorts(clients)
         .withCertificate(

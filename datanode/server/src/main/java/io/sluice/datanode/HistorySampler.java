@@ -55,7 +55,8 @@ final class HistorySampler {
     Counters now =
         new Counters(
             clock.nowMs(),
-            host.all().stream().mapToLong(region -> region.figures().ingestedPoints()).sum(),
+            host.all().stream().mapToLong(region -> region.figures().ingestedPoints()).sum()
+                + pipes.receiver().appliedPoints(),
             ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO).toMillis());
     Map<String, Long> values = new HashMap<>();
     values.put("heapBytes", runtime.totalMemory() - runtime.freeMemory());

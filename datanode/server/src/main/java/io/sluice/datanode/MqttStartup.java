@@ -2,6 +2,7 @@ package io.sluice.datanode;
 
 import io.sluice.common.config.MqttParameters;
 import io.sluice.common.config.Settings;
+import io.sluice.common.node.NodeProblems;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.lineprotocol.LineWriter;
@@ -33,6 +34,7 @@ final class MqttStartup {
       ClusterServices cluster,
       Sessions sessions,
       LineWriter lines,
+      NodeProblems problems,
       Resources resources)
       throws IOException {
     Settings settings = node.settings;
@@ -66,7 +68,8 @@ final class MqttStartup {
               + " mqtt_broker_write_user to a user with fewer privileges.");
     }
     broker.ifPresent(
-        options -> service.subscribe(options, () -> node.certificates.identity().connecting()));
+        options ->
+            service.subscribe(options, () -> node.certificates.identity().connecting(), problems));
   }
 
   private static Optional<BrokerOptions> broker(Settings settings, ClusterServices cluster)

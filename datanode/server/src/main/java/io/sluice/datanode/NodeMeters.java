@@ -6,6 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.sluice.common.metrics.MetricsEndpoint;
+import io.sluice.common.node.NodeProblems;
 import io.sluice.common.sync.PipeCondition;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TrustedTime;
@@ -151,6 +152,16 @@ final class NodeMeters {
     return this;
   }
 
+  NodeMeters withProblems(NodeProblems problems) {
+    for (NodeProblems.Kind kind : NodeProblems.Kind.values()) {
+      Gauge.builder("sluice.node.problem", () -> problems.has(kind) ? 1 : 0)
+          .description("1 while a component of this node has a standing problem")
+          .tag("kind", kind.name().toLowerCase(Locale.ROOT))
+          .register(registry);
+    }
+    return this;
+  }
+
   NodeMeters withUnknownRegions(UnknownRegions regions) {
     Gauge.builder("sluice.unknown.regions", regions::count).register(registry);
     return this;
@@ -170,6 +181,7 @@ final class NodeMeters {
         .register(registry);
     Gauge.builder("sluice.receiver.connections", pipes, each -> each.receiver().connections())
         .register(registry);
+    counter("sluice.receiver.points", Tags.empty(), pipes, each -> each.receiver().appliedPoints());
     Gauge.builder("sluice.receiver.staging.bytes", pipes, each -> each.receiver().stagingBytes())
         .register(registry);
     return this;

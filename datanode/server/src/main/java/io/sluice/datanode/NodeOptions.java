@@ -197,6 +197,7 @@ record NodeOptions(Settings settings) {
       throws IOException {
     return new PipeServiceOptions(
         joined.clusterId(),
+        joined.nodeId(),
         settings.folder(Parameters.DN_SYNC_DIR),
         sender(),
         receiver(),

@@ -17,8 +17,10 @@ import io.sluice.common.sync.frame.Refusal;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.receiver.config.SyncReceiverOptions;
+import io.sluice.sync.receiver.contact.ConnectedProcesses;
 import io.sluice.sync.receiver.contact.ContactRecorder;
 import io.sluice.sync.receiver.contact.SenderContacts;
+import io.sluice.sync.receiver.net.ProcessGate;
 import io.sluice.sync.receiver.net.ReceiverConnection;
 import io.sluice.sync.receiver.net.SessionHost;
 import io.sluice.sync.receiver.port.ChangesetSplitter;
@@ -56,6 +58,7 @@ public final class SyncReceiver implements AutoCloseable {
   private final RefusalLog refusals;
   private final RefusedCertificates refusedCertificates;
   private final SenderContacts contacts;
+  private final ConnectedProcesses processes;
   private volatile SenderRules rules;
   private volatile boolean closing;
 
@@ -78,6 +81,7 @@ public final class SyncReceiver implements AutoCloseable {
     this.refusals = new RefusalLog(clock);
     this.refusedCertificates = new RefusedCertificates(clock);
     this.contacts = new SenderContacts(clock);
+    this.processes = new ConnectedProcesses(clock);
     StagingArea staging = StagingArea.open(stagingFolder, options.stagingBytesMax());
     this.workers = Lane.of("sync-receiver", options.workers(), Lane.UNLIMITED);
     SecureRandom random = new SecureRandom();
@@ -107,6 +111,7 @@ public final class SyncReceiver implements AutoCloseable {
             contacts,
             () -> rules.subject(tls(pipeline.channel())),
             () -> RefusedCertificates.shown(tls(pipeline.channel()))),
+        new ProcessGate(host, processes),
         new ReceiverConnection(host, new Door()));
   }
 
@@ -163,6 +168,16 @@ public final class SyncReceiver implements AutoCloseable {
   /** Returns what this receiver has observed of senders and not reported yet. */
   public SenderContacts contacts() {
     return contacts;
+  }
+
+  /** Returns the connected processes of senders, which a reporter passes to the ConfigNodes. */
+  public ConnectedProcesses processes() {
+    return processes;
+  }
+
+  /** Returns the number of points in the files and rows that were applied through this node. */
+  public long appliedPoints() {
+    return host.appliedPoints().sum();
   }
 
   /** Connections of senders now. */

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +52,32 @@ class DuplicateSendersTest extends OneSourceReceiver {
                 assertThat(alone.start()).isEqualTo(49);
               }
             });
+  }
+
+  @Test
+  void idleCopiesThatNameNoProcessStopDisplacingEachOther() throws Exception {
+    List<RawSender> senders = new ArrayList<>();
+    try {
+      Frame answer;
+      do {
+        senders.add(helloed(FIRST, 100));
+        answer = senders.get(senders.size() - 1).hear();
+      } while (answer instanceof Frame.Welcome && senders.size() < 100);
+
+      assertThat(answer)
+          .isInstanceOfSatisfying(
+              Frame.Refused.class,
+              refused -> assertThat(refused.code()).isEqualTo(Refusal.DUPLICATE));
+      RawSender accepted = senders.get(senders.size() - 2);
+      try (RawSender again = helloed(FIRST, 100)) {
+        assertThat(duplicate(again)).contains(accepted.address(), again.address());
+      }
+      passes(accepted, 0, 100, FIRST);
+    } finally {
+      for (RawSender sender : senders) {
+        sender.close();
+      }
+    }
   }
 
   @Test

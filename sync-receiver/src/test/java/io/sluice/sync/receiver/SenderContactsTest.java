@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.credential.PasswordKey;
+import io.sluice.common.node.NodeProblems;
 import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.rpc.RefusedPeer;
 import io.sluice.common.rpc.SenderContact;
@@ -102,7 +103,7 @@ class SenderContactsTest {
   private static SyncSender senderWithoutDatabases() {
     var sender =
         new SyncSender(SyncSenderOptions.DEFAULT, new FakeSourceRegions(), MonotonicClock.SYSTEM);
-    sender.sendHeartbeats("site17", "0.3.0");
+    sender.sendHeartbeats("site17", "0.3.0", new NodeProblems());
     return sender;
   }
 

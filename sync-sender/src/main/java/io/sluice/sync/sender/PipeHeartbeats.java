@@ -2,6 +2,7 @@ package io.sluice.sync.sender;
 
 import io.netty.channel.EventLoopGroup;
 import io.sluice.common.config.HostPort;
+import io.sluice.common.node.NodeProblems;
 import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.PipeCondition;
 import io.sluice.common.sync.PipeCondition.State;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Keeps one {@link HeartbeatLink} for each pipe, whether or not this node leads a region. A pipe
@@ -45,6 +47,7 @@ final class PipeHeartbeats {
   private String clusterName;
 
   private String version;
+  private volatile NodeProblems problems = new NodeProblems();
 
   PipeHeartbeats(
       SyncSender sender,
@@ -59,7 +62,8 @@ final class PipeHeartbeats {
     this.clock = clock;
   }
 
-  void enable(String clusterName, String version) {
+  void enable(String clusterName, String version, NodeProblems problems) {
+    this.problems = problems;
     this.clusterName = clusterName;
     this.version = version;
     pipes.values().forEach(MonitoredPipe::connect);
@@ -94,6 +98,12 @@ final class PipeHeartbeats {
   /** Ends the heartbeats of a pipe whose receiver does not understand them. */
   void remove(long pipeNumber) {
     Optional.ofNullable(pipes.remove(pipeNumber)).ifPresent(MonitoredPipe::disconnect);
+  }
+
+  /** Returns ERROR while the receiver refuses a pipe's heartbeats. */
+  Health health(long pipeNumber) {
+    MonitoredPipe pipe = pipes.get(pipeNumber);
+    return pipe == null || pipe.link == null ? Health.NORMAL : pipe.link.health();
   }
 
   void close() {
@@ -164,8 +174,20 @@ final class PipeHeartbeats {
     }
 
     @Override
+    public boolean warns() {
+      return !warnings().isEmpty();
+    }
+
+    private List<String> warnings() {
+      return Stream.concat(
+              Stream.of(sender.finding(spec.number()).cause()), problems.messages().stream())
+          .filter(text -> !text.isEmpty())
+          .toList();
+    }
+
+    @Override
     public void measure(Consumer<PipeCondition> result) {
-      measurements.offer(() -> result.accept(condition()));
+      measurements.offer(() -> result.accept(condition().withWarnings(warnings())));
     }
 
     private PipeCondition condition() {

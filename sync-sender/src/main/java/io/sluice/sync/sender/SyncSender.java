@@ -5,6 +5,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sluice.common.config.HostPort;
+import io.sluice.common.node.NodeProblems;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.frame.Frame;
@@ -27,6 +28,7 @@ import io.sluice.sync.sender.net.DigestLink;
 import io.sluice.sync.sender.net.Feed;
 import io.sluice.sync.sender.net.FeedClaims;
 import io.sluice.sync.sender.net.KnownReceivers;
+import io.sluice.sync.sender.net.OwnProcess;
 import io.sluice.sync.sender.net.PipeDrops;
 import io.sluice.sync.sender.net.ReceiverQuestions;
 import io.sluice.sync.sender.net.RegionFeed;
@@ -77,6 +79,7 @@ public final class SyncSender implements AutoCloseable {
   private final FeedClaims claims = new FeedClaims();
   private final KnownReceivers receivers;
   private final Map<Long, PipeFeeds> pipes = new HashMap<>();
+  private final Map<Long, Health> findings = new HashMap<>();
   private final DropNotices dropNotices;
   private final PipeHeartbeats heartbeats;
 
@@ -85,6 +88,7 @@ public final class SyncSender implements AutoCloseable {
    */
   private volatile Map<UUID, List<Feed>> running = Map.of();
 
+  private Optional<OwnProcess> process = Optional.empty();
   private SyncSenderOptions options;
   private LongConsumer told = pipeNumber -> {};
   private RepeatableDrops drops = pipeNumber -> List.of();
@@ -209,6 +213,7 @@ public final class SyncSender implements AutoCloseable {
             spec.terms(), spec.receiverCluster(), meters.of(spec.sinkName()), contexts, handshakes);
 
     terms.repeat(new PipeDrops(regions.clusterId(), spec.number(), spec.scope().prefix(), drops));
+    process.ifPresent(terms::identifyAs);
     var sink = new HostPort(spec.host(), spec.port());
     var iotdb =
         new IotdbLink(
@@ -242,6 +247,7 @@ public final class SyncSender implements AutoCloseable {
     }
     pipe.dropped();
     heartbeats.drop(spec.number());
+    findings.remove(spec.number());
     dropNotices.begin(pipe);
     dropNotices.follow(led());
     collectRunning();
@@ -289,9 +295,18 @@ public final class SyncSender implements AutoCloseable {
     return byPipe;
   }
 
+  /**
+   * Lets receivers tell this process from a copy of the DataNode. Call before the first pipe is
+   * known.
+   */
+  public synchronized void identifyAs(int dataNode) {
+    process = Optional.of(new OwnProcess(regions.clusterId(), dataNode));
+  }
+
   /** Makes every pipe send heartbeats, with which the receiver fills SHOW SENDERS. Call once. */
-  public synchronized void sendHeartbeats(String clusterName, String version) {
-    heartbeats.enable(clusterName, version);
+  public synchronized void sendHeartbeats(
+      String clusterName, String version, NodeProblems problems) {
+    heartbeats.enable(clusterName, version, problems);
   }
 
   /** Warns that another sender has written a device that this pipe sent earlier. */
@@ -325,7 +340,31 @@ public final class SyncSender implements AutoCloseable {
     if (pipe == null || !pipe.running()) {
       return Health.NORMAL;
     }
-    return resting ? RESTING.worse(pipe.health()) : pipe.health();
+    return (resting ? RESTING.worse(pipe.health()) : pipe.health())
+        .worse(generalHealth(pipeNumber));
+  }
+
+  /** Returns the part of a pipe's {@link #health} that concerns no single region. */
+  public synchronized Health generalHealth(long pipeNumber) {
+    PipeFeeds pipe = pipes.get(pipeNumber);
+    return pipe == null || !pipe.running()
+        ? Health.NORMAL
+        : heartbeats.health(pipeNumber).worse(finding(pipeNumber));
+  }
+
+  /**
+   * Makes a problem of a whole pipe part of its health and its heartbeats, until the next call.
+   *
+   * @param finding {@link Health#NORMAL} clears it
+   */
+  public synchronized void reportGeneral(long pipeNumber, Health finding) {
+    if (pipes.containsKey(pipeNumber)) {
+      findings.put(pipeNumber, finding);
+    }
+  }
+
+  synchronized Health finding(long pipeNumber) {
+    return findings.getOrDefault(pipeNumber, Health.NORMAL);
   }
 
   /**

@@ -195,6 +195,24 @@ public sealed interface Frame {
   /** Shows that the sender is alive. Since version 4. */
   record Heartbeat(PipeCondition condition) implements FromSender {}
 
+  /** The frames by which a receiver tells two running copies of a sender apart (ADR 77). */
+  sealed interface OfProcess extends Frame {}
+
+  /**
+   * Names the process that has opened the connection.
+   *
+   * @param number drawn at random when the process starts
+   * @param refusedBefore whether this receiver has refused the process's last heartbeat as a copy's
+   */
+  record SenderProcess(UUID clusterId, int dataNode, long number, boolean refusedBefore)
+      implements OfProcess, FromSender {}
+
+  /** Asks for an {@link Alive} on a heartbeat connection. */
+  record LivenessCheck() implements OfProcess, FromReceiver {}
+
+  /** Answers a {@link LivenessCheck}. */
+  record Alive() implements OfProcess, FromSender {}
+
   /**
    * Answers a {@link Heartbeat}. Since version 4.
    *

@@ -68,6 +68,8 @@ final class FrameBody {
       return HeartbeatBody.HEARTBEAT;
     } else if (frame instanceof Frame.HeartbeatAck) {
       return HeartbeatBody.HEARTBEAT_ACK;
+    } else if (frame instanceof Frame.OfProcess process) {
+      return ProcessBody.type(process);
     } else if (frame instanceof Frame.Notice) {
       return NOTICE;
     } else if (frame instanceof Frame.Preamble preamble) {
@@ -158,6 +160,8 @@ final class FrameBody {
       out.writeLong(ping.token());
     } else if (frame instanceof Frame.Introduction introduction) {
       HeartbeatBody.write(introduction, out);
+    } else if (frame instanceof Frame.SenderProcess process) {
+      ProcessBody.write(process, out);
     } else if (frame instanceof Frame.Heartbeat heartbeat) {
       HeartbeatBody.write(heartbeat.condition(), out);
     } else if (frame instanceof Frame.Notice notice) {
@@ -286,6 +290,9 @@ final class FrameBody {
       case HeartbeatBody.INTRODUCTION -> HeartbeatBody.readIntroduction(in);
       case HeartbeatBody.HEARTBEAT -> HeartbeatBody.readHeartbeat(in);
       case HeartbeatBody.HEARTBEAT_ACK -> new Frame.HeartbeatAck(readReceivers(in));
+      case ProcessBody.SENDER_PROCESS -> ProcessBody.readProcess(in);
+      case ProcessBody.LIVENESS_CHECK -> new Frame.LivenessCheck();
+      case ProcessBody.ALIVE -> new Frame.Alive();
       case NOTICE -> readNotice(in);
       case PreambleBody.CURRENT_PIPES -> PreambleBody.readCurrentPipes(in);
       case PreambleBody.LOG_HISTORY -> new Frame.LogHistory(readEpochHistory(in), in.readLong());

@@ -121,6 +121,9 @@ class FrameBytesTest {
         new Frame.Heartbeat(new PipeCondition(PipeCondition.State.BEHIND, "x", backlog)));
     frames.put("heartbeat_ack", new Frame.HeartbeatAck(List.of(new HostPort("a", 6667))));
     var position = new PropertyPosition(3, 7, 99, -5);
+    frames.put("sender_process", new Frame.SenderProcess(CLUSTER, 1, 99, true));
+    frames.put("liveness_check", new Frame.LivenessCheck());
+    frames.put("alive", new Frame.Alive());
     frames.put("properties_offered", new Frame.PropertiesOffered());
     frames.put("property_positions", new Frame.PropertyPositions(List.of(position)));
     frames.put("properties", new Frame.Properties(position, ByteBuffer.wrap(new byte[] {1, 2, 3})));

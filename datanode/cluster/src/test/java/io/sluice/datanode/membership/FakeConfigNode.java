@@ -21,6 +21,8 @@ import io.sluice.common.rpc.PipeSinksResp;
 import io.sluice.common.rpc.PipeTable;
 import io.sluice.common.rpc.PipesResp;
 import io.sluice.common.rpc.PrivilegesReq;
+import io.sluice.common.rpc.ProcessReport;
+import io.sluice.common.rpc.ProcessReportResp;
 import io.sluice.common.rpc.Receipt;
 import io.sluice.common.rpc.ReceiptResp;
 import io.sluice.common.rpc.RegionInfo;
@@ -441,6 +443,11 @@ public class FakeConfigNode implements ConfigNodeService.Iface {
   @Override
   public SendersResp getSenders() {
     return new SendersResp(new Status(StatusCode.SUCCESS, "")).setSenders(List.copyOf(senders));
+  }
+
+  @Override
+  public ProcessReportResp reportSenderProcesses(ProcessReport report) {
+    throw new UnsupportedOperationException();
   }
 
   @Override

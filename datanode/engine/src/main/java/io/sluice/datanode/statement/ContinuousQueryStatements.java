@@ -50,10 +50,13 @@ final class ContinuousQueryStatements {
     }
     ContinuousQueriesResp answer = configNode.read(node -> node.getContinuousQueries());
     RemoteFailure.check(answer.getStatus());
-    ResultTable table = new ResultTable().text("CQId", "Query", "State");
+    ResultTable table = new ResultTable().text("CQId", "Query", "State", "LastError");
     answer
         .getQueries()
-        .forEach(query -> table.row(query.getName(), query.getStatement(), state(query)));
+        .forEach(
+            query ->
+                table.row(
+                    query.getName(), query.getStatement(), state(query), query.getLastError()));
     return table.result();
   }
 
@@ -62,7 +65,7 @@ final class ContinuousQueryStatements {
     return query.getUser().isEmpty() ? "INACTIVE" : "ACTIVE";
   }
 
-  /** Refuses queries that could never run, since nobody sees the errors of their runs. */
+  /** Refuses queries that could never run. */
   private void requirePossible(
       ContinuousQueryStatement.Create create, StatementContext context, UserView view)
       throws StatusException {

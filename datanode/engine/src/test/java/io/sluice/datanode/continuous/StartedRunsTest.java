@@ -97,12 +97,12 @@ class StartedRunsTest {
                 3_600_000,
                 0,
                 false));
-    assertThat(ask("show cqs")).startsWith("|CQId|Query|State|;|hourly|createcqhourly");
-    assertThat(ask("show cqs")).endsWith("|ACTIVE|");
+    assertThat(ask("show cqs")).startsWith("|CQId|Query|State|LastError|;|hourly|createcqhourly");
+    assertThat(ask("show cqs")).endsWith("|ACTIVE|null|");
     cluster.configNode.continuousQueries.get("hourly").setUser("");
-    assertThat(ask("show cqs")).endsWith("|INACTIVE|");
+    assertThat(ask("show cqs")).endsWith("|INACTIVE|null|");
     execute("drop cq hourly");
-    assertThat(ask("show continuous queries")).isEqualTo("|CQId|Query|State|");
+    assertThat(ask("show continuous queries")).isEqualTo("|CQId|Query|State|LastError|");
   }
 
   @Test

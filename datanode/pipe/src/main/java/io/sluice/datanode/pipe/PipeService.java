@@ -2,6 +2,7 @@ package io.sluice.datanode.pipe;
 
 import io.sluice.common.feature.Feature;
 import io.sluice.common.file.DurableFiles;
+import io.sluice.common.node.NodeProblems;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.catalog.Expiry;
@@ -61,6 +62,7 @@ public final class PipeService implements AutoCloseable {
   private final PipeTableHolder table;
   private final PipeBacklog backlog;
   private final SwapMonitor swaps;
+  private final SelectionCheck selections;
   private final PipeFloors floors;
   private final Lane watch = Lane.serial("sync-watch");
 
@@ -114,6 +116,7 @@ public final class PipeService implements AutoCloseable {
     sources.poll();
     sender = new SyncSender(options.sender(), sources, options.contexts(), clock);
     sender.repeatDrops(new CatalogDrops(clusterRegions::catalog));
+    sender.identifyAs(options.dataNode());
     history = new HistoryFetch(sender, clusterRegions, files.writer(), parts);
     backlog = new PipeBacklog(sources::led, sender::shipped, clock);
     table = openTable(options, baselines, clock);
@@ -123,6 +126,9 @@ public final class PipeService implements AutoCloseable {
     floors =
         new PipeRetention(
             localRegions, sender::shipped, table::inForce, table::complete, backlog, swaps);
+    selections =
+        new SelectionCheck(
+            table::runningPipes, localRegions, clusterRegions, sender::reportGeneral, clock);
     watch.repeat(WATCH_MS, WATCH_MS, this::watch);
   }
 
@@ -151,8 +157,8 @@ public final class PipeService implements AutoCloseable {
   }
 
   /** Makes this node's pipes send heartbeats with the cluster's name and this build's version. */
-  public void sendHeartbeats(String clusterName, String version) {
-    sender.sendHeartbeats(clusterName, version);
+  public void sendHeartbeats(String clusterName, String version, NodeProblems problems) {
+    sender.sendHeartbeats(clusterName, version, problems);
   }
 
   /** For the internal service. */
@@ -223,6 +229,7 @@ public final class PipeService implements AutoCloseable {
   @Override
   public void close() {
     watch.shutdown();
+    selections.close();
     swaps.close();
     sender.close();
     receiver.close();

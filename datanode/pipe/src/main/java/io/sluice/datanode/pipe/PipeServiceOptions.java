@@ -11,6 +11,7 @@ import java.util.UUID;
  * Options of a node's pipes, outgoing and incoming.
  *
  * @param clusterId of this cluster
+ * @param dataNode the ID of this node
  * @param folder this service's own, on the regions' file system: {@code outgoing/}, {@code
  *     staging/}, {@code parts/}, {@code pipes}
  * @param rules for senders of other clusters
@@ -19,6 +20,7 @@ import java.util.UUID;
  */
 public record PipeServiceOptions(
     UUID clusterId,
+    int dataNode,
     Path folder,
     SyncSenderOptions sender,
     SyncReceiverOptions receiver,

@@ -285,6 +285,20 @@ public final class PipeTableHolder implements PipeControl {
     return reports;
   }
 
+  /** Returns the running pipes. Takes no lock. */
+  List<PipeSpec> runningPipes() {
+    return known.pipes().values().stream()
+        .filter(pipe -> pipe.state() == KnownPipe.State.RUNNING)
+        .map(pipe -> PipeConverter.spec(pipe.what()))
+        .toList();
+  }
+
+  @Override
+  public PipeReport generalReport(long pipeNumber) {
+    Health health = sender.generalHealth(pipeNumber);
+    return new PipeReport(pipeNumber, FeedRows.level(health), health.cause());
+  }
+
   /** Returns the health of the running pipes by name. */
   synchronized Map<String, Health.Level> healthByName() {
     Map<String, Health.Level> levels = new TreeMap<>();

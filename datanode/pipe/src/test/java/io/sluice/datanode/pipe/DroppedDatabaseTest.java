@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.file.DurableFiles;
+import io.sluice.common.node.NodeProblems;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.DeliveredDropInfo;
@@ -256,7 +257,7 @@ class DroppedDatabaseTest extends ConnectedClusters {
   }
 
   private void sendHeartbeats() {
-    edge.pipes().sendHeartbeats("edge", "test");
+    edge.pipes().sendHeartbeats("edge", "test", new NodeProblems());
   }
 
   @Test

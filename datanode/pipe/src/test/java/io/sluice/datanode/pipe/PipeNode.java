@@ -141,6 +141,7 @@ public final class PipeNode extends LoopbackNode {
             new PipeService(
                 new PipeServiceOptions(
                     UUID.fromString(cluster.clusterId),
+                    1,
                     folder.resolve("sync"),
                     FAST,
                     SyncReceiverOptions.DEFAULT,

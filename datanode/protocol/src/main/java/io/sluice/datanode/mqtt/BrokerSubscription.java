@@ -10,6 +10,7 @@ import io.netty.handler.codec.mqtt.MqttQoS;
 import io.netty.handler.ssl.SslContext;
 import io.sluice.common.net.NetworkBuffers;
 import io.sluice.common.net.RefusalLog;
+import io.sluice.common.node.NodeProblems;
 import io.sluice.datanode.session.Session;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -33,6 +34,7 @@ final class BrokerSubscription {
   private final Supplier<SslContext> tls;
   private final MqttMetrics.Messages messages;
   private final RefusalLog logged;
+  private final NodeProblems problems;
 
   /** Null before the first connection. */
   private Redeliveries.Scope scope;
@@ -47,7 +49,9 @@ final class BrokerSubscription {
    */
   private record Preparation(Login login, InetSocketAddress address, SslContext tls) {}
 
-  BrokerSubscription(MqttContext context, BrokerOptions options, Supplier<SslContext> tls) {
+  BrokerSubscription(
+      MqttContext context, BrokerOptions options, Supplier<SslContext> tls, NodeProblems problems) {
+    this.problems = problems;
     this.context = context;
     this.options = options;
     this.tls = tls;
@@ -156,6 +160,13 @@ final class BrokerSubscription {
       }
     }
     subscribed = granted.stream().allMatch(code -> code < MqttQoS.FAILURE.value());
+    if (subscribed) {
+      problems.clear(NodeProblems.Kind.MQTT_BROKER);
+    } else {
+      problems.report(
+          NodeProblems.Kind.MQTT_BROKER,
+          options.url() + " has refused a subscription. Check its access rules.");
+    }
     reconnectMs = RECONNECT_MS_FIRST;
     logged.forgetAll();
   }
@@ -163,6 +174,8 @@ final class BrokerSubscription {
   /** Records that the connection has ended or could not be made. */
   void failed(String cause) {
     subscribed = false;
+    problems.report(
+        NodeProblems.Kind.MQTT_BROKER, "not connected to " + options.url() + ": " + cause);
     if (!context.threads().loop().isShuttingDown() && logged.isNews(cause)) {
       LOG.warn("Not connected to the MQTT broker {}, retrying: {}", options.url(), cause);
     }

@@ -2,6 +2,7 @@ package io.sluice.datanode.mqtt;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.netty.handler.ssl.SslContext;
+import io.sluice.common.node.NodeProblems;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.mqtt.payload.PayloadParser;
@@ -62,8 +63,8 @@ public final class MqttService implements AutoCloseable {
    *
    * @param tls asked for each connection, if the broker's URL requires TLS
    */
-  public void subscribe(BrokerOptions broker, Supplier<SslContext> tls) {
-    new BrokerSubscription(context, broker, tls).start();
+  public void subscribe(BrokerOptions broker, Supplier<SslContext> tls, NodeProblems problems) {
+    new BrokerSubscription(context, broker, tls, problems).start();
   }
 
   @Override

@@ -12,6 +12,7 @@ import io.netty.handler.codec.mqtt.MqttConnectReturnCode;
 import io.netty.handler.codec.mqtt.MqttMessageBuilders;
 import io.netty.handler.codec.mqtt.MqttQoS;
 import io.sluice.common.config.BrokerUrl;
+import io.sluice.common.node.NodeProblems;
 import io.sluice.common.status.StatusCode;
 import io.sluice.datanode.routing.FakeRegionAccess;
 import io.sluice.storage.region.ApplyResult;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("slow")
 @Timeout(120)
 class BrokerSubscriptionTest extends MqttFixture {
+  private final NodeProblems problems = new NodeProblems();
   private ServerSocket listener;
 
   @BeforeEach
@@ -42,7 +44,8 @@ class BrokerSubscriptionTest extends MqttFixture {
                 "edge",
                 new BrokerOptions.Account("reader", "secret"),
                 new BrokerOptions.Account("root", "root")),
-            () -> null);
+            () -> null,
+            problems);
   }
 
   private MqttPeer answer(MqttConnectReturnCode code) throws Exception {
@@ -74,10 +77,10 @@ class BrokerSubscriptionTest extends MqttFixture {
     first.send(message(1, 1, "plant/t", "1"));
     eventually(() -> subscribed() && region.pointsOf("root.plant", "t") == 1);
     first.close();
-    eventually(() -> !subscribed());
+    eventually(() -> !subscribed() && problems.has(NodeProblems.Kind.MQTT_BROKER));
     disk.complete(null);
-
     MqttPeer second = accept(MqttQoS.AT_LEAST_ONCE);
+    eventually(() -> problems.messages().isEmpty());
     second.send(duplicate(1, 1, "plant/t", "1"));
 
     second.expect(PUBACK, 1);

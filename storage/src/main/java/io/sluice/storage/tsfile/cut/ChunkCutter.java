@@ -103,6 +103,7 @@ public final class ChunkCutter implements TsFileCutter {
   public Contents contents(Path file) throws IOException {
     List<SeriesInfo> found = new ArrayList<>();
     Map<String, TimeRange> times = new HashMap<>();
+    long points = 0;
     try (OpenTsFile in = OpenTsFile.open(file)) {
       for (IDeviceID id : in.devices()) {
         DeviceIndex index = DeviceIndex.read(in, id);
@@ -112,12 +113,14 @@ public final class ChunkCutter implements TsFileCutter {
             String device = DeviceIds.pathOf(id);
             found.add(new SeriesInfo(device, index.aligned(), series.spec(in)));
             times.merge(device, timesOf(series), TimeRange::span);
+            points +=
+                series.chunks().stream().mapToLong(chunk -> chunk.getStatistics().getCount()).sum();
           }
         }
       }
     }
     found.sort(Comparator.comparing(SeriesInfo::key));
-    return new Contents(found, times);
+    return new Contents(found, times, points);
   }
 
   /** Chunks come by ascending time. */

@@ -76,7 +76,7 @@ public interface TsFileCutter {
    * @param series with type, encoding, compression and alignment, by key
    * @param deviceTimes the smallest and largest timestamp of each device
    */
-  record Contents(List<SeriesInfo> series, Map<String, TimeRange> deviceTimes) {
+  record Contents(List<SeriesInfo> series, Map<String, TimeRange> deviceTimes, long points) {
     public Contents {
       series = List.copyOf(series);
     }

@@ -241,7 +241,9 @@ public final class ContactRecorder extends ChannelDuplexHandler {
             && peer.getUser().isEmpty()
             && refusal.code() != Refusal.CREDENTIALS
             && refusal.code() != Refusal.WHITE_LIST;
-    if (accepted || authenticated || admittedWithoutUser) {
+    // A copy gets a row of its own. The row with its cluster ID belongs to the accepted sender.
+    boolean copy = sendsHeartbeats && refusal.code() == Refusal.DUPLICATE;
+    if (!copy && (accepted || authenticated || admittedWithoutUser)) {
       if (pipe != null) {
         contacts.add(heard().setOpen(false).setRefusal(cause));
       }

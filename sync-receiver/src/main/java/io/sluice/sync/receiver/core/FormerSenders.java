@@ -21,7 +21,11 @@ public record FormerSenders(List<Claimant> senders) {
   /** Adds a sender that no longer feeds the source. */
   public FormerSenders with(Claimant former) {
     List<Claimant> all = new ArrayList<>(senders);
-    all.remove(former);
+    // The earliest sender keeps its place, because it decides between two idle copies.
+    int repeated = all.lastIndexOf(former);
+    if (repeated > 0 || (repeated == 0 && all.size() == 1)) {
+      all.remove(repeated);
+    }
     all.add(former);
     if (all.size() > SENDERS_MAX) {
       all.remove(mostDispensable(all));
@@ -40,7 +44,21 @@ public record FormerSenders(List<Claimant> senders) {
   /** Whether {@code claimant} fed the source before {@code present} did. */
   public boolean precedes(Claimant claimant, Claimant present) {
     return claimant.epochs().outlives(present.epochs(), claimant.reach())
-        || senders.stream().anyMatch(former -> claimant.isSuccessorOf(former, present));
+        || senders.stream()
+            .anyMatch(former -> claimant.continues(former) && !present.descendsFrom(former))
+        || resemblesEarliest(claimant, present);
+  }
+
+  /** If both continue several former senders, the earliest one that resembles either decides. */
+  private boolean resemblesEarliest(Claimant claimant, Claimant present) {
+    return senders.stream()
+        .filter(claimant::continues)
+        .filter(
+            former ->
+                claimant.isSuccessorOf(former, present) || present.isSuccessorOf(former, claimant))
+        .findFirst()
+        .filter(former -> claimant.isSuccessorOf(former, present))
+        .isPresent();
   }
 
   /** Adds a sender that has taken its source back, and removes those that came after it. */

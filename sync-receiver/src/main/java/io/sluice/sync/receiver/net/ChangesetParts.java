@@ -170,6 +170,9 @@ final class ChangesetParts {
   }
 
   private void loaded(long end, ChangesetPart part, Step step, LoadOutcome outcome, Throwable bug) {
+    if (outcome instanceof LoadOutcome.Applied) {
+      host.appliedPoints().add(part.points());
+    }
     close(part);
     if (--loadingParts == 0) {
       unloaded();

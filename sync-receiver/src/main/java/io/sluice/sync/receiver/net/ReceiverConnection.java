@@ -208,7 +208,7 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
     }
   }
 
-  private static boolean asks(Frame.FromSender frame) {
+  static boolean asks(Frame.FromSender frame) {
     return DigestHandler.isFor(frame)
         || RepairHandler.isFor(frame)
         || frame instanceof Frame.History;

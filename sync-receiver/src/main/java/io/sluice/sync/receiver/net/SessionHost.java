@@ -3,6 +3,7 @@ package io.sluice.sync.receiver.net;
 import io.sluice.common.sync.Source;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.receiver.config.SyncReceiverOptions;
+import io.sluice.sync.receiver.core.Displacements;
 import io.sluice.sync.receiver.core.LogDivergences;
 import io.sluice.sync.receiver.port.ChangesetSplitter;
 import io.sluice.sync.receiver.port.SenderUsers;
@@ -13,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 
 /**
@@ -40,8 +42,10 @@ public record SessionHost(
     SenderUsers users,
     Map<Feed, ReceiverSession> feeding,
     LogDivergences divergences,
+    Displacements displacements,
     AtomicLong pendingBytes,
     AtomicLong tasksEnded,
+    LongAdder appliedPoints,
     Semaphore comparing,
     Semaphore repairing,
     Semaphore heartbeatSlots,
@@ -75,8 +79,10 @@ public record SessionHost(
         users,
         new ConcurrentHashMap<>(),
         new LogDivergences(),
+        new Displacements(),
         new AtomicLong(),
         new AtomicLong(),
+        new LongAdder(),
         new Semaphore(COMPARING_MAX),
         new Semaphore(REPAIRING_MAX),
         new Semaphore(options.connectionsMax() / 2),

@@ -2,6 +2,7 @@ package io.sluice.sync.receiver.net;
 
 import io.netty.util.NetUtil;
 import io.sluice.common.sync.AppliedPosition;
+import io.sluice.common.sync.CloneMessages;
 import io.sluice.common.sync.PipeId;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.sync.SourceHistory;
@@ -89,7 +90,7 @@ sealed interface SessionOpening {
           Refusal.SHAKE_AGAIN,
           "%s, a later leader of this region, has shipped already: %s is deposed, or a living copy of one cluster."
                   .formatted(former.pipe().senderAddress(), NetUtil.toSocketAddressString(sender))
-              + SourceAdmission.CLONE_REMEDY);
+              + CloneMessages.REMEDY);
     }
     if (decided instanceof Handshake.Overtaken) {
       return new Refused(

@@ -2,6 +2,7 @@ package io.sluice.sync.receiver.net;
 
 import io.netty.util.NetUtil;
 import io.sluice.common.sync.Claimant;
+import io.sluice.common.sync.CloneMessages;
 import io.sluice.common.sync.PipeId;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
@@ -12,6 +13,8 @@ import io.sluice.sync.receiver.core.FormerSenders;
 import io.sluice.sync.receiver.core.Handshake;
 import io.sluice.sync.receiver.core.SourceState;
 import io.sluice.sync.receiver.net.SessionOpening.Refused;
+import io.sluice.sync.receiver.port.TargetRegion;
+import io.sluice.sync.receiver.port.TargetUnavailableException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
@@ -21,9 +24,6 @@ import java.util.Optional;
  * fed before (ADR 53). An instance serves one handshake.
  */
 final class SourceAdmission {
-  /** The remedy for two clusters with one ID. */
-  static final String CLONE_REMEDY =
-      " If one sender is a copy of another, stop the copy and run ./sluice new-identity on it.";
 
   private final SessionHost host;
   private final Source source;
@@ -44,6 +44,24 @@ final class SourceAdmission {
     this.state = state;
     this.checkpoint = state.checkpoint();
     this.formerSenders = state.formerSenders();
+  }
+
+  /**
+   * Returns whether a sender fed its source before the present sender did. Blocks; changes nothing.
+   */
+  static boolean isOriginal(SessionHost host, Frame.Hello hello, String address)
+      throws TargetUnavailableException {
+    Optional<String> database = host.cluster().existingDatabase(hello.database());
+    List<TargetRegion> targets =
+        database.isEmpty() ? List.of() : host.cluster().targets(database.get());
+    if (targets.isEmpty()) {
+      return false;
+    }
+    var admission =
+        new SourceAdmission(
+            host, hello, address, new SourceTargets(hello.source(), targets).read());
+    return admission.checkpoint != null
+        && admission.formerSenders.precedes(admission.claimant, Claimant.of(admission.checkpoint));
   }
 
   /** Returns a refusal if the source belongs to another user. */
@@ -79,7 +97,8 @@ final class SourceAdmission {
     String remedy =
         ". A restored sender of version 0.3.0 or later continues automatically. With an older one,"
             + " drop the pipe and create it again, repeatedly if necessary.";
-    String text = "pipe number " + claimant.pipe().number() + " " + cause + remedy + CLONE_REMEDY;
+    String text =
+        "pipe number " + claimant.pipe().number() + " " + cause + remedy + CloneMessages.REMEDY;
     return Optional.of(new Refused(Refusal.OLD_PIPE, text));
   }
 
@@ -105,8 +124,13 @@ final class SourceAdmission {
       return Optional.empty();
     }
     Claimant present = Claimant.of(checkpoint);
+    boolean contested =
+        host.displacements().isContested(source, living != null, host.clock().nowMs());
     boolean rival =
-        reclaims || !claimant.continues(present) || formerSenders.contradicts(claimant, present);
+        contested
+            || reclaims
+            || !claimant.continues(present)
+            || formerSenders.contradicts(claimant, present);
     if (rival && formerSenders.precedes(claimant, present)) {
       formerSenders = formerSenders.returned(claimant);
       return Optional.empty();
@@ -128,13 +152,13 @@ final class SourceAdmission {
   private Refused duplicate(String other, InetSocketAddress sender) {
     return new Refused(
         Refusal.DUPLICATE,
-        ("two senders with one cluster id: %s and %s both send as region %s of cluster %s, and"
-                    + " their histories differ.")
+        CloneMessages.PREFIX
+            + "%s and %s both send as region %s of cluster %s."
                 .formatted(
                     other,
                     NetUtil.toSocketAddressString(sender),
                     source.regionId(),
                     source.clusterId())
-            + CLONE_REMEDY);
+            + CloneMessages.REMEDY);
   }
 }

@@ -1,6 +1,7 @@
 package io.sluice.sync.receiver.net;
 
 import io.sluice.common.sync.Claimant;
+import io.sluice.common.sync.CloneMessages;
 import io.sluice.common.sync.SourceHistory;
 import io.sluice.sync.receiver.core.SourceState;
 import io.sluice.sync.receiver.port.SenderUsers;
@@ -37,6 +38,6 @@ record SourceOwner(SenderUsers users, String user) {
         + user
         + "' is refused: another user sends with this cluster ID. If both are the same sender, drop"
         + " the former user at the receiver, or give the sink that user again."
-        + SourceAdmission.CLONE_REMEDY;
+        + CloneMessages.REMEDY;
   }
 }

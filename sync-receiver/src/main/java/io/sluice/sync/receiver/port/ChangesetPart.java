@@ -15,6 +15,11 @@ public interface ChangesetPart extends AutoCloseable {
   /** Returns the series that the part changes, for which the sender needs a privilege. */
   List<DeviceSeries> changedSeries();
 
+  /** Returns the number of points that the part brings, for metrics. */
+  default long points() {
+    return 0;
+  }
+
   /**
    * Applies the part by compare-and-set on the target's applied position of {@code source}: only if
    * it is {@code expect} (null: none), and then it is {@code set}. Already being {@code set} is

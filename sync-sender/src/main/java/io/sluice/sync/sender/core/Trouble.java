@@ -25,7 +25,8 @@ public record Trouble(Cause cause, String text) {
     SOURCE
   }
 
-  static Trouble of(Refusal code, String text) {
+  /** Classifies a refusal. */
+  public static Trouble of(Refusal code, String text) {
     Cause cause =
         switch (code) {
           case WHITE_LIST,

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /** A pipe's terms as they are now; one for all of its feeds here. Thread-safe. */
@@ -29,6 +30,8 @@ public final class CurrentTerms {
   private final Executor handshakes;
   private final Optional<UUID> receiverCluster;
   private final Map<UUID, HandshakeRecovery> recoveries = new ConcurrentHashMap<>();
+  private final AtomicLong acceptedSessions = new AtomicLong();
+  private volatile Optional<OwnProcess> process = Optional.empty();
   private volatile SinkTerms terms;
   private volatile boolean iotdb;
   private volatile Optional<PipeDrops> drops = Optional.empty();
@@ -98,6 +101,24 @@ public final class CurrentTerms {
 
   void openingIgnored(HostPort address) {
     openingIgnored.accept(address);
+  }
+
+  /** Makes new connections name this process. */
+  public void identifyAs(OwnProcess own) {
+    process = Optional.of(own);
+  }
+
+  Optional<OwnProcess> process() {
+    return process;
+  }
+
+  void sessionAccepted() {
+    acceptedSessions.incrementAndGet();
+  }
+
+  /** Returns how many handshakes of the pipe's feeds have succeeded. */
+  long acceptedSessions() {
+    return acceptedSessions.get();
   }
 
   /** Forgets the regions that this node no longer leads. */

@@ -100,6 +100,7 @@ final class FeedConnection {
           if (exchange != null) {
             made.pipeline().addLast(exchange);
           }
+          terms.process().ifPresent(own -> made.pipeline().addLast(own.newHandler()));
           terms.drops().ifPresent(drops -> made.pipeline().addLast(new DropExchange(drops)));
           made.pipeline().addLast(new Inbound(address));
         },
@@ -263,6 +264,7 @@ final class FeedConnection {
               .acknowledged(pong.token(), clock.nowMs())
               .ifPresent(FeedConnection.this::acknowledged);
         } else if (frame instanceof Frame.Welcome) {
+          terms.sessionAccepted();
           reportCapacity();
         }
         return;

@@ -7,8 +7,10 @@ import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.sender.core.FeedEvent;
+import io.sluice.sync.sender.core.Health;
 import io.sluice.sync.sender.core.HeartbeatSchedule;
 import io.sluice.sync.sender.core.SinkRoute;
+import io.sluice.sync.sender.core.Trouble;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends the heartbeats of one pipe from this DataNode. The connection stays open and is silent
- * between heartbeats. Failures do not affect the pipe's health. Runs on one event loop.
+ * between heartbeats. Only a refusal affects the pipe's health. Runs on one event loop.
  */
 public final class HeartbeatLink {
   private static final Logger LOG = LoggerFactory.getLogger("sync.sender");
@@ -32,6 +34,9 @@ public final class HeartbeatLink {
   public interface Pipe {
     /** Returns the state as far as it is known without measuring the backlog. */
     PipeCondition.State state();
+
+    /** Returns whether the pipe or its node has a problem that no feed reports. */
+    boolean warns();
 
     /** Measures the condition, and passes it to {@code result} on any thread. */
     void measure(Consumer<PipeCondition> result);
@@ -63,6 +68,14 @@ public final class HeartbeatLink {
 
   private boolean first = true;
   private boolean provisional;
+
+  /** The result of {@link Pipe#warns} when the latest heartbeat was sent. */
+  private boolean sentWarning;
+
+  /** The pipe's accepted sessions when the latest heartbeat began. */
+  private long sessionsBefore;
+
+  private volatile Health health = Health.NORMAL;
   private volatile boolean closed;
 
   /** Creates a link, which does nothing until it is started. */
@@ -94,6 +107,11 @@ public final class HeartbeatLink {
     closed = true;
   }
 
+  /** Returns ERROR from a refused heartbeat until an accepted one. Any thread. */
+  public Health health() {
+    return health;
+  }
+
   private void scheduleTick() {
     var unused = loop.schedule(this::tick, TICK_MS, TimeUnit.MILLISECONDS);
   }
@@ -107,14 +125,28 @@ public final class HeartbeatLink {
     scheduleTick();
     if (schedule.overdue(nowMs - terms.roundTrip().allowanceMs())) {
       failed("the receiver did not answer in time");
-    } else if (schedule.due(provisional || pipe.state() != sentState, nowMs)) {
+    } else if (schedule.due(hasNews(), nowMs) || mayBeAcceptedAgain()) {
       schedule.begin(nowMs);
+      sessionsBefore = terms.acceptedSessions();
       if (receiver == null) {
         connect();
       } else {
         sendHeartbeat();
       }
     }
+  }
+
+  private boolean hasNews() {
+    return provisional || pipe.state() != sentState || pipe.warns() != sentWarning;
+  }
+
+  /**
+   * Feeds retry more often than heartbeats, so they are the first to notice the end of a refusal.
+   */
+  private boolean mayBeAcceptedAgain() {
+    return !health.equals(Health.NORMAL)
+        && !schedule.underWay()
+        && terms.acceptedSessions() != sessionsBefore;
   }
 
   private void connect() {
@@ -154,6 +186,7 @@ public final class HeartbeatLink {
   private void sendHeartbeat() {
     FeedConnection current = connection;
     sentState = pipe.state();
+    sentWarning = pipe.warns();
     pipe.measure(condition -> on(current, () -> send(condition)));
   }
 
@@ -185,16 +218,31 @@ public final class HeartbeatLink {
       answered(ack);
     } else if (frame instanceof Frame.Shared shared && receiver != null) {
       pipe.overwritten(shared);
-    } else if (frame instanceof Frame.Refused refused && refused.code() == Refusal.VERSION) {
-      giveUp(refused.text());
+    } else if (frame.equals(SenderIntroduction.UNSUPPORTED)) {
+      health = Health.NORMAL;
+      giveUp(SenderIntroduction.UNSUPPORTED.text());
       schedule.unsupported(clock.nowMs());
     } else if (frame instanceof Frame.Refused refused) {
-      failed(refused.text());
+      refused(refused);
     }
+  }
+
+  private void refused(Frame.Refused refused) {
+    Trouble trouble = Trouble.of(refused.code(), refused.text());
+    // White lists and versions may differ between the receiver's nodes, so only the sink's count.
+    if (trouble.cause() == Trouble.Cause.REFUSED && (atSink || receiver != null)) {
+      health = new Health(Health.Level.ERROR, trouble.cause() + ": " + trouble.text());
+    }
+    if (refused.code() == Refusal.DUPLICATE && receiver != null) {
+      terms.process().ifPresent(own -> own.refusedAsCopyBy(receiver));
+    }
+    failed(refused.text());
   }
 
   private void answered(Frame.HeartbeatAck ack) {
     schedule.answered(introduction.interval());
+    health = Health.NORMAL;
+    terms.process().ifPresent(own -> own.acceptedBy(receiver));
     FeedEvent.Learned known = receivers.behind(sink);
     if (!ack.receivers().isEmpty() && (known == null || known.clusterId().equals(receiver))) {
       receivers.learned(

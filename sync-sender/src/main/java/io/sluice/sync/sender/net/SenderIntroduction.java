@@ -13,6 +13,10 @@ import java.util.function.Predicate;
  * credentials, so that the receiver can name a sender whose password is wrong.
  */
 final class SenderIntroduction extends ChannelInboundHandlerAdapter {
+  /** Replaces the GREETING of a receiver that is older than version 0.3.0. */
+  static final Frame.Refused UNSUPPORTED =
+      new Frame.Refused(Refusal.VERSION, "the receiver does not support heartbeats");
+
   private final Frame.Introduction introduction;
   private final Predicate<UUID> isReceiver;
 
@@ -29,8 +33,7 @@ final class SenderIntroduction extends ChannelInboundHandlerAdapter {
     } else if (!isReceiver.test(greeting.clusterId())) {
       ctx.close();
     } else if (greeting.version() < Opening.VERSION_4) {
-      ctx.fireChannelRead(
-          new Frame.Refused(Refusal.VERSION, "the receiver does not support heartbeats"));
+      ctx.fireChannelRead(UNSUPPORTED);
     } else {
       ctx.writeAndFlush(introduction, ctx.voidPromise());
       ctx.fireChannelRead(greeting);

@@ -235,7 +235,8 @@ public final class InternalService extends RegionCalls {
         () ->
             new FeedDetailsResp(new Status(StatusCode.SUCCESS, ""))
                 .setFeeds(ports.pipes().details(number))
-                .setUnwrittenRegions(unwrittenRegions()),
+                .setUnwrittenRegions(unwrittenRegions())
+                .setGeneral(ports.pipes().generalReport(number)),
         FeedDetailsResp::new);
   }
 

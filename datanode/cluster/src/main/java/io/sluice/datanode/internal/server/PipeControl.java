@@ -38,6 +38,9 @@ public interface PipeControl {
   /** Health of every running pipe as seen here. */
   List<PipeReport> reports();
 
+  /** Returns the part of a pipe's health that concerns no single region. */
+  PipeReport generalReport(long pipeNumber);
+
   /** Pipes whose receivers have all of a region up to {@code index}, by what is known here. */
   List<Long> past(UUID region, long index);
 

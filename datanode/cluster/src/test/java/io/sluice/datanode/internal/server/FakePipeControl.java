@@ -1,6 +1,7 @@
 package io.sluice.datanode.internal.server;
 
 import io.sluice.common.rpc.FeedDetails;
+import io.sluice.common.rpc.PipeHealth;
 import io.sluice.common.rpc.PipeInfo;
 import io.sluice.common.rpc.PipeOperation;
 import io.sluice.common.rpc.PipeReport;
@@ -48,6 +49,11 @@ public final class FakePipeControl implements PipeControl {
   @Override
   public List<PipeReport> reports() {
     return List.of();
+  }
+
+  @Override
+  public PipeReport generalReport(long pipeNumber) {
+    return new PipeReport(pipeNumber, PipeHealth.NORMAL, "");
   }
 
   @Override

@@ -5,11 +5,13 @@ import io.sluice.common.rpc.Endpoint;
 import io.sluice.common.rpc.FeedDetails;
 import io.sluice.common.rpc.PipeDetail;
 import io.sluice.common.rpc.PipeDetailsResp;
+import io.sluice.common.rpc.PipeProblem;
 import io.sluice.common.time.ShownTime;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.sql.statement.PipeStatement;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.tsfile.enums.TSDataType;
@@ -48,6 +50,10 @@ final class PipeDetailRows {
       } else {
         table.row(withoutFeed(detail, status));
       }
+    }
+    for (PipeProblem problem :
+        answer.isSetProblems() ? answer.getProblems() : List.<PipeProblem>of()) {
+      table.row(withoutRegion(problem, status));
     }
     return table.slice(asked.rows().limit(), asked.rows().offset()).result();
   }
@@ -102,6 +108,15 @@ final class PipeDetailRows {
       zeroOrUnknown,
       null
     };
+  }
+
+  private static Object[] withoutRegion(PipeProblem problem, String status) {
+    Object[] row =
+        withoutFeed(
+            new PipeDetail(0, null, problem.getDataNode(), problem.getHealth(), problem.getCause()),
+            status);
+    row[0] = null;
+    return row;
   }
 
   private static String text(DataNodeLocation node) {

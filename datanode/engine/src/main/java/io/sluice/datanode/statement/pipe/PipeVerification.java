@@ -7,6 +7,7 @@ import io.sluice.common.rpc.PipeDetail;
 import io.sluice.common.rpc.PipeDetailsResp;
 import io.sluice.common.rpc.PipeHealth;
 import io.sluice.common.rpc.PipeInfo;
+import io.sluice.common.rpc.PipeProblem;
 import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
@@ -44,6 +45,9 @@ import org.apache.tsfile.enums.TSDataType;
 public final class PipeVerification {
   /** Limit of names in a note; further ones are counted. */
   private static final int NAMES_MAX = 5;
+
+  private static final String NOTHING_COMPARED =
+      "nothing compared: the pipe selects no database, so the receiver was not contacted";
 
   private final PipeRegions regions;
   private final PipeVerifier verifier;
@@ -110,6 +114,10 @@ public final class PipeVerification {
     PipeDetailsResp pipe = running(name);
     Collection<PipeDetail> regions = regions(pipe);
     ResultTable table = table();
+    if (regions.isEmpty()) {
+      requireAccepted(pipe);
+      table.row(null, null, null, null, null, null, null, NOTHING_COMPARED);
+    }
     int done = 0;
     for (PipeDetail detail : regions) {
       String before = "%d of %d regions done; ".formatted(done++, regions.size());
@@ -121,6 +129,17 @@ public final class PipeVerification {
     }
     task.report("%d of %d regions done".formatted(done, regions.size()));
     return table.result();
+  }
+
+  /** Without a region, only the heartbeats show that the receiver refuses the pipe. */
+  private static void requireAccepted(PipeDetailsResp pipe) throws StatusException {
+    for (PipeProblem problem : pipe.isSetProblems() ? pipe.getProblems() : List.<PipeProblem>of()) {
+      if (problem.getHealth() == PipeHealth.ERROR) {
+        throw new StatusException(
+            StatusCode.PIPE_ERROR,
+            "Cannot verify pipe %s. %s".formatted(pipe.getPipe().getName(), problem.getCause()));
+      }
+    }
   }
 
   /** One entry for each region, since two nodes may report it while its leader changes. */

@@ -24,6 +24,11 @@ public record StreamedPart(RegionAccess region, List<SeriesPoints> columns, Exec
   }
 
   @Override
+  public long points() {
+    return columns.stream().mapToLong(SeriesPoints::count).sum();
+  }
+
+  @Override
   public List<DeviceSeries> changedSeries() {
     return TsFilePart.byDevice(
         columns.stream().map(column -> SeriesInfo.of(column.series())).toList());

@@ -44,6 +44,11 @@ public record TsFilePart(
   }
 
   @Override
+  public long points() {
+    return facts.points();
+  }
+
+  @Override
   public List<DeviceSeries> changedSeries() {
     return byDevice(series);
   }

@@ -70,7 +70,7 @@ public final class TsFileSplitter implements ChangesetSplitter {
           return List.of();
         }
         var facts =
-            new SealedFileWriter.Facts(lengthBytes, crc32c, contents.times(), /* points= */ 0);
+            new SealedFileWriter.Facts(lengthBytes, crc32c, contents.times(), contents.points());
         return List.of(new TsFilePart(only.region, file, facts, only.series, false, loaders));
       }
       requireWhole(file, lengthBytes, crc32c);

@@ -111,7 +111,8 @@ export class PipePanel {
   #draw() {
     const { name, tone, state } = this.#pipe;
     const progress = this.#progress.value;
-    const regions = progress?.regions ?? [];
+    const rows = progress?.regions ?? [];
+    const regions = rows.filter((row) => row.Region !== null);
     render(
       this.#overview,
       h("header", {}, h("h2", { class: "large" }, name), badge(tone, state), this.#actions()),
@@ -121,7 +122,7 @@ export class PipePanel {
         this.#failure !== undefined && errorNotice(this.#failure),
         pollerState(this.#progress),
         progress && [
-          ...problems(this.#pipe, regions),
+          ...problems(this.#pipe, rows),
           figures(regions),
           h(
             "code",
@@ -197,7 +198,8 @@ function problems(pipe, regions) {
         h(
           "p",
           { class: "cause" },
-          `${first.region.Database}${others.length > 0 ? ` and ${plural(others.length, "more region")}` : ""}: `,
+          first.region.Database &&
+            `${first.region.Database}${others.length > 0 ? ` and ${plural(others.length, "more region")}` : ""}: `,
           first.region.Cause,
         ),
         h("p", {}, first.remedy.advice),

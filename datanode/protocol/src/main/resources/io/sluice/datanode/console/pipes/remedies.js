@@ -71,6 +71,14 @@ const REMEDIES = [
     }),
   ],
   [
+    /^SELECTION:/,
+    ({ pipe }) => ({
+      title: "The selection matches no series",
+      advice: "If the series are not just yet to be written, correct the paths with ALTER PIPE.",
+      statements: [{ sql: `SHOW CREATE PIPE ${pipe}` }, { sql: "SHOW TIMESERIES LIMIT 20" }],
+    }),
+  ],
+  [
     /^PROPERTIES:/,
     () => ({
       title: "Tags, attributes or aliases are delayed or skipped",

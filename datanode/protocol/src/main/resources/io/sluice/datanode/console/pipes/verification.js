@@ -30,8 +30,7 @@ export function verifyPipe(pipe, signal) {
       task = (await selectRows("SHOW TASKS", { signal })).find((row) => Number(row.TaskId) === id);
     }
     const result = await execute(`SHOW TASK ${id}`, { signal });
-    const isEqual = namedRows(result).every((row) => !row.Device && row.Note?.startsWith("equal"));
-    render(status, isEqual ? notice("ok", "Both ends have the same data.") : differences(pipe));
+    render(status, verdict(pipe, namedRows(result)));
     if (result.rows.length > 0) {
       card.append(resultTable(result));
     }
@@ -39,6 +38,19 @@ export function verifyPipe(pipe, signal) {
 
   run().catch((error) => render(status, errorNotice(error)));
   return card;
+}
+
+/**
+ * Only a row with a region shows that the receiver was asked.
+ * @param {string} pipe
+ * @param {import("../app/api.js").Row[]} rows
+ */
+function verdict(pipe, rows) {
+  if (rows.every((row) => row.Region === null)) {
+    return notice("warn", "Nothing was compared, because the pipe selects no database.");
+  }
+  const isEqual = rows.every((row) => !row.Device && row.Note?.startsWith("equal"));
+  return isEqual ? notice("ok", "Both ends have the same data.") : differences(pipe);
 }
 
 /** @param {string} pipe */
