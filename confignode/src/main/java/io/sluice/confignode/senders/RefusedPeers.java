@@ -34,6 +34,11 @@ final class RefusedPeers {
    * @param atAddress the rows whose senders last connected from the peer's address
    */
   void add(RefusedPeer refused, ClockReading at, List<TrackedSender> atAddress) {
+    if (atAddress.stream()
+        .anyMatch(row -> matches(refused, row) && row.connectedAfter(at.monotonicMs()))) {
+      // The acceptance that has ended this refusal was applied first.
+      return;
+    }
     boolean explained = false;
     for (TrackedSender row : atAddress) {
       boolean wasRefused = row.state() == Sender.State.REFUSED;

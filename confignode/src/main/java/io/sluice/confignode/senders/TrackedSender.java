@@ -38,6 +38,9 @@ final class TrackedSender {
   /** The monotonic time of the last contact, or of the start of this leader if there was none. */
   private long heardAtMs;
 
+  /** When a connection was last accepted for the first time. */
+  private long connectedAtMs = Long.MIN_VALUE;
+
   private boolean heardByThisLeader;
   private boolean silent;
 
@@ -144,6 +147,7 @@ final class TrackedSender {
       refusal = null;
     }
     boolean first = connections.put(contact.getChannel(), new Connection(contact, atMs)) == null;
+    connectedAtMs = first ? atMs : connectedAtMs;
     summarizeHeartbeats(atMs);
     if (!contact.isOpen()) {
       closed(contact.getChannel());
@@ -254,6 +258,10 @@ final class TrackedSender {
   /** Returns whether the sender is known to have no accepted connection. */
   boolean disconnected() {
     return connections.isEmpty() && (heardByThisLeader || state().compareTo(State.SILENT) <= 0);
+  }
+
+  boolean connectedAfter(long atMs) {
+    return connectedAtMs > atMs;
   }
 
   void retire() {

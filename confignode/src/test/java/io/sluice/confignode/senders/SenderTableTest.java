@@ -125,6 +125,20 @@ class SenderTableTest {
   }
 
   @Test
+  void aRefusalIsListedOnlyIfItsPeerHasNotBeenAcceptedSince() {
+    SenderContact contact = heartbeat(1, "a");
+    var earlier =
+        new RefusedPeer(contact.getPeer(), "no", nowMs - 100, false).setClaimed(contact.getPipe());
+    report(List.of(contact.deepCopy().setHeardAtMs(nowMs)), List.of(earlier), List.of());
+    assertThat(states()).containsExactly("a ONLINE");
+
+    pass(10, contact);
+    refuse("edge", "CN=a", contact.getPipe());
+    pass(30, contact);
+    assertThat(states()).containsExactly("a REFUSED", "a ONLINE");
+  }
+
+  @Test
   void aRestartNeitherRevivesTheDeadNorAccusesTheLiving() {
     SenderContact alive = heartbeat(1, "a");
     SenderContact diesMeanwhile = heartbeat(3, "c");

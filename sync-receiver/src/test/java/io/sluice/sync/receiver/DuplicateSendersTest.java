@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,12 @@ class DuplicateSendersTest extends OneSourceReceiver {
 
   private RawSender helloed(EpochHistory epochs, long logEnd) throws Exception {
     return connect().say(new Frame.Hello(source, "p", 3, 5, "root.a", 0, false, 1, epochs, logEnd));
+  }
+
+  private RawSender helloedByVersion4() throws Exception {
+    RawSender sender = new RawSender(server.port()).opening(new Opening(3, 4));
+    assertThat(sender.hear()).isInstanceOf(Frame.Greeting.class);
+    return sender.say(new Frame.Hello(source, "p", 3, 5, "root.a", 0, false, 1, FIRST, 100));
   }
 
   private static String duplicate(RawSender sender) throws Exception {
@@ -60,7 +67,7 @@ class DuplicateSendersTest extends OneSourceReceiver {
     try {
       Frame answer;
       do {
-        senders.add(helloed(FIRST, 100));
+        senders.add(helloedByVersion4());
         answer = senders.get(senders.size() - 1).hear();
       } while (answer instanceof Frame.Welcome && senders.size() < 100);
 
@@ -69,7 +76,7 @@ class DuplicateSendersTest extends OneSourceReceiver {
               Frame.Refused.class,
               refused -> assertThat(refused.code()).isEqualTo(Refusal.DUPLICATE));
       RawSender accepted = senders.get(senders.size() - 2);
-      try (RawSender again = helloed(FIRST, 100)) {
+      try (RawSender again = helloedByVersion4()) {
         assertThat(duplicate(again)).contains(accepted.address(), again.address());
       }
       passes(accepted, 0, 100, FIRST);

@@ -50,7 +50,10 @@ public record FormerSenders(List<Claimant> senders) {
   }
 
   /** If both continue several former senders, the earliest one that resembles either decides. */
-  private boolean resemblesEarliest(Claimant claimant, Claimant present) {
+  private boolean resemblesEarliest(Claimant claimant, Claimant checkpoint) {
+    // The position of a checkpoint says nothing about its log while that is being sent again.
+    var present =
+        new Claimant(checkpoint.pipe(), checkpoint.epochs(), Long.MAX_VALUE, checkpoint.address());
     return senders.stream()
         .filter(claimant::continues)
         .filter(

@@ -106,6 +106,10 @@ public final class ReceiverSession {
     return sender;
   }
 
+  int version() {
+    return replies.version();
+  }
+
   // ---------------------------------------------------------------- what happens
 
   void receive(Frame.FromSender frame) {

@@ -100,8 +100,7 @@ sealed interface SessionOpening {
     }
     Handshake.Start start = (Handshake.Start) decided;
     ReceiverSession living = host.feeding().get(new SessionHost.Feed(hello.source(), database));
-    Optional<Refused> duplicate =
-        admission.admit(superseded.isPresent(), sender, living == null ? null : living.sender());
+    Optional<Refused> duplicate = admission.admit(superseded.isPresent(), sender, living);
     if (duplicate.isPresent()) {
       return duplicate.get();
     }

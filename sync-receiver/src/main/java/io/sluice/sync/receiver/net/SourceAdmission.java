@@ -8,6 +8,7 @@ import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.sync.SourceHistory;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
 import io.sluice.sync.receiver.core.FormerSenders;
 import io.sluice.sync.receiver.core.Handshake;
@@ -117,15 +118,18 @@ final class SourceAdmission {
    * Admits the sender, unless it is the later of two copies and the other one is still active.
    *
    * @param reclaims whether the sender's pipe was superseded and is confirmed
-   * @param living the connection that feeds the source at this node now; null for none
+   * @param living the session that feeds the source at this node now; null for none
    */
-  Optional<Refused> admit(boolean reclaims, InetSocketAddress sender, InetSocketAddress living) {
+  Optional<Refused> admit(boolean reclaims, InetSocketAddress sender, ReceiverSession living) {
     if (checkpoint == null) {
       return Optional.empty();
     }
     Claimant present = Claimant.of(checkpoint);
+
+    // Newer senders are told apart by their processes, and two of their nodes may overlap briefly.
+    boolean displacesOld = living != null && living.version() < Opening.VERSION_5;
     boolean contested =
-        host.displacements().isContested(source, living != null, host.clock().nowMs());
+        host.displacements().isContested(source, displacesOld, host.clock().nowMs());
     boolean rival =
         contested
             || reclaims
@@ -136,7 +140,7 @@ final class SourceAdmission {
       return Optional.empty();
     }
     if (rival && living != null) {
-      return Optional.of(duplicate(NetUtil.toSocketAddressString(living), sender));
+      return Optional.of(duplicate(NetUtil.toSocketAddressString(living.sender()), sender));
     }
     if (rival && !host.divergences().accept(source, host.clock().nowMs())) {
       return Optional.of(duplicate(present.address(), sender));

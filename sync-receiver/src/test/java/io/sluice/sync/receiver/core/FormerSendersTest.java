@@ -26,7 +26,8 @@ class FormerSendersTest {
 
       assertThat(formers.precedes(original, copy)).isTrue();
       assertThat(formers.precedes(copy, original)).isFalse();
-      assertThat(formers.returned(original).precedes(copy, original)).isFalse();
+      Claimant resending = sender(original.address(), original.epochs(), 0);
+      assertThat(formers.returned(original).precedes(copy, resending)).isFalse();
     }
   }
 }
