@@ -25,6 +25,7 @@ final class CatalogDrops implements RepeatableDrops {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality") // Each version of the catalog is one immutable object.
   public List<Drop> of(long pipeNumber) {
     Catalog current = catalog.get();
     Known last = known;

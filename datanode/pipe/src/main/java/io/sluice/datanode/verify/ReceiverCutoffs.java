@@ -14,10 +14,9 @@ import java.util.function.ToLongFunction;
  * thread-safe.
  */
 final class ReceiverCutoffs {
-  private static final ToLongFunction<String> NONE = device -> Long.MIN_VALUE;
 
   private final Receiver receiver;
-  private ToLongFunction<String> cutoffs = NONE;
+  private ToLongFunction<String> cutoffs = device -> Long.MIN_VALUE;
   private boolean known = true;
 
   /** The compared devices, and for each whether a cutoff has shortened its comparison. */
@@ -31,7 +30,7 @@ final class ReceiverCutoffs {
   void refresh() throws StatusException {
     Optional<ToLongFunction<String>> current = receiver.cutoffs();
     known = current.isPresent();
-    cutoffs = current.orElse(NONE);
+    cutoffs = current.orElse(device -> Long.MIN_VALUE);
   }
 
   /** Returns the part of a time range that has not expired at the receiver; it can be empty. */
