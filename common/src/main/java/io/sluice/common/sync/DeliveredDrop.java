@@ -1,6 +1,5 @@
 package io.sluice.common.sync;
 
-import java.nio.ByteBuffer;
 import java.util.UUID;
 
 /**
@@ -10,7 +9,7 @@ import java.util.UUID;
  * @param database as the sender names it
  * @param createdAtMs of the region; it is equal for all regions of a database
  * @param index of the drop in the region's log
- * @param content a {@link DropContent}; empty if the drop is not to be repeated
+ * @param content empty if the drop is not to be repeated
  */
 public record DeliveredDrop(
     long pipeNumber,
@@ -19,15 +18,7 @@ public record DeliveredDrop(
     String database,
     long createdAtMs,
     long index,
-    ByteBuffer content) {
-  public DeliveredDrop {
-    content = content.asReadOnlyBuffer();
-  }
-
-  @Override
-  public ByteBuffer content() {
-    return content.duplicate();
-  }
+    DropBytes content) {
 
   /** Returns whether a region belongs to a later database that can have the same series. */
   public boolean precedes(int otherId, String otherDatabase, long otherCreatedAtMs) {

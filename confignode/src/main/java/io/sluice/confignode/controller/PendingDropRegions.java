@@ -1,6 +1,7 @@
 package io.sluice.confignode.controller;
 
 import io.sluice.common.rpc.PartRegionResp;
+import io.sluice.common.sync.DropBytes;
 import io.sluice.confignode.core.command.Command;
 import io.sluice.confignode.core.command.PendingDropCommand;
 import io.sluice.confignode.core.metadata.ClusterImage;
@@ -9,6 +10,7 @@ import io.sluice.confignode.core.metadata.PendingDrop;
 import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.core.region.ReplicaSeen;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -114,11 +116,12 @@ final class PendingDropRegions {
       }
       troubles.remove(regionId);
       closed.add(regionId);
+      Map<Long, DropBytes> contents = new HashMap<>();
+      if (answer.isSetDropContents()) {
+        answer.getDropContents().forEach((pipe, bytes) -> contents.put(pipe, new DropBytes(bytes)));
+      }
       return new PendingDropCommand.Passed(
-          regionId,
-          answer.getPassedPipes(),
-          answer.getDropIndex(),
-          answer.isSetDropContents() ? answer.getDropContents() : Map.of());
+          regionId, answer.getPassedPipes(), answer.getDropIndex(), contents);
     } catch (TException e) {
       trouble(region, CallFailure.of(leader.get(), e).text());
       return nobody;

@@ -1,6 +1,7 @@
 package io.sluice.confignode.format;
 
 import io.sluice.common.sync.DeliveredDrop;
+import io.sluice.common.sync.DropBytes;
 import io.sluice.common.sync.DropContent;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.PendingDrop;
@@ -35,8 +36,7 @@ final class PendingDropPayload {
     FieldBytes.writeText(out, drop.database());
     out.writeLong(drop.createdAtMs());
     out.writeLong(drop.index());
-    byte[] content = new byte[drop.content().remaining()];
-    drop.content().get(content);
+    byte[] content = drop.content().toArray();
     out.writeInt(content.length);
     out.write(content);
   }
@@ -49,7 +49,7 @@ final class PendingDropPayload {
         FieldBytes.readText(in),
         in.readLong(),
         in.readLong(),
-        readContent(in));
+        new DropBytes(readContent(in)));
   }
 
   private static ByteBuffer readContent(DataInput in) throws IOException {

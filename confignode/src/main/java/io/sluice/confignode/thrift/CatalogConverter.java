@@ -138,13 +138,8 @@ public final class CatalogConverter {
                     drop.database(),
                     drop.createdAtMs(),
                     drop.index(),
-                    copyOf(drop.content())))
+                    ByteBuffer.wrap(drop.content().toArray())))
         .toList();
-  }
-
-  /** Thrift needs a buffer whose array it can access. */
-  private static ByteBuffer copyOf(ByteBuffer content) {
-    return ByteBuffer.allocate(content.remaining()).put(content).flip();
   }
 
   private static List<DataNodeLocation> dataNodes(ClusterImage image) {

@@ -12,6 +12,7 @@ import io.sluice.common.rights.Grants;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.DeliveredDrop;
+import io.sluice.common.sync.DropBytes;
 import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.common.sync.Linger;
 import io.sluice.common.sync.LinkAttributes;
@@ -335,7 +336,8 @@ class RecordBytesTest {
   private static final List<MetadataRecord> DELIVERED_DROPS =
       List.of(
           new MetadataRecord.DropDelivered(
-              new DeliveredDrop(3, 4, ID, "root.a", 5, 6, ByteBuffer.wrap(new byte[] {7, 8}))));
+              new DeliveredDrop(
+                  3, 4, ID, "root.a", 5, 6, new DropBytes(ByteBuffer.wrap(new byte[] {7, 8})))));
 
   private static final Proposal PROPOSAL = new Proposal(ID, 5, 29, RECORDS);
 

@@ -2,13 +2,13 @@ package io.sluice.confignode.core.command;
 
 import io.sluice.common.feature.Feature;
 import io.sluice.common.sync.DeliveredDrop;
+import io.sluice.common.sync.DropBytes;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.Database;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.PendingDrop;
 import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.core.metadata.RegionChange;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -24,8 +24,7 @@ public sealed interface PendingDropCommand extends Command {
    * @param dropIndex of the drop in the region's log
    * @param contents by pipe number, what the pipes need to repeat the drop
    */
-  record Passed(
-      int regionId, Collection<Long> pipes, long dropIndex, Map<Long, ByteBuffer> contents)
+  record Passed(int regionId, Collection<Long> pipes, long dropIndex, Map<Long, DropBytes> contents)
       implements PendingDropCommand {
     public Passed {
       pipes = List.copyOf(pipes);
@@ -76,7 +75,7 @@ public sealed interface PendingDropCommand extends Command {
                       region.database(),
                       region.createdAtMs(),
                       dropIndex,
-                      contents.getOrDefault(pipe, ByteBuffer.allocate(0))))
+                      contents.getOrDefault(pipe, DropBytes.NONE)))
           .filter(image.deliveredDrops()::needs)
           .<MetadataRecord>map(MetadataRecord.DropDelivered::new)
           .toList();

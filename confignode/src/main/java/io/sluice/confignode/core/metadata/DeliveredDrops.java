@@ -25,7 +25,7 @@ public record DeliveredDrops(List<DeliveredDrop> drops) {
 
   /** Returns whether a drop is needed, either to be repeated or as the successor of one that is. */
   public boolean needs(DeliveredDrop drop) {
-    return drop.content().hasRemaining()
+    return drop.content().length() > 0
         || drops.stream()
             .anyMatch(
                 earlier ->
@@ -45,7 +45,7 @@ public record DeliveredDrops(List<DeliveredDrop> drops) {
     for (int i = all.size() - 1; i >= 0; i--) {
       if (all.get(i).pipeNumber() == added.pipeNumber()) {
         regions++;
-        bytes += all.get(i).content().remaining();
+        bytes += all.get(i).content().length();
         if (regions > REGIONS_MAX || bytes > BYTES_MAX) {
           all.remove(i);
         }

@@ -13,6 +13,7 @@ import static io.sluice.confignode.core.command.Images.sink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.sync.DeliveredDrop;
+import io.sluice.common.sync.DropBytes;
 import io.sluice.common.sync.DropContent;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.confignode.core.metadata.ClusterImage;
@@ -140,7 +141,7 @@ class PendingDropCommandTest {
   }
 
   private static PendingDropCommand.Passed delivered(int region, int contentBytes) {
-    ByteBuffer content = ByteBuffer.allocate(contentBytes);
+    var content = new DropBytes(ByteBuffer.allocate(contentBytes));
     return new PendingDropCommand.Passed(
         region, List.of(1L, 2L, 3L), 9, Map.of(1L, content, 3L, content));
   }
@@ -197,7 +198,7 @@ class PendingDropCommandTest {
                             "root.a",
                             id,
                             9,
-                            ByteBuffer.allocate(contentBytes))))
+                            new DropBytes(ByteBuffer.allocate(contentBytes)))))
             .toList();
     return withDeletingPipe(4).replay(records).deliveredDrops().drops().stream()
         .map(DeliveredDrop::regionId)

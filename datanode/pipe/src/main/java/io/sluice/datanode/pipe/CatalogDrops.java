@@ -5,6 +5,7 @@ import io.sluice.common.rpc.DeliveredDropInfo;
 import io.sluice.common.rpc.PartingRegion;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.sync.DeliveredDrop;
+import io.sluice.common.sync.DropBytes;
 import io.sluice.sync.sender.config.RepeatableDrops;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,7 @@ final class CatalogDrops implements RepeatableDrops {
         catalog.getDeliveredDrops().stream().map(CatalogDrops::fromWire).toList();
 
     return delivered.stream()
-        .filter(drop -> drop.content().hasRemaining())
+        .filter(drop -> drop.content().length() > 0)
         .map(drop -> new Drop(drop, successors(drop, catalog, delivered)))
         .collect(Collectors.groupingBy(drop -> drop.delivered().pipeNumber()));
   }
@@ -77,6 +78,6 @@ final class CatalogDrops implements RepeatableDrops {
         info.getDatabase(),
         info.getCreatedAtMs(),
         info.getIndex(),
-        info.bufferForContent());
+        new DropBytes(info.bufferForContent()));
   }
 }

@@ -16,7 +16,8 @@ public record PipeDrops(UUID clusterId, long pipeNumber, PathPrefix prefix, Repe
   private Frame.RepeatDrop frame(RepeatableDrops.Drop repeatable) {
     DeliveredDrop drop = repeatable.delivered();
     var id = new Frame.DropId(drop.region(), prefix.map(drop.database()), drop.index());
-    return new Frame.RepeatDrop(clusterId, pipeNumber, id, repeatable.successors(), drop.content());
+    return new Frame.RepeatDrop(
+        clusterId, pipeNumber, id, repeatable.successors(), drop.content().buffer());
   }
 
   Frame.Drops list(List<Frame.RepeatDrop> listed) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.sluice.common.sync.DeliveredDrop;
+import io.sluice.common.sync.DropBytes;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.PipeCondition;
@@ -34,7 +35,13 @@ class DropExchangeTest {
                       List.of(
                           new RepeatableDrops.Drop(
                               new DeliveredDrop(
-                                  1, 0, REGION, "root.a", 0, 9, ByteBuffer.allocate(1)),
+                                  1,
+                                  0,
+                                  REGION,
+                                  "root.a",
+                                  0,
+                                  9,
+                                  new DropBytes(ByteBuffer.allocate(1))),
                               List.of())))));
 
   private static Frame.Hello hello(String database) {
