@@ -344,6 +344,8 @@ struct FeedDetails {
   19: optional i64 bytesSent
   /** Absent unless the receiver is IoTDB. */
   20: optional string iotdbVersion
+  /** The lag of rows that overtake the backlog. Absent if it equals secondsBehind. */
+  21: optional i64 liveLagSeconds
 }
 
 /** One row of SHOW PIPE ... DETAILS: a region, and the DataNode that ships it or should. */
@@ -404,6 +406,8 @@ struct SenderBacklog {
   1: required i64 bytes
   2: required i64 unsealedRows
   3: required i64 seconds
+  /** The lag of the newest rows. Absent if it equals seconds. */
+  4: optional i64 liveSeconds
 }
 
 /** The latest state of one authenticated connection. Times are on the clock of SendersReport.nowMs. */

@@ -91,5 +91,6 @@ public final class SimWorld<F extends Enum<F>> {
 
   public void count(F fault) {
     faults.merge(fault, 1L, Long::sum);
+    trace(fault::toString);
   }
 }

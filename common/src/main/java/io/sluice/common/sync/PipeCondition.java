@@ -28,6 +28,14 @@ public record PipeCondition(State state, String cause, Optional<Unsent> backlog)
     return new PipeCondition(state, all, backlog);
   }
 
+  /** Returns this condition as a receiver before protocol version 5 can read it. */
+  public PipeCondition withoutLiveLag() {
+    return new PipeCondition(
+        state,
+        cause,
+        backlog.map(left -> new Unsent(left.bytes(), left.unsealedRows(), left.seconds())));
+  }
+
   /** Whether data flows. The ids are part of the protocol. */
   public enum State {
     CURRENT(1),
@@ -53,6 +61,12 @@ public record PipeCondition(State state, String cause, Optional<Unsent> backlog)
    *
    * @param bytes in sealed files
    * @param seconds the age of the oldest of these files
+   * @param liveSeconds the lag of the newest rows
    */
-  public record Unsent(long bytes, int unsealedRows, int seconds) {}
+  public record Unsent(long bytes, int unsealedRows, int seconds, int liveSeconds) {
+    /** Describes a backlog that new rows do not overtake. */
+    public Unsent(long bytes, int unsealedRows, int seconds) {
+      this(bytes, unsealedRows, seconds, seconds);
+    }
+  }
 }

@@ -3,7 +3,7 @@ package io.sluice.common.sync;
 import java.util.UUID;
 
 /** Where changesets come from: one region of one sending cluster. */
-public record Source(UUID clusterId, UUID regionId) {
+public record Source(UUID clusterId, UUID regionId) implements Comparable<Source> {
   private static final UUID NO_REGION = new UUID(0, 0);
 
   /**
@@ -20,5 +20,11 @@ public record Source(UUID clusterId, UUID regionId) {
   /** Returns whether this stands for FETCH PIPE rather than for a region that sends. */
   public boolean isFetch() {
     return regionId.equals(NO_REGION);
+  }
+
+  @Override
+  public int compareTo(Source other) {
+    int byCluster = clusterId.compareTo(other.clusterId);
+    return byCluster != 0 ? byCluster : regionId.compareTo(other.regionId);
   }
 }

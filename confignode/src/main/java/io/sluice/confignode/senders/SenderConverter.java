@@ -62,6 +62,7 @@ final class SenderConverter {
     return backlog == null
         ? info
         : info.setBacklog(
-            new SenderBacklog(backlog.bytes(), backlog.unsealedRows(), backlog.seconds()));
+            new SenderBacklog(backlog.bytes(), backlog.unsealedRows(), backlog.seconds())
+                .setLiveSeconds(backlog.liveSeconds()));
   }
 }

@@ -182,7 +182,12 @@ final class TrackedSender {
           new Sender.Backlog(
               parts.stream().mapToLong(SenderBacklog::getBytes).sum(),
               parts.stream().mapToLong(SenderBacklog::getUnsealedRows).sum(),
-              parts.stream().mapToLong(SenderBacklog::getSeconds).max().orElse(0));
+              parts.stream().mapToLong(SenderBacklog::getSeconds).max().orElse(0),
+              parts.stream()
+                  .mapToLong(
+                      part -> part.isSetLiveSeconds() ? part.getLiveSeconds() : part.getSeconds())
+                  .max()
+                  .orElse(0));
     }
   }
 

@@ -189,7 +189,7 @@ class SenderTableTest {
         first.deepCopy().setChannel("second").setState(SenderState.BEHIND).setCause("slow");
     hear(second, first);
     assertThat(states()).containsExactly("a BEHIND");
-    assertThat(rows().get(0).getBacklog()).isEqualTo(new SenderBacklog(20, 2, 7));
+    assertThat(rows().get(0).getBacklog()).isEqualTo(new SenderBacklog(20, 2, 7).setLiveSeconds(7));
     pass(40, first);
     assertThat(states()).containsExactly("a ONLINE");
   }

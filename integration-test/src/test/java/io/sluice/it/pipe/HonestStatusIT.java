@@ -127,6 +127,10 @@ class HonestStatusIT {
     edge.kill9();
     copy.start();
     run(copy, "STOP PIPE p");
+    eventually(
+        () ->
+            assertThat(column(copy, "SHOW CONFIGNODES", "InternalPort"))
+                .containsExactly(Integer.toString(copy.port("cn_internal_port"))));
     copy.kill9();
     edge.start();
     eventually(

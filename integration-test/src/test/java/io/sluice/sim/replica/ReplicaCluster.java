@@ -1,5 +1,6 @@
 package io.sluice.sim.replica;
 
+import io.sluice.common.sync.BacklogOrder;
 import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.sim.SimWorld;
 import io.sluice.storage.region.compact.DeviceExpiry;
@@ -22,6 +23,9 @@ final class ReplicaCluster {
   final ReplicaTruth truth;
   final ConfigNodeModel configNode;
   final CloudModel cloud;
+
+  /** Set before the history begins. */
+  BacklogOrder backlogOrder = BacklogOrder.IN_ORDER;
 
   /** One more than there are replicas, so that a replica can move. */
   final List<SimNode> nodes = new ArrayList<>();

@@ -3,6 +3,7 @@ package io.sluice.sim.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.BacklogOrder;
 import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.confignode.core.region.ReplicaSeen;
 import io.sluice.sim.SimWorld;
@@ -36,7 +37,7 @@ final class ReplicaHistory {
   final ReplicaCluster cluster;
   final Faults faults;
 
-  private final ReplicaTruth truth;
+  final ReplicaTruth truth;
   private final Clients clients;
   private final Map<Integer, Long> healthySinceMs = new HashMap<>();
 
@@ -52,7 +53,12 @@ final class ReplicaHistory {
 
   /** Runs a history with random faults. */
   static ReplicaHistory random(long seed, boolean traced) {
+    return random(seed, BacklogOrder.IN_ORDER, traced);
+  }
+
+  static ReplicaHistory random(long seed, BacklogOrder order, boolean traced) {
     ReplicaHistory history = new ReplicaHistory(seed, Scenario::random, traced);
+    history.cluster.backlogOrder = order;
     history.faults.beginRandomly();
     history.run(history.world.between(10_000, 40_000));
     return history;
@@ -211,7 +217,11 @@ final class ReplicaHistory {
   }
 
   private boolean hasUnsentPoints(LocalRegion region) {
-    long position = cluster.cloud.target(region.id()).position;
+    long position =
+        region
+            .image()
+            .deferralsOf(SimSender.PIPE)
+            .completeTo(cluster.cloud.target(region.id()).position);
     return region.durableIndex() < region.image().lastDataIndex()
         || position < region.image().lastDataIndex()
         || region.image().firstFileAfter(position).isPresent();

@@ -2,8 +2,12 @@ package io.sluice.sim.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.path.PathPattern;
+import io.sluice.common.sync.BacklogOrder;
 import io.sluice.sim.Histories;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,6 +37,30 @@ class ReplicaSimulationTest {
             "sluice.replica.seed",
             seed -> ReplicaHistory.random(seed, false).world.faults);
     assertThat(faults).containsOnlyKeys(ReplicaFault.values());
+  }
+
+  @Test
+  void gapsAreFilledWhateverHappens() {
+    if (QuietLogs.TRACED_SEED != null) {
+      liveFirst(QuietLogs.TRACED_SEED, true);
+      return;
+    }
+    var entries = new LongAdder();
+    Histories.run(
+        LongStream.range(FIRST, FIRST + SEEDS / 8),
+        "sluice.replica.seed",
+        seed -> {
+          ReplicaHistory history = liveFirst(seed, false);
+          entries.add(history.truth.deferrals);
+          return history.world.faults;
+        });
+    assertThat(entries.sum()).isGreaterThan(SEEDS);
+  }
+
+  private static ReplicaHistory liveFirst(long seed, boolean traced) {
+    List<PathPattern> priorities =
+        seed % 2 == 0 ? List.of() : List.of(PathPattern.parse("root.*.d0.*"));
+    return ReplicaHistory.random(seed, new BacklogOrder(true, priorities), traced);
   }
 
   @Test

@@ -31,6 +31,10 @@ final class ReplicaTruth {
 
   private Membership membership = new Membership(Set.of(), Set.of());
   private long lastLoadIndex;
+
+  /** The number of committed entries that concern gaps. */
+  long deferrals;
+
   private AssertionError violation;
 
   ReplicaTruth(SimWorld<ReplicaFault> world, Scenario scenario, UUID log) {
@@ -132,6 +136,8 @@ final class ReplicaTruth {
                 + entry);
     if (entry instanceof LogEntry.LoadFile) {
       lastLoadIndex = at.getIndex();
+    } else if (entry instanceof LogEntry.ChangeDeferrals) {
+      deferrals++;
     } else if (entry instanceof LogEntry.Compact) {
       world.count(ReplicaFault.FILES_MERGED);
     } else if (entry instanceof LogEntry.ExpirePoints) {

@@ -1,6 +1,8 @@
 package io.sluice.sim.replica;
 
 import io.sluice.common.file.DurableFiles;
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.sync.Linger;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.datanode.pipe.outgoing.PipeBaselines;
@@ -12,13 +14,19 @@ import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.compact.Excess;
 import io.sluice.storage.region.compact.PipeFloor;
 import io.sluice.storage.region.compact.PipeFloors;
+import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.replica.LocalRegion;
+import io.sluice.sync.sender.net.SessionNotes;
 import io.sluice.sync.sender.port.ChangesetFile;
 import io.sluice.sync.sender.port.DeletedPoints;
+import io.sluice.sync.sender.port.Pace;
 import io.sluice.sync.sender.port.ReadyRange;
 import io.sluice.sync.sender.port.RowBounds;
 import io.sluice.sync.sender.port.Wanted;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -26,9 +34,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -36,7 +46,7 @@ import java.util.function.Consumer;
  * is left out, because it has a simulation of its own.
  */
 final class SimSender implements PipeFloors {
-  private static final long PIPE = 1;
+  static final long PIPE = 1;
   private static final UUID RECEIVER = new UUID(5, 5);
 
   private final ReplicaCluster cluster;
@@ -77,7 +87,7 @@ final class SimSender implements PipeFloors {
                 new Excess(
                     List.of(PIPE),
                     world.random.nextBoolean() ? -1 : feed.begunTo,
-                    feed.position,
+                    feed.source.completeTo(PIPE, feed.position),
                     world.between(1, 2_000),
                     false)));
   }
@@ -89,7 +99,13 @@ final class SimSender implements PipeFloors {
         List.of(
             feed == null
                 ? new PipeFloor(0, 0, true)
-                : new PipeFloor(feed.position, feed.begunTo, true)));
+                : PipeFloor.of(
+                    feed.region.image(),
+                    PIPE,
+                    feed.source.completeTo(PIPE, feed.position),
+                    feed.begunTo,
+                    true,
+                    Set.of())));
   }
 
   @Override
@@ -102,6 +118,29 @@ final class SimSender implements PipeFloors {
     return Optional.ofNullable(excesses.remove(region));
   }
 
+  /** The planner's entries block their caller, so the world must run meanwhile. */
+  private LocalRegion waitingInTheWorld(LocalRegion region) {
+    InvocationHandler handler =
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("propose")) {
+            CompletableFuture<ApplyResult> result = region.propose((LogEntry) arguments[0]);
+            process.await(result::isDone, 10_000);
+            return result.isDone() && process.alive()
+                ? result
+                : CompletableFuture.completedFuture(
+                    new ApplyResult.Unavailable(StatusCode.PIPE_ERROR, "no answer"));
+          }
+          try {
+            return method.invoke(region, arguments);
+          } catch (InvocationTargetException e) {
+            throw e.getCause();
+          }
+        };
+    return (LocalRegion)
+        Proxy.newProxyInstance(
+            LocalRegion.class.getClassLoader(), new Class<?>[] {LocalRegion.class}, handler);
+  }
+
   private final class Feed {
     final LocalRegion region;
     final RegionSource source;
@@ -110,6 +149,7 @@ final class SimSender implements PipeFloors {
 
     private OptionalLong session = OptionalLong.empty();
     private Wanted wanted;
+    private SessionNotes notes;
     private boolean sending;
 
     Feed(LocalRegion region) {
@@ -117,7 +157,7 @@ final class SimSender implements PipeFloors {
       this.region = region;
       this.source =
           new RegionSource(
-              region,
+              waitingInTheWorld(region),
               files.cutter,
               files.reader,
               new ReleasedChangeset(files.reader, files.writer),
@@ -125,7 +165,8 @@ final class SimSender implements PipeFloors {
               null,
               null,
               outgoing,
-              cluster.scenario::streams);
+              cluster.scenario::streams,
+              () -> true);
       source.holdRows(PIPE);
     }
 
@@ -137,13 +178,32 @@ final class SimSender implements PipeFloors {
         return;
       }
       try {
-        Optional<ReadyRange> next = source.openNextAfter(position, wanted);
-        if (next.isPresent()) {
+        sending = true;
+        Optional<ReadyRange> next;
+        try {
+          next = source.openNextAfter(position, paced());
+        } finally {
+          sending = false;
+        }
+        notes.opened(next, Linger.NONE, world.nowMs());
+        if (next.isPresent() && process.alive()) {
           send(next.get());
         }
       } catch (IOException e) {
         node.trace("cannot send " + region.database() + ": " + e);
       }
+    }
+
+    private Wanted paced() {
+      return new Wanted(
+          PIPE,
+          wanted.scope(),
+          true,
+          RECEIVER,
+          0,
+          wanted.rows(),
+          position,
+          new Pace(cluster.backlogOrder, false, notes.lag(world.nowMs())));
     }
 
     private boolean connect() {
@@ -153,6 +213,7 @@ final class SimSender implements PipeFloors {
       if (session.isPresent()) {
         position = cluster.cloud.target(region.id()).position;
         begunTo = Math.max(begunTo, position);
+        notes = new SessionNotes();
         wanted =
             new Wanted(
                 PIPE,
@@ -186,7 +247,7 @@ final class SimSender implements PipeFloors {
                       + range.end()
                       + "]");
               position = range.end();
-              source.releaseRows(PIPE, position);
+              source.releaseRows(PIPE, source.completeTo(PIPE, position));
               cluster.onSent.accept(node);
               if (equals(feeds.get(region.id()))) {
                 step();

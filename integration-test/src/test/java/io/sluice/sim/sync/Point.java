@@ -20,7 +20,7 @@ import org.apache.tsfile.file.metadata.enums.TSEncoding;
 record Point(Place place, long value) {
   static final int SERIES = 6;
   static final int TIMES = 4;
-  private static final int BYTES = 20;
+  static final int BYTES = 20;
   private static final SeriesSpec SPEC =
       new SeriesSpec("s", TSDataType.INT64, TSEncoding.PLAIN, CompressionType.UNCOMPRESSED);
 

@@ -2,8 +2,11 @@ package io.sluice.sim.sync;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.AppliedPosition;
+import io.sluice.common.sync.Overlap;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.Source;
+import io.sluice.common.sync.rows.SeriesPoints;
+import io.sluice.common.time.TimeRange;
 import io.sluice.sim.disk.SimFile;
 import io.sluice.sim.sync.Point.Place;
 import io.sluice.storage.point.SeriesSpec;
@@ -14,6 +17,7 @@ import io.sluice.storage.region.image.DeviceSchema;
 import io.sluice.storage.region.image.EntryRules;
 import io.sluice.storage.region.image.EntryRules.Decision;
 import io.sluice.storage.region.image.RegionImage;
+import io.sluice.storage.repeat.RepeatRules;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -23,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /**
  * A receiver's region: the production image under the production rules, and loaded files. Log
@@ -58,6 +63,12 @@ final class ReceivingRegion {
   /** The values that arrived again, and so undid a correction. */
   final Set<Long> undone = new TreeSet<>();
 
+  /** The places that a client has edited, with the sender's value that it saw there. */
+  private final Map<Place, Long> edits = new TreeMap<>();
+
+  /** The values that have replaced an edit although they were not written after the edited one. */
+  final Set<Long> overridden = new TreeSet<>();
+
   private long index;
 
   /** The age in {@link SyncTruth} when the checkpoint was last written. */
@@ -78,6 +89,7 @@ final class ReceivingRegion {
     ReceivingRegion copy = new ReceivingRegion(id, scheme);
     copy.files.addAll(files);
     copy.image = image;
+    copy.edits.putAll(edits);
     copy.index = index;
     copy.checkpointAge = checkpointAge;
     copy.checkpointBegan = checkpointBegan;
@@ -113,9 +125,19 @@ final class ReceivingRegion {
    * @param file the file of a LoadFile entry, as a hard link; null for other entries
    */
   ApplyResult apply(LogEntry entry, SimFile file) {
+    if (entry instanceof LogEntry.Received received) {
+      return receive((LogEntry.LoadChangeset) received.entry(), received.overlap(), file);
+    }
     index++;
     Decision decision = decide(entry);
+    boolean deletes = entry instanceof LogEntry.LoadDeletion && !edits.isEmpty();
+    Set<Place> corrections = new TreeSet<>(deletes ? visible(Route::isHere).keySet() : Set.of());
     image = image.replay(decision.changes());
+    if (deletes) {
+      // A replicated deletion of a whole series also removes its corrections.
+      corrections.removeAll(visible(Route::isHere).keySet());
+      edits.keySet().removeAll(corrections);
+    }
     if (entry instanceof LogEntry.LoadFile load && !decision.changes().isEmpty()) {
       add(new Loaded(index, load.route(), file, file.bytes()));
     } else if (entry instanceof LogEntry.LoadRows load && !decision.changes().isEmpty()) {
@@ -132,6 +154,10 @@ final class ReceivingRegion {
   private void add(Loaded loaded) {
     files.add(loaded);
     for (Point point : Point.read(loaded.as())) {
+      Long edited = edits.remove(point.place());
+      if (edited != null && point.value() <= edited) {
+        overridden.add(point.value());
+      }
       if (!corrected.add(point.value())) {
         undone.add(point.value());
       }
@@ -175,10 +201,21 @@ final class ReceivingRegion {
   }
 
   Map<Place, Long> visible() {
+    Map<Place, Long> visible = visible(route -> true);
+    visible.entrySet().removeIf(point -> point.getValue() < 0);
+    return visible;
+  }
+
+  /** Whether a client's edit stands, or a replicated deletion has uncovered it. */
+  boolean isEdited(Place place) {
+    return edits.containsKey(place) || visible(route -> true).getOrDefault(place, 0L) < 0;
+  }
+
+  private Map<Place, Long> visible(Predicate<Route> routes) {
     Map<Place, Long> visible = new TreeMap<>();
     for (Loaded loaded : files) {
       for (Point point : Point.read(loaded.content())) {
-        if (!hidden(point.place(), loaded)) {
+        if (routes.test(loaded.route()) && !hidden(point.place(), loaded)) {
           visible.put(point.place(), point.value());
         }
       }
@@ -202,5 +239,71 @@ final class ReceivingRegion {
   /** Whether all loaded files are unchanged. */
   boolean intact() {
     return files.stream().allMatch(one -> Arrays.equals(one.content(), one.as()));
+  }
+
+  /** Overwrites or deletes a point of the sender, and returns whether there is one. */
+  boolean edit(Place place, boolean deletes) {
+    Long seen = visible().get(place);
+    if (seen == null) {
+      return false;
+    }
+    if (deletes) {
+      apply(
+          new LogEntry.DeleteData(
+              List.of(PathPattern.parse(place.key().path())),
+              new TimeRange(place.time(), place.time())),
+          null);
+    } else {
+      files.add(
+          new Loaded(++index, Route.HERE, null, Point.bytes(List.of(new Point(place, -index)))));
+    }
+    edits.put(place, seen);
+    return true;
+  }
+
+  /** Does what a leader does with a pipe's changeset, under the production rules. */
+  private ApplyResult receive(LogEntry.LoadChangeset load, Overlap overlap, SimFile file) {
+    if (scheme == Scheme.WATERMARK || EntryRules.unlessExpected(image, index, load).isPresent()) {
+      return apply(load, file);
+    }
+    RepeatRules.tracking(image, load.source(), overlap).ifPresent(track -> apply(track, null));
+    var rules =
+        new RepeatRules(
+            image.sourceProgress().get(load.source()), overlap.writtenAfter(), load.set().index());
+    if (overlap.repeats() && load instanceof LogEntry.LoadDeletion deletion) {
+      return apply(
+          new LogEntry.LoadDeletion(
+              load.source(), load.expect(), load.set(), rules.unapplied(deletion, image.hidden())),
+          null);
+    }
+    if (!overlap.repeats() || !rules.mayHavePoints()) {
+      return apply(load, file);
+    }
+    Map<Place, Long> visible = visible(route -> true);
+    Map<Place, Long> own = visible(route -> !route.isHere());
+    List<Point> sent =
+        load instanceof LogEntry.LoadRows rows
+            ? rows.columns().stream().map(Point::of).toList()
+            : Point.read(file.bytes());
+    List<SeriesPoints> rest =
+        sent.stream()
+            .filter(
+                point ->
+                    RepeatRules.verdict(
+                            point.value(),
+                            visible.get(point.place()),
+                            own.get(point.place()),
+                            deleted(rules, point.place()))
+                        == RepeatRules.Verdict.APPLY)
+            .map(Point::column)
+            .toList();
+    return apply(
+        new LogEntry.LoadRows(load.source(), load.via(), load.expect(), load.set(), rest), null);
+  }
+
+  private boolean deleted(RepeatRules rules, Place place) {
+    List<Hidden> deletions = image.hidden().get(place.key());
+    return deletions != null
+        && rules.deletedTimes(deletions).touch(new TimeRange(place.time(), place.time()));
   }
 }

@@ -1,5 +1,7 @@
 package io.sluice.sim.sync;
 
+import io.sluice.common.path.PathPattern;
+import io.sluice.common.sync.BacklogOrder;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.frame.Frame;
@@ -14,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * The sending cluster: one region with changing leaders, and one pipe, which may be dropped and
@@ -34,6 +37,11 @@ final class SendingCluster {
 
   /** Whether the pipe offers rows; set before the history begins. */
   boolean streams;
+
+  BacklogOrder order = BacklogOrder.IN_ORDER;
+
+  /** Whether the byte budget is used up. */
+  boolean bulkPaused;
 
   private final List<SimFeed> feeds = new ArrayList<>();
   private SendingRegion region;
@@ -99,7 +107,7 @@ final class SendingCluster {
     return current != null
         && current.attached()
         && current.core.caughtUp()
-        && current.core.position() >= region.lastDataIndex();
+        && region.completeTo(pipeNumber, current.core.position()) >= region.lastDataIndex();
   }
 
   SimFeed current() {
@@ -197,7 +205,9 @@ final class SendingCluster {
   }
 
   void compact() {
-    if (up && region.compact(world.random.nextInt(1 << 20))) {
+    // Deleted points must stay while a pipe without SyncDelOp has a gap, as PipeRetention ensures.
+    boolean dropsDeleted = deletions || order.equals(BacklogOrder.IN_ORDER);
+    if (up && region.compact(world.random.nextInt(1 << 20), dropsDeleted)) {
       world.count(SyncFault.COMPACTION);
       truth.compacted();
     }
@@ -208,7 +218,10 @@ final class SendingCluster {
     if (!up || asks != current) {
       return new FeedEvent.QuarantineFailed("deposed");
     }
-    region.quarantine(asks.pipeNumber, hold.sinceIndex(), hold.series());
+    region.quarantine(
+        asks.pipeNumber,
+        region.completeTo(asks.pipeNumber, hold.sinceIndex() - 1) + 1,
+        hold.series());
     return new FeedEvent.SeriesQuarantined(hold.series().size());
   }
 
@@ -347,5 +360,21 @@ final class SendingCluster {
       region = copy.copy();
       crash();
     }
+  }
+
+  /** ALTER PIPESINK: chooses another order, with or without priorities. */
+  void reorder() {
+    List<PathPattern> urgent =
+        Stream.of("root.e.d1.s", "root.e.d4.*")
+            .limit(world.random.nextInt(3))
+            .map(PathPattern::parse)
+            .toList();
+    order = new BacklogOrder(urgent.isEmpty() || world.random.nextInt(4) > 0, urgent);
+    pauseBulk(false);
+  }
+
+  void pauseBulk(boolean paused) {
+    bulkPaused = paused && !order.priorities().isEmpty();
+    advanced();
   }
 }

@@ -4,23 +4,24 @@ import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
-import io.sluice.common.sync.frame.Frame;
-import io.sluice.common.sync.rows.RowBatch;
-import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.pipe.plan.Planner;
+import io.sluice.datanode.pipe.plan.RegionFacts;
 import io.sluice.sim.sync.Point.Place;
-import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.region.DeletionAt;
+import io.sluice.storage.region.Baseline;
+import io.sluice.storage.region.MemoryRows;
 import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.RegionView.Hidden;
+import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.defer.Deferral;
 import io.sluice.storage.region.entry.LogEntry;
-import io.sluice.storage.region.image.ClientDeletions;
+import io.sluice.storage.region.image.Change;
 import io.sluice.storage.region.image.EntryRules;
+import io.sluice.storage.region.image.FileOrders;
 import io.sluice.storage.region.image.RegionImage;
-import io.sluice.sync.sender.port.ReadyRange;
-import io.sluice.sync.sender.port.ReadyRows;
-import io.sluice.sync.sender.port.RowBounds;
+import io.sluice.sync.sender.port.Wanted;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -30,12 +31,13 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongPredicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * A sender's region: a log of writes and deletions, sealed into ranges. Schema, deletions and epoch
@@ -81,19 +83,19 @@ final class SendingRegion {
     }
   }
 
-  /**
-   * A durable range, with its points as they were when its file was written.
-   *
-   * @param cutBy the newest deletion whose points a merge has left out; 0 for none
-   */
-  private record Sealed(long start, long end, List<Point> points, long cutBy) {
-    Sealed(long start, long end, List<Point> points) {
-      this(start, end, points, 0);
+  /** A durable range, with its points as they were when its file was written. */
+  record Sealed(long start, long end, List<Point> points) {
+    SealedFile file() {
+      return new SealedFile(
+          start,
+          end,
+          Path.of("f" + end),
+          (long) Point.BYTES * points.size(),
+          0,
+          new TimeRange(0, Point.TIMES),
+          Route.HERE);
     }
   }
-
-  /** The next changeset; empty {@code content} if the range has nothing to send. */
-  record Ready(long start, long end, long cutBy, byte[] content, Frame.Content kind) {}
 
   private final List<Entry> log = new ArrayList<>();
   private final NavigableMap<Long, Sealed> sealed = new TreeMap<>();
@@ -212,10 +214,11 @@ final class SendingRegion {
     List<Point> points = unsealed();
     if (!points.isEmpty()) {
       int end = log.size();
-      while (log.get(end - 1).mark()) {
+      while (log.get(end - 1).points().isEmpty()
+          && (log.get(end - 1).mark() || !image.deferrals().isEmpty())) {
         end--;
       }
-      sealed.put((long) end, new Sealed(sealedTo, end, points));
+      sealed.put((long) end, new Sealed(firstWriteAfter(sealedTo) - 1, end, points));
     }
     sealedTo = log.size();
     rangeEnds.add(sealedTo);
@@ -228,7 +231,7 @@ final class SendingRegion {
    *
    * @return false if there are no such files
    */
-  boolean compact(int which) {
+  boolean compact(int which, boolean dropsDeleted) {
     if (sealed.size() < 2) {
       return false;
     }
@@ -240,15 +243,15 @@ final class SendingRegion {
       return false;
     }
     Map<Place, Point> merged = new LinkedHashMap<>();
-    visible(first).forEach(point -> merged.put(point.place(), point));
-    visible(second).forEach(point -> merged.put(point.place(), point));
-    boolean cut =
-        visible(first).size() + visible(second).size()
-            < first.points().size() + second.points().size();
-    long cutBy = cut ? image.lastDeletion() : Math.max(first.cutBy(), second.cutBy());
+    for (Sealed input : List.of(first, second)) {
+      (dropsDeleted ? visible(input) : input.points())
+          .forEach(point -> merged.put(point.place(), point));
+    }
+
+    apply(new LogEntry.Compact(first.end() - 1, second.end(), dropsDeleted), Entry.OTHER);
+    image = image.withOrders(new FileOrders(log.size(), List.of()));
     sealed.remove(first.end());
-    sealed.put(
-        second.end(), new Sealed(first.start(), second.end(), List.copyOf(merged.values()), cutBy));
+    sealed.put(second.end(), new Sealed(first.start(), second.end(), List.copyOf(merged.values())));
     return true;
   }
 
@@ -263,127 +266,15 @@ final class SendingRegion {
             .anyMatch(one -> one.hides(end, Route.HERE) && one.range().contains(place.time()));
   }
 
-  private List<Point> pointsIn(long after, long upTo) {
+  List<Point> pointsIn(long after, long upTo) {
     return log.subList((int) after, (int) upTo).stream()
         .flatMap(entry -> entry.points().stream())
         .toList();
   }
 
-  /**
-   * Returns rows from memory under the rules of a region's store.
-   *
-   * @param entries the most log entries to send
-   */
-  Optional<ReadyRange> rowsAfter(
-      long index, long pipe, boolean deletions, RowBounds bounds, int entries) {
-    long start = rangeEnds.floor(index);
-    boolean closed = start < sealedTo;
-    long available = closed ? rangeEnds.higher(index) : lastDataIndex;
-    if (available <= index
-        || log.subList((int) index, (int) available).stream().anyMatch(Entry::mark)) {
-      return Optional.empty();
-    }
-    boolean begun = !pointsIn(start, Math.min(available, Math.max(index, bounds.last()))).isEmpty();
-    if (closed && !(begun && heldRanges.contains(start))) {
-      return Optional.empty();
-    }
-    heldRanges.add(start);
-    long end = Math.min(Math.min(available, index + entries), bounds.endAfter(index));
-    Collection<QuarantinedSeries> held = held(pipe);
-    List<SeriesPoints> columns =
-        pointsIn(index, end).stream()
-            .filter(
-                point -> !leftOut(held, point, end) && !(deletions && hidden(point.place(), end)))
-            .map(Point::column)
-            .toList();
-    long deleted = deletions && closed ? image.lastDeletion() : 0;
-    var rows =
-        new ReadyRows(
-            columns.isEmpty() ? List.of() : List.of(new RowBatch(columns)),
-            closed || end < available);
-    return Optional.of(
-        new ReadyRange(
-            index,
-            end,
-            held.isEmpty() ? deleted : logEnd(),
-            Route.HERE,
-            Optional.empty(),
-            Optional.of(rows)));
-  }
-
   /** Ends the holds on the ranges that end at or before the index. */
   void release(long index) {
     heldRanges.removeIf(start -> start < sealedTo && rangeEnds.higher(start) <= index);
-  }
-
-  Optional<Ready> openNextAfter(long index, long pipe, boolean deletions) {
-    if (index >= sealedTo) {
-      return Optional.empty();
-    }
-    Map.Entry<Long, Sealed> next = sealed.higherEntry(index);
-    Sealed range = next == null ? new Sealed(index, sealedTo, List.of()) : next.getValue();
-    long heldStart =
-        heldRanges.stream()
-            .filter(start -> start > index && start < sealedTo)
-            .min(Long::compare)
-            .orElse(Long.MAX_VALUE);
-    if (heldStart <= range.start()) {
-      range = new Sealed(index, heldStart, List.of());
-    }
-    Collection<QuarantinedSeries> held = held(pipe);
-    long deleted = deletions ? image.lastDeletion() : range.cutBy();
-    long cutBy = held.isEmpty() ? deleted : logEnd();
-    Optional<DeletionAt> deletion =
-        deletions ? ClientDeletions.firstAfter(image, index, null) : Optional.empty();
-    long deletionAt = deletion.map(DeletionAt::index).orElse(Long.MAX_VALUE);
-    long rejoinAt =
-        held.stream()
-            .mapToLong(QuarantinedSeries::rejoinIndex)
-            .filter(at -> at > index)
-            .min()
-            .orElse(Long.MAX_VALUE);
-    if (rejoinAt <= range.end() && rejoinAt < deletionAt) {
-      byte[] bytes = Point.bytes(rejoining(held, rejoinAt));
-      return Optional.of(new Ready(index, rejoinAt, cutBy, bytes, Frame.Content.POINTS));
-    }
-    if (deletionAt <= range.end()) {
-      Deleted what = log.get((int) deletion.get().index() - 1).deletion();
-      byte[] bytes = what.bytes();
-      return Optional.of(
-          new Ready(index, deletion.get().index(), cutBy, bytes, Frame.Content.DELETION));
-    }
-    long end = range.end();
-    List<Point> points =
-        (deletions ? visible(range) : range.points())
-            .stream().filter(point -> !leftOut(held, point, end)).toList();
-    return Optional.of(
-        new Ready(
-            Math.min(index, range.start()),
-            range.end(),
-            cutBy,
-            Point.bytes(points),
-            Frame.Content.POINTS));
-  }
-
-  private static boolean leftOut(Collection<QuarantinedSeries> held, Point point, long end) {
-    return held.stream()
-        .anyMatch(one -> one.key().equals(point.place().key()) && one.leftOutOf(end));
-  }
-
-  /** The complete content of rejoining series at an index. */
-  private List<Point> rejoining(Collection<QuarantinedSeries> held, long index) {
-    Set<SeriesKey> keys =
-        held.stream()
-            .filter(one -> one.rejoinIndex() == index)
-            .map(QuarantinedSeries::key)
-            .collect(Collectors.toSet());
-    Map<Place, Point> last = new LinkedHashMap<>();
-    for (Sealed file : sealed.headMap(index, false).values()) {
-      visible(file).stream()
-          .filter(point -> keys.contains(point.place().key()))
-          .forEach(point -> last.put(point.place(), point));
-    }
-    return List.copyOf(last.values());
   }
 
   EpochHistory epochs() {
@@ -438,5 +329,118 @@ final class SendingRegion {
       }
     }
     return state;
+  }
+
+  /** Logs a change of a pipe's gaps. */
+  void defer(long pipe, Deferral change) {
+    if (change.seals() && !unsealed().isEmpty()) {
+      seal();
+    }
+    apply(new LogEntry.ChangeDeferrals(pipe, change), new Entry(List.of(), null, change.seals()));
+    lastDataIndex = log.size();
+  }
+
+  long completeTo(long pipe, long position) {
+    return image.deferralsOf(pipe).completeTo(position);
+  }
+
+  boolean hasDeferred(long pipe) {
+    return image.deferrals().containsKey(pipe);
+  }
+
+  Collection<Sealed> files() {
+    return sealed.values();
+  }
+
+  List<Point> openRows() {
+    return unsealed();
+  }
+
+  RegionImage image() {
+    return image
+        .replay(new Change.Advanced(1, log.size(), lastDataIndex))
+        .withFiles(sealed.values().stream().map(Sealed::file).toList());
+  }
+
+  private long firstWriteAfter(long index) {
+    return LongStream.rangeClosed(index + 1, log.size())
+        .filter(at -> !log.get((int) at - 1).points().isEmpty())
+        .findFirst()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  /**
+   * Returns the facts for the planner. Rows are offered under the rules of a region's store.
+   *
+   * @param entries the most log entries to offer
+   */
+  RegionFacts facts(long position, Wanted wanted, int entries) {
+    RegionImage now = image();
+    long firstRow = firstWriteAfter(sealedTo);
+    List<RegionFacts.Memtable> open =
+        firstRow == Long.MAX_VALUE
+            ? List.of()
+            : List.of(new RegionFacts.Memtable(firstRow - 1, Long.MAX_VALUE));
+    Optional<RegionFacts.Rows> rows =
+        wanted
+            .rows()
+            .flatMap(bounds -> offer(Planner.rowRequest(now, position, wanted, bounds), entries));
+    OptionalLong heldStart =
+        heldRanges.stream()
+            .mapToLong(start -> start)
+            .filter(start -> start > position && start < sealedTo)
+            .min();
+    long unsent = pointsIn(Math.min(Math.max(position, sealedTo), log.size()), log.size()).size();
+    return new RegionFacts(
+        SendingCluster.DATABASE,
+        sealedTo,
+        new RegionFacts.Parts(log.size(), now.files(), open),
+        rows,
+        heldStart,
+        unsent,
+        // The simulated timestamps are small, so this divides them at a recent row's.
+        unsealed().stream()
+            .mapToLong(point -> point.place().time() + 3_000)
+            .findFirst()
+            .orElse(Long.MIN_VALUE),
+        now,
+        Baseline.NONE,
+        Long.MIN_VALUE,
+        true);
+  }
+
+  private Optional<RegionFacts.Rows> offer(MemoryRows.Request request, int entries) {
+    long index = request.after();
+    long start = rangeEnds.floor(index);
+    boolean closed = start < sealedTo;
+    long available = closed ? rangeEnds.higher(index) : lastDataIndex;
+    long end = Math.min(Math.min(available, index + entries), request.upTo());
+    if (end <= index || log.subList((int) index, (int) available).stream().anyMatch(Entry::mark)) {
+      return Optional.empty();
+    }
+    boolean begun =
+        !pointsIn(start, Math.min(available, Math.max(index, request.receivedTo()))).isEmpty();
+    if (closed && !(begun && heldRanges.contains(start))) {
+      return Optional.empty();
+    }
+    heldRanges.add(start);
+    return Optional.of(new RegionFacts.Rows(end, Route.HERE, closed));
+  }
+
+  /** Ends the holds on the closed ranges with rows in (after, end]. */
+  void skip(long after, long end) {
+    heldRanges.removeIf(
+        start ->
+            start < sealedTo
+                && firstWriteAfter(Math.max(start, after))
+                    <= Math.min(end, rangeEnds.higher(start)));
+  }
+
+  /** Returns the rows of a file after an index, if its range is held and has not been merged. */
+  Optional<List<Point>> heldAfter(long index, Sealed file) {
+    long start = rangeEnds.floor(file.start());
+    return heldRanges.contains(start) && file.end() <= rangeEnds.higher(start)
+        ? Optional.of(pointsIn(Math.min(index, file.end()), file.end()))
+        : Optional.empty();
   }
 }

@@ -42,6 +42,11 @@ final class SimCloud {
   private List<ReceivingRegion> copies;
   private long proposals;
 
+  /**
+   * Whether some regions were restored and others not, so that they disagree on what has arrived.
+   */
+  boolean partlyRestored;
+
   SimCloud(SimWorld<SyncFault> world, SyncTruth truth, Scheme scheme) {
     this.world = world;
     this.truth = truth;
@@ -146,7 +151,10 @@ final class SimCloud {
     region.newestApplied = Math.max(region.newestApplied, proposal.number());
     var before = region.image().checkpoints();
     SimFile file =
-        proposal.entry() instanceof LogEntry.LoadFile load
+        (proposal.entry() instanceof LogEntry.Received received
+                    ? received.entry()
+                    : proposal.entry())
+                instanceof LogEntry.LoadFile load
             ? staged.get(region.id + load.stagedName())
             : null;
     ApplyResult result = region.apply(proposal.entry(), file);
@@ -178,6 +186,8 @@ final class SimCloud {
     for (int i = 0; i < TARGETS; i++) {
       if (world.random.nextBoolean()) {
         regions.set(i, copies.get(i).copy());
+      } else {
+        partlyRestored = true;
       }
     }
     nodes.forEach(ReceivingNode::crash);
@@ -194,5 +204,19 @@ final class SimCloud {
 
   List<ReceivingRegion> regions() {
     return regions;
+  }
+
+  /** Overwrites or deletes a point, as a client of the receiver. */
+  void edit() {
+    var place = new Place(world.random.nextInt(Point.SERIES), world.random.nextInt(Point.TIMES));
+    if (regions.get(place.series() % TARGETS).edit(place, world.random.nextBoolean())) {
+      world.count(SyncFault.POINT_EDITED);
+      world.trace(() -> "EDITED " + place);
+    }
+  }
+
+  /** Whether a client's edit of the place still stands. */
+  boolean edited(Place place) {
+    return regions.get(place.series() % TARGETS).isEdited(place);
   }
 }

@@ -6,19 +6,23 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.Linger;
-import io.sluice.common.sync.Route;
+import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.FrameDecoder;
 import io.sluice.common.sync.frame.FrameEncoder;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.sim.SimWorld;
-import io.sluice.sim.sync.SendingRegion.Ready;
+import io.sluice.sim.sync.PlannedChangesets.Ready;
 import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.core.FeedCore;
 import io.sluice.sync.sender.core.FeedEffect;
 import io.sluice.sync.sender.core.FeedEvent;
 import io.sluice.sync.sender.net.RowStream;
+import io.sluice.sync.sender.net.SessionNotes;
+import io.sluice.sync.sender.port.Pace;
 import io.sluice.sync.sender.port.ReadyRange;
+import io.sluice.sync.sender.port.RowBounds;
+import io.sluice.sync.sender.port.Wanted;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
@@ -47,6 +51,9 @@ final class SimFeed {
   /** Null until the receiver has accepted rows on this connection. */
   private RowStream rows;
 
+  private SessionNotes notes = new SessionNotes();
+  private long lostAfter;
+  private long deliveredTo;
   private boolean closed;
 
   SimFeed(SendingCluster edge, SendingRegion region, long pipeNumber) {
@@ -113,6 +120,7 @@ final class SimFeed {
     } else if (effect instanceof FeedEffect.Disconnect) {
       disconnect();
     } else if (effect instanceof FeedEffect.Send send) {
+      notes.before(send.frame()).ifPresent(this::send);
       send(send.frame());
     } else if (effect instanceof FeedEffect.SendHello) {
       if (edge.streams) {
@@ -127,13 +135,8 @@ final class SimFeed {
       post(new FeedEvent.Claimed(claim.clusterId(), null));
     } else if (effect instanceof FeedEffect.OpenNext open) {
       RowStream stream = rows;
-      world.after(
-          world.between(0, 10),
-          () -> {
-            if (stream == null || !openRows(open, stream)) {
-              open(open);
-            }
-          });
+      SessionNotes session = notes;
+      world.after(world.between(0, 10), () -> open(open, stream, session));
     } else if (effect instanceof FeedEffect.Stream stream) {
       stream(cable, stream.token(), (int) stream.offset());
     } else if (effect instanceof FeedEffect.Release released) {
@@ -188,9 +191,15 @@ final class SimFeed {
       if (frame instanceof Frame.RowsAccepted accepted) {
         rows = new RowStream(accepted);
       } else if (frame instanceof Frame.Checkpointed checkpointed && edge.current() == this) {
-        region.release(checkpointed.position());
+        region.release(region.completeTo(pipeNumber, checkpointed.position()));
+      } else if (frame instanceof Frame.Welcome welcome) {
+        deliveredTo = Math.max(deliveredTo, welcome.start());
       }
-      if (!(frame instanceof Frame.LostAfter)) {
+      if (frame instanceof Frame.LostAfter lost) {
+        lostAfter = lost.index();
+      } else if (frame instanceof Frame.DeliveredTo delivered) {
+        deliveredTo = delivered.index();
+      } else {
         step(new FeedEvent.Received((Frame.FromReceiver) frame));
       }
       if (from != cable) {
@@ -212,58 +221,71 @@ final class SimFeed {
     }
     files.clear();
     rows = null;
+    notes = new SessionNotes();
+    lostAfter = 0;
+    deliveredTo = 0;
   }
 
   // ---------------------------------------------------------------- ranges
 
-  /** Returns whether rows come next. */
-  private boolean openRows(FeedEffect.OpenNext wanted, RowStream stream) {
-    Optional<ReadyRange> next =
-        region.rowsAfter(
-            wanted.index(),
-            pipeNumber,
-            edge.deletions,
-            stream.bounds(wanted),
-            1 + world.random.nextInt(6));
-    if (next.isEmpty()) {
-      return false;
+  private void open(FeedEffect.OpenNext open, RowStream stream, SessionNotes session) {
+    if (closed || session != notes) {
+      return;
     }
-    long epoch = region.epochs().numberAt(next.get().end());
+    long token = open.token();
+    long lastDataIndex = region.lastDataIndex();
+    // Small changesets make even these short histories a backlog.
+    Optional<RowBounds> bounds =
+        Optional.ofNullable(stream)
+            .map(accepted -> new RowBounds(accepted.bounds(open).positions(), 2, open.fileEnd()));
+    var wanted =
+        new Wanted(
+            pipeNumber,
+            PipeScope.from(Long.MIN_VALUE),
+            edge.deletions,
+            edge.cloud.id,
+            lostAfter,
+            bounds,
+            deliveredTo,
+            new Pace(edge.order, edge.bulkPaused, session.lag(world.nowMs())));
     Linger linger = new Linger(world.random.nextInt(4) == 0 ? world.random.nextInt(3_000) : 0);
     try {
-      step(stream.encode(wanted.token(), next.get(), epoch, linger));
+      Optional<Ready> next =
+          new PlannedChangesets(region, world, edge.current() == this).next(open.index(), wanted);
+      session.opened(next.map(Ready::range), linger, world.nowMs());
+      step(
+          next.isEmpty()
+              ? new FeedEvent.NoRange(token, lastDataIndex)
+              : opened(token, next.get(), stream, linger));
     } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      step(new FeedEvent.OpenFailed(token, e.getMessage()));
     }
-    return true;
+    if (region.lastDataIndex() > lastDataIndex) {
+      post(new FeedEvent.Advanced());
+    }
   }
 
-  private void open(FeedEffect.OpenNext wanted) {
-    long token = wanted.token();
-    long lastDataIndex = region.lastDataIndex();
-    Optional<Ready> next = region.openNextAfter(wanted.index(), pipeNumber, edge.deletions);
-    if (next.isEmpty()) {
-      step(new FeedEvent.NoRange(token, lastDataIndex));
-      return;
-    }
-    Ready range = next.get();
+  private FeedEvent opened(long token, Ready ready, RowStream stream, Linger linger)
+      throws IOException {
+    ReadyRange range = ready.range();
     long epoch = region.epochs().numberAt(range.end());
-    if (range.content().length == 0) {
-      step(new FeedEvent.OpenedEmpty(token, range.start(), range.end(), epoch, range.cutBy()));
-      return;
+    if (range.rows().isPresent()) {
+      return stream.encode(token, range, epoch, linger);
     }
-    files.put(token, range);
-    step(
-        new FeedEvent.Opened(
-            token,
-            range.start(),
-            range.end(),
-            epoch,
-            range.cutBy(),
-            Route.HERE,
-            range.content().length,
-            Crc.of(range.content()),
-            range.kind()));
+    if (ready.content().length == 0) {
+      return new FeedEvent.OpenedEmpty(token, range.start(), range.end(), epoch, range.cutBy());
+    }
+    files.put(token, ready);
+    return new FeedEvent.Opened(
+        token,
+        range.start(),
+        range.end(),
+        epoch,
+        range.cutBy(),
+        range.via(),
+        ready.content().length,
+        Crc.of(ready.content()),
+        ready.kind());
   }
 
   private void stream(Cable over, long token, int offset) {
@@ -273,7 +295,7 @@ final class SimFeed {
     }
     int length = Math.min(1 + world.random.nextInt(64), range.content().length - offset);
     byte[] content = Arrays.copyOfRange(range.content(), offset, offset + length);
-    send(new Frame.Chunk(range.end(), offset, length, Crc.of(content)));
+    send(new Frame.Chunk(range.range().end(), offset, length, Crc.of(content)));
     over.toReceiver(content, true);
     int next = offset + length;
     world.after(

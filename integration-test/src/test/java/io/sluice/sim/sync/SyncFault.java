@@ -37,5 +37,10 @@ enum SyncFault {
   // Only where the receiver's own clients have series of other types.
   SERIES_REFUSED,
   SERIES_RETRIED,
-  SERIES_REPAIRED
+  SERIES_REPAIRED,
+
+  // Only where the pipe defers its backlog, and clients of the receiver edit points.
+  BACKLOG_DEFERRED,
+  GAP_REWOUND,
+  POINT_EDITED
 }

@@ -83,6 +83,42 @@ final class SyncHistory {
     }
   }
 
+  /**
+   * Runs the history with edits at the receiver, and in most cases with a pipe that defers its
+   * backlog.
+   */
+  void runDeferring() {
+    edge.streams = world.random.nextInt(8) > 0;
+    boolean defers = world.random.nextInt(4) > 0;
+    if (defers) {
+      edge.reorder();
+    }
+    world.after(300, () -> operators(defers));
+    run();
+    if (!cloud.partlyRestored) {
+      assertThat(cloud.regions())
+          .flatMap(region -> region.overridden)
+          .as("values that have undone an edit")
+          .isEmpty();
+    }
+  }
+
+  private void operators(boolean defers) {
+    if (world.calm) {
+      edge.pauseBulk(false);
+      return;
+    }
+    int what = world.random.nextInt(20);
+    if (what == 0 && defers) {
+      edge.reorder();
+    } else if (what < 4) {
+      edge.pauseBulk(what == 1);
+    } else if (what < 10 && !contrary) {
+      cloud.edit();
+    }
+    world.after(world.between(100, 900), () -> operators(defers));
+  }
+
   /** Runs until everything is sent. */
   static void settle(SimWorld<SyncFault> world, SendingCluster edge) {
     long endMs = world.nowMs() + QUIET_MS_MAX;

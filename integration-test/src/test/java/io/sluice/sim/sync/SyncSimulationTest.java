@@ -33,8 +33,8 @@ class SyncSimulationTest {
   /** Number of histories within which the scheme that is known to lose points must be caught. */
   private static final int HISTORIES_OF_A_FLAW = 400;
 
-  private static final EnumSet<SyncFault> REFUSALS =
-      EnumSet.of(SyncFault.SERIES_REFUSED, SyncFault.SERIES_RETRIED, SyncFault.SERIES_REPAIRED);
+  private static final EnumSet<SyncFault> WITH_CONFLICTS =
+      EnumSet.range(SyncFault.BYTES_DROPPED, SyncFault.SERIES_REPAIRED);
 
   private static final Logger LOG = (Logger) LoggerFactory.getLogger("sync.receiver");
   private static Level before;
@@ -57,7 +57,8 @@ class SyncSimulationTest {
       return;
     }
     assertThat(histories(SEEDS, seed -> run(seed, false)).keySet())
-        .containsExactlyInAnyOrderElementsOf(EnumSet.complementOf(REFUSALS));
+        .containsExactlyInAnyOrderElementsOf(
+            EnumSet.range(SyncFault.BYTES_DROPPED, SyncFault.RECEIVER_RESTORED));
   }
 
   /**
@@ -71,7 +72,7 @@ class SyncSimulationTest {
       return;
     }
     assertThat(histories(Math.max(400, SEEDS / 4), seed -> run(seed, true)))
-        .containsOnlyKeys(SyncFault.values());
+        .containsOnlyKeys(WITH_CONFLICTS);
   }
 
   /** Histories of a pipe that streams: with all faults, with conflicts, or with corrections. */
@@ -81,8 +82,26 @@ class SyncSimulationTest {
       stream(ONE, true);
       return;
     }
-    assertThat(histories(SEEDS / 6, seed -> stream(seed, false)))
+    assertThat(histories(SEEDS / 6, seed -> stream(seed, false))).containsOnlyKeys(WITH_CONFLICTS);
+  }
+
+  /**
+   * Histories with gaps, priorities, a byte budget, and clients that edit points at the receiver.
+   */
+  @Test
+  void gapsEndLikeInOrderDeliveryAndEditsStay() {
+    if (ONE != null) {
+      defer(ONE, true);
+      return;
+    }
+    assertThat(histories(SEEDS / 4, seed -> defer(seed, false)))
         .containsOnlyKeys(SyncFault.values());
+  }
+
+  private static Map<SyncFault, Long> defer(long seed, boolean traced) {
+    SyncHistory history = new SyncHistory(seed, Scheme.RECORD, seed % 4 == 0, traced);
+    history.runDeferring();
+    return history.world.faults;
   }
 
   private static Map<SyncFault, Long> stream(long seed, boolean traced) {

@@ -204,12 +204,14 @@ final class SyncTruth {
   private void isThere(SendingRegion region, long pipe, long end) {
     Map<Place, Long> there = cloud.visible();
     region
-        .sentUpTo(end, edge.deletions)
+        .sentUpTo(region.completeTo(pipe, end), edge.deletions)
         .forEach(
             (place, value) -> {
-              if (!deleted(place, edge.deletions ? end : 0)
+              if (!deleted(place, edge.deletions ? region.completeTo(pipe, end) : 0)
+                  && !cloud.edited(place)
+                  && !(region.hasDeferred(pipe) && rewritten(place, value))
                   && !onlyOnALostTimeline(place)
-                  && !quarantined(region, pipe, place, end)) {
+                  && !quarantined(region, pipe, place, region.completeTo(pipe, end))) {
                 assertThat(there.getOrDefault(place, -1L))
                     .as("value of %s, reported up to %d", place, end)
                     .isGreaterThanOrEqualTo(value);
@@ -286,7 +288,7 @@ final class SyncTruth {
     for (int series = 0; series < Point.SERIES; series++) {
       for (long time = 0; time < Point.TIMES; time++) {
         Place place = new Place(series, time);
-        if (!onlyOnALostTimeline(place) && !mayBeEither(place)) {
+        if (!onlyOnALostTimeline(place) && !mayBeEither(place) && !cloud.edited(place)) {
           assertThat(there.get(place)).as("%s at rest", place).isEqualTo(wanted.get(place));
         }
       }
@@ -319,5 +321,12 @@ final class SyncTruth {
   private boolean mayBeEither(Place place) {
     boolean goneUnsent = compacted || edge.world.faults.containsKey(SyncFault.SERIES_RETRIED);
     return !edge.deletions && goneUnsent && !edge.region().state(true).containsKey(place);
+  }
+
+  /** Whether the sender has written a later value. A gap then omits this one. */
+  private boolean rewritten(Place place, long value) {
+    return edge.region().log().stream()
+        .flatMap(entry -> entry.points().stream())
+        .anyMatch(point -> point.place().equals(place) && point.value() > value);
   }
 }

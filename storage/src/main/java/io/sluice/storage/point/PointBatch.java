@@ -1,6 +1,9 @@
 package io.sluice.storage.point;
 
+import io.sluice.common.sync.StoredSeries;
+import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.common.time.TimeRange;
+import java.util.Optional;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.utils.Binary;
 
@@ -51,5 +54,17 @@ public record PointBatch(TSDataType type, long[] times, Object values, int count
       case TEXT, STRING, BLOB -> new Binary[length];
       default -> throw new IllegalArgumentException("no points of type " + type);
     };
+  }
+
+  /** Wraps the arrays of a column. */
+  public static PointBatch of(SeriesPoints column) {
+    return new PointBatch(column.series().type(), column.times(), column.values(), column.count());
+  }
+
+  /** Returns these points as a column of the series, or nothing if there are none. */
+  public Optional<SeriesPoints> as(StoredSeries series) {
+    return count == 0
+        ? Optional.empty()
+        : Optional.of(new SeriesPoints(series, times, values, count));
   }
 }

@@ -2,6 +2,7 @@ package io.sluice.storage.read;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.Route;
 import io.sluice.storage.point.ListingMeter;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
@@ -41,8 +42,13 @@ public record ViewPart(RegionView whole, Predicate<SealedFile> kept, Predicate<M
 
   /** The data that has not passed that cluster. */
   public static ViewPart without(RegionView whole, UUID origin) {
+    return ofRoutes(whole, route -> !route.passes(origin));
+  }
+
+  /** The data whose route passes a test. */
+  public static ViewPart ofRoutes(RegionView whole, Predicate<Route> kept) {
     return new ViewPart(
-        whole, file -> !file.route().passes(origin), memory -> !memory.route().passes(origin));
+        whole, file -> kept.test(file.route()), memory -> kept.test(memory.route()));
   }
 
   /** All data except these files. */

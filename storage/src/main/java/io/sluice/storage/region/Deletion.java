@@ -11,6 +11,9 @@ import java.util.List;
  * @param devices whose series these are
  */
 public record Deletion(TimeRange range, boolean series, List<Device> devices) {
+  /** Deletes nothing. */
+  public static final Deletion NONE = new Deletion(TimeRange.NONE, false, List.of());
+
   public Deletion {
     devices = List.copyOf(devices);
   }

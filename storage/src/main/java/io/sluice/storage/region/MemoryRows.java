@@ -59,6 +59,18 @@ public interface MemoryRows {
   /** Returns the start of the first closed range above the index that the pipe holds, if any. */
   OptionalLong nextHeldStart(long pipeNumber, long index);
 
+  /**
+   * Returns the rows of a file that were written after an index, if the pipe holds the file's
+   * range.
+   */
+  Optional<RegionView.Memory> heldAfter(Holder holder, long index, SealedFile file);
+
+  /** Estimates the points after an index in the open range and in the closed ones that are held. */
+  long pointsAfter(long index);
+
+  /** Returns the latest timestamp in the open range, or Long.MIN_VALUE. */
+  long newestMs();
+
   /** Holds the open range, which an earlier leader or process may have begun to stream. */
   void hold(Holder holder);
 

@@ -3,6 +3,7 @@ package io.sluice.storage.region;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.Route;
+import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.ListingMeter;
 import io.sluice.storage.point.PointBatch;
@@ -55,8 +56,14 @@ public interface RegionView extends AutoCloseable {
    * @param series whether the series was removed from the schema. Such a deletion covers all times
    *     and then hides points of every route, because any that it spared would reappear in a new
    *     series of the same name. Only versions before 0.3.0 stored one with a limited range.
+   * @param marks how far the sources of the deleted points had come
    */
-  record Hidden(TimeRange range, long atIndex, Route route, boolean series) {
+  record Hidden(
+      TimeRange range, long atIndex, Route route, boolean series, List<SourceProgress.Mark> marks) {
+    /** A deletion that concerns no tracked source. */
+    public Hidden(TimeRange range, long atIndex, Route route, boolean series) {
+      this(range, atIndex, route, series, List.of());
+    }
 
     /** A deletion of points, wherever they came from. */
     public Hidden(TimeRange range, long atIndex) {
@@ -92,6 +99,11 @@ public interface RegionView extends AutoCloseable {
 
     /** Sorted points of one series without duplicates, null when it has none here. */
     PointBatch points(SeriesKey key);
+
+    /** Returns the points of the entries after a log index. */
+    default List<SeriesPoints> writtenAfter(long index) {
+      return List.of();
+    }
   }
 
   @Override

@@ -41,10 +41,12 @@ abstract class OneSourceReceiver {
     return sender;
   }
 
-  /** Expects a WELCOME, which a LOST_AFTER may precede. */
+  /** Expects a WELCOME, which LOST_AFTER and DELIVERED_TO may precede. */
   static Frame.Welcome welcome(RawSender sender) throws Exception {
-    Frame first = sender.hear();
-    Frame answer = first instanceof Frame.LostAfter ? sender.hear() : first;
+    Frame answer = sender.hear();
+    while (answer instanceof Frame.LostAfter || answer instanceof Frame.DeliveredTo) {
+      answer = sender.hear();
+    }
     assertThat(answer).isInstanceOf(Frame.Welcome.class);
     return (Frame.Welcome) answer;
   }

@@ -3,8 +3,10 @@ package io.sluice.tools.storm.model;
 import static io.sluice.tools.storm.model.WriteVersion.DELETED;
 import static io.sluice.tools.storm.model.WriteVersion.NONE;
 
+import io.sluice.tools.storm.model.CloudEdit.Standing;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -35,7 +37,8 @@ final class PointState {
   /** Whether a TTL has applied to the edge's value, so that its file may be removed at any time. */
   private boolean expired;
 
-  private boolean editedAtCloud;
+  /** Null unless a client of the cloud has changed the point. */
+  private CloudEdit edit;
 
   /** Whether the current pipe has ever selected this point while the database stored it. */
   private boolean selected;
@@ -51,7 +54,7 @@ final class PointState {
     copy.undeleted.addAll(undeleted);
     copy.writtenAtCloud.addAll(writtenAtCloud);
     copy.expired = expired;
-    copy.editedAtCloud = editedAtCloud;
+    copy.edit = edit;
     copy.selected = selected;
     copy.dropWaiting = dropWaiting;
     return copy;
@@ -64,7 +67,7 @@ final class PointState {
         && undeleted.equals(other.undeleted)
         && writtenAtCloud.equals(other.writtenAtCloud)
         && expired == other.expired
-        && editedAtCloud == other.editedAtCloud
+        && Objects.equals(edit, other.edit)
         && selected == other.selected
         && dropWaiting == other.dropWaiting;
   }
@@ -74,9 +77,14 @@ final class PointState {
     undeleted.add(version);
     expired &= !certain;
     advance(certain, pair -> Stream.of(new Pair(version, sent ? version : pair.cloud())));
+    if (edit != null) {
+      edit = edit.with(sent && certain ? Standing.CHALLENGED : Standing.UNDECIDABLE);
+      editMayWin();
+    }
   }
 
   void delete(boolean certain, boolean sent) {
+    edit = edit == null ? null : edit.with(Standing.UNDECIDABLE);
     stored.add(DELETED);
     if (certain) {
       undeleted.clear();
@@ -114,7 +122,13 @@ final class PointState {
     if (version.hasValues()) {
       writtenAtCloud.add(version);
     }
-    editedAtCloud = true;
+    boolean delivered =
+        pairs.stream()
+            .allMatch(
+                pair ->
+                    isProtected(pair)
+                        || (pair.edge().hasValues() && pair.cloud().equals(pair.edge())));
+    edit = new CloudEdit(version, delivered ? Standing.PROTECTED : Standing.UNDECIDABLE, false);
     advance(true, pair -> Stream.of(new Pair(pair.edge(), version)));
     inTransit.clear();
   }
@@ -146,6 +160,9 @@ final class PointState {
     advance(
         certain,
         pair -> {
+          if (isProtected(pair)) {
+            return Stream.of(pair);
+          }
           Set<WriteVersion> passing = new HashSet<>(values.apply(pair));
           passing.addAll(afterDeletion);
           inTransit.addAll(passing);
@@ -158,6 +175,26 @@ final class PointState {
           // A merge or the TTL may have removed any of the values.
           return Stream.concat(Stream.of(pair), withCloud(pair, passing));
         });
+    if (edit != null) {
+      edit = edit.disturbed(true);
+      editMayWin();
+    }
+    // A deletion that arrives late can uncover an overwritten edit, which then counts as standing.
+    if (!afterDeletion.isEmpty()) {
+      advance(false, pair -> withCloud(pair, writtenAtCloud));
+    }
+  }
+
+  private boolean isProtected(Pair pair) {
+    return edit != null
+        && edit.standing() == Standing.PROTECTED
+        && pair.cloud().equals(edit.version());
+  }
+
+  private void editMayWin() {
+    if (edit.mayWin()) {
+      advance(false, pair -> Stream.of(new Pair(pair.edge(), edit.version())));
+    }
   }
 
   /** Only for a point that it has selected must a pipe send the deletions that it has missed. */
@@ -170,7 +207,7 @@ final class PointState {
     advance(true, pair -> Stream.of(new Pair(pair.edge(), NONE)));
     inTransit.clear();
     writtenAtCloud.clear();
-    editedAtCloud = false;
+    edit = null;
   }
 
   /**
@@ -185,15 +222,23 @@ final class PointState {
     }
   }
 
-  /** After a failure a sender may repeat files, which undoes what the cloud's clients changed. */
+  /** After a failure a sender may repeat files. That undoes no edit of a delivered value. */
   void mayRepeatHistory(boolean syncDeletions) {
-    if (editedAtCloud) {
+    if (edit != null) {
       sendEverythingStored(syncDeletions, false);
     }
   }
 
   /** RETRY PIPE or REPAIR PIPE sends the edge's current value. */
   void sendCurrentValue() {
+    edit =
+        edit == null
+            ? null
+            : edit.with(
+                    expired || edit.standing() != Standing.PROTECTED
+                        ? Standing.UNDECIDABLE
+                        : Standing.CHALLENGED)
+                .disturbed(false);
     advance(
         !expired,
         pair -> Stream.of(pair.edge().hasValues() ? new Pair(pair.edge(), pair.edge()) : pair));
@@ -201,6 +246,10 @@ final class PointState {
 
   /** What is in transit may never arrive, so the cloud may keep any intermediate value. */
   void abandonTransfer() {
+    edit =
+        edit == null || edit.standing() == Standing.PROTECTED
+            ? edit
+            : edit.with(Standing.UNDECIDABLE);
     Set<WriteVersion> intermediate = Set.copyOf(inTransit);
     advance(false, pair -> withCloud(pair, intermediate));
   }
@@ -208,6 +257,9 @@ final class PointState {
   void caughtUp() {
     inTransit.clear();
     dropWaiting = false;
+    if (edit != null) {
+      edit = edit.settled();
+    }
   }
 
   private boolean hasDeletion() {

@@ -30,6 +30,7 @@ public enum Activity {
   /** Sets a tag. In a seed with this activity, most new pipes have SyncProperties. */
   TAGS(Scope.ANY_FAULT, 2),
   LINGER(Scope.NO_FAULT, 1),
+  BACKLOG_ORDER(Scope.NO_FAULT, 2),
   DEVICE_TTL(Scope.ANY_FAULT, 1),
   LOAD(Scope.ANY_FAULT, 2),
   RESTORE(Scope.NO_FAULT, 1),
@@ -86,6 +87,7 @@ public enum Activity {
       case ALTER_PIPE -> ChangePipe.drawAlteration(mix);
       case MOVE_SINK -> List.of(new ChangePipe.MoveSink(mix.edgeNode(), mix.cloudNode()));
       case TAGS -> SetTag.draw(mix);
+      case BACKLOG_ORDER -> ChangePipe.drawOrder(mix);
       case LINGER ->
           List.of(
               new ChangePipe.SetLinger(

@@ -84,6 +84,15 @@ sealed interface ChangePipe extends Operation {
     return steps;
   }
 
+  /** Draws another order of the backlog, and then a backlog. */
+  static List<Operation> drawOrder(Mix mix) {
+    List<String> priorities =
+        mix.percent(50) ? List.of() : mix.someOf(List.of(mix.device() + ".*", "root.**.s1"));
+    List<Operation> steps = drawStop(mix);
+    steps.add(0, new SetOrder(mix.edgeNode(), mix.percent(80), priorities));
+    return steps;
+  }
+
   /** Returns the pipe's row of SHOW PIPES at the edge. */
   static Optional<Map<String, String>> shown(StormClient client)
       throws IoTDBConnectionException, StatementExecutionException {
@@ -205,6 +214,21 @@ sealed interface ChangePipe extends Operation {
     @Override
     public String statement() {
       return "ALTER PIPESINK " + SINK + " (linger_ms=" + ms + ")";
+    }
+
+    @Override
+    public void run(Driver driver) throws ViolationException, InterruptedException {
+      driver.execute(via, statement());
+    }
+  }
+
+  /** ALTER PIPESINK of the backlog's order, which must not change what the cloud has in the end. */
+  record SetOrder(NodeName via, boolean liveFirst, List<String> priorities)
+      implements ChangePipe, StatementOperation {
+    @Override
+    public String statement() {
+      return "ALTER PIPESINK %s (backlog_order='%s', priority='%s')"
+          .formatted(SINK, liveFirst ? "live_first" : "in_order", String.join(", ", priorities));
     }
 
     @Override

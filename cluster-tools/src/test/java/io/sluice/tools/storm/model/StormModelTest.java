@@ -277,13 +277,25 @@ class StormModelTest {
   }
 
   @Test
-  void afterAFaultThePipeMayUndoAnEditAtTheCloud() throws Exception {
+  void neitherAFaultNorANewPipeMayUndoAnEditAtTheCloud() throws Exception {
     deliver('a', 3, true);
-    model.deleteAtCloud(SERIES, times(0, 2));
+    model.deleteAtCloud(SERIES, times(0, 1));
+    model.writeAtCloud(batch('c', 1, 2));
     model.faultInjected();
+    replacePipe(0, true);
+    rejects(CLOUD, "aca", ".aa", "aaa");
+    sees(CLOUD, ".ca");
+  }
 
-    rejects(CLOUD, "aa.");
-    sees(CLOUD, "a.a");
+  @Test
+  void aNewWriteReplacesAnEditUnlessAFaultMakesItPartOfARepeat() throws Exception {
+    deliver('a', 1, true);
+    model.writeAtCloud(batch('c', 0, 1));
+    write('b', 0, 1);
+    rejects(CLOUD, "c");
+    model.faultInjected();
+    rejects(CLOUD, "a");
+    sees(CLOUD, "c");
   }
 
   @Test

@@ -331,6 +331,17 @@ public sealed interface Frame {
    */
   record LostAfter(long index) implements FromReceiver {}
 
+  /**
+   * Precedes WELCOME: pipes have delivered the sender's log up to {@code index}. Since version 5.
+   */
+  record DeliveredTo(long index) implements FromReceiver {}
+
+  /**
+   * The content of the next changeset was written after {@code index}, whatever its range. Since
+   * version 5.
+   */
+  record WrittenAfter(long index) implements FromSender {}
+
   /** The receiver holds the first {@code offset} bytes: go on from there. */
   record FileAccept(long end, long offset) implements FromReceiver {}
 

@@ -39,6 +39,8 @@ final class FrameBody {
   private static final int BELIEVED = 0x1B;
   private static final int SHARED = 0x1E;
   private static final int LOST_AFTER = 0x42;
+  private static final int DELIVERED_TO = 0x60;
+  private static final int WRITTEN_AFTER = 0x61;
 
   private static final int RECEIVERS_MAX = 1_000;
 
@@ -64,8 +66,8 @@ final class FrameBody {
       return PING;
     } else if (frame instanceof Frame.Introduction) {
       return HeartbeatBody.INTRODUCTION;
-    } else if (frame instanceof Frame.Heartbeat) {
-      return HeartbeatBody.HEARTBEAT;
+    } else if (frame instanceof Frame.Heartbeat heartbeat) {
+      return HeartbeatBody.type(heartbeat.condition());
     } else if (frame instanceof Frame.HeartbeatAck) {
       return HeartbeatBody.HEARTBEAT_ACK;
     } else if (frame instanceof Frame.OfProcess process) {
@@ -80,6 +82,10 @@ final class FrameBody {
       return WELCOME;
     } else if (frame instanceof Frame.LostAfter) {
       return LOST_AFTER;
+    } else if (frame instanceof Frame.DeliveredTo) {
+      return DELIVERED_TO;
+    } else if (frame instanceof Frame.WrittenAfter) {
+      return WRITTEN_AFTER;
     } else if (frame instanceof Frame.FileAccept) {
       return FILE_ACCEPT;
     } else if (frame instanceof Frame.Applied) {
@@ -154,6 +160,8 @@ final class FrameBody {
       out.writeLong(passed.epoch());
     } else if (frame instanceof Frame.CutBy cut) {
       out.writeLong(cut.index());
+    } else if (frame instanceof Frame.WrittenAfter written) {
+      out.writeLong(written.index());
     } else if (frame instanceof Frame.Via via) {
       SyncBytes.write(out, via.route());
     } else if (frame instanceof Frame.Ping ping) {
@@ -222,6 +230,8 @@ final class FrameBody {
       writeReceivers(welcome.receivers(), out);
     } else if (answer instanceof Frame.LostAfter lost) {
       out.writeLong(lost.index());
+    } else if (answer instanceof Frame.DeliveredTo delivered) {
+      out.writeLong(delivered.index());
     } else if (answer instanceof Frame.HeartbeatAck ack) {
       writeReceivers(ack.receivers(), out);
     } else if (answer instanceof Frame.FileAccept accept) {
@@ -284,11 +294,13 @@ final class FrameBody {
         checkRange(start, end);
         yield new Frame.Passed(start, end, in.readLong());
       }
+      case WRITTEN_AFTER -> new Frame.WrittenAfter(in.readLong());
       case CUT_BY -> new Frame.CutBy(in.readLong());
       case VIA -> new Frame.Via(SyncBytes.readRoute(in));
       case PING -> new Frame.Ping(in.readLong());
       case HeartbeatBody.INTRODUCTION -> HeartbeatBody.readIntroduction(in);
-      case HeartbeatBody.HEARTBEAT -> HeartbeatBody.readHeartbeat(in);
+      case HeartbeatBody.HEARTBEAT -> HeartbeatBody.readHeartbeat(in, false);
+      case HeartbeatBody.GAP_HEARTBEAT -> HeartbeatBody.readHeartbeat(in, true);
       case HeartbeatBody.HEARTBEAT_ACK -> new Frame.HeartbeatAck(readReceivers(in));
       case ProcessBody.SENDER_PROCESS -> ProcessBody.readProcess(in);
       case ProcessBody.LIVENESS_CHECK -> new Frame.LivenessCheck();
@@ -301,6 +313,7 @@ final class FrameBody {
         yield new Frame.Greeting(version, SyncBytes.readUuid(in));
       }
       case WELCOME -> readWelcome(in);
+      case DELIVERED_TO -> new Frame.DeliveredTo(in.readLong());
       case LOST_AFTER -> new Frame.LostAfter(in.readLong());
       case FILE_ACCEPT -> {
         long end = in.readLong();

@@ -13,6 +13,7 @@ final class HeartbeatBody {
   static final int INTRODUCTION = 0x30;
   static final int HEARTBEAT = 0x31;
   static final int HEARTBEAT_ACK = 0x32;
+  static final int GAP_HEARTBEAT = 0x62;
 
   private HeartbeatBody() {}
 
@@ -36,6 +37,9 @@ final class HeartbeatBody {
       out.writeLong(backlog.bytes());
       out.writeInt(backlog.unsealedRows());
       out.writeInt(backlog.seconds());
+      if (type(condition) == GAP_HEARTBEAT) {
+        out.writeInt(backlog.liveSeconds());
+      }
     }
   }
 
@@ -55,17 +59,31 @@ final class HeartbeatBody {
     }
   }
 
-  static Frame readHeartbeat(DataInput in) throws IOException {
+  static int type(PipeCondition condition) {
+    return condition.equals(condition.withoutLiveLag()) ? HEARTBEAT : GAP_HEARTBEAT;
+  }
+
+  static Frame readHeartbeat(DataInput in, boolean withLiveLag) throws IOException {
     PipeCondition.State state = state(in.readUnsignedByte());
     String cause = in.readUTF();
     return new Frame.Heartbeat(
         new PipeCondition(
-            state, cause, in.readBoolean() ? Optional.of(readBacklog(in)) : Optional.empty()));
+            state,
+            cause,
+            in.readBoolean() ? Optional.of(readBacklog(in, withLiveLag)) : Optional.empty()));
   }
 
-  private static PipeCondition.Unsent readBacklog(DataInput in) throws IOException {
-    var backlog = new PipeCondition.Unsent(in.readLong(), in.readInt(), in.readInt());
-    if (backlog.bytes() < 0 || backlog.unsealedRows() < 0 || backlog.seconds() < 0) {
+  private static PipeCondition.Unsent readBacklog(DataInput in, boolean withLiveLag)
+      throws IOException {
+    long bytes = in.readLong();
+    int rows = in.readInt();
+    int seconds = in.readInt();
+    var backlog =
+        new PipeCondition.Unsent(bytes, rows, seconds, withLiveLag ? in.readInt() : seconds);
+    if (backlog.bytes() < 0
+        || backlog.unsealedRows() < 0
+        || backlog.seconds() < 0
+        || backlog.liveSeconds() < 0) {
       throw new IOException("negative backlog " + backlog);
     }
     return backlog;

@@ -128,6 +128,12 @@ class FrameBytesTest {
     frames.put("property_positions", new Frame.PropertyPositions(List.of(position)));
     frames.put("properties", new Frame.Properties(position, ByteBuffer.wrap(new byte[] {1, 2, 3})));
     frames.put("property_warning", new Frame.PropertyWarning("skipped"));
+    frames.put("delivered_to", new Frame.DeliveredTo(41));
+    frames.put("written_after", new Frame.WrittenAfter(41));
+    var gap = Optional.of(new PipeCondition.Unsent(4_096, 7, 9, 2));
+    frames.put(
+        "heartbeat_with_live_lag",
+        new Frame.Heartbeat(new PipeCondition(PipeCondition.State.BEHIND, "x", gap)));
     return frames;
   }
 

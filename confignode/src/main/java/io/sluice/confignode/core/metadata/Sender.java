@@ -52,7 +52,12 @@ public record Sender(
       long firstContactMs, long lastContactMs, long lastDataMs, Backlog backlog) {}
 
   /** The data that the sender has not delivered yet. */
-  public record Backlog(long bytes, long unsealedRows, long seconds) {}
+  public record Backlog(long bytes, long unsealedRows, long seconds, long liveSeconds) {
+    /** Describes a backlog without a lag of its newest rows, which is not stored. */
+    public Backlog(long bytes, long unsealedRows, long seconds) {
+      this(bytes, unsealedRows, seconds, seconds);
+    }
+  }
 
   /** The states, from the worst to the best. The codes are stored. */
   public enum State {

@@ -12,6 +12,7 @@ import io.sluice.storage.region.ApplyResult.Unavailable;
 import io.sluice.storage.region.WriteId;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.replica.LocalRegion;
+import io.sluice.storage.repeat.ReceivedChangesets;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -58,7 +59,12 @@ public final class LocalRegionCall implements RegionCall {
           new Unavailable(StatusCode.READ_ONLY, refusal.get()));
     }
     return led()
-        .map(region -> bounded(region.propose(entry, write)))
+        .map(
+            region ->
+                bounded(
+                    entry instanceof LogEntry.Received received
+                        ? new ReceivedChangesets(region, local.reader()).propose(received, write)
+                        : region.propose(entry, write)))
         .orElseGet(() -> CompletableFuture.completedFuture(notHere()));
   }
 
@@ -191,6 +197,9 @@ public final class LocalRegionCall implements RegionCall {
   private static boolean grows(LogEntry entry) {
     if (entry instanceof LogEntry.Restricted restricted) {
       return grows(restricted.entry());
+    }
+    if (entry instanceof LogEntry.Received received) {
+      return grows(received.entry());
     }
     return entry instanceof LogEntry.InsertTablet
         || entry instanceof LogEntry.InsertRows

@@ -1,5 +1,6 @@
 package io.sluice.datanode.routing;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.replication.replica.EntryFeatures;
@@ -59,6 +60,10 @@ final class RoutedRegion implements RegionAccess {
 
   @Override
   public CompletableFuture<ApplyResult> propose(LogEntry entry) {
+    if (entry instanceof LogEntry.Received received
+        && !routes.features().supports(Feature.RECEIVER_EDITS)) {
+      return propose(received.entry());
+    }
     // The leader checks this too, unless it is the node that is too old to decode the entry.
     Optional<ApplyResult> rejection = EntryFeatures.rejection(entry, routes.features());
     if (rejection.isPresent()) {

@@ -9,6 +9,7 @@ import io.sluice.datanode.loopback.RegionNode;
 import io.sluice.datanode.replication.catchup.LogRetention;
 import io.sluice.datanode.replication.hosts.HostNode;
 import io.sluice.storage.region.ApplyResult.Applied;
+import io.sluice.storage.region.DurableRanges;
 import io.sluice.storage.region.Writes;
 import io.sluice.storage.region.entry.LogEntry;
 import java.nio.file.Path;
@@ -53,7 +54,7 @@ class QuorumCatchUpTest {
                       .find(region)
                       .filter(replica -> replica.state().appliedIndex() >= index)
                       .isPresent());
-      assertThat(behind.host.find(region).orElseThrow().firstSealedAfter(0)).isPresent();
+      assertThat(DurableRanges.firstAfter(behind.host.find(region).orElseThrow(), 0)).isPresent();
     }
   }
 

@@ -8,7 +8,6 @@ import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.TagFilter;
 import io.sluice.storage.region.ApplyResult;
-import io.sluice.storage.region.DeletionAt;
 import io.sluice.storage.region.DurableImage;
 import io.sluice.storage.region.MemoryRows;
 import io.sluice.storage.region.RegionFigures;
@@ -220,16 +219,6 @@ public final class FakeRegion implements LocalRegion {
   }
 
   @Override
-  public Optional<DeletionAt> firstDeletionAfter(long index, UUID receiver) {
-    return Optional.empty();
-  }
-
-  @Override
-  public Optional<SealedFile> firstSealedAfter(long index) {
-    return Optional.empty();
-  }
-
-  @Override
   public long durableIndex() {
     return 0;
   }
@@ -301,4 +290,10 @@ public final class FakeRegion implements LocalRegion {
 
   @Override
   public void close() {}
+
+  @Override
+  public CompletableFuture<ApplyResult> proposeUnlessEdited(
+      LogEntry.LoadPoints load, long readIndex, WriteId write) {
+    return propose(load, write);
+  }
 }

@@ -96,6 +96,9 @@ public final class FakeRegionAccess implements RegionAccess {
 
   @Override
   public CompletableFuture<ApplyResult> propose(LogEntry entry) {
+    if (entry instanceof LogEntry.Received received) {
+      return propose(received.entry());
+    }
     beforeEach.run(); // may ask this region, on other threads
     if (entry instanceof LogEntry.Restricted restricted) {
       restrictions.add(restricted.granted());

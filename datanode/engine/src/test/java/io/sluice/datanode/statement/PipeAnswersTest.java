@@ -224,6 +224,7 @@ class PipeAnswersTest extends ExecutedStatements {
         .setIotdbVersion("2.0.7")
         .setUnsealedRows(4)
         .setSecondsBehind(3)
+        .setLiveLagSeconds(2)
         .setSecondsToGo(5)
         .setAcknowledgedAtMs(1_000);
     cluster.configNode.details =
@@ -233,9 +234,9 @@ class PipeAnswersTest extends ExecutedStatements {
     assertThat(ask("SHOW PIPE p DETAILS"))
         .isEqualTo(
             """
-            |Region|Database|           DataNode| Status|Message|    Cause|Receiver|Position|LastDataIndex|FilesLeft|BytesLeft|UnsealedRows|BytesPerSecond|SecondsBehind|EstimatedSecondsToGo|    LastAcknowledgement|LastError|BytesSent|                     Delivery|
-            |     0|  root.a|2 (127.0.0.1:10731)|RUNNING| NORMAL|         |  h:6667|       7|            9|        1|      500|           4|           100|            3|                   5|1970-01-01T00:00:01.000|     null|        6|at least once, to IoTDB 2.0.7|
-            |     1|  root.a|2 (127.0.0.1:10731)|RUNNING|   WARN|no leader|    null|    null|         null|     null|     null|        null|          null|         null|                null|                   null|     null|     null|                         null|
+            |Region|Database|           DataNode| Status|Message|    Cause|Receiver|Position|LastDataIndex|FilesLeft|BytesLeft|UnsealedRows|BytesPerSecond|SecondsBehind|EstimatedSecondsToGo|    LastAcknowledgement|LastError|BytesSent|                     Delivery|LiveLagSeconds|
+            |     0|  root.a|2 (127.0.0.1:10731)|RUNNING| NORMAL|         |  h:6667|       7|            9|        1|      500|           4|           100|            3|                   5|1970-01-01T00:00:01.000|     null|        6|at least once, to IoTDB 2.0.7|             2|
+            |     1|  root.a|2 (127.0.0.1:10731)|RUNNING|   WARN|no leader|    null|    null|         null|     null|     null|        null|          null|         null|                null|                   null|     null|     null|                         null|          null|
             """);
     refused("SHOW PIPE nosuch DETAILS", "1107: PIPE [nosuch] does not exist");
     assertThat(ask("SHOW PIPE p DETAILS LIMIT 1")).hasLineCount(2).contains("|     0|");

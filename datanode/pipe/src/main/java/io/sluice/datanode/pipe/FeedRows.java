@@ -34,6 +34,7 @@ record FeedRows(long monotonicMs, long epochMs) {
     report.iotdbVersion().ifPresent(details::setIotdbVersion);
     details.setDatabaseRefused(report.databaseRefused());
     secondsBehind(report).ifPresent(details::setSecondsBehind);
+    report.liveLagMs(monotonicMs).ifPresent(ms -> details.setLiveLagSeconds(ms / 1_000));
     secondsToGo(report).ifPresent(details::setSecondsToGo);
     if (report.appliedAtMs() != 0) {
       details.setAcknowledgedAtMs(epochMs(report.appliedAtMs()));

@@ -70,11 +70,12 @@ final class PipeRetention implements PipeFloors {
   }
 
   private PipeFloor floor(Shipped pipe, LocalRegion region) {
-    return new PipeFloor(
+    return PipeFloor.of(
+        region.image(),
+        pipe.pipeNumber(),
         pipe.position(),
         pipe.begunTo(),
         pipe.deletions(),
-        region.image().quarantine().deliveredTo(pipe.pipeNumber(), pipe.position()),
         swaps.unmerged(pipe, region));
   }
 

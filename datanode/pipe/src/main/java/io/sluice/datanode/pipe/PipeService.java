@@ -112,7 +112,8 @@ public final class PipeService implements AutoCloseable {
             new ShippingOrder(clusterRegions::catalog),
             new ConfigNodePipes(configNode),
             outgoing,
-            () -> options.streaming() && clusterRegions.features().supports(Feature.STREAMED_ROWS));
+            () -> options.streaming() && clusterRegions.features().supports(Feature.STREAMED_ROWS),
+            () -> clusterRegions.features().supports(Feature.DEFERRED_BACKLOGS));
     sources.poll();
     sender = new SyncSender(options.sender(), sources, options.contexts(), clock);
     sender.repeatDrops(new CatalogDrops(clusterRegions::catalog));

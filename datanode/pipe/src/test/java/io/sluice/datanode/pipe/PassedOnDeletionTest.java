@@ -13,6 +13,7 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.RegionView;
+import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.replica.LocalRegion;
@@ -61,11 +62,13 @@ class PassedOnDeletionTest {
   }
 
   private void pipe(PipeNode from, PipeNode to) throws Exception {
+    from.pipes().control().operate(PipeOperation.START, pipeTo(to, 1, PipeStatus.RUNNING));
+  }
+
+  private PipeInfo pipeTo(PipeNode to, long number, PipeStatus status) {
     PipeSinkInfo sink = new PipeSinkInfo("s", "IoTDB", "127.0.0.1", to.clientPort(), 0);
-    PipeInfo pipe =
-        new PipeInfo("p", 1, sink, 5_000, Long.MIN_VALUE, true, PipeStatus.RUNNING)
-            .setChangedAt(++changes);
-    from.pipes().control().operate(PipeOperation.START, pipe);
+    return new PipeInfo("p", number, sink, 5_000, Long.MIN_VALUE, true, status)
+        .setChangedAt(++changes);
   }
 
   private static void delete(PipeNode node, LogEntry deletion) throws Exception {
@@ -187,5 +190,43 @@ class PassedOnDeletionTest {
             .allMatch(hidden -> hidden.route().isHere());
       }
     }
+  }
+
+  @Test
+  void deletionsFindThePointsThatARelayHasSentAsHistory() throws Exception {
+    pipe(a, b);
+    pipe(b, c);
+    String device = "root.x.d";
+    b.write(row(device, "s", 1, 7), device);
+    a.write(row(device, "s", 2, 1), device);
+    a.write(row(device, "s", 3, 1), device);
+    awaitPoints(c, "root.x.d.s 1", "root.x.d.s 2", "root.x.d.s 3");
+    b.write(row(device, "s", 3, 7), device);
+    await().atMost(PATIENCE).until(() -> c.points().equals(b.points()));
+    var all = new LogEntry.DeleteData(List.of(PathPattern.parse("root.x.d.s")), TimeRange.ALL);
+    delete(c, all);
+
+    b.write(new LogEntry.SendAgain(1, List.of(new Resend.Part(device, TimeRange.ALL))), device);
+
+    await().atMost(PATIENCE).until(() -> c.points().equals(b.points()));
+    delete(a, all);
+    awaitPoints(c, "root.x.d.s 1", "root.x.d.s 3");
+  }
+
+  @Test
+  void aResendToARelayDoesNotUndoAnEditBehindIt() throws Exception {
+    pipe(a, b);
+    pipe(b, c);
+    String device = "root.x.d";
+    a.write(row(device, "s", 1, 1), device);
+    awaitPoints(c, "root.x.d.s 1");
+    c.write(row(device, "s", 1, 999), device);
+    a.pipes().control().operate(PipeOperation.DROP, pipeTo(b, 1, PipeStatus.DROP));
+
+    a.pipes().control().operate(PipeOperation.START, pipeTo(b, 2, PipeStatus.RUNNING));
+    a.write(row(device, "s", 2, 2), device);
+
+    awaitPoints(c, "root.x.d.s 1", "root.x.d.s 2");
+    assertThat(c.points()).containsEntry("root.x.d.s 1", "999");
   }
 }

@@ -10,6 +10,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.sluice.common.feature.ClusterFeatures;
+import io.sluice.common.file.DurableFiles;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.DatabaseInfo;
@@ -67,6 +68,8 @@ import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,6 +78,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A node with real regions and pipes, which is the only DataNode of its cluster. It receives from
@@ -261,6 +265,7 @@ public final class PipeNode extends LoopbackNode {
         new ShippingOrder(clusterRegions::catalog),
         null,
         folder,
+        () -> true,
         () -> true);
   }
 
@@ -373,5 +378,24 @@ public final class PipeNode extends LoopbackNode {
     super.close();
     leavePort();
     loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
+  }
+
+  /** Restarts the node, and copies its directory meanwhile. */
+  void backUp(Path backup) throws Exception {
+    stop();
+    try (Stream<Path> all = Files.walk(folder)) {
+      for (Path file : all.toList()) {
+        Files.copy(file, backup.resolve(folder.relativize(file)));
+      }
+    }
+    start();
+  }
+
+  /** Restarts the node with the directory of a backup. */
+  void restore(Path backup) throws Exception {
+    stop();
+    DurableFiles.deleteTree(folder);
+    Files.move(backup, folder);
+    start();
   }
 }

@@ -13,6 +13,7 @@ import io.sluice.storage.region.Deletion;
 import io.sluice.storage.region.DeletionAt;
 import io.sluice.storage.region.UnsentDrop;
 import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.region.image.ClientDeletions;
 import io.sluice.storage.region.replica.LocalRegion;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -324,7 +325,8 @@ class ReplacedPipeTest extends ConnectedClusters {
 
     awaitAtCloud(newType ? new String[] {"s 20"} : new String[] {"s 5", "s 20"});
     assertThat(
-            cloud.regions().get(0).firstDeletionAfter(0, new UUID(7, 7)).map(DeletionAt::deletion))
+            ClientDeletions.firstAfter(cloud.regions().get(0).image(), 0, new UUID(7, 7))
+                .map(DeletionAt::deletion))
         .as("the deletion that a further pipe sends")
         .contains(new Deletion(limited.range(), false, limited.devices()));
   }

@@ -2,15 +2,11 @@ package io.sluice.datanode.pipe;
 
 import static org.awaitility.Awaitility.await;
 
-import io.sluice.common.file.DurableFiles;
 import io.sluice.common.rpc.PipeOperation;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.WallClock;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -97,26 +93,17 @@ class RestoredSenderTest extends SelectingClusters {
 
   private void backUp() throws Exception {
     long position = line(edge).image().lastDataIndex();
-    edge.stop();
     await()
         .atMost(PATIENCE)
         .until(
             () ->
                 line(cloud).image().checkpoints().values().stream()
                     .allMatch(checkpoint -> checkpoint.position() >= position));
-    try (Stream<Path> files = Files.walk(edge.folder)) {
-      for (Path file : files.toList()) {
-        Files.copy(file, folder.resolve("backup").resolve(edge.folder.relativize(file)));
-      }
-    }
-    edge.start();
+    edge.backUp(folder.resolve("backup"));
   }
 
   private void restoreAndWrite(long time) throws Exception {
-    edge.stop();
-    DurableFiles.deleteTree(edge.folder);
-    Files.move(folder.resolve("backup"), edge.folder);
-    edge.start();
+    edge.restore(folder.resolve("backup"));
     write(edge, "rpm", 1L, time);
   }
 }

@@ -86,7 +86,7 @@ abstract class SelectingClusters extends ConnectedClusters {
                     .anyMatch(feed -> feed.position() >= line(edge).image().lastDataIndex()));
   }
 
-  private List<String> pointsAtCloud() {
+  List<String> pointsAtCloud() {
     try {
       return cloud.points().keySet().stream().map(key -> key.replace(DEVICE + ".", "")).toList();
     } catch (Exception e) {
@@ -125,5 +125,13 @@ abstract class SelectingClusters extends ConnectedClusters {
     return edge.verifier()
         .corruptFileRepair(false)
         .repair(verified(), edge.clusterRegions.regionForWriting(DEVICE), "root.line");
+  }
+
+  /** Waits until the pipe has caught up, and checks the cloud's values, such as "temp 5=1". */
+  void assertValuesAtCloud(String... values) throws Exception {
+    awaitCaughtUp();
+    assertThat(cloud.points().entrySet())
+        .map(point -> point.toString().replace(DEVICE + ".", ""))
+        .containsExactlyInAnyOrder(values);
   }
 }

@@ -12,6 +12,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.datanode.replication.replica.RegionOptions;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.ApplyResult.Applied;
+import io.sluice.storage.region.DurableRanges;
 import io.sluice.storage.region.NoPeers;
 import io.sluice.storage.region.RegionMember;
 import io.sluice.storage.region.RegionRefusedException;
@@ -102,16 +103,16 @@ class RegionHostTest {
     LocalRegion region = create();
     region.propose(row(DEVICE, "s", 5, 50)).get();
     assertThat(region.flush().get(PATIENCE_S, TimeUnit.SECONDS)).isInstanceOf(Applied.class);
-    SealedFile file = region.firstSealedAfter(0).orElseThrow();
+    SealedFile file = DurableRanges.firstAfter(region, 0).orElseThrow();
     assertThat(file.path()).isRegularFile().hasSize(file.lengthBytes());
     assertThat(region.durableIndex()).isGreaterThanOrEqualTo(region.image().lastDataIndex());
     LocalRegion again = reopen();
-    assertThat(again.firstSealedAfter(0)).contains(file);
+    assertThat(DurableRanges.firstAfter(again, 0)).contains(file);
     try (RegionView view = again.view()) {
       assertThat(inMemory(view, DEVICE, "s")).isEmpty();
       assertThat(view.files()).containsExactly(file);
     }
-    assertThat(again.firstSealedAfter(again.durableIndex())).isEmpty();
+    assertThat(DurableRanges.firstAfter(again, again.durableIndex())).isEmpty();
   }
 
   @Test
@@ -171,7 +172,7 @@ class RegionHostTest {
     Awaitility.await()
         .atMost(PATIENCE_S, TimeUnit.SECONDS)
         .until(() -> region.durableIndex() >= region.image().lastDataIndex());
-    assertThat(region.firstSealedAfter(0)).isPresent();
+    assertThat(DurableRanges.firstAfter(region, 0)).isPresent();
   }
 
   @Test
@@ -186,7 +187,7 @@ class RegionHostTest {
     Awaitility.await()
         .atMost(PATIENCE_S, TimeUnit.SECONDS)
         .until(() -> logBytes() < before / 2 && region.figures().logBytes() == logBytes());
-    assertThat(reopen().firstSealedAfter(0)).isPresent();
+    assertThat(DurableRanges.firstAfter(reopen(), 0)).isPresent();
   }
 
   @Test
@@ -306,7 +307,7 @@ class RegionHostTest {
     Awaitility.await()
         .atMost(PATIENCE_S, TimeUnit.SECONDS)
         .until(() -> region.propose(tablet(DEVICE, 4_000, 10, 2)).get() instanceof Applied);
-    assertThat(region.firstSealedAfter(0)).isPresent();
+    assertThat(DurableRanges.firstAfter(region, 0)).isPresent();
   }
 
   /** Calls that waited would take the threads that heartbeats need. */

@@ -14,6 +14,7 @@ import io.sluice.datanode.replication.replica.RegionReplica;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.ApplyResult.Applied;
 import io.sluice.storage.region.ApplyResult.Unavailable;
+import io.sluice.storage.region.DurableRanges;
 import io.sluice.storage.region.NoPeers;
 import io.sluice.storage.region.RegionMember;
 import io.sluice.storage.region.RegionView;
@@ -124,7 +125,7 @@ class RegionTroubleTest {
             .get(PATIENCE_S, TimeUnit.SECONDS);
     LocalRegion again = host.find(id).orElseThrow();
     assertThat(again.flush().get(PATIENCE_S, TimeUnit.SECONDS)).isInstanceOf(Applied.class);
-    assertThat(again.firstSealedAfter(0)).isPresent();
+    assertThat(DurableRanges.firstAfter(again, 0)).isPresent();
     try (RegionView view = again.view()) {
       assertThat(view.files()).hasSize(4);
       assertThat(inMemory(view, DEVICE, "s")).isEmpty();

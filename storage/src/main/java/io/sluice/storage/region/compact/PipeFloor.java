@@ -1,6 +1,10 @@
 package io.sluice.storage.region.compact;
 
+import io.sluice.storage.region.defer.Deferrals;
+import io.sluice.storage.region.image.RegionImage;
+import java.util.HashSet;
 import java.util.Set;
+import java.util.stream.LongStream;
 
 /**
  * How far a pipe has shipped a region, as far as this node knows: it may be further, never less
@@ -20,5 +24,29 @@ public record PipeFloor(
   /** Creates the floor of a pipe that has skipped nothing. */
   public PipeFloor(long position, long begunTo, boolean deletions) {
     this(position, begunTo, deletions, position, Set.of());
+  }
+
+  /**
+   * Returns the floor of a pipe that may have skipped points.
+   *
+   * @param position the index up to which the receiver lacks nothing
+   */
+  public static PipeFloor of(
+      RegionImage image,
+      long pipeNumber,
+      long position,
+      long begunTo,
+      boolean deletions,
+      Set<Long> unmerged) {
+    long deliveredTo = image.quarantine().deliveredTo(pipeNumber, position);
+    Deferrals deferrals = image.deferralsOf(pipeNumber);
+    if (deferrals.gaps().stream().allMatch(gap -> gap.isFinishedAt(position))) {
+      return new PipeFloor(position, begunTo, deletions, deliveredTo, unmerged);
+    }
+    // A gap can stay for weeks, so only the files at its borders are kept from merging.
+    Set<Long> borders = new HashSet<>(unmerged);
+    LongStream.concat(deferrals.mergeBounds(position), LongStream.of(position, begunTo))
+        .forEach(bound -> image.firstFileAfter(bound).ifPresent(file -> borders.add(file.end())));
+    return new PipeFloor(position, position, deletions, deliveredTo, borders);
   }
 }

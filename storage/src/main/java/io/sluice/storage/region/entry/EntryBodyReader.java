@@ -2,6 +2,7 @@ package io.sluice.storage.region.entry;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.AppliedPosition;
+import io.sluice.common.sync.Overlap;
 import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.Source;
@@ -52,6 +53,9 @@ final class EntryBodyReader {
   static final int ADD_SELECTION_STEP = 48;
   static final int WRITE_SOURCE_HISTORY = 50;
   static final int LOAD_ROWS = 56;
+  static final int TRACK_SOURCE = 70;
+  static final int RECEIVED = 71;
+  static final int CHANGE_DEFERRALS = 72;
 
   private EntryBodyReader() {}
 
@@ -127,7 +131,14 @@ final class EntryBodyReader {
         return new LogEntry.AddSelectionStep(
             in.getLong(), in.getInt(), SelectionStepFields.read(in));
       case RESTRICTED:
-        return readRestricted(in);
+        return new LogEntry.Restricted(EntryFields.readPatterns(in), readInner(in));
+      case RECEIVED:
+        return new LogEntry.Received(new Overlap(in.getLong(), in.getLong()), readInner(in));
+      case CHANGE_DEFERRALS:
+        return new LogEntry.ChangeDeferrals(in.getLong(), DeferralFields.readChange(in));
+      case TRACK_SOURCE:
+        return new LogEntry.TrackSource(
+            SyncBytes.readSource(sync), in.getLong(), EntryFields.readRange(in));
       case SET_BASELINE:
         return new LogEntry.SetBaseline(in.getLong(), BaselineFields.read(in));
       case SET_DELIVERY:
@@ -160,15 +171,16 @@ final class EntryBodyReader {
     }
   }
 
-  private static LogEntry readRestricted(ByteBuffer in) throws IOException {
-    List<PathPattern> granted = EntryFields.readPatterns(in);
+  private static LogEntry readInner(ByteBuffer in) throws IOException {
     ByteBuffer inner = in.slice();
     in.position(in.limit());
-    if (inner.remaining() < LogEntryBytes.HEADER_BYTES || LogEntryBytes.isKind(inner, RESTRICTED)) {
+    if (inner.remaining() < LogEntryBytes.HEADER_BYTES
+        || LogEntryBytes.isKind(inner, RESTRICTED)
+        || LogEntryBytes.isKind(inner, RECEIVED)) {
       throw new CorruptLogEntryException(
-          "a restricted entry must contain an entry of another kind");
+          "a restricted or received entry must contain an entry of another kind");
     }
-    return new LogEntry.Restricted(granted, LogEntryBytes.decode(inner));
+    return LogEntryBytes.decode(inner);
   }
 
   /** Reads series, then the properties of each in the same order. */

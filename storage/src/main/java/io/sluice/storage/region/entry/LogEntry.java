@@ -2,6 +2,7 @@ package io.sluice.storage.region.entry;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.AppliedPosition;
+import io.sluice.common.sync.Overlap;
 import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
@@ -19,7 +20,9 @@ import io.sluice.storage.region.Deletion;
 import io.sluice.storage.region.Delivery;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SelectionStep;
+import io.sluice.storage.region.SourceProgress;
 import io.sluice.storage.region.UnsentDrop;
+import io.sluice.storage.region.defer.Deferral;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
@@ -116,6 +119,20 @@ public sealed interface LogEntry {
    */
   record Restricted(List<PathPattern> granted, LogEntry entry) implements LogEntry {}
 
+  /**
+   * A {@link LoadChangeset} from a pipe. The leader removes what would undo later changes, and logs
+   * only the inner entry (ADR 74).
+   */
+  record Received(Overlap overlap, LogEntry entry) implements LogEntry {}
+
+  /**
+   * Begins to record a source's {@link SourceProgress}, or lowers it because the sender was
+   * restored.
+   *
+   * @param times the span of the timestamps that the source has delivered so far
+   */
+  record TrackSource(Source source, long deliveredTo, TimeRange times) implements LogEntry {}
+
   /** Closes the memtable: a logical boundary, the same on every replica. */
   record Seal() implements LogEntry {}
 
@@ -132,11 +149,11 @@ public sealed interface LogEntry {
     }
   }
 
-  /** Adds the points of a source's changeset, by compare-and-set on its applied position. */
-  sealed interface LoadPoints extends LogEntry {
+  /** Applies a source's changeset, by compare-and-set on its applied position. */
+  sealed interface LoadChangeset extends LogEntry {
     Source source();
 
-    /** Returns the clusters that the points had passed before the source's. */
+    /** Returns the clusters that the changeset had passed before the source's. */
     Route via();
 
     /** Returns the applied position that the region must have, or null for none. */
@@ -144,9 +161,16 @@ public sealed interface LogEntry {
 
     /** Returns the applied position afterwards. */
     AppliedPosition set();
+  }
+
+  /** Adds the points of a source's changeset. */
+  sealed interface LoadPoints extends LoadChangeset {
 
     /** Returns every series that has points, as the sender's schema defines it. */
     List<SeriesInfo> series();
+
+    /** Returns the smallest and the largest timestamp. */
+    TimeRange range();
 
     /** Returns how the points came here. */
     default Route route() {
@@ -169,6 +193,19 @@ public sealed interface LogEntry {
     @Override
     public List<SeriesInfo> series() {
       return columns.stream().map(column -> SeriesInfo.of(column.series())).toList();
+    }
+
+    @Override
+    public TimeRange range() {
+      long first = Long.MAX_VALUE;
+      long last = Long.MIN_VALUE;
+      for (SeriesPoints column : columns) {
+        for (int i = 0; i < column.count(); i++) {
+          first = Math.min(first, column.times()[i]);
+          last = Math.max(last, column.times()[i]);
+        }
+      }
+      return new TimeRange(first, last);
     }
   }
 
@@ -220,7 +257,7 @@ public sealed interface LogEntry {
    */
   record LoadDeletion(
       Source source, Route via, AppliedPosition expect, AppliedPosition set, Deletion deletion)
-      implements LogEntry {
+      implements LoadChangeset {
     /** Made at the source's cluster. */
     public LoadDeletion(
         Source source, AppliedPosition expect, AppliedPosition set, Deletion deletion) {
@@ -278,6 +315,9 @@ public sealed interface LogEntry {
    */
   record AddSelectionStep(long pipeNumber, int stepsBefore, SelectionStep step)
       implements LogEntry {}
+
+  /** Changes what a pipe has passed and sends later (ADR 75). */
+  record ChangeDeferrals(long pipeNumber, Deferral change) implements LogEntry {}
 
   /** Forgets a dropped pipe's baseline and what it had quarantined. */
   record ForgetPipe(long pipeNumber) implements LogEntry {}

@@ -105,7 +105,7 @@ public final class LogEntryBytes {
     boolean fewRows =
         alone && DEFLATED_ROWS_BYTES_MIN <= bodyBytes && bodyBytes <= DEFLATED_ROWS_BYTES_MAX;
     return switch (kind) {
-      case EntryBodyReader.RESTRICTED -> false;
+      case EntryBodyReader.RESTRICTED, EntryBodyReader.RECEIVED -> false;
       case EntryBodyReader.LOAD_ROWS -> fewRows;
       case EntryBodyReader.INSERT_ROWS -> fewRows || bodyBytes >= DEFLATE_FROM_BYTES;
       default -> bodyBytes >= DEFLATE_FROM_BYTES;
@@ -272,6 +272,12 @@ public final class LogEntryBytes {
       return EntryBodyReader.RESTRICTED;
     } else if (entry instanceof LogEntry.AddSelectionStep) {
       return EntryBodyReader.ADD_SELECTION_STEP;
+    } else if (entry instanceof LogEntry.Received) {
+      return EntryBodyReader.RECEIVED;
+    } else if (entry instanceof LogEntry.TrackSource) {
+      return EntryBodyReader.TRACK_SOURCE;
+    } else if (entry instanceof LogEntry.ChangeDeferrals) {
+      return EntryBodyReader.CHANGE_DEFERRALS;
     } else if (entry instanceof Compact) {
       return EntryBodyReader.COMPACT;
     } else if (entry instanceof SendAgain) {
@@ -380,6 +386,17 @@ public final class LogEntryBytes {
       out.writeLong(add.pipeNumber());
       out.writeInt(add.stepsBefore());
       SelectionStepFields.write(out, add.step());
+    } else if (entry instanceof LogEntry.Received received) {
+      out.writeLong(received.overlap().deliveredTo());
+      out.writeLong(received.overlap().writtenAfter());
+      out.write(encode(received.entry()));
+    } else if (entry instanceof LogEntry.TrackSource track) {
+      SyncBytes.write(out, track.source());
+      out.writeLong(track.deliveredTo());
+      EntryFields.writeRange(out, track.times());
+    } else if (entry instanceof LogEntry.ChangeDeferrals defer) {
+      out.writeLong(defer.pipeNumber());
+      DeferralFields.write(out, defer.change());
     } else if (entry instanceof Compact compact) {
       out.writeLong(compact.after());
       out.writeLong(compact.last());

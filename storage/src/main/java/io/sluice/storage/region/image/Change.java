@@ -15,7 +15,9 @@ import io.sluice.storage.region.RegionView.Hidden;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.SelectionStep;
+import io.sluice.storage.region.SourceProgress;
 import io.sluice.storage.region.UnsentDrop;
+import io.sluice.storage.region.defer.Deferrals;
 import java.util.List;
 import java.util.UUID;
 
@@ -61,6 +63,10 @@ public sealed interface Change {
   record CheckpointRemoved(Source source) implements Change {}
 
   record SourceHistorySet(Source source, SourceHistory history) implements Change {}
+
+  record SourceProgressSet(SourceProgress progress) implements Change {}
+
+  record DeferralsSet(long pipeNumber, Deferrals deferrals) implements Change {}
 
   record LeaderBegan(long firstIndex, long number) implements Change {}
 

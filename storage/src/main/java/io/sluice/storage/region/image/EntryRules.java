@@ -19,6 +19,8 @@ import io.sluice.storage.region.Deletion;
 import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.RegionView.Hidden;
 import io.sluice.storage.region.Resend;
+import io.sluice.storage.region.SourceProgress;
+import io.sluice.storage.region.defer.Deferrals;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.entry.LogEntry.CreateSeries;
 import io.sluice.storage.region.entry.LogEntry.DeleteData;
@@ -40,8 +42,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 
 /** Decides the effect of all entries that bring no points, from the image and the entry alone. */
 public final class EntryRules {
@@ -81,13 +83,15 @@ public final class EntryRules {
     } else if (entry instanceof DropDatabase) {
       return drop(image, index);
     } else if (entry instanceof DeleteSeries delete) {
-      return hide(image.series(delete.patterns()), TimeRange.ALL, index, true);
+      return hide(image, image.series(delete.patterns()), TimeRange.ALL, index, true);
     } else if (entry instanceof DeleteData delete) {
-      return hide(image.series(delete.patterns()), delete.range(), index, false);
+      return hide(image, image.series(delete.patterns()), delete.range(), index, false);
     } else if (entry instanceof LogEntry.LoadPoints load) {
       return load(image, index, load);
     } else if (entry instanceof LoadDeletion load) {
       return deleteFrom(image, index, load);
+    } else if (entry instanceof LogEntry.TrackSource track) {
+      return Decision.bookkeeping(index, List.of(SourceTracking.track(image, index, track)));
     } else if (entry instanceof NewLeader leader) {
       return beginEpoch(image, index, leader);
     } else if (entry instanceof WriteCheckpoint write) {
@@ -108,6 +112,8 @@ public final class EntryRules {
     } else if (entry instanceof LogEntry.SetDelivery set) {
       return Decision.bookkeeping(
           index, List.of(new Change.DeliverySet(set.pipeNumber(), set.delivery())));
+    } else if (entry instanceof LogEntry.ChangeDeferrals change) {
+      return changeDeferrals(image, index, change);
     } else if (entry instanceof ForgetPipe forget) {
       boolean known = image.knowsPipe(forget.pipeNumber());
       return Decision.bookkeeping(
@@ -143,7 +149,7 @@ public final class EntryRules {
     }
     List<SeriesInfo> all = image.series(List.of(PathPattern.parse("root.**")));
     List<Change> changes = new ArrayList<>();
-    changes.addAll(hide(all, TimeRange.ALL, index, true).changes());
+    changes.addAll(hide(image, all, TimeRange.ALL, index, true).changes());
     changes.add(new Change.DatabaseDropped(index));
     return new Decision(new Applied(index), changes, Set.of(), true, true);
   }
@@ -200,7 +206,11 @@ public final class EntryRules {
   }
 
   private static Decision hide(
-      List<SeriesInfo> series, TimeRange range, long index, boolean removeSeries) {
+      RegionImage image,
+      List<SeriesInfo> series,
+      TimeRange range,
+      long index,
+      boolean removeSeries) {
     if (range.empty() || series.isEmpty()) {
       return Decision.answer(new Applied(index));
     }
@@ -213,7 +223,9 @@ public final class EntryRules {
     List<Change> changes = new ArrayList<>();
     byDevice.forEach(
         (device, measurements) -> {
-          Hidden hidden = new Hidden(range, index, Route.HERE, removeSeries);
+          Hidden hidden =
+              new Hidden(
+                  range, index, Route.HERE, removeSeries, SourceTracking.marks(image, device));
           changes.add(new Change.PointsHidden(device, measurements, hidden));
           if (removeSeries) {
             changes.add(new Change.SeriesRemoved(device, measurements));
@@ -224,12 +236,9 @@ public final class EntryRules {
   }
 
   private static Decision load(RegionImage image, long index, LogEntry.LoadPoints load) {
-    AppliedPosition now = image.appliedPositions().get(load.source());
-    if (load.set().equals(now)) {
-      return Decision.answer(new Applied(index));
-    }
-    if (!Objects.equals(now, load.expect())) {
-      return Decision.answer(new AppliedPositionMismatch(now));
+    Optional<ApplyResult> settled = unlessExpected(image, index, load);
+    if (settled.isPresent()) {
+      return Decision.answer(settled.get());
     }
     SchemaDraft draft = new SchemaDraft(image.schema(), load.source().clusterId());
     Set<String> devices = new LinkedHashSet<>();
@@ -247,6 +256,7 @@ public final class EntryRules {
     }
     List<Change> changes = new ArrayList<>(draft.changes());
     changes.add(new Change.AppliedPositionSet(load.source(), load.set()));
+    SourceTracking.loaded(image, load).ifPresent(changes::add);
     return new Decision(new Applied(index), changes, devices, false, true);
   }
 
@@ -254,26 +264,13 @@ public final class EntryRules {
    * Hides points that came by the same route, and removes series that no other cluster has written.
    */
   private static Decision deleteFrom(RegionImage image, long index, LoadDeletion load) {
-    AppliedPosition now = image.appliedPositions().get(load.source());
-    if (load.set().equals(now)) {
-      return Decision.answer(new Applied(index));
+    Optional<ApplyResult> settled = unlessExpected(image, index, load);
+    if (settled.isPresent()) {
+      return Decision.answer(settled.get());
     }
-    if (!Objects.equals(now, load.expect())) {
-      return Decision.answer(new AppliedPositionMismatch(now));
-    }
-    UUID origin = load.source().clusterId();
     List<Change> changes = new ArrayList<>();
     for (Deletion.Device deleted : load.deletion().devices()) {
-      DeviceSchema device = image.schema().get(deleted.device());
-      List<String> known = device == null ? List.of() : known(device, deleted.measurements());
-      if (!known.isEmpty()) {
-        boolean removes = load.deletion().series() && device.onlyFrom(origin);
-        Hidden hidden = new Hidden(load.deletion().range(), index, load.route(), removes);
-        changes.add(new Change.PointsHidden(device.device(), known, hidden));
-        if (removes) {
-          changes.add(new Change.SeriesRemoved(device.device(), known));
-        }
-      }
+      changes.addAll(deleteFrom(image, index, load, deleted));
     }
     boolean changesData = !changes.isEmpty();
     changes.add(new Change.AppliedPositionSet(load.source(), load.set()));
@@ -281,8 +278,34 @@ public final class EntryRules {
     return new Decision(new Applied(index), changes, Set.of(), changesData, changesData);
   }
 
-  private static List<String> known(DeviceSchema device, List<String> measurements) {
-    return measurements.stream().filter(one -> device.spec(one) != null).toList();
+  /**
+   * The deletion of a tracked source is recorded for unknown series too, so that it is applied
+   * once.
+   */
+  private static List<Change> deleteFrom(
+      RegionImage image, long index, LoadDeletion load, Deletion.Device deleted) {
+    DeviceSchema device = image.schema().get(deleted.device());
+    SourceProgress progress = image.sourceProgress().get(load.source());
+    List<String> known =
+        deleted.measurements().stream()
+            .filter(one -> device != null && device.spec(one) != null)
+            .toList();
+    List<String> recorded = progress == null ? known : deleted.measurements();
+    if (recorded.isEmpty()) {
+      return List.of();
+    }
+    boolean removes =
+        load.deletion().series() && (known.isEmpty() || device.onlyFrom(load.source().clusterId()));
+    List<SourceProgress.Mark> marks =
+        progress == null ? List.of() : List.of(progress.mark(load.set().index()));
+    Change hidden =
+        new Change.PointsHidden(
+            deleted.device(),
+            recorded,
+            new Hidden(load.deletion().range(), index, load.route(), removes, marks));
+    return removes && !known.isEmpty()
+        ? List.of(hidden, new Change.SeriesRemoved(deleted.device(), known))
+        : List.of(hidden);
   }
 
   /** The entry's first index is outdated if another leader has begun an epoch in the meantime. */
@@ -406,5 +429,34 @@ public final class EntryRules {
     }
     Change change = new Change.SelectionStepAdded(add.pipeNumber(), add.step().at(index));
     return new Decision(new Applied(index), List.of(change), Set.of(), true, true);
+  }
+
+  /**
+   * Returns the result of a changeset that is applied already, or that expects another position.
+   */
+  public static Optional<ApplyResult> unlessExpected(
+      RegionImage image, long index, LogEntry.LoadChangeset load) {
+    AppliedPosition now = image.appliedPositions().get(load.source());
+    if (load.set().equals(now)) {
+      return Optional.of(new Applied(index));
+    }
+    return Objects.equals(now, load.expect())
+        ? Optional.empty()
+        : Optional.of(new AppliedPositionMismatch(now));
+  }
+
+  private static Decision changeDeferrals(
+      RegionImage image, long index, LogEntry.ChangeDeferrals entry) {
+    long pipe = entry.pipeNumber();
+    Deferrals changed =
+        image
+            .deferralsOf(pipe)
+            .with(index, entry.change(), image.quarantine().stepIndexes(pipe)::contains);
+    return new Decision(
+        new Applied(index),
+        List.of(new Change.DeferralsSet(pipe, changed)),
+        Set.of(),
+        entry.change().seals(),
+        true);
   }
 }

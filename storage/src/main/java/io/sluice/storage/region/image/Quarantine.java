@@ -11,10 +11,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The series of one region that pipes have quarantined, and the rows that they send again, by pipe
@@ -64,6 +66,19 @@ public final class Quarantine {
   /** Returns the steps by which a pipe follows changes of its selection, by ascending index. */
   public List<SelectionStep> selectionSteps(long pipeNumber) {
     return selectionSteps.getOrDefault(pipeNumber, List.of());
+  }
+
+  /** Returns the log indexes of a pipe's backfills, rejoins and resends. */
+  public NavigableSet<Long> stepIndexes(long pipeNumber) {
+    NavigableSet<Long> indexes = new TreeSet<>();
+    selectionSteps(pipeNumber).stream()
+        .filter(step -> !step.isSwitch())
+        .forEach(step -> indexes.add(step.index()));
+    of(pipeNumber).stream()
+        .filter(series -> !series.held())
+        .forEach(series -> indexes.add(series.rejoinIndex()));
+    resends(pipeNumber).forEach(resend -> indexes.add(resend.index()));
+    return indexes;
   }
 
   /** Returns the index of each pipe's first switch, at which it may have added this database. */

@@ -16,7 +16,9 @@ import io.sluice.storage.point.TagFilter;
 import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.Delivery;
 import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.SourceProgress;
 import io.sluice.storage.region.UnsentDrop;
+import io.sluice.storage.region.defer.Deferrals;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -41,9 +43,11 @@ import java.util.function.Consumer;
  * @param receivedProperties the properties that pipes have brought
  * @param hidden deletions by series
  * @param appliedPositions last applied changeset by source
+ * @param sourceProgress what each tracked source has delivered
  * @param quarantine series that pipes have quarantined, and rows that they send again
  * @param baselines by pipe number
- * @param deliveries the positions of pipes to IoTDB, by pipe number
+ * @param deliveries by pipe number
+ * @param deferrals what pipes have passed and send later, by pipe number
  * @param writes ids of the writes that were applied
  * @param reachedMs the latest time stamp written since the region has a series with a deadband
  *     (LOSS=SDT), {@link #NOTHING_REACHED} while it has none
@@ -67,10 +71,12 @@ public record RegionImage(
     Map<Source, AppliedPosition> appliedPositions,
     Map<Source, SourceCheckpoint> checkpoints,
     Map<Source, SourceHistory> sourceHistories,
+    PersistentMap<Source, SourceProgress> sourceProgress,
     EpochHistory epochs,
     Quarantine quarantine,
     Map<Long, Baseline> baselines,
     Map<Long, Delivery> deliveries,
+    Map<Long, Deferrals> deferrals,
     AppliedWrites writes,
     long reachedMs,
     long droppedIndex,
@@ -103,8 +109,10 @@ public record RegionImage(
           Map.of(),
           Map.of(),
           Map.of(),
+          PersistentMap.empty(),
           EpochHistory.EMPTY,
           Quarantine.EMPTY,
+          Map.of(),
           Map.of(),
           Map.of(),
           AppliedWrites.NONE,
@@ -166,6 +174,10 @@ public record RegionImage(
     } else if (change instanceof Change.SourceHistorySet set) {
       return with(
           copy -> copy.sourceHistories = replaced(sourceHistories, set.source(), set.history()));
+    } else if (change instanceof Change.SourceProgressSet set) {
+      return with(
+          copy ->
+              copy.sourceProgress = sourceProgress.with(set.progress().source(), set.progress()));
     } else if (change instanceof Change.LeaderBegan leader) {
       return withEpochHistory(epochs.with(leader.firstIndex(), leader.number()));
     } else if (change instanceof Change.SeriesQuarantined held) {
@@ -178,10 +190,13 @@ public record RegionImage(
       return withBaseline(set.pipeNumber(), set.baseline());
     } else if (change instanceof Change.DeliverySet set) {
       return withDelivery(set.pipeNumber(), set.delivery());
+    } else if (change instanceof Change.DeferralsSet set) {
+      return withDeferrals(set.pipeNumber(), set.deferrals());
     } else if (change instanceof Change.PipeForgotten forgotten) {
       return withQuarantine(quarantine.without(forgotten.pipeNumber()))
           .withBaseline(forgotten.pipeNumber(), null)
-          .withDelivery(forgotten.pipeNumber(), null);
+          .withDelivery(forgotten.pipeNumber(), null)
+          .withDeferrals(forgotten.pipeNumber(), null);
     } else if (change instanceof Change.WritesApplied applied) {
       return with(copy -> copy.writes = applied.writes());
     } else if (change instanceof Change.TimesReached reached) {
@@ -214,6 +229,7 @@ public record RegionImage(
   public boolean knowsPipe(long pipeNumber) {
     return baselines.containsKey(pipeNumber)
         || deliveries.containsKey(pipeNumber)
+        || deferrals.containsKey(pipeNumber)
         || quarantine.pipes().contains(pipeNumber);
   }
 
@@ -380,6 +396,14 @@ public record RegionImage(
     return with(copy -> copy.deliveries = replaced(deliveries, pipeNumber, now));
   }
 
+  private RegionImage withDeferrals(long pipeNumber, Deferrals now) {
+    return with(copy -> copy.deferrals = replaced(deferrals, pipeNumber, now));
+  }
+
+  public Deferrals deferralsOf(long pipeNumber) {
+    return deferrals.getOrDefault(pipeNumber, Deferrals.NONE);
+  }
+
   /** Returns this image with further files. */
   public RegionImage withAddedFiles(List<SealedFile> added) {
     return withFiles(replaced(List.of(), added));
@@ -442,10 +466,12 @@ public record RegionImage(
     private Map<Source, AppliedPosition> appliedPositions;
     private Map<Source, SourceCheckpoint> checkpoints;
     private Map<Source, SourceHistory> sourceHistories;
+    PersistentMap<Source, SourceProgress> sourceProgress;
     private EpochHistory epochs;
     private Quarantine quarantine;
     private Map<Long, Baseline> baselines;
     private Map<Long, Delivery> deliveries;
+    Map<Long, Deferrals> deferrals;
     private AppliedWrites writes;
     private long reachedMs;
     private long droppedIndex;
@@ -466,10 +492,12 @@ public record RegionImage(
       appliedPositions = image.appliedPositions;
       checkpoints = image.checkpoints;
       sourceHistories = image.sourceHistories;
+      sourceProgress = image.sourceProgress;
       epochs = image.epochs;
       quarantine = image.quarantine;
       baselines = image.baselines;
       deliveries = image.deliveries;
+      deferrals = image.deferrals;
       writes = image.writes;
       reachedMs = image.reachedMs;
       droppedIndex = image.droppedIndex;
@@ -492,10 +520,12 @@ public record RegionImage(
           appliedPositions,
           checkpoints,
           sourceHistories,
+          sourceProgress,
           epochs,
           quarantine,
           baselines,
           deliveries,
+          deferrals,
           writes,
           reachedMs,
           droppedIndex,

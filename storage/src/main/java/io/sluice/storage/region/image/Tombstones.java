@@ -1,8 +1,10 @@
 package io.sluice.storage.region.image;
 
 import io.sluice.common.collect.PersistentMap;
+import io.sluice.common.sync.Source;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.RegionView.Hidden;
+import io.sluice.storage.region.SourceProgress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -177,6 +179,11 @@ public final class Tombstones {
     return older.atIndex() <= newer.atIndex()
         && newer.range().contains(older.range())
         && older.route().equals(newer.route())
-        && (newer.series() || !older.series());
+        && (newer.series() || !older.series())
+        && sourcesOf(newer).containsAll(sourcesOf(older));
+  }
+
+  private static List<Source> sourcesOf(Hidden deletion) {
+    return deletion.marks().stream().map(SourceProgress.Mark::source).toList();
   }
 }

@@ -42,6 +42,8 @@ final class ManifestBase {
         .forEach((pipe, baseline) -> changes.add(new Change.BaselineSet(pipe, baseline)));
     new TreeMap<>(image.deliveries())
         .forEach((pipe, delivery) -> changes.add(new Change.DeliverySet(pipe, delivery)));
+    new TreeMap<>(image.deferrals())
+        .forEach((pipe, deferrals) -> changes.add(new Change.DeferralsSet(pipe, deferrals)));
     for (var entry : image.appliedPositions().entrySet()) {
       AppliedPosition record = entry.getValue();
       changes.add(new Change.AppliedPositionSet(entry.getKey(), record));
@@ -53,6 +55,10 @@ final class ManifestBase {
     image
         .sourceHistories()
         .forEach((source, history) -> changes.add(new Change.SourceHistorySet(source, history)));
+    image
+        .sourceProgress()
+        .values()
+        .forEach(progress -> changes.add(new Change.SourceProgressSet(progress)));
     for (EpochHistory.Span span : image.epochs().spans()) {
       changes.add(new Change.LeaderBegan(span.firstIndex(), span.number()));
     }

@@ -10,8 +10,10 @@ import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.RegionView.Hidden;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.SourceProgress;
 import io.sluice.storage.region.entry.BaselineFields;
 import io.sluice.storage.region.entry.ByteBufferStream;
+import io.sluice.storage.region.entry.DeferralFields;
 import io.sluice.storage.region.entry.DeliveryFields;
 import io.sluice.storage.region.entry.EntryFields;
 import io.sluice.storage.region.entry.PropertyFields;
@@ -58,6 +60,9 @@ final class ManifestRecords {
   private static final int SOURCE_HISTORY_SET = 50;
   private static final int DELIVERY_SET = 57;
   private static final int ORDERS_SET = 67;
+  private static final int DEFERRALS_SET = 72;
+  private static final int SOURCE_PROGRESS_SET = 70;
+  private static final int MARKED_DELETION = 71;
 
   private ManifestRecords() {}
 
@@ -115,6 +120,13 @@ final class ManifestRecords {
       out.writeByte(SOURCE_HISTORY_SET);
       SyncBytes.write(out, set.source());
       set.history().write(out);
+    } else if (change instanceof Change.SourceProgressSet set) {
+      out.writeByte(SOURCE_PROGRESS_SET);
+      SourceProgressFields.write(out, set.progress());
+    } else if (change instanceof Change.DeferralsSet set) {
+      out.writeByte(DEFERRALS_SET);
+      out.writeLong(set.pipeNumber());
+      DeferralFields.write(out, set.deferrals());
     } else if (change instanceof Change.LeaderBegan leader) {
       out.writeByte(LEADER_BEGAN);
       out.writeLong(leader.firstIndex());
@@ -211,7 +223,10 @@ final class ManifestRecords {
         Hidden plain = new Hidden(range, in.getLong());
         return new Change.PointsHidden(hiddenDevice, measurements, plain);
       case DELETED:
-        return readHidden(in, sync);
+      case MARKED_DELETION:
+        return readHidden(in, sync, kind == MARKED_DELETION);
+      case SOURCE_PROGRESS_SET:
+        return new Change.SourceProgressSet(SourceProgressFields.read(in, sync));
       case DEVICE_WRITTEN:
         String writtenDevice = EntryFields.readText(in);
         return new Change.DeviceWritten(writtenDevice, SyncBytes.readUuid(sync));
@@ -246,6 +261,8 @@ final class ManifestRecords {
         return new Change.BaselineSet(in.getLong(), BaselineFields.read(in));
       case DELIVERY_SET:
         return new Change.DeliverySet(in.getLong(), DeliveryFields.read(in));
+      case DEFERRALS_SET:
+        return new Change.DeferralsSet(in.getLong(), DeferralFields.read(in));
       case PIPE_FORGOTTEN:
         return new Change.PipeForgotten(in.getLong());
       case WRITES_APPLIED:
@@ -293,8 +310,10 @@ final class ManifestRecords {
   private static void writeHidden(DataOutputStream out, Change.PointsHidden change)
       throws IOException {
     Hidden hidden = change.hidden();
-    boolean plain = hidden.route().isHere() && !hidden.series();
-    out.writeByte(plain ? POINTS_HIDDEN : DELETED);
+    boolean marked = !hidden.marks().isEmpty();
+    boolean plain = hidden.route().isHere() && !hidden.series() && !marked;
+    int kind = marked ? MARKED_DELETION : DELETED;
+    out.writeByte(plain ? POINTS_HIDDEN : kind);
     EntryFields.writeText(out, change.device());
     writeTexts(out, change.measurements());
     EntryFields.writeRange(out, hidden.range());
@@ -303,16 +322,22 @@ final class ManifestRecords {
       out.writeBoolean(hidden.series());
       SyncBytes.write(out, hidden.route());
     }
+    if (marked) {
+      SourceProgressFields.writeMarks(out, hidden.marks());
+    }
   }
 
-  private static Change readHidden(ByteBuffer in, DataInputStream sync) throws IOException {
+  private static Change readHidden(ByteBuffer in, DataInputStream sync, boolean marked)
+      throws IOException {
     String device = EntryFields.readText(in);
     List<String> measurements = readTexts(in);
     TimeRange range = EntryFields.readRange(in);
     long atIndex = in.getLong();
     boolean series = EntryFields.readFlag(in);
     Route route = SyncBytes.readRoute(sync);
-    return new Change.PointsHidden(device, measurements, new Hidden(range, atIndex, route, series));
+    List<SourceProgress.Mark> marks = marked ? SourceProgressFields.readMarks(in, sync) : List.of();
+    return new Change.PointsHidden(
+        device, measurements, new Hidden(range, atIndex, route, series, marks));
   }
 
   private static void writeHeld(DataOutputStream out, List<QuarantinedSeries> series)

@@ -144,7 +144,7 @@ final class DeviceRows {
   }
 
   /** Returns the sorted points of the entries up to {@code upToIndex}, or null for none. */
-  PointBatch points(String measurement, long upToIndex, TimeOrder order) {
+  PointBatch points(String measurement, long afterIndex, long upToIndex, TimeOrder order) {
     List<PointBatch> parts = new ArrayList<>();
     ColumnSet columns = null;
     int column = -1;
@@ -156,9 +156,10 @@ final class DeviceRows {
       if (column < 0) {
         return null;
       }
-      int rows = block.rowsUpTo(upToIndex);
-      if (rows > 0) {
-        parts.add(block.read(column, 0, rows));
+      int from = block.rowsUpTo(afterIndex);
+      int to = block.rowsUpTo(upToIndex);
+      if (to > from) {
+        parts.add(block.read(column, from, to));
       }
     }
     Collections.reverse(parts);

@@ -149,10 +149,12 @@ public final class MemTable {
     return device != null && device.mayHoldTimesOf(write, comparedMax);
   }
 
-  /** Sorted points of entries up to {@code upToIndex}, null for none. */
-  public PointBatch points(SeriesKey key, long upToIndex) {
+  /** Returns the sorted points of the entries in (afterIndex, upToIndex], or null for none. */
+  public PointBatch points(SeriesKey key, long afterIndex, long upToIndex) {
     DeviceRows device = devices.get(key.device());
-    return device == null ? null : device.points(key.measurement(), upToIndex, new TimeOrder());
+    return device == null
+        ? null
+        : device.points(key.measurement(), afterIndex, upToIndex, new TimeOrder());
   }
 
   /**
@@ -216,7 +218,7 @@ public final class MemTable {
     List<Column> columns = new ArrayList<>();
     TimeOrder order = new TimeOrder();
     for (String measurement : device.sortedMeasurements()) {
-      PointBatch points = device.points(measurement, Long.MAX_VALUE, order);
+      PointBatch points = device.points(measurement, Long.MIN_VALUE, Long.MAX_VALUE, order);
       if (!device.aligned) {
         SeriesProperties properties = asked.apply(new SeriesKey(device.path, measurement));
         points = SwingingDoor.kept(properties.deadband(), keptToMs, points);

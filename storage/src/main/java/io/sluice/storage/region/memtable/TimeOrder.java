@@ -11,13 +11,18 @@ import org.apache.tsfile.enums.TSDataType;
  * times of the last column, so that the columns of the same tablets share one array and one sort.
  * Not thread-safe.
  */
-final class TimeOrder {
+public final class TimeOrder {
   private List<PointBatch> lastParts = List.of();
   private long[] times;
   private int count;
 
   /** The positions of the points that remain, in time order; null if all are in order. */
   private int[] order;
+
+  /** Joins points that are in the order of their writes, and sorts them by time. */
+  public static PointBatch sorted(PointBatch... parts) {
+    return new TimeOrder().joined(List.of(parts));
+  }
 
   /** Joins points that are in the order of their writes, and sorts them if necessary. */
   PointBatch joined(List<PointBatch> parts) {

@@ -1,7 +1,6 @@
 package io.sluice.storage.region.replica;
 
 import io.sluice.storage.region.ApplyResult;
-import io.sluice.storage.region.DeletionAt;
 import io.sluice.storage.region.DurableImage;
 import io.sluice.storage.region.MemoryRows;
 import io.sluice.storage.region.RegionFigures;
@@ -56,6 +55,13 @@ public interface LocalRegion extends AutoCloseable {
   }
 
   /**
+   * Proposes points that were compared with the region as of {@code readIndex}. If a client or
+   * another sender may have changed them since, the result is a position mismatch.
+   */
+  CompletableFuture<ApplyResult> proposeUnlessEdited(
+      LogEntry.LoadPoints load, long readIndex, WriteId write);
+
+  /**
    * Begins this leader's epoch in the region, unless it has begun. Completes like {@link #propose}.
    */
   CompletableFuture<ApplyResult> beginEpoch();
@@ -86,9 +92,6 @@ public interface LocalRegion extends AutoCloseable {
   /** The region's state except its points, as of the last applied entry. */
   RegionImage image();
 
-  /** The first durable range whose end is above {@code index}, with its file. */
-  Optional<SealedFile> firstSealedAfter(long index);
-
   /**
    * Returns whether a pipe at this position must wait until this replica has merged some files.
    * {@link #onAdvance} reports the merge.
@@ -98,11 +101,6 @@ public interface LocalRegion extends AutoCloseable {
   default boolean mustMergeBeforeSending(long position) throws IOException {
     return false;
   }
-
-  /**
-   * The first deletion above {@code index} that a pipe to that cluster ships, with its own index.
-   */
-  Optional<DeletionAt> firstDeletionAfter(long index, UUID receiver);
 
   /**
    * Returns a timestamp above all points whose files this replica has removed because of a TTL, or

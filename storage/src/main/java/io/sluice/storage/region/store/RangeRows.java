@@ -183,6 +183,11 @@ final class RangeRows {
     return rowsBefore(writes) - rowsBefore(firstWriteAfter(index));
   }
 
+  /** Estimates the points after an index from the share of the rows. */
+  synchronized long pointsAfter(long index) {
+    return points * rowsAfter(index) / Math.max(1, rowsBefore(writes));
+  }
+
   private int firstWriteAfter(long index) {
     int found = Arrays.binarySearch(indexes, 0, writes, index);
     return found >= 0 ? found + 1 : -found - 1;

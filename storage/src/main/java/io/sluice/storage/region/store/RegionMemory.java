@@ -1,7 +1,6 @@
 package io.sluice.storage.region.store;
 
 import io.sluice.common.sync.Route;
-import io.sluice.common.sync.Source;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.MemoryRows;
 import io.sluice.storage.region.RegionView;
@@ -62,10 +61,11 @@ final class RegionMemory {
 
   private List<Change> changes = new ArrayList<>();
 
-  /** Where {@link #changes} has the latest position or checkpoint of each source. */
-  private final Map<SourceState, Integer> sourceChanges = new HashMap<>();
+  /** Where {@link #changes} has the latest value of each frequently replaced state. */
+  private final Map<Replaced, Integer> latestChanges = new HashMap<>();
 
-  private record SourceState(Source source, boolean checkpoint) {}
+  /** Identifies a state of which each change replaces the whole. */
+  private record Replaced(Class<? extends Change> kind, Object owner) {}
 
   /** As of the open range's start. */
   private AppliedWrites writesBefore;
@@ -308,17 +308,23 @@ final class RegionMemory {
     countSchema();
   }
 
-  /** Keeps only the last position and checkpoint of a source, which change with every changeset. */
+  /** Keeps only the last value of a state that changes with every changeset. */
   private void recordChange(Change change) {
-    SourceState state = null;
+    Replaced state = null;
     if (change instanceof Change.AppliedPositionSet set) {
-      state = new SourceState(set.source(), false);
+      state = new Replaced(Change.AppliedPositionSet.class, set.source());
     } else if (change instanceof Change.CheckpointSet set) {
-      state = new SourceState(set.checkpoint().source(), true);
+      state = new Replaced(Change.CheckpointSet.class, set.checkpoint().source());
     } else if (change instanceof Change.CheckpointRemoved removed) {
-      state = new SourceState(removed.source(), true);
+      state = new Replaced(Change.CheckpointSet.class, removed.source());
+    } else if (change instanceof Change.SourceProgressSet set) {
+      state = new Replaced(Change.SourceProgressSet.class, set.progress().source());
+    } else if (change instanceof Change.DeferralsSet set) {
+      state = new Replaced(Change.DeferralsSet.class, set.pipeNumber());
+    } else if (change instanceof Change.PipeForgotten forgotten) {
+      latestChanges.remove(new Replaced(Change.DeferralsSet.class, forgotten.pipeNumber()));
     }
-    Integer earlier = state == null ? null : sourceChanges.putIfAbsent(state, changes.size());
+    Integer earlier = state == null ? null : latestChanges.putIfAbsent(state, changes.size());
     if (earlier == null) {
       changes.add(change);
     } else {
@@ -360,7 +366,7 @@ final class RegionMemory {
     open = new RangeRows();
     streamed.close(image, open);
     changes = new ArrayList<>();
-    sourceChanges.clear();
+    latestChanges.clear();
     stagedNames = new ArrayList<>();
   }
 

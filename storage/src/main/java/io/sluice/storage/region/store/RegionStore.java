@@ -1,7 +1,6 @@
 package io.sluice.storage.region.store;
 
 import io.sluice.common.sync.Route;
-import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.DurableImage;
 import io.sluice.storage.region.MemoryRows;
@@ -345,17 +344,6 @@ public final class RegionStore implements AutoCloseable {
   /** The region as of its last durable range. */
   public RegionImage durable() {
     return disk.image();
-  }
-
-  /** See {@link io.sluice.storage.region.replica.LocalRegion#firstSealedAfter}. */
-  public Optional<SealedFile> firstSealedAfter(long index) {
-    RegionImage now = durable();
-    Optional<SealedFile> file = now.firstFileAfter(index);
-    if (file.isEmpty() && now.index() > index) {
-      TimeRange none = new TimeRange(Long.MAX_VALUE, Long.MIN_VALUE);
-      return Optional.of(new SealedFile(index, now.index(), null, 0, 0, none, Route.HERE));
-    }
-    return file;
   }
 
   /** See {@link io.sluice.storage.region.replica.LocalRegion#openImage}. */

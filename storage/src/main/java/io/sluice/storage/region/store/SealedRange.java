@@ -1,6 +1,5 @@
 package io.sluice.storage.region.store;
 
-import io.sluice.common.sync.Route;
 import io.sluice.storage.region.image.Change;
 import io.sluice.storage.region.image.RegionImage;
 import java.util.HashSet;
@@ -38,10 +37,12 @@ record SealedRange(
     return rows.lastIndex == points.lastIndex() ? pointsEnd() : rows.lastIndex;
   }
 
-  /** Returns the start of the file of one route. */
+  /**
+   * Returns the start of the file of one route. A receiver takes a file that starts below its
+   * position for a repeat, so the start is as late as possible.
+   */
   long startOf(RangeRows.RouteRows rows) {
-    boolean onlyLocal = !points.hasOtherRoute(Route.HERE);
-    return onlyLocal ? Math.max(0, start) : rows.firstIndex - 1;
+    return rows.firstIndex - 1;
   }
 
   /**
@@ -50,6 +51,10 @@ record SealedRange(
    * end, which may be that of a loaded file or a deletion of other devices.
    */
   private long pointsEnd() {
+    if (changes.stream().anyMatch(Change.DeferralsSet.class::isInstance)) {
+      // Any later index of the range may be that of a slice.
+      return points.lastIndex();
+    }
     Set<Long> taken = new HashSet<>();
     for (Change change : changes) {
       if (change instanceof Change.FileAdded added) {

@@ -3,6 +3,7 @@ package io.sluice.storage.region.store;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.Route;
+import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.storage.point.ListingMeter;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
@@ -31,7 +32,7 @@ final class StoreView implements RegionView {
     this.pin = pin;
   }
 
-  /** The points of a memtable up to {@code appliedIndex}. */
+  /** The points of a memtable after {@code start} and up to {@code appliedIndex}. */
   record Points(MemTable table, Route route, long start, long end, long appliedIndex)
       implements Memory {
     @Override
@@ -46,7 +47,12 @@ final class StoreView implements RegionView {
 
     @Override
     public PointBatch points(SeriesKey key) {
-      return table.points(key, appliedIndex);
+      return table.points(key, start, appliedIndex);
+    }
+
+    @Override
+    public List<SeriesPoints> writtenAfter(long index) {
+      return table.points(index, appliedIndex);
     }
   }
 

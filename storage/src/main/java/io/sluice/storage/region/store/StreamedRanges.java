@@ -2,6 +2,8 @@ package io.sluice.storage.region.store;
 
 import io.sluice.common.sync.Route;
 import io.sluice.storage.region.MemoryRows;
+import io.sluice.storage.region.RegionView;
+import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.image.Change;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.memtable.MemTable;
@@ -58,6 +60,10 @@ final class StreamedRanges implements MemoryRows {
       this.start = start;
       this.rows = rows;
       this.thinned = thinned;
+    }
+
+    boolean isHeldBy(Holder holder) {
+      return Objects.equals(holds.get(holder.pipeNumber()), holder.term());
     }
   }
 
@@ -178,8 +184,7 @@ final class StreamedRanges implements MemoryRows {
     if (range == open) {
       return begun || range.rows.points() <= BACKLOG_POINTS_MAX ? range : null;
     }
-    boolean held = Objects.equals(range.holds.get(holder.pipeNumber()), holder.term());
-    return held && begun ? range : null;
+    return range.isHeldBy(holder) && begun ? range : null;
   }
 
   private static long nextLoadedFile(Range range, Request request) {
@@ -196,6 +201,38 @@ final class StreamedRanges implements MemoryRows {
         .filter(range -> range.start > index && range.holds.containsKey(pipeNumber))
         .mapToLong(range -> range.start)
         .findFirst();
+  }
+
+  @Override
+  public synchronized Optional<RegionView.Memory> heldAfter(
+      Holder holder, long index, SealedFile file) {
+    return closed.stream()
+        .filter(
+            range ->
+                range.start <= file.start()
+                    && file.end() <= range.end
+                    && !range.thinned
+                    && range.isHeldBy(holder))
+        .flatMap(range -> range.rows.routes().stream())
+        .filter(
+            rows ->
+                rows.route.equals(file.route())
+                    && rows.firstIndex - 1 == file.start()
+                    && rows.lastIndex <= file.end())
+        .<RegionView.Memory>map(
+            rows -> new StoreView.Points(rows.table, rows.route, index, file.end(), file.end()))
+        .findFirst();
+  }
+
+  @Override
+  public synchronized long pointsAfter(long index) {
+    return closed.stream().mapToLong(range -> range.rows.pointsAfter(index)).sum()
+        + open.rows.pointsAfter(index);
+  }
+
+  @Override
+  public synchronized long newestMs() {
+    return open.rows.lastMs();
   }
 
   @Override

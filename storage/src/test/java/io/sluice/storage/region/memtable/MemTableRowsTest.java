@@ -151,12 +151,12 @@ class MemTableRowsTest {
     for (String device : List.of("root.d0", "root.d1")) {
       for (SeriesSpec column : COLUMNS) {
         var key = new SeriesKey(device, column.measurement());
-        PointBatch points = table.points(key, upTo);
+        PointBatch points = table.points(key, 0, upTo);
         if (points != null) {
           series.put(key.path(), sortedMap(points.times(), points.values(), points.count()));
         }
       }
-      assertThat(table.points(new SeriesKey(device, "absent"), upTo)).isNull();
+      assertThat(table.points(new SeriesKey(device, "absent"), 0, upTo)).isNull();
     }
     return series;
   }

@@ -32,7 +32,7 @@ class MemTableTest {
 
   private static TreeMap<Long, Long> points(MemTable table, long upTo) {
     TreeMap<Long, Long> points = new TreeMap<>();
-    PointBatch batch = table.points(SERIES.key(), upTo);
+    PointBatch batch = table.points(SERIES.key(), 0, upTo);
     for (int i = 0; batch != null && i < batch.count(); i++) {
       assertThat(i == 0 || batch.times()[i] > batch.times()[i - 1]).isTrue();
       points.put(batch.times()[i], batch.longs()[i]);
@@ -104,7 +104,7 @@ class MemTableTest {
     long[] times = new long[100];
     Arrays.setAll(times, i -> i);
     table.append(write(SERIES, times, new long[100]), 1);
-    assertThat(table.points(SERIES.key(), 1).times()).isSameAs(times);
+    assertThat(table.points(SERIES.key(), 0, 1).times()).isSameAs(times);
   }
 
   @Test

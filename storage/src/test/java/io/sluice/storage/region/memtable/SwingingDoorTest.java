@@ -112,7 +112,7 @@ class SwingingDoorTest {
         .forEachRemaining(
             device -> counts.append(device.columns().get(0).points().count()).append(' '));
     assertThat(counts).hasToString("2 9 9 ");
-    assertThat(table.points(asked.key(), 1).count()).as("until they go to a file").isEqualTo(9);
+    assertThat(table.points(asked.key(), 0, 1).count()).as("until they go to a file").isEqualTo(9);
   }
 
   private static PointRun run() {

@@ -9,6 +9,7 @@ import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Source;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.ApplyResult.Applied;
+import io.sluice.storage.region.DurableRanges;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.manifest.ManifestIdentity;
@@ -80,9 +81,9 @@ class LoadedFilesOrderTest {
   private List<SealedFile> walked() {
     List<SealedFile> walked = new ArrayList<>();
     long at = 0;
-    for (var next = store.firstSealedAfter(at);
+    for (var next = DurableRanges.firstAfter(store, at);
         next.isPresent();
-        next = store.firstSealedAfter(at)) {
+        next = DurableRanges.firstAfter(store, at)) {
       if (next.get().path() != null) {
         walked.add(next.get());
       }

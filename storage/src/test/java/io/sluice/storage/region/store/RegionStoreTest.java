@@ -15,6 +15,7 @@ import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.ApplyResult.Applied;
 import io.sluice.storage.region.ApplyResult.Refused;
+import io.sluice.storage.region.DurableRanges;
 import io.sluice.storage.region.RegionRefusedException;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
@@ -124,14 +125,14 @@ class RegionStoreTest extends StoreFixture {
     apply(new NewLeader(99));
     seal();
     assertThat(store.durable().index()).isEqualTo(2);
-    SealedFile nothing = store.firstSealedAfter(0).orElseThrow();
+    SealedFile nothing = DurableRanges.firstAfter(store, 0).orElseThrow();
     assertThat(nothing.path()).isNull();
     assertThat(nothing.end()).isEqualTo(2);
-    assertThat(store.firstSealedAfter(2)).isEmpty();
+    assertThat(DurableRanges.firstAfter(store, 2)).isEmpty();
   }
 
   @Test
-  void firstSealedAfterGoesFromFileToFile() throws Exception {
+  void durableRangesGoFromFileToFile() throws Exception {
     for (int i = 0; i < 5; i++) {
       apply(row(DEVICE, "s", i, i));
       seal();
@@ -139,8 +140,8 @@ class RegionStoreTest extends StoreFixture {
     apply(row(DEVICE, "s", 9, 9));
     long position = 0;
     int files = 0;
-    while (store.firstSealedAfter(position).isPresent()) {
-      SealedFile next = store.firstSealedAfter(position).get();
+    while (DurableRanges.firstAfter(store, position).isPresent()) {
+      SealedFile next = DurableRanges.firstAfter(store, position).get();
       assertThat(next.end()).isGreaterThan(position);
       assertThat(next.path()).isRegularFile();
       position = next.end();

@@ -14,6 +14,7 @@ import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.ApplyResult.Applied;
 import io.sluice.storage.region.ApplyResult.AppliedPositionMismatch;
 import io.sluice.storage.region.ApplyResult.Refused;
+import io.sluice.storage.region.DurableRanges;
 import io.sluice.storage.region.RegionRefusedException;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
@@ -44,9 +45,9 @@ class SourceChangesetsTest extends StoreFixture {
       assertThat(view.files()).allMatch(SealedFile::loaded);
       assertThat(view.series(new SeriesKey(DEVICE, "s"))).isPresent();
     }
-    assertThat(store.firstSealedAfter(0)).as("not durable yet").isEmpty();
+    assertThat(DurableRanges.firstAfter(store, 0)).as("not durable yet").isEmpty();
     seal();
-    assertThat(store.firstSealedAfter(0).orElseThrow().end()).isEqualTo(1);
+    assertThat(DurableRanges.firstAfter(store, 0).orElseThrow().end()).isEqualTo(1);
     assertThat(store.image().appliedPositions()).containsEntry(SOURCE, position(9));
   }
 

@@ -202,7 +202,10 @@ public final class ContactRecorder extends ChannelDuplexHandler {
     SenderContact contact = heard().setCause(text(condition.cause(), Integer.MAX_VALUE));
     condition
         .backlog()
-        .map(left -> new SenderBacklog(left.bytes(), left.unsealedRows(), left.seconds()))
+        .map(
+            left ->
+                new SenderBacklog(left.bytes(), left.unsealedRows(), left.seconds())
+                    .setLiveSeconds(left.liveSeconds()))
         .ifPresent(contact::setBacklog);
     return switch (condition.state()) {
       case CURRENT -> contact.setState(SenderState.ONLINE);

@@ -1,5 +1,6 @@
 package io.sluice.sync.receiver.core;
 
+import io.sluice.common.sync.Overlap;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.sync.frame.Frame;
@@ -26,6 +27,7 @@ final class ChangesetFlow {
 
   private final long loadMsMax;
   private final SessionPositions positions;
+  private final Overlaps overlaps;
   private final SourceCheckpoint checkpoint;
   private final Outbox out;
   private final ArrayDeque<Changeset> changesets = new ArrayDeque<>();
@@ -78,6 +80,7 @@ final class ChangesetFlow {
     int weight;
 
     final Route via;
+    Overlap overlap;
     final long announcedAtMs;
     State state = State.WAITING;
     long heldBytes;
@@ -104,6 +107,10 @@ final class ChangesetFlow {
       return begin == null && state != State.WAITING;
     }
 
+    boolean hasPoints() {
+      return hasRows() || (begin != null && begin.content() == Frame.Content.POINTS);
+    }
+
     boolean holdsNothing() {
       return begin == null && !hasRows();
     }
@@ -127,6 +134,7 @@ final class ChangesetFlow {
       long loadMsMax, SessionPositions positions, SourceCheckpoint checkpoint, Outbox out) {
     this.loadMsMax = loadMsMax;
     this.positions = positions;
+    this.overlaps = new Overlaps(positions.deliveredBefore());
     this.checkpoint = checkpoint;
     this.out = out;
   }
@@ -143,6 +151,8 @@ final class ChangesetFlow {
       announce(rows.start(), rows.epoch(), Changeset.ofRows(rows, via, nowMs), nowMs);
     } else if (frame instanceof Frame.CutBy cut) {
       positions.cutBy(cut.index());
+    } else if (frame instanceof Frame.WrittenAfter written) {
+      overlaps.declare(written.index());
     } else if (frame instanceof Frame.Via told) {
       via = told.route();
     } else if (frame instanceof Frame.Chunk chunk) {
@@ -161,6 +171,10 @@ final class ChangesetFlow {
     } else if (what == Announcement.OUT_OF_ORDER) {
       refuse(Refusal.PROTOCOL, "range (" + start + ", " + changeset.end + "] is out of order");
     } else {
+      changeset.overlap =
+          changeset.hasPoints()
+              ? overlaps.ofPoints(start, changeset.end, changeset.via)
+              : overlaps.ofEntry(changeset.end);
       changesets.add(changeset);
       admitWaiting(nowMs);
     }
@@ -288,7 +302,13 @@ final class ChangesetFlow {
       first.workedOnSinceMs = nowMs;
       load =
           new ChangesetLoad(
-              first.end, first.via, checkpoint.targets(), positions, out, this::sayLast);
+              first.end,
+              first.via,
+              first.overlap,
+              checkpoint.targets(),
+              positions,
+              out,
+              this::sayLast);
       if (first.hasRows()) {
         load.beginRows(first.weight);
       } else {
@@ -308,6 +328,7 @@ final class ChangesetFlow {
         fresh && continues(joined, next);
         next = changesets.peek()) {
       next.weight += joined.weight;
+      next.overlap = joined.overlap;
       joined = changesets.remove();
     }
     changesets.addFirst(joined);
@@ -318,6 +339,8 @@ final class ChangesetFlow {
     return next != null
         && next.hasRows()
         && next.via.equals(rows.via)
+        && !rows.overlap.repeats()
+        && !next.overlap.repeats()
         && rows.weight + next.weight <= RowContent.JOINED_WEIGHT_MAX;
   }
 

@@ -1,5 +1,6 @@
 package io.sluice.sync.receiver.core;
 
+import io.sluice.common.sync.Overlap;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.frame.Frame;
@@ -25,6 +26,7 @@ final class ChangesetLoad {
   private long conflictIndex;
 
   private final Route via;
+  private final Overlap overlap;
   private final List<UUID> targets;
   private final SessionPositions positions;
   private final Outbox out;
@@ -54,12 +56,14 @@ final class ChangesetLoad {
   ChangesetLoad(
       long end,
       Route via,
+      Overlap overlap,
       List<UUID> targets,
       SessionPositions positions,
       Outbox out,
       Consumer<Frame.FromReceiver> lastWord) {
     this.end = end;
     this.via = via;
+    this.overlap = overlap;
     this.targets = targets;
     this.positions = positions;
     this.out = out;
@@ -86,11 +90,11 @@ final class ChangesetLoad {
 
   State split(List<UUID> found) {
     if (!targets.containsAll(found)) {
-      out.want(new SessionEffect.Load(end, via, List.of()));
+      out.want(new SessionEffect.Load(end, via, overlap, List.of()));
       return giveUp(Refusal.SHAKE_AGAIN, "the regions of the database have changed");
     }
     List<Step> steps = positions.plan(end, new LinkedHashSet<>(found));
-    out.want(new SessionEffect.Load(end, via, steps));
+    out.want(new SessionEffect.Load(end, via, overlap, steps));
     pendingParts = steps.size();
     return steps.isEmpty() ? State.EVERYWHERE : State.PENDING;
   }

@@ -20,18 +20,26 @@ public final class LogDivergences {
   /** The one heard longest ago is forgotten for another. */
   static final int SOURCES_MAX = 10_000;
 
-  private final Map<Source, Deque<Long>> acceptedAtMs = new LastUsed<>(SOURCES_MAX);
+  private final Map<Source, Deque<Takeover>> takeovers = new LastUsed<>(SOURCES_MAX);
 
-  /** Whether one more is to be believed; counts it if so. */
-  public synchronized boolean accept(Source source, long nowMs) {
-    Deque<Long> times = acceptedAtMs.computeIfAbsent(source, each -> new ArrayDeque<>());
-    while (!times.isEmpty() && nowMs - times.getFirst() >= WINDOW_MS) {
-      times.removeFirst();
+  private record Takeover(long session, long atMs) {}
+
+  /**
+   * Returns whether a sender may take a source over, and counts that. The repetitions of a
+   * handshake that has failed count once.
+   *
+   * @param session that of the checkpoint that the sender replaces
+   */
+  public synchronized boolean accept(Source source, long session, long nowMs) {
+    Deque<Takeover> recent = takeovers.computeIfAbsent(source, each -> new ArrayDeque<>());
+    recent.removeIf(takeover -> nowMs - takeover.atMs() >= WINDOW_MS);
+    if (!recent.isEmpty() && recent.getLast().session() == session) {
+      return true;
     }
-    if (times.size() >= ACCEPTED_MAX) {
+    if (recent.size() >= ACCEPTED_MAX) {
       return false;
     }
-    times.addLast(nowMs);
+    recent.addLast(new Takeover(session, nowMs));
     return true;
   }
 }

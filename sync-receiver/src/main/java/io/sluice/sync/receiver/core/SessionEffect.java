@@ -1,5 +1,6 @@
 package io.sluice.sync.receiver.core;
 
+import io.sluice.common.sync.Overlap;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.sync.receiver.core.SessionPositions.Step;
@@ -67,7 +68,7 @@ public sealed interface SessionEffect {
    *
    * @param via how the changeset had come to the sender
    */
-  record Load(long end, Route via, List<Step> steps) implements SessionEffect {}
+  record Load(long end, Route via, Overlap overlap, List<Step> steps) implements SessionEffect {}
 
   /** Let go of the file; it stays for whoever sends it again. */
   record Release(long end) implements SessionEffect {}

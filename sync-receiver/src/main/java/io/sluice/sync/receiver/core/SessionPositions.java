@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * One session's bookkeeping: which applied position each target is expected to have when the next
@@ -18,6 +19,7 @@ import java.util.UUID;
  */
 public final class SessionPositions {
   private final Timeline timeline;
+  private final long deliveredBefore;
 
   /** What each target will have once all changesets planned so far are applied. */
   private final Map<UUID, AppliedPosition> expected;
@@ -31,7 +33,16 @@ public final class SessionPositions {
   private long announcedTo;
   private long cutBy;
 
+  /** Begins a session whose source has delivered nothing beyond the start. */
   public SessionPositions(Timeline timeline, Handshake.Start start) {
+    this(timeline, start, start.position());
+  }
+
+  /**
+   * Begins a session of a source whose pipes have delivered its log up to {@code deliveredBefore}.
+   */
+  public SessionPositions(Timeline timeline, Handshake.Start start, long deliveredBefore) {
+    this.deliveredBefore = deliveredBefore;
     this.timeline = timeline;
     this.expected = new HashMap<>(start.positions());
     this.last = new HashMap<>(start.last());
@@ -80,15 +91,22 @@ public final class SessionPositions {
     return timeline.covers(expected.get(target), end);
   }
 
-  /** Returns the positions of the targets that have applied more than the session's position. */
+  /**
+   * Returns the indexes after the session's position at which a target, or an earlier pipe, has
+   * stopped.
+   */
   public List<Long> ahead() {
-    return expected.values().stream()
-        .filter(timeline::holdsOwn)
-        .map(AppliedPosition::index)
+    return Stream.concat(
+            expected.values().stream().filter(timeline::holdsOwn).map(AppliedPosition::index),
+            Stream.of(deliveredBefore))
         .filter(index -> index > position)
         .distinct()
         .sorted()
         .toList();
+  }
+
+  long deliveredBefore() {
+    return deliveredBefore;
   }
 
   /**

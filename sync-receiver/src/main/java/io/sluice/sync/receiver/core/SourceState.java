@@ -52,16 +52,31 @@ public record SourceState(
         .withIndexes(sentUpTo(), history.lostAfter());
   }
 
+  /** Returns the index up to which pipes have delivered the log of a sender. */
+  public long deliveredTo(Claimant claimant) {
+    var log = new Timeline(claimant.pipe().number(), claimant.epochs(), claimant.reach());
+    return positions.values().stream()
+        .filter(log::holds)
+        .mapToLong(AppliedPosition::index)
+        .reduce(agreedUpTo(claimant), Math::max);
+  }
+
+  private long agreedUpTo(Claimant claimant) {
+    return claimant.epochs().agreesUpTo(lastLog(), Math.min(sentUpTo(), claimant.reach()));
+  }
+
   /** Returns the history with indexes that refer to the log of a newly admitted sender. */
-  public SourceHistory continuedBy(Claimant claimant) {
+  public SourceHistory continuedBy(Claimant claimant, long start) {
     long sent = sentUpTo();
-    long agreed = claimant.epochs().agreesUpTo(lastLog(), Math.min(sent, claimant.reach()));
+    long agreed = agreedUpTo(claimant);
     if (agreed < sent) {
       return history.withIndexes(agreed, agreed);
     }
     // The checkpoint has the progress of its own pipe, so a reconnection changes nothing.
     boolean samePipe = checkpoint != null && Claimant.of(checkpoint).pipe().equals(claimant.pipe());
-    return samePipe ? history : history.withIndexes(sent, history.lostAfter());
+    return samePipe && start > 0 && start >= checkpoint.position()
+        ? history
+        : history.withIndexes(deliveredTo(claimant), history.lostAfter());
   }
 
   /** Returns the log to which the stored indexes refer. */

@@ -1,6 +1,5 @@
 package io.sluice.sync.receiver.net;
 
-import io.sluice.common.sync.Route;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.sync.frame.Frame;
@@ -154,14 +153,16 @@ final class ChangesetParts {
   }
 
   /** Hands each part over that a step speaks of; the others go. */
-  void load(long end, Route via, List<Step> steps) {
+  void load(SessionEffect.Load load) {
+    long end = load.end();
+    List<Step> steps = load.steps();
     loadingParts = steps.size();
     if (steps.isEmpty()) {
       unloaded();
     }
     for (Step step : steps) {
       ChangesetPart part = parts.remove(step.target());
-      part.load(source, via, step.expect(), step.set())
+      part.load(source, load.via(), step.expect(), step.set(), Optional.of(load.overlap()))
           .whenComplete(
               (outcome, bug) -> lane.execute(() -> loaded(end, part, step, outcome, bug)));
     }

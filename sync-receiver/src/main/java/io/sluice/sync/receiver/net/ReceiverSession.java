@@ -320,7 +320,7 @@ public final class ReceiverSession {
     } else if (effect instanceof SessionEffect.SplitRows split) {
       rows.split(split);
     } else if (effect instanceof SessionEffect.Load load) {
-      feeding.parts().load(load.end(), load.via(), load.steps());
+      feeding.parts().load(load);
     } else if (effect instanceof SessionEffect.Release release) {
       staged.release(release.end());
     } else if (effect instanceof SessionEffect.Discard discard) {
@@ -362,7 +362,7 @@ public final class ReceiverSession {
 
   private void feed(SessionOpening.Opened opened, Frame.Hello hello) {
     SourceCheckpoint checkpoint = opened.checkpoint();
-    var positions = new SessionPositions(opened.timeline(), opened.start());
+    var positions = new SessionPositions(opened.timeline(), opened.start(), opened.deliveredTo());
     feeding =
         new Feeding(
             checkpoint.source(),
@@ -385,6 +385,9 @@ public final class ReceiverSession {
         diverged ? ", its log diverged" : "");
     if (opened.lostAfter() > 0 && replies.version() >= Opening.VERSION_4) {
       replies.send(new Frame.LostAfter(opened.lostAfter()));
+    }
+    if (opened.deliveredTo() > checkpoint.position() && replies.version() >= Opening.VERSION_5) {
+      replies.send(new Frame.DeliveredTo(opened.deliveredTo()));
     }
     if (!core.over()) {
       acceptRows();

@@ -43,7 +43,8 @@ sealed interface SessionOpening {
       Timeline timeline,
       Handshake.Start start,
       SourceCheckpoint checkpoint,
-      long lostAfter)
+      long lostAfter,
+      long deliveredTo)
       implements SessionOpening {}
 
   /**
@@ -104,7 +105,7 @@ sealed interface SessionOpening {
     if (duplicate.isPresent()) {
       return duplicate.get();
     }
-    SourceHistory history = admission.history(owner, hello.database());
+    SourceHistory history = admission.history(owner, hello.database(), start.position());
     if (!stored.write(state, history)) {
       return OVERTAKEN;
     }
@@ -135,6 +136,7 @@ sealed interface SessionOpening {
     if (!home.writeCheckpoint(checkpoint, former == null ? 0 : former.session())) {
       return OVERTAKEN;
     }
-    return new Opened(home, timeline, start, checkpoint, history.lostAfter());
+    return new Opened(
+        home, timeline, start, checkpoint, history.lostAfter(), admission.deliveredTo());
   }
 }

@@ -73,8 +73,9 @@ final class SourceAdmission {
   }
 
   /** Returns the history to store after {@link #admit} has accepted the sender. */
-  SourceHistory history(SourceOwner owner, String database) {
-    SourceHistory history = state.continuedBy(claimant).withFormerSenders(formerSenders.senders());
+  SourceHistory history(SourceOwner owner, String database, long start) {
+    SourceHistory history =
+        state.continuedBy(claimant, start).withFormerSenders(formerSenders.senders());
     // A log without an epoch has sent nothing, and could not be recognized under another user.
     return owner.user().isEmpty() || claimant.epochs().spans().isEmpty()
         ? history
@@ -142,7 +143,7 @@ final class SourceAdmission {
     if (rival && living != null) {
       return Optional.of(duplicate(NetUtil.toSocketAddressString(living.sender()), sender));
     }
-    if (rival && !host.divergences().accept(source, host.clock().nowMs())) {
+    if (rival && !host.divergences().accept(source, checkpoint.session(), host.clock().nowMs())) {
       return Optional.of(duplicate(present.address(), sender));
     }
     if (rival
@@ -164,5 +165,10 @@ final class SourceAdmission {
                     source.regionId(),
                     source.clusterId())
             + CloneMessages.REMEDY);
+  }
+
+  /** Returns the index up to which pipes have delivered this sender's log. */
+  long deliveredTo() {
+    return state.deliveredTo(claimant);
   }
 }

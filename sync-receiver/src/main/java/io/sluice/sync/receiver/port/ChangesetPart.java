@@ -1,9 +1,11 @@
 package io.sluice.sync.receiver.port;
 
 import io.sluice.common.sync.AppliedPosition;
+import io.sluice.common.sync.Overlap;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.Source;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
@@ -26,10 +28,21 @@ public interface ChangesetPart extends AutoCloseable {
    * success.
    *
    * @param via how the changeset had come to the source's cluster
+   * @param overlap with what the source has delivered before
    * @return never completes exceptionally
    */
   CompletableFuture<LoadOutcome> load(
-      Source source, Route via, AppliedPosition expect, AppliedPosition set);
+      Source source,
+      Route via,
+      AppliedPosition expect,
+      AppliedPosition set,
+      Optional<Overlap> overlap);
+
+  /** Applies a part that is not a changeset of a pipe, and so repeats nothing. */
+  default CompletableFuture<LoadOutcome> load(
+      Source source, Route via, AppliedPosition expect, AppliedPosition set) {
+    return load(source, via, expect, set, Optional.empty());
+  }
 
   /** Deletes what was written for this part alone; called after the load has completed. */
   @Override

@@ -22,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Compression;
+import io.sluice.common.sync.Overlap;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
@@ -116,7 +117,10 @@ class ChangesetFlowTest {
     assertThat(session.on(new SessionEvent.Split(5, List.of(ONE))))
         .containsExactly(
             new SessionEffect.Load(
-                5, way, List.of(new Step(ONE, null, new AppliedPosition(3, NUMBER, 5, 40)))));
+                5,
+                way,
+                new Overlap(0, 0),
+                List.of(new Step(ONE, null, new AppliedPosition(3, NUMBER, 5, 40)))));
   }
 
   @Test

@@ -16,6 +16,7 @@ import static io.sluice.sync.receiver.core.SessionScript.release;
 import static io.sluice.sync.receiver.core.SessionScript.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.sync.Overlap;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
@@ -55,7 +56,7 @@ class ChangesetLoadTest {
     session.loading(0, 5, ONE);
     session.loaded(5, step(ONE, 0, 5), DONE);
     assertThat(session.loading(5, 9, ONE, TWO))
-        .containsExactly(load(9, step(ONE, 5, 9), step(TWO, 0, 9)));
+        .containsExactly(load(new Overlap(5, 5), 9, step(ONE, 5, 9), step(TWO, 0, 9)));
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.sluice.sync.receiver.core;
 
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.EpochHistory;
+import io.sluice.common.sync.Overlap;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
@@ -161,7 +162,11 @@ final class SessionScript {
   }
 
   static SessionEffect load(long end, Step... steps) {
-    return new SessionEffect.Load(end, Route.HERE, Arrays.asList(steps));
+    return load(new Overlap(0, 0), end, steps);
+  }
+
+  static SessionEffect load(Overlap overlap, long end, Step... steps) {
+    return new SessionEffect.Load(end, Route.HERE, overlap, Arrays.asList(steps));
   }
 
   static SessionEffect release(long end) {

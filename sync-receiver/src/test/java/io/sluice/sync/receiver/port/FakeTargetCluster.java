@@ -2,6 +2,7 @@ package io.sluice.sync.receiver.port;
 
 import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.AppliedPosition;
+import io.sluice.common.sync.Overlap;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.SharedDevice;
@@ -322,7 +323,11 @@ public final class FakeTargetCluster implements TargetCluster, ChangesetSplitter
 
     @Override
     public CompletableFuture<LoadOutcome> load(
-        Source source, Route via, AppliedPosition expect, AppliedPosition set) {
+        Source source,
+        Route via,
+        AppliedPosition expect,
+        AppliedPosition set,
+        Optional<Overlap> overlap) {
       return gate().thenApplyAsync(open -> FakeTargetCluster.this.load(this, source, expect, set));
     }
 

@@ -469,6 +469,11 @@ public final class FeedCore {
     health.retriesMax(max);
   }
 
+  /** Sets whether the feed must notice the return of its link within seconds. */
+  public void liveFirst(boolean wanted) {
+    link.liveFirst(wanted);
+  }
+
   /** Always normal for a pipe that does not run. */
   public Health health() {
     return goal == Goal.RUN

@@ -76,6 +76,7 @@ public sealed interface FeedEvent {
    * @param frames its announcement and content
    * @param bytes the length of the frames
    * @param lingerMs how long to wait before the next range is opened; 0 if that is ready already
+   * @param newest whether no newer row was waiting
    */
   record OpenedRows(
       long token,
@@ -84,8 +85,21 @@ public sealed interface FeedEvent {
       Route via,
       List<Frame.FromSender> frames,
       long bytes,
-      long lingerMs)
-      implements FeedEvent {}
+      long lingerMs,
+      boolean newest)
+      implements FeedEvent {
+    /** Creates a range after which the feed lingers exactly if it has the newest rows. */
+    public OpenedRows(
+        long token,
+        long end,
+        long cutBy,
+        Route via,
+        List<Frame.FromSender> frames,
+        long bytes,
+        long lingerMs) {
+      this(token, end, cutBy, via, frames, bytes, lingerMs, lingerMs > 0);
+    }
+  }
 
   /** Answer to {@link FeedEffect.Linger}. */
   record Lingered(long token) implements FeedEvent {}

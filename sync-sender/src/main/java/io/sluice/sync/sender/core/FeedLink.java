@@ -39,6 +39,7 @@ final class FeedLink {
   private long retryAtMs;
 
   private boolean onlyNotifies;
+  private boolean liveFirst;
 
   /** Null unless the connection is silent and is kept nevertheless. */
   private Outage outage;
@@ -66,6 +67,15 @@ final class FeedLink {
   /** Sets whether the pipe is stopped or dropped, so that a failure needs no operator. */
   void onlyNotifies(boolean notifies) {
     onlyNotifies = notifies;
+  }
+
+  /** Sets whether new rows must arrive within seconds of the link's return. */
+  void liveFirst(boolean wanted) {
+    liveFirst = wanted;
+  }
+
+  private boolean eager() {
+    return liveFirst && !onlyNotifies;
   }
 
   FeedPhase phase() {
@@ -210,9 +220,14 @@ final class FeedLink {
    */
   boolean onTime(String owed, boolean dropped, long nowMs) {
     Trouble overdue =
-        phase == FeedPhase.CONNECTING || phase == FeedPhase.OPENING
-            ? watchdog.connectOverdue(receivers, nowMs)
-            : watchdog.overdue(receivers.currentText(), owed, nowMs);
+        switch (phase) {
+          case CONNECTING ->
+              eager()
+                  ? watchdog.eagerConnectOverdue(receivers, nowMs)
+                  : watchdog.connectOverdue(receivers, nowMs);
+          case OPENING -> watchdog.connectOverdue(receivers, nowMs);
+          default -> watchdog.overdue(receivers.currentText(), owed, nowMs);
+        };
     if (overdue == null) {
       return true;
     }
@@ -228,7 +243,8 @@ final class FeedLink {
   }
 
   private boolean worthKeeping(Trouble overdue) {
-    return phase == FeedPhase.FEEDING
+    return !eager()
+        && phase == FeedPhase.FEEDING
         && overdue.cause() == Trouble.Cause.UNREACHABLE
         && !ranges.isEmpty()
         && !receivers.hasAlternative();
@@ -265,9 +281,8 @@ final class FeedLink {
   void fail(Trouble what, boolean dropped, long nowMs) {
     boolean intermittent =
         what.cause() == Trouble.Cause.UNREACHABLE
-            && nowMs < intermittentUntilMs
-            && !onlyNotifies
-            && !receivers.hasAlternative();
+            && (eager()
+                || (nowMs < intermittentUntilMs && !onlyNotifies && !receivers.hasAlternative()));
     if (intermittent && nowMs < countsFromMs && phase != FeedPhase.FEEDING) {
       close(FeedPhase.WAITING);
       retryAtMs = nowMs + INTERMITTENT_RETRY_MS;

@@ -173,7 +173,9 @@ final class RangeFlow {
     }
     waiting = null;
     boolean last = opened.lingerMs() > 0;
-    rows.add(new RowWindow.Sent(opened.end(), opened.bytes(), nowMs, last ? waitingSinceMs : 0));
+    rows.add(
+        new RowWindow.Sent(
+            opened.end(), opened.bytes(), nowMs, opened.newest() ? waitingSinceMs : 0));
     if (announcedTo < interruptedTo) {
       // The last step also takes rows that were written after the interruption.
       interruptedTo = Math.max(interruptedTo, opened.end());

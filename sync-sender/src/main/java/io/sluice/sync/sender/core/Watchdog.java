@@ -13,9 +13,15 @@ final class Watchdog {
   /** On an unknown link without an alternative, a short first time-out would gain nothing. */
   private static final int UNKNOWN_LINK_DOUBLINGS = 2;
 
+  private static final long EAGER_CONNECT_MS = 1_500;
+
+  /** After this many short attempts, one is long enough for the slowest links. */
+  private static final int EAGER_ATTEMPTS_MAX = 200;
+
   private final SyncSenderOptions options;
   private final RoundTrip roundTrip;
   private int connectTimeouts;
+  private int eagerTimeouts;
 
   private long heardAtMs;
   private long saidAtMs;
@@ -69,9 +75,27 @@ final class Watchdog {
     return silence(receivers.currentText(), unmovedMs(nowMs));
   }
 
+  /**
+   * Like {@link #connectOverdue}, for a TCP handshake that must notice the link's return soon. The
+   * kernel doubles the time between its attempts, so a new connection is faster than a patient one.
+   */
+  Trouble eagerConnectOverdue(Receivers receivers, long nowMs) {
+    if (eagerTimeouts == EAGER_ATTEMPTS_MAX) {
+      Trouble overdue = connectOverdue(receivers, nowMs);
+      eagerTimeouts = overdue == null ? eagerTimeouts : 0;
+      return overdue;
+    }
+    if (unmovedMs(nowMs) < (eagerTimeouts % 4 == 0 ? 2 * EAGER_CONNECT_MS : EAGER_CONNECT_MS)) {
+      return null;
+    }
+    eagerTimeouts++;
+    return silence(receivers.currentText(), unmovedMs(nowMs));
+  }
+
   /** A connection was opened in time. */
   void connected() {
     connectTimeouts = 0;
+    eagerTimeouts = eagerTimeouts == EAGER_ATTEMPTS_MAX ? eagerTimeouts : 0;
   }
 
   boolean heartbeatDue(long nowMs) {

@@ -256,7 +256,7 @@ final class FeedConnection {
         }
         recovery.ifPresent(region -> region.received(frame));
         wire.frameCompleted();
-        if (!(frame instanceof Frame.LostAfter)) {
+        if (!(frame instanceof Frame.LostAfter || frame instanceof Frame.DeliveredTo)) {
           events.accept(new FeedEvent.Received(frame));
         }
         if (frame instanceof Frame.Pong pong) {

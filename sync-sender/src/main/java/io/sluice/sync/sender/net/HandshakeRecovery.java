@@ -27,6 +27,7 @@ final class HandshakeRecovery {
   private final AtomicReference<Frame.CurrentPipes> confirmed = new AtomicReference<>();
   private volatile boolean hasEpoch;
   private volatile long lostAfter;
+  private volatile long deliveredTo;
   private boolean awaitsWelcome;
   private boolean superseded;
 
@@ -39,6 +40,7 @@ final class HandshakeRecovery {
   void beforeHello(FeedConnection connection) {
     awaitsWelcome = true;
     lostAfter = 0;
+    deliveredTo = 0;
     Frame.CurrentPipes pipes = confirmed.getAndSet(null);
     if (pipes != null && connection.version() >= Opening.VERSION_4) {
       connection.send(pipes);
@@ -57,7 +59,10 @@ final class HandshakeRecovery {
   void received(Frame.FromReceiver frame) {
     if (frame instanceof Frame.LostAfter lost) {
       lostAfter = lost.index();
-    } else if (frame instanceof Frame.Welcome) {
+    } else if (frame instanceof Frame.DeliveredTo delivered) {
+      deliveredTo = delivered.index();
+    } else if (frame instanceof Frame.Welcome welcome) {
+      deliveredTo = Math.max(deliveredTo, welcome.start());
       awaitsWelcome = false;
       superseded = false;
     } else if (awaitsWelcome && frame instanceof Frame.Refused refused) {
@@ -73,6 +78,13 @@ final class HandshakeRecovery {
   /** Returns the index of the session's LOST_AFTER, or 0 if it had none. Any thread. */
   long lostAfter() {
     return lostAfter;
+  }
+
+  /**
+   * Returns the index up to which pipes had delivered the log when the session began. Any thread.
+   */
+  long deliveredTo() {
+    return deliveredTo;
   }
 
   private void prepare(boolean confirm) {

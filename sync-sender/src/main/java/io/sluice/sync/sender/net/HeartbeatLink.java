@@ -4,6 +4,7 @@ import io.netty.channel.EventLoop;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.PipeCondition;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.sender.core.FeedEvent;
@@ -194,7 +195,9 @@ public final class HeartbeatLink {
     // The first heartbeat can precede the handshakes of the feeds. Then it is repeated soon.
     provisional = first && condition.backlog().isEmpty();
     first = false;
-    connection.send(new Frame.Heartbeat(condition));
+    connection.send(
+        new Frame.Heartbeat(
+            connection.version() >= Opening.VERSION_5 ? condition : condition.withoutLiveLag()));
   }
 
   private void handle(FeedEvent event) {

@@ -8,6 +8,7 @@ import io.sluice.sync.sender.config.PipeSpec;
 import io.sluice.sync.sender.core.FeedEffect;
 import io.sluice.sync.sender.core.FeedEvent;
 import io.sluice.sync.sender.port.ChangesetFile;
+import io.sluice.sync.sender.port.Pace;
 import io.sluice.sync.sender.port.ReadyRange;
 import io.sluice.sync.sender.port.SourceRegion;
 import io.sluice.sync.sender.port.Wanted;
@@ -94,12 +95,15 @@ final class OpenChangesets {
    * @param receiver the cluster it is for
    * @param rows empty unless the receiver accepts rows
    */
-  void openNext(FeedEffect.OpenNext wanted, UUID receiver, Optional<RowStream> rows) {
+  void openNext(
+      FeedEffect.OpenNext wanted, UUID receiver, Optional<RowStream> rows, SessionNotes session) {
     long token = wanted.token();
     try {
       // Read before asking for a range: what is sealed meanwhile brings an Advanced of its own.
       long lastDataIndex = region.lastDataIndex();
-      long lostAfter = terms.recovery(region.id()).map(HandshakeRecovery::lostAfter).orElse(0L);
+      Optional<HandshakeRecovery> handshake = terms.recovery(region.id());
+      var pace =
+          new Pace(terms.now().backlogOrder(), terms.budgetUsedUp(), session.lag(clock.nowMs()));
       Optional<ReadyRange> next =
           region.openNextAfter(
               wanted.index(),
@@ -108,8 +112,11 @@ final class OpenChangesets {
                   pipe.scope(),
                   pipe.syncDeletions(),
                   receiver,
-                  lostAfter,
-                  rows.map(stream -> stream.bounds(wanted))));
+                  handshake.map(HandshakeRecovery::lostAfter).orElse(0L),
+                  rows.map(stream -> stream.bounds(wanted)),
+                  handshake.map(HandshakeRecovery::deliveredTo).orElse(0L),
+                  pace));
+      session.opened(next, terms.now().linger(), clock.nowMs());
       if (next.isEmpty()) {
         post.accept(new FeedEvent.NoRange(token, lastDataIndex));
         return;

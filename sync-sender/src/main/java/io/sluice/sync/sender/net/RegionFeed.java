@@ -20,6 +20,7 @@ import io.sluice.sync.sender.report.FeedReport;
 import io.sluice.sync.sender.report.Shipped;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -64,6 +65,8 @@ public final class RegionFeed implements Feed {
 
   /** Empty until the receiver has accepted rows on the current connection. */
   private Optional<RowStream> rows = Optional.empty();
+
+  private SessionNotes notes = new SessionNotes();
 
   private FeedConnection connection;
 
@@ -146,6 +149,7 @@ public final class RegionFeed implements Feed {
             || advances.outlasts(terms.now().linger().ms()))) {
       advances.endLinger();
     }
+    core.liveFirst(terms.now().backlogOrder().liveFirst());
     step(new FeedEvent.Tick());
   }
 
@@ -234,7 +238,7 @@ public final class RegionFeed implements Feed {
     return new Shipped(
         pipe.number(),
         pipe.name(),
-        now.position(),
+        region.completeTo(pipe.number(), now.position()),
         now.begunTo(),
         pipe.syncDeletions(),
         pipe.scope().selection(),
@@ -251,6 +255,9 @@ public final class RegionFeed implements Feed {
   public FeedReport report() {
     FeedState now = state;
     long inherited = inheritedPosition;
+    long position = Math.max(inherited, now.position());
+    long completeTo = region.completeTo(pipe.number(), position);
+    boolean gapless = completeTo == position;
     return new FeedReport(
         pipe.name(),
         pipe.number(),
@@ -259,12 +266,12 @@ public final class RegionFeed implements Feed {
         now.health().worse(finding),
         now.receiver(),
         now.connected(),
-        Math.max(inherited, now.completeTo()),
+        Math.min(completeTo, Math.max(inherited, now.completeTo())),
         region.lastDataIndex(),
         now.appliedAtMs(),
-        now.caughtUp(),
-        now.caughtUpAtMs(),
-        region.backlogAfter(Math.max(inherited, now.position())),
+        gapless && now.caughtUp(),
+        gapless ? now.caughtUpAtMs() : 0,
+        region.backlogOf(pipe.number(), position),
         now.bytesPerSecond(),
         now.receivedBytes(),
         sentBytes.sum(),
@@ -272,7 +279,8 @@ public final class RegionFeed implements Feed {
         now.failures(),
         now.lastTrouble(),
         now.lastTroubleAtMs(),
-        Optional.empty());
+        Optional.empty(),
+        gapless ? OptionalLong.empty() : OptionalLong.of(now.caughtUpAtMs()));
   }
 
   private void step(FeedEvent event) {
@@ -304,6 +312,10 @@ public final class RegionFeed implements Feed {
     } else if (effect instanceof FeedEffect.SendHello) {
       sendHello();
     } else if (effect instanceof FeedEffect.Send send) {
+      notes
+          .before(send.frame())
+          .filter(frame -> connection.version() >= Opening.VERSION_5)
+          .ifPresent(connection::send);
       connection.send(send.frame());
     } else if (effect instanceof FeedEffect.SendNotice notice) {
       connection.send(
@@ -316,7 +328,8 @@ public final class RegionFeed implements Feed {
     } else if (effect instanceof FeedEffect.OpenNext open) {
       UUID receivedBy = receiver;
       Optional<RowStream> stream = rows;
-      onOpener(() -> changesets.openNext(open, receivedBy, stream));
+      SessionNotes session = notes;
+      onOpener(() -> changesets.openNext(open, receivedBy, stream, session));
     } else if (effect instanceof FeedEffect.Linger linger) {
       advances.linger(linger);
     } else if (effect instanceof FeedEffect.ReadProperties read) {
@@ -395,7 +408,8 @@ public final class RegionFeed implements Feed {
     if (frame instanceof Frame.RowsAccepted accepted && rows.isEmpty()) {
       rows = Optional.of(new RowStream(accepted));
     } else if (frame instanceof Frame.Checkpointed checkpointed) {
-      region.releaseRows(pipe.number(), checkpointed.position());
+      UUID receivedBy = receiver;
+      onOpener(() -> region.checkpointed(pipe.number(), receivedBy, checkpointed.position()));
     }
   }
 
@@ -428,6 +442,7 @@ public final class RegionFeed implements Feed {
       probe = null;
     }
     rows = Optional.empty();
+    notes = new SessionNotes();
     advances.cancelLinger();
     changesets.closeAll();
   }

@@ -58,7 +58,14 @@ public final class RowStream {
     }
     long lingerMs = rows.more() ? 0 : Math.max(leastLingerMs(range, rows), linger.ms());
     return new FeedEvent.OpenedRows(
-        token, range.end(), range.cutBy(), range.via(), frames, bytes, lingerMs);
+        token,
+        range.end(),
+        range.cutBy(),
+        range.via(),
+        frames,
+        bytes,
+        lingerMs,
+        range.reachesNewestRows());
   }
 
   private static long leastLingerMs(ReadyRange range, ReadyRows rows) {

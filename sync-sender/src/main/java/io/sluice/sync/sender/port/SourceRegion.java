@@ -131,6 +131,22 @@ public interface SourceRegion {
    */
   default void holdRows(long pipeNumber) {}
 
+  /**
+   * Returns the index up to which a receiver at this position lacks nothing. It is lower while the
+   * pipe has a gap. Not blocking.
+   */
+  default long completeTo(long pipeNumber, long position) {
+    return position;
+  }
+
+  /** Returns what a receiver at this position lacks, including the files of gaps. */
+  default Backlog backlogOf(long pipeNumber, long position) {
+    return backlogAfter(position);
+  }
+
+  /** Learns that the receiver's checkpoint has reached a position. */
+  default void checkpointed(long pipeNumber, UUID receiver, long position) {}
+
   /** Releases the rows up to an index, which the pipe will not send again. Not blocking. */
   default void releaseRows(long pipeNumber, long index) {}
 

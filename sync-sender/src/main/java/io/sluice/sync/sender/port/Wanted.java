@@ -15,6 +15,7 @@ import java.util.UUID;
  * @param lostAfter deletions up to this log index are not sent, because the receiver has later
  *     points that the region has lost; 0 for none
  * @param rows empty if the receiver accepts only files
+ * @param deliveredTo the receiver had data up to this log index when the session began
  */
 public record Wanted(
     long pipeNumber,
@@ -22,9 +23,35 @@ public record Wanted(
     boolean deletions,
     UUID receiver,
     long lostAfter,
-    Optional<RowBounds> rows) {
+    Optional<RowBounds> rows,
+    long deliveredTo,
+    Pace pace) {
+  /** Asks for everything in the order of the log. */
+  public Wanted(
+      long pipeNumber,
+      PipeScope scope,
+      boolean deletions,
+      UUID receiver,
+      long lostAfter,
+      Optional<RowBounds> rows) {
+    this(pipeNumber, scope, deletions, receiver, lostAfter, rows, Long.MAX_VALUE, Pace.IN_ORDER);
+  }
+
   /** Asks for the files of a region that has lost nothing. */
   public Wanted(long pipeNumber, PipeScope scope, boolean deletions, UUID receiver) {
     this(pipeNumber, scope, deletions, receiver, 0, Optional.empty());
+  }
+
+  /** Returns this request for the time after the feed has acted on its lag. */
+  public Wanted withoutLag() {
+    return new Wanted(
+        pipeNumber,
+        scope,
+        deletions,
+        receiver,
+        lostAfter,
+        rows,
+        deliveredTo,
+        new Pace(pace.order(), pace.bulkPaused(), Pace.Lag.NONE));
   }
 }

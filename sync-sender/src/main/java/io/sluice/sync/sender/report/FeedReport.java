@@ -6,6 +6,7 @@ import io.sluice.sync.sender.core.Trouble;
 import io.sluice.sync.sender.port.Backlog;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 
 /**
@@ -28,6 +29,7 @@ import java.util.UUID;
  * @param failures how often, by cause, since the feed began
  * @param lastTrouble also when it is over; null for none
  * @param iotdbVersion empty unless the receiver is IoTDB
+ * @param liveAtMs present while the feed has a gap: the newest rows as of this time are applied
  */
 public record FeedReport(
     String pipeName,
@@ -50,4 +52,65 @@ public record FeedReport(
     Map<Trouble.Cause, Long> failures,
     Trouble lastTrouble,
     long lastTroubleAtMs,
-    Optional<String> iotdbVersion) {}
+    Optional<String> iotdbVersion,
+    OptionalLong liveAtMs) {
+  /** Creates the report of a feed without a gap. */
+  public FeedReport(
+      String pipeName,
+      long pipeNumber,
+      UUID region,
+      String database,
+      Health health,
+      HostPort receiver,
+      boolean connected,
+      long position,
+      long lastDataIndex,
+      long appliedAtMs,
+      boolean caughtUp,
+      long caughtUpAtMs,
+      Backlog backlog,
+      long bytesPerSecond,
+      long receivedBytes,
+      long sentBytes,
+      boolean databaseRefused,
+      Map<Trouble.Cause, Long> failures,
+      Trouble lastTrouble,
+      long lastTroubleAtMs,
+      Optional<String> iotdbVersion) {
+    this(
+        pipeName,
+        pipeNumber,
+        region,
+        database,
+        health,
+        receiver,
+        connected,
+        position,
+        lastDataIndex,
+        appliedAtMs,
+        caughtUp,
+        caughtUpAtMs,
+        backlog,
+        bytesPerSecond,
+        receivedBytes,
+        sentBytes,
+        databaseRefused,
+        failures,
+        lastTrouble,
+        lastTroubleAtMs,
+        iotdbVersion,
+        OptionalLong.empty());
+  }
+
+  /** Returns whether the feed has passed data that it has yet to send. */
+  public boolean hasGap() {
+    return liveAtMs.isPresent();
+  }
+
+  /** Returns the lag of the newest rows, if the feed has a gap and has delivered such rows. */
+  public OptionalLong liveLagMs(long nowMs) {
+    return liveAtMs.orElse(0) == 0
+        ? OptionalLong.empty()
+        : OptionalLong.of(Math.max(0, nowMs - liveAtMs.getAsLong()));
+  }
+}

@@ -36,7 +36,8 @@ public record PipeConditions(long monotonicMs, long epochMs) {
     }
     boolean heldBack = quarantined || !paused.equals(Health.NORMAL);
     long seconds = backlog.map(PipeCondition.Unsent::seconds).orElse(0);
-    boolean late = seconds * 1_000 > interval.timeoutMs();
+    boolean late =
+        seconds * 1_000 > interval.timeoutMs() || feeds.stream().anyMatch(FeedReport::hasGap);
     boolean behind = late || heldBack || health.level() == Health.Level.ERROR;
     String cause = late && health.cause().isEmpty() ? "the sender has a backlog" : health.cause();
     return new PipeCondition(behind ? State.BEHIND : State.CURRENT, cause, backlog);
@@ -54,6 +55,7 @@ public record PipeConditions(long monotonicMs, long epochMs) {
     long bytes = 0;
     long rows = 0;
     long ageMs = 0;
+    long liveMs = 0;
     for (FeedReport feed : feeds) {
       if (!feed.connected() && feed.position() == 0 && feed.lastTrouble() == null) {
         return Optional.empty();
@@ -61,8 +63,10 @@ public record PipeConditions(long monotonicMs, long epochMs) {
       bytes += feed.backlog().bytes();
       rows += feed.backlog().unsealedRows();
       ageMs = Math.max(ageMs, ageMs(feed));
+      liveMs = Math.max(liveMs, feed.liveLagMs(monotonicMs).orElse(ageMs(feed)));
     }
-    return Optional.of(new PipeCondition.Unsent(bytes, clamp(rows), clamp(ageMs / 1_000)));
+    return Optional.of(
+        new PipeCondition.Unsent(bytes, clamp(rows), clamp(ageMs / 1_000), clamp(liveMs / 1_000)));
   }
 
   private long ageMs(FeedReport feed) {

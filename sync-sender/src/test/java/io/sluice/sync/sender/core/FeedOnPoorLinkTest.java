@@ -160,4 +160,14 @@ class FeedOnPoorLinkTest extends FeedFixture {
       assertThat(pass(1_000)).containsExactly(new Connect(SINK));
     }
   }
+
+  @Test
+  void withLiveFirstNoAttemptToConnectIsFarFromTheNext() {
+    core.liveFirst(true);
+    on(new FeedEvent.Run());
+    for (int attempt = 0; attempt < 100; attempt++) {
+      assertThat(msUntil(Disconnect.class)).isLessThanOrEqualTo(3_000);
+      assertThat(msUntil(Connect.class)).isLessThanOrEqualTo(500);
+    }
+  }
 }

@@ -37,7 +37,8 @@ final class PipeDetailRows {
                 "EstimatedSecondsToGo")
             .text("LastAcknowledgement", "LastError")
             .columns(TSDataType.INT64, "BytesSent")
-            .text("Delivery");
+            .text("Delivery")
+            .columns(TSDataType.INT64, "LiveLagSeconds");
     String status = answer.getPipe().getStatus().name();
     Set<String> wanted =
         asked.databases().stream().map(path -> String.join(".", path)).collect(Collectors.toSet());
@@ -81,7 +82,8 @@ final class PipeDetailRows {
           ? ShownTime.of(feed.getLastErrorAtMs(), zone) + " " + feed.getLastError()
           : null,
       feed.isSetBytesSent() ? feed.getBytesSent() : null,
-      feed.isSetIotdbVersion() ? "at least once, to IoTDB " + feed.getIotdbVersion() : null
+      feed.isSetIotdbVersion() ? "at least once, to IoTDB " + feed.getIotdbVersion() : null,
+      liveLagSeconds(feed)
     };
   }
 
@@ -106,8 +108,16 @@ final class PipeDetailRows {
       null,
       null,
       zeroOrUnknown,
-      null
+      null,
+      zeroOrUnknown
     };
+  }
+
+  private static Long liveLagSeconds(FeedDetails feed) {
+    if (feed.isSetLiveLagSeconds()) {
+      return feed.getLiveLagSeconds();
+    }
+    return feed.isSetSecondsBehind() ? feed.getSecondsBehind() : null;
   }
 
   private static Object[] withoutRegion(PipeProblem problem, String status) {

@@ -35,7 +35,10 @@ record SenderColumn(String name, Type type, Function<SenderInfo, Object> value) 
           backlog("BacklogBytes", SenderBacklog::getBytes),
           backlog("BacklogSeconds", SenderBacklog::getSeconds),
           backlog("UnsealedRows", SenderBacklog::getUnsealedRows),
-          text("ClusterId", row -> row.getPipe().getClusterId()));
+          text("ClusterId", row -> row.getPipe().getClusterId()),
+          backlog(
+              "LiveLagSeconds",
+              left -> left.isSetLiveSeconds() ? left.getLiveSeconds() : left.getSeconds()));
 
   private static SenderColumn text(String name, Function<SenderInfo, String> text) {
     return new SenderColumn(name, Type.TEXT, text.andThen(value -> value.isEmpty() ? null : value));

@@ -1,6 +1,7 @@
 package io.sluice.datanode.pipe.incoming;
 
 import io.sluice.common.sync.AppliedPosition;
+import io.sluice.common.sync.Overlap;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.Source;
 import io.sluice.datanode.routing.RegionAccess;
@@ -10,6 +11,7 @@ import io.sluice.sync.receiver.port.ChangesetPart;
 import io.sluice.sync.receiver.port.DeviceSeries;
 import io.sluice.sync.receiver.port.LoadOutcome;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -31,9 +33,13 @@ public record DeletionPart(RegionAccess region, Deletion deletion, Executor load
 
   @Override
   public CompletableFuture<LoadOutcome> load(
-      Source source, Route via, AppliedPosition expect, AppliedPosition set) {
+      Source source,
+      Route via,
+      AppliedPosition expect,
+      AppliedPosition set,
+      Optional<Overlap> overlap) {
     var entry = new LogEntry.LoadDeletion(source, via, expect, set, deletion);
-    return PartLoad.of(region, entry, () -> {}, loaders);
+    return PartLoad.of(region, entry, overlap, () -> {}, loaders);
   }
 
   /** Does nothing: there is no file to remove. */

@@ -1,10 +1,12 @@
 package io.sluice.datanode.pipe.incoming;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.Overlap;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.sync.receiver.port.LoadOutcome;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -28,7 +30,13 @@ final class PartLoad {
    * @return never completes exceptionally
    */
   static CompletableFuture<LoadOutcome> of(
-      RegionAccess region, LogEntry entry, Preparation preparation, Executor loaders) {
+      RegionAccess region,
+      LogEntry load,
+      Optional<Overlap> overlap,
+      Preparation preparation,
+      Executor loaders) {
+    LogEntry entry =
+        overlap.<LogEntry>map(known -> new LogEntry.Received(known, load)).orElse(load);
     try {
       return CompletableFuture.supplyAsync(() -> proposed(region, entry, preparation), loaders)
           .thenCompose(result -> result)

@@ -1,6 +1,7 @@
 package io.sluice.datanode.pipe.incoming;
 
 import io.sluice.common.sync.AppliedPosition;
+import io.sluice.common.sync.Overlap;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.rows.SeriesPoints;
@@ -11,6 +12,7 @@ import io.sluice.sync.receiver.port.ChangesetPart;
 import io.sluice.sync.receiver.port.DeviceSeries;
 import io.sluice.sync.receiver.port.LoadOutcome;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -36,9 +38,17 @@ public record StreamedPart(RegionAccess region, List<SeriesPoints> columns, Exec
 
   @Override
   public CompletableFuture<LoadOutcome> load(
-      Source source, Route via, AppliedPosition expect, AppliedPosition set) {
+      Source source,
+      Route via,
+      AppliedPosition expect,
+      AppliedPosition set,
+      Optional<Overlap> overlap) {
     return PartLoad.of(
-        region, new LogEntry.LoadRows(source, via, expect, set, columns), () -> {}, loaders);
+        region,
+        new LogEntry.LoadRows(source, via, expect, set, columns),
+        overlap,
+        () -> {},
+        loaders);
   }
 
   /** Does nothing: there is no file to remove. */

@@ -1,6 +1,7 @@
 package io.sluice.datanode.pipe.incoming;
 
 import io.sluice.common.sync.AppliedPosition;
+import io.sluice.common.sync.Overlap;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.Source;
 import io.sluice.datanode.routing.RegionAccess;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -67,8 +69,15 @@ public record TsFilePart(
 
   @Override
   public CompletableFuture<LoadOutcome> load(
-      Source source, Route via, AppliedPosition expect, AppliedPosition set) {
-    String name = stagedName(source, set);
+      Source source,
+      Route via,
+      AppliedPosition expect,
+      AppliedPosition set,
+      Optional<Overlap> overlap) {
+    // The leader consumes the file of a repeat, so no other attempt may share it.
+    String name =
+        (overlap.filter(Overlap::repeats).isPresent() ? UUID.randomUUID() + "-" : "")
+            + stagedName(source, set);
     var entry =
         new LogEntry.LoadFile(
             source,
@@ -80,7 +89,7 @@ public record TsFilePart(
             facts.crc32c(),
             series,
             facts.times());
-    return PartLoad.of(region, entry, () -> region.stage(file, name), loaders);
+    return PartLoad.of(region, entry, overlap, () -> region.stage(file, name), loaders);
   }
 
   /** The same name for the same changeset, so that a repeated load replaces the file. */

@@ -3,6 +3,7 @@ package io.sluice.datanode.pipe.outgoing;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.pipe.plan.PointFilter;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.RegionReader;
@@ -14,11 +15,9 @@ import io.sluice.storage.region.Deletion;
 import io.sluice.storage.region.DeletionAt;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.replica.LocalRegion;
-import io.sluice.sync.sender.port.Wanted;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.tsfile.read.common.block.TsBlock;
 
@@ -37,13 +36,6 @@ final class DeletionScope {
   DeletionScope(LocalRegion region, RegionReader reader) {
     this.region = region;
     this.reader = reader;
-  }
-
-  /** Returns the first deletion after a log index that the pipe may send. */
-  Optional<DeletionAt> firstAfter(long index, Wanted wanted) {
-    return wanted.deletions()
-        ? region.firstDeletionAfter(Math.max(index, wanted.lostAfter()), wanted.receiver())
-        : Optional.empty();
   }
 
   /**

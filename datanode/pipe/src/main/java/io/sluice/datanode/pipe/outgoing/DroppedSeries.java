@@ -2,6 +2,8 @@ package io.sluice.datanode.pipe.outgoing;
 
 import io.sluice.common.sync.DropContent;
 import io.sluice.common.sync.PipeScope;
+import io.sluice.datanode.pipe.plan.PointFilter;
+import io.sluice.datanode.pipe.plan.SelectionHistory;
 import io.sluice.storage.region.SelectionStep;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.replica.LocalRegion;

@@ -165,15 +165,13 @@ public final class PipeBaselines {
   }
 
   /**
-   * Returns the timestamp before which a pipe skips the points of the range with this end because
-   * they had expired when the pipe was created, or Long.MIN_VALUE if it skips none.
+   * Returns the timestamp before which a pipe skips the history of its baseline because it had
+   * expired when the pipe was created, or Long.MIN_VALUE if it skips none.
    */
-  long skippedBeforeMs(long pipeNumber, LocalRegion region, long end) {
-    Baseline baseline = of(pipeNumber, region);
-    boolean history = end <= baseline.certainIndex();
+  long skippedBeforeMs(Baseline baseline, LocalRegion region) {
     // A TTL that was raised or removed has made some of these points visible again.
     boolean stillExpired = firstUnexpiredMs.applyAsLong(region) >= baseline.firstUnexpiredMs();
-    return history && stillExpired ? baseline.firstUnexpiredMs() : Long.MIN_VALUE;
+    return stillExpired ? baseline.firstUnexpiredMs() : Long.MIN_VALUE;
   }
 
   private Map<UUID, Baseline> baselines(long pipeNumber) {

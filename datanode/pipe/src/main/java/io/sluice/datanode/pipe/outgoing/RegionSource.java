@@ -1,35 +1,32 @@
 package io.sluice.datanode.pipe.outgoing;
 
+import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.PipeId;
 import io.sluice.common.sync.PipeScope;
-import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.PropertyPosition;
-import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.frame.Frame;
-import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.WallClock;
-import io.sluice.storage.point.SeriesInfo;
+import io.sluice.datanode.pipe.plan.Plan;
+import io.sluice.datanode.pipe.plan.Planner;
+import io.sluice.datanode.pipe.plan.RegionFacts;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.RegionReader;
-import io.sluice.storage.read.ViewPart;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.Baseline;
-import io.sluice.storage.region.Deletion;
-import io.sluice.storage.region.DeletionAt;
 import io.sluice.storage.region.Delivery;
+import io.sluice.storage.region.MemoryRows;
 import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.RegionView;
-import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
-import io.sluice.storage.region.SelectionStep;
+import io.sluice.storage.region.defer.Deferral;
+import io.sluice.storage.region.defer.Deferrals;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
 import io.sluice.sync.sender.port.Backlog;
-import io.sluice.sync.sender.port.ChangesetFile;
 import io.sluice.sync.sender.port.ReadyRange;
 import io.sluice.sync.sender.port.SourceRegion;
 import io.sluice.sync.sender.port.Wanted;
@@ -57,16 +54,16 @@ public final class RegionSource implements SourceRegion {
   private static final long WRITE_MS_MAX = 10_000;
 
   private final LocalRegion region;
-  private final SealedFileChangeset sealedFiles;
-  private final ReleasedChangeset rejoins;
-  private final DeletionScope deletions;
+  private final Changesets changesets;
+  private final SliceReader slices;
   private final SelectionLog selections;
   private final PipeBaselines baselines;
   private final ShippingOrder order;
   private final ConfigNodePipes pipes;
-  private final Path outgoing;
+
   private final RowChangesets rows;
   private final BooleanSupplier streaming;
+  private final BooleanSupplier deferring;
 
   /** The pipes for which {@link #holdRows} has been called. */
   private final Set<Long> holding = ConcurrentHashMap.newKeySet();
@@ -76,6 +73,7 @@ public final class RegionSource implements SourceRegion {
    * @param order decides which pipes ship the region now
    * @param outgoing folder for links and files made to be sent
    * @param streaming whether rows may be sent from memory now
+   * @param deferring whether the cluster supports gaps
    */
   public RegionSource(
       LocalRegion region,
@@ -86,18 +84,18 @@ public final class RegionSource implements SourceRegion {
       ShippingOrder order,
       ConfigNodePipes pipes,
       Path outgoing,
-      BooleanSupplier streaming) {
+      BooleanSupplier streaming,
+      BooleanSupplier deferring) {
     this.region = region;
-    this.sealedFiles = new SealedFileChangeset(region, cutter);
-    this.rejoins = rejoins;
-    this.deletions = new DeletionScope(region, reader);
-    this.selections = new SelectionLog(region, deletions);
+    this.selections = new SelectionLog(region);
     this.baselines = baselines;
     this.order = order;
     this.pipes = pipes;
-    this.outgoing = outgoing;
+    this.deferring = deferring;
     this.streaming = streaming;
-    this.rows = new RowChangesets(region, selections, baselines, rejoins, this::fresh);
+    this.rows = new RowChangesets(region, rejoins.writer());
+    this.slices = new SliceReader(region, cutter, reader);
+    this.changesets = new Changesets(region, cutter, reader, rejoins, rows, slices, outgoing);
   }
 
   LocalRegion region() {
@@ -149,12 +147,21 @@ public final class RegionSource implements SourceRegion {
 
   @Override
   public Backlog backlogAfter(long index) {
+    return backlog(Deferrals.NONE, index);
+  }
+
+  @Override
+  public Backlog backlogOf(long pipeNumber, long position) {
+    return backlog(region.image().deferralsOf(pipeNumber), position);
+  }
+
+  private Backlog backlog(Deferrals deferrals, long index) {
     long files = 0;
     long bytes = 0;
     SealedFile oldest = null;
     try (RegionView view = region.view()) {
       for (SealedFile file : view.files()) {
-        if (file.end() > index) {
+        if (file.end() > index || deferrals.owes(file, index)) {
           files++;
           bytes += file.lengthBytes();
           oldest = oldest == null ? file : oldest;
@@ -165,7 +172,9 @@ public final class RegionSource implements SourceRegion {
               .filter(memory -> index < memory.end() && memory.end() < Long.MAX_VALUE)
               .mapToLong(RegionView.Memory::rows)
               .sum();
-      long unsent = flushing + region.memoryRows().rowsAfter(index);
+      long streamedTo =
+          deferrals.openGap().map(gap -> Math.min(index, gap.doneTo(index))).orElse(index);
+      long unsent = flushing + region.memoryRows().rowsAfter(streamedTo);
       return new Backlog(files, bytes, oldest == null ? 0 : writtenAtMs(oldest), unsent);
     }
   }
@@ -185,93 +194,104 @@ public final class RegionSource implements SourceRegion {
       return Optional.empty();
     }
     selections.complete(wanted, this::propose);
-    Optional<ReadyRange> streamed = rowsAfter(index, wanted);
-    if (streamed.isPresent()) {
-      return streamed;
-    }
-    // This view keeps the next file until it is linked or copied.
-    try (RegionView pinned = region.view()) {
-      Optional<SealedFile> next = fileAfter(index, wanted);
-      if (next.isEmpty()) {
-        return Optional.empty();
-      }
-      // Rows may have been written and flushed since the first look.
-      streamed = rowsAfter(index, wanted);
-      if (streamed.isPresent()) {
-        return streamed;
-      }
-      // Read after the file is known: this view and the image have all entries before its end.
+    for (Wanted now = wanted; ; now = wanted.withoutLag()) {
+      long durableIndex = region.durableIndex();
+      // The view keeps the files until they are linked or copied.
       try (RegionView view = region.view()) {
-        ReadyRange range = open(view, index, next.get(), wanted);
-        long skippedTo = Math.max(range.end(), endOfFilesAcrossHold(index, wanted));
-        region.memoryRows().skip(wanted.pipeNumber(), index, skippedTo);
-        return Optional.of(dependingOnMerges(range, view));
+        Optional<MemoryRows.Slice> offered = offeredRows(index, now);
+        RegionFacts facts = facts(durableIndex, view, offered, index, now);
+        Plan plan = Planner.plan(facts, index, now);
+        if (plan instanceof Plan.Wait) {
+          return Optional.empty();
+        }
+        if (plan instanceof Plan.Send send) {
+          ReadyRange range = changesets.of(send, view, offered, facts.baseline(), now);
+          passed(send, offered, index, now);
+          return Optional.of(range);
+        }
+        prepare(plan, view, now.pipeNumber());
+      } catch (StatusException e) {
+        throw new IOException(e.getMessage(), e);
       }
     }
   }
 
-  /**
-   * A range that ends inside a merged file leaves that file's earlier points for later. The
-   * receiver must not continue there if a restore has undone the merge.
-   */
-  private ReadyRange dependingOnMerges(ReadyRange range, RegionView view) {
-    boolean insideFile =
-        view.files().stream()
-            .anyMatch(file -> file.start() < range.end() && range.end() < file.end());
-    long cutBy = Math.max(range.cutBy(), insideFile ? region.image().orders().lastIndex() : 0);
-    return new ReadyRange(
-        range.start(), range.end(), cutBy, range.via(), range.file(), range.rows());
+  private Optional<MemoryRows.Slice> offeredRows(long index, Wanted wanted) {
+    return wanted
+        .rows()
+        .filter(bounds -> streaming.getAsBoolean())
+        .flatMap(
+            bounds ->
+                rows.offer(
+                    wanted.pipeNumber(),
+                    Planner.rowRequest(region.image(), index, wanted, bounds)));
   }
 
-  private Optional<ReadyRange> rowsAfter(long index, Wanted wanted) throws IOException {
-    return wanted.rows().isPresent() && streaming.getAsBoolean()
-        ? rows.next(index, wanted, wanted.rows().get())
-        : Optional.empty();
-  }
-
-  /** Returns the next durable range, except the receiver's own files amid rows that it lacks. */
-  private Optional<SealedFile> fileAfter(long index, Wanted wanted) {
-    Optional<SealedFile> next = region.firstSealedAfter(index);
-    while (next.isPresent()
-        && next.get().route().passes(wanted.receiver())
-        && passesRows(next.get(), wanted)) {
-      next = region.firstSealedAfter(next.get().end());
-    }
-    // A handshake can return to a position before a held range. Its file must not be next then.
-    long heldStart =
-        region.memoryRows().nextHeldStart(wanted.pipeNumber(), index).orElse(Long.MAX_VALUE);
-    return wanted.rows().isPresent() && next.isPresent() && heldStart <= next.get().start()
-        ? Optional.of(new SealedFile(index, heldStart, null, 0, 0, TimeRange.NONE, Route.HERE))
-        : next;
-  }
-
-  /**
-   * Returns the last end of the merged files that reach from before the next held range into it, or
-   * 0. They must be sent, because the range's rows would pass their end without their older points.
-   */
-  private long endOfFilesAcrossHold(long index, Wanted wanted) {
+  private RegionFacts facts(
+      long durableIndex,
+      RegionView view,
+      Optional<MemoryRows.Slice> offered,
+      long index,
+      Wanted wanted)
+      throws IOException {
     OptionalLong heldStart = region.memoryRows().nextHeldStart(wanted.pipeNumber(), index);
-    if (heldStart.isEmpty()) {
-      return 0;
-    }
-    return region.image().files().stream()
-        .filter(file -> file.start() < heldStart.getAsLong() && heldStart.getAsLong() < file.end())
-        .filter(file -> !file.route().passes(wanted.receiver()))
-        .mapToLong(SealedFile::end)
-        .max()
-        .orElse(0);
+    long unsentPoints = region.memoryRows().pointsAfter(index);
+    RegionImage image = region.image();
+    selections.requireCurrent(wanted);
+    Baseline baseline = baselines.of(wanted.pipeNumber(), region);
+    return new RegionFacts(
+        region.database(),
+        durableIndex,
+        RegionFacts.Parts.of(view),
+        offered.map(slice -> new RegionFacts.Rows(slice.end(), slice.route(), slice.closed())),
+        heldStart,
+        unsentPoints,
+        region.memoryRows().newestMs(),
+        image,
+        baseline,
+        baselines.skippedBeforeMs(baseline, region),
+        deferring.getAsBoolean());
   }
 
-  /** Returns whether a later file may have rows for the receiver that precede this file's end. */
-  private boolean passesRows(SealedFile file, Wanted wanted) {
-    long durableIndex = region.durableIndex();
-    return region.image().files().stream()
-        .anyMatch(
-            later ->
-                later.start() < file.end()
-                    && file.end() < later.end()
-                    && later.end() <= durableIndex
-                    && !later.route().passes(wanted.receiver()));
+  private void passed(
+      Plan.Send send, Optional<MemoryRows.Slice> offered, long index, Wanted wanted) {
+    if (send.passesRowsTo() > 0) {
+      region.memoryRows().skip(wanted.pipeNumber(), index, send.passesRowsTo());
+    }
+    if (offered.filter(MemoryRows.Slice::farBehind).isPresent()) {
+      region.sealSoon();
+    }
+  }
+
+  private void prepare(Plan plan, RegionView view, long pipeNumber)
+      throws IOException, StatusException {
+    if (plan instanceof Plan.Log log) {
+      propose(new LogEntry.ChangeDeferrals(pipeNumber, log.change()));
+    } else if (plan instanceof Plan.CutSlice cut) {
+      propose(
+          new LogEntry.ChangeDeferrals(
+              pipeNumber,
+              new Deferral.AddSlice(
+                  cut.gap().id(),
+                  cut.gap().series(),
+                  slices.cut(view, cut, rows.holder(pipeNumber)))));
+    }
+  }
+
+  @Override
+  public long completeTo(long pipeNumber, long position) {
+    return region.image().deferralsOf(pipeNumber).completeTo(position);
+  }
+
+  @Override
+  @SuppressWarnings(
+      "FutureReturnValueIgnored") // The next checkpoint repeats a proposal that has failed.
+  public void checkpointed(long pipeNumber, UUID receiver, long position) {
+    long completeTo = completeTo(pipeNumber, position);
+    releaseRows(pipeNumber, completeTo);
+    if (Planner.hasPassedEcho(region.image(), pipeNumber, receiver, completeTo)) {
+      region.propose(new LogEntry.SetDelivery(pipeNumber, new Delivery(receiver, completeTo)));
+    }
   }
 
   @Override
@@ -296,158 +316,6 @@ public final class RegionSource implements SourceRegion {
     return region.durableIndex();
   }
 
-  /**
-   * @param file the next durable range; anything else to be sent before its end goes first
-   */
-  private ReadyRange open(RegionView view, long index, SealedFile file, Wanted wanted)
-      throws IOException {
-    List<QuarantinedSeries> held = List.copyOf(region.image().quarantine().of(wanted.pipeNumber()));
-    long rejoinAt = nextRejoin(held, index).orElse(Long.MAX_VALUE);
-    Optional<DeletionAt> deletion = deletions.firstAfter(index, wanted);
-    SelectionHistory history = selections.history(wanted);
-    long cutBy = Math.max(cutBy(view, held, wanted), history.alteredAt());
-    long deletionAt = deletion.map(DeletionAt::index).orElse(Long.MAX_VALUE);
-    Optional<Resend> resend = nextResend(wanted.pipeNumber(), index);
-    long resendAt = resend.map(Resend::index).orElse(Long.MAX_VALUE);
-    Optional<SelectionStep> step = history.nextBackfill(index);
-    long stepAt = step.map(SelectionStep::index).orElse(Long.MAX_VALUE);
-    if (stepAt <= file.end() && stepAt < Math.min(rejoinAt, Math.min(deletionAt, resendAt))) {
-      cutBy = Math.max(cutBy, view.lastDeletion());
-      PointFilter added = history.filterOf(step.get()).withoutQuarantined(held, stepAt);
-      return backfilling(view, index, step.get(), cutBy, added, wanted);
-    }
-    if (rejoinAt <= file.end() && rejoinAt < Math.min(deletionAt, resendAt)) {
-      return rejoining(view, held, index, rejoinAt, cutBy, history.filterAt(rejoinAt));
-    }
-    if (resendAt <= file.end() && resendAt < deletionAt) {
-      cutBy = Math.max(cutBy, view.lastDeletion());
-      PointFilter filter = history.filterAt(resendAt).withoutQuarantined(held, resendAt);
-      return resending(view, index, resend.get(), cutBy, filter);
-    }
-    Baseline baseline = baselines.of(wanted.pipeNumber(), region);
-    if (deletionAt <= file.end()) {
-      Deletion selected =
-          deletions.of(
-              view, deletion.get(), baseline, history.filterAt(deletionAt), history.alteredAt());
-      return deleting(index, deletionAt, cutBy, deletion.get().route(), selected);
-    }
-    // Files are ordered by their end; ranges without points have none.
-    long start = Math.min(index, file.start());
-    long firstMs = baselines.skippedBeforeMs(wanted.pipeNumber(), region, file.end());
-    PointFilter unexpired =
-        history.filterAt(file.end()).within(new TimeRange(firstMs, Long.MAX_VALUE));
-    Set<SeriesKey> replaced = wanted.deletions() ? Set.of() : sealedFiles.replaced(view, file);
-    cutBy = replaced.isEmpty() ? cutBy : Math.max(cutBy, view.lastDeletion());
-    // A pipe without SyncDelOp sends points as they were written, unless they were deleted before
-    // the pipe existed or selected this database.
-    long deletedUpTo =
-        wanted.deletions()
-            ? view.lastDeletion()
-            : Math.min(
-                view.lastDeletion(), Math.max(baseline.certainIndex(), history.selectedAt()));
-    cutBy = deletedUpTo > file.end() ? Math.max(cutBy, deletedUpTo) : cutBy;
-    // This position does not cover all earlier rows. If a restore reopens their range, the receiver
-    // must not continue there.
-    cutBy = passesRows(file, wanted) ? Math.max(cutBy, logEnd()) : cutBy;
-    Optional<ChangesetFile> changeset =
-        sealedFiles.make(
-            view, file, held, replaced, wanted, unexpired, deletedUpTo, fresh(file.end()));
-    return new ReadyRange(start, file.end(), cutBy, file.route(), changeset);
-  }
-
-  /**
-   * The newest log entry that may have removed points from a range. Merges have applied deletions
-   * too, none of which is newer than the newest one.
-   */
-  private long cutBy(RegionView view, List<QuarantinedSeries> held, Wanted wanted) {
-    long deletion = wanted.deletions() ? view.lastDeletion() : 0;
-    // The index of the entry that quarantined a series is not recorded, but it was applied.
-    return held.isEmpty() ? deletion : logEnd();
-  }
-
-  private ReadyRange deleting(long start, long end, long cutBy, Route route, Deletion deletion)
-      throws IOException {
-    if (deletion.range().empty()) {
-      return new ReadyRange(start, end, cutBy, route, Optional.empty());
-    }
-    byte[] bytes = DeletionChangeset.bytes(deletion);
-    ChangesetFile changeset = OutgoingDeletion.write(fresh(end), bytes);
-    return new ReadyRange(start, end, cutBy, route, Optional.of(changeset));
-  }
-
-  /** Returns the changeset of a step that delivers points which ALTER PIPE has added. */
-  private ReadyRange backfilling(
-      RegionView view, long start, SelectionStep step, long cutBy, PointFilter added, Wanted wanted)
-      throws IOException {
-    if (step.isDeletion()) {
-      // A later deletion may have replaced it.
-      Optional<DeletionAt> at =
-          deletions
-              .firstAfter(step.deletionIndex() - 1, wanted)
-              .filter(found -> found.index() == step.deletionIndex());
-      if (at.isEmpty()) {
-        return new ReadyRange(start, step.index(), cutBy, Route.HERE, Optional.empty());
-      }
-      Baseline baseline = baselines.of(wanted.pipeNumber(), region);
-      Deletion deletion = deletions.forBackfill(view, at.get(), added, step.index(), baseline);
-      return deleting(start, step.index(), cutBy, at.get().route(), deletion);
-    }
-    List<SeriesKey> keys =
-        view.series(PipeSelection.ALL.patterns()).stream().map(SeriesInfo::key).toList();
-    Path target = fresh(step.index());
-    Optional<ChangesetFile> file =
-        rejoins
-            .write(ViewPart.without(view, wanted.receiver()), keys, step.index(), added, target)
-            .map(facts -> new OutgoingFile(target, facts.lengthBytes(), facts.crc32c()));
-    return new ReadyRange(start, step.index(), cutBy, Route.HERE, file);
-  }
-
-  private static OptionalLong nextRejoin(List<QuarantinedSeries> held, long index) {
-    return held.stream().mapToLong(QuarantinedSeries::rejoinIndex).filter(at -> at > index).min();
-  }
-
-  private ReadyRange rejoining(
-      RegionView view,
-      List<QuarantinedSeries> held,
-      long start,
-      long index,
-      long cutBy,
-      PointFilter filter)
-      throws IOException {
-    List<SeriesKey> keys =
-        held.stream()
-            .filter(one -> one.rejoinIndex() == index)
-            .map(QuarantinedSeries::key)
-            .toList();
-    Path target = fresh(index);
-    Optional<ChangesetFile> file =
-        rejoins
-            .write(view, keys, index, filter, target)
-            .map(facts -> new OutgoingFile(target, facts.lengthBytes(), facts.crc32c()));
-    return new ReadyRange(start, index, cutBy, Route.HERE, file);
-  }
-
-  private Optional<Resend> nextResend(long pipeNumber, long index) {
-    return region.image().quarantine().resends(pipeNumber).stream()
-        .filter(one -> one.index() > index)
-        .findFirst();
-  }
-
-  /**
-   * The changeset of a resend, without quarantined series. It includes rows that came from the
-   * receiver, which may have lost or overwritten them since.
-   */
-  private ReadyRange resending(
-      RegionView view, long start, Resend resend, long cutBy, PointFilter filter)
-      throws IOException {
-    Path target = fresh(resend.index());
-    Optional<ChangesetFile> file =
-        rejoins
-            .write(view, resend, filter, target)
-            .map(facts -> new OutgoingFile(target, facts.lengthBytes(), facts.crc32c()));
-    return new ReadyRange(start, resend.index(), cutBy, Route.HERE, file);
-  }
-
   @Override
   public int quarantine(long pipeNumber, long sinceIndex, List<SeriesConflict> series)
       throws IOException {
@@ -456,8 +324,9 @@ public final class RegionSource implements SourceRegion {
             .filter(QuarantinedSeries::held)
             .map(QuarantinedSeries::key)
             .collect(Collectors.toSet());
-    propose(
-        new LogEntry.QuarantineSeries(pipeNumber, sinceIndex, WallClock.SYSTEM.nowMs(), series));
+    // The files of unfinished gaps lose these series too, and must stay until their release.
+    long since = completeTo(pipeNumber, sinceIndex - 1) + 1;
+    propose(new LogEntry.QuarantineSeries(pipeNumber, since, WallClock.SYSTEM.nowMs(), series));
     return (int)
         series.stream()
             .map(one -> new SeriesKey(one.device(), one.measurement()))
@@ -541,9 +410,5 @@ public final class RegionSource implements SourceRegion {
   @Override
   public void sealSoon() {
     region.sealSoon();
-  }
-
-  private Path fresh(long end) {
-    return outgoing.resolve(region.id() + "-" + end + "-" + UUID.randomUUID() + ".tsfile");
   }
 }

@@ -32,6 +32,7 @@ public final class RegionSources implements SourceRegions {
   private final ConfigNodePipes pipes;
   private final Path outgoing;
   private final BooleanSupplier streaming;
+  private final BooleanSupplier deferring;
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
   /** Replicas with a listener for their advances. */
@@ -48,6 +49,7 @@ public final class RegionSources implements SourceRegions {
   /**
    * @param outgoing folder for links and cut copies, on the regions' file system; emptied at start
    * @param streaming whether rows may be sent from memory now
+   * @param deferring whether the cluster supports gaps
    */
   public RegionSources(
       UUID clusterId,
@@ -59,7 +61,9 @@ public final class RegionSources implements SourceRegions {
       ShippingOrder order,
       ConfigNodePipes pipes,
       Path outgoing,
-      BooleanSupplier streaming) {
+      BooleanSupplier streaming,
+      BooleanSupplier deferring) {
+    this.deferring = deferring;
     this.clusterId = clusterId;
     this.regions = regions;
     this.cutter = cutter;
@@ -96,7 +100,8 @@ public final class RegionSources implements SourceRegions {
             known != null
                 ? known
                 : new RegionSource(
-                    region, cutter, reader, rejoins, baselines, order, pipes, outgoing, streaming));
+                    region, cutter, reader, rejoins, baselines, order, pipes, outgoing, streaming,
+                    deferring));
       }
     }
     heard.retainAll(Set.copyOf(all));

@@ -2,15 +2,20 @@ package io.sluice.datanode.pipe.outgoing;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.pipe.plan.Plan;
+import io.sluice.datanode.pipe.plan.PointFilter;
 import io.sluice.datanode.request.SeriesRequest;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.point.TimeRuns;
 import io.sluice.storage.read.RegionReader;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.ScanRequest;
+import io.sluice.storage.read.SeriesWalk;
 import io.sluice.storage.read.ViewPart;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.Resend;
@@ -21,14 +26,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
@@ -59,41 +63,51 @@ public final class ReleasedChangeset {
   }
 
   /**
+   * Writes the points of a step as they are at its index.
+   *
    * @param view stays the caller's to close
-   * @param index of the release: only ranges that end before it are read
    * @param target does not exist
-   * @return empty, and no file, when no point of the series passes the filter
+   * @return empty, and no file, if there is no such point
    */
   Optional<SealedFileWriter.Facts> write(
-      RegionView view, Collection<SeriesKey> keys, long index, PointFilter filter, Path target)
-      throws IOException {
-    TreeMap<String, List<SeriesInfo>> devices = new TreeMap<>();
-    for (SeriesKey key : keys) {
-      // A series that was deleted meanwhile has no points.
-      view.series(key)
-          .filter(info -> filter.includes(key))
-          .ifPresent(
-              info -> devices.computeIfAbsent(key.device(), d -> new ArrayList<>()).add(info));
+      RegionView view, Plan.History history, long index, Path target) throws IOException {
+    List<Wanted> wanted = new ArrayList<>();
+    PointFilter filter = history.filter();
+    if (history.parts().isEmpty()) {
+      view.series(PipeSelection.ALL.patterns()).stream()
+          .collect(Collectors.groupingBy(SeriesInfo::device))
+          .values()
+          .forEach(series -> add(series, filter::includes, filter.times(), wanted));
     }
-    List<Wanted> wanted = new ArrayList<>();
-    devices.values().forEach(series -> add(series, key -> true, filter.times(), wanted));
-    ViewPart before = ViewPart.ofRanges(view, 0, index);
-    return write(request -> reader.scan(before, request), wanted, target);
-  }
-
-  /** Writes the rows of a repair: parts of devices, as they are at its index. */
-  Optional<SealedFileWriter.Facts> write(
-      RegionView view, Resend resend, PointFilter filter, Path target) throws IOException {
-    List<Wanted> wanted = new ArrayList<>();
-    for (Resend.Part part : resend.parts()) {
+    for (Resend.Part part : history.parts()) {
       add(
           view.series(seriesOf(part)),
           filter::includes,
           part.times().intersect(filter.times()),
           wanted);
     }
-    ViewPart before = ViewPart.ofRanges(view, 0, resend.index());
-    return write(request -> reader.scan(before, request), inOrder(wanted), target);
+    ViewPart before = ViewPart.ofRanges(view, 0, index);
+    ViewPart sent = ViewPart.ofRoutes(before, history.routes());
+    return write(request -> reader.scan(sent, request), inOrder(wanted), target);
+  }
+
+  /** Returns the times at which a point of other routes than the step's has replaced its point. */
+  List<TimeRange> replaced(RegionView view, Plan.History history, long index, SeriesInfo series)
+      throws StatusException {
+    ViewPart before = ViewPart.ofRanges(view, 0, index);
+    TimeRange times = history.filter().times();
+    var replaced = new TimeRuns();
+    try (var others =
+            new SeriesWalk(
+                reader, ViewPart.ofRoutes(before, history.routes().negate()), series, times);
+        var own =
+            new SeriesWalk(reader, ViewPart.ofRoutes(before, history.routes()), series, times);
+        var visible = new SeriesWalk(reader, before, series, times)) {
+      for (boolean shared = others.next(); shared && own.next(); ) {
+        replaced.add(own.time(), !own.value().equals(visible.valueAt(own.time())));
+      }
+    }
+    return replaced.finish();
   }
 
   /** Writes the present rows of a region that may be led by another node. */

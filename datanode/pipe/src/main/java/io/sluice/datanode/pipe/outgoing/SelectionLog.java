@@ -1,6 +1,9 @@
 package io.sluice.datanode.pipe.outgoing;
 
 import io.sluice.common.sync.PipeScope;
+import io.sluice.datanode.pipe.plan.BackfillPlan;
+import io.sluice.datanode.pipe.plan.Planner;
+import io.sluice.datanode.pipe.plan.SelectionHistory;
 import io.sluice.storage.region.SelectionStep;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.replica.LocalRegion;
@@ -13,7 +16,6 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Records the changes of pipes' selections in the log of one region (ADR 48). Thread-safe. */
 final class SelectionLog {
   private final LocalRegion region;
-  private final DeletionScope deletions;
 
   /** By pipe number, the last revision whose steps are known to be complete. */
   private final Map<Long, Integer> completeRevisions = new ConcurrentHashMap<>();
@@ -24,8 +26,7 @@ final class SelectionLog {
     void append(LogEntry entry) throws IOException;
   }
 
-  SelectionLog(LocalRegion region, DeletionScope deletions) {
-    this.deletions = deletions;
+  SelectionLog(LocalRegion region) {
     this.region = region;
   }
 
@@ -72,7 +73,7 @@ final class SelectionLog {
             history,
             wanted.pipeNumber() > 1,
             region.image().files(),
-            index -> deletions.firstAfter(index, wanted))
+            index -> Planner.deletionAfter(region.image(), index, wanted))
         .missingSteps();
   }
 
@@ -81,7 +82,7 @@ final class SelectionLog {
    *
    * @throws IOException if the log has a revision that this node's pipe table lacks
    */
-  SelectionHistory history(Wanted wanted) throws IOException {
+  private SelectionHistory history(Wanted wanted) throws IOException {
     List<SelectionStep> steps = steps(wanted.pipeNumber());
     requireCurrent(wanted);
     return new SelectionHistory(wanted.scope(), steps, region.database());

@@ -17,6 +17,7 @@ import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.pipe.PipeNode;
+import io.sluice.storage.region.DurableRanges;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.Writes;
 import io.sluice.storage.region.entry.LogEntry;
@@ -108,7 +109,7 @@ class RegionSourceTest extends SourceRegionContract {
     write(10);
     seal();
     LocalRegion region = node.regions().get(0);
-    SealedFile file = region.firstSealedAfter(0).orElseThrow();
+    SealedFile file = DurableRanges.firstAfter(region, 0).orElseThrow();
     FlippedBit.at(file.path(), file.lengthBytes() / 2);
     assertThatThrownBy(() -> node.source(region).openNextAfter(0, EVERYTHING))
         .isInstanceOf(CorruptFileException.class)
@@ -179,7 +180,7 @@ class RegionSourceTest extends SourceRegionContract {
                 LocalRegion.class.getClassLoader(),
                 new Class<?>[] {LocalRegion.class},
                 (proxy, method, arguments) -> {
-                  if (method.getName().equals("firstSealedAfter") && !rejoined[0]) {
+                  if (method.getName().equals("view") && !rejoined[0]) {
                     rejoined[0] = true;
                     rejoin(EVERYTHING.pipeNumber());
                     write(20);
@@ -190,10 +191,10 @@ class RegionSourceTest extends SourceRegionContract {
     List<TimeRange> sent = new ArrayList<>();
     long position = refused.end();
     while (!rejoined[0] || position < region.image().lastDataIndex()) {
-      ReadyRange range = node.source(slow).openNextAfter(position, EVERYTHING).orElseThrow();
-      position = range.end();
-      if (range.file().isPresent()) {
-        try (ChangesetFile file = range.file().get()) {
+      Optional<ReadyRange> range = node.source(slow).openNextAfter(position, EVERYTHING);
+      position = range.map(ReadyRange::end).orElse(position);
+      if (range.flatMap(ReadyRange::file).isPresent()) {
+        try (ChangesetFile file = range.get().file().get()) {
           sent.add(new ChunkCutter(SealOptions.DEFAULT).contents(file.path()).times());
         }
       }

@@ -65,11 +65,12 @@ class RegionSourcesTest {
             regions,
             null,
             null,
-            null,
+            new ReleasedChangeset(null, null),
             null,
             new ShippingOrder(() -> catalog),
             null,
             folder,
+            () -> true,
             () -> true);
     sources.listen(
         new SourceRegions.Listener() {

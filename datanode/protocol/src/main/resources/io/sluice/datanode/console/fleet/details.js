@@ -38,6 +38,7 @@ export function showDetails(sender, onRemoved) {
         ["State", badge(sender.tone, sender.state)],
         ["Last contact", formatAge(sender.contactAgeMs)],
         ["Last data", formatAge(sender.dataAgeMs)],
+        ["Last reported live lag", formatDuration(toNumber(row.LiveLagSeconds))],
         ["Last reported lag", formatDuration(toNumber(row.BacklogSeconds))],
         ["Last reported backlog", backlog(row)],
         ["Pipe", row.Pipe],

@@ -53,6 +53,7 @@ const COLUMNS = [
   { title: "Database", style: "name", cell: (row) => row.Database },
   { title: "Region", style: "number", cell: (row) => row.Region },
   { title: "State", cell: (row) => badge(stateOf(row).tone, stateOf(row).state) },
+  amountColumn("Live lag", "LiveLagSeconds", formatDuration),
   amountColumn("Lag", "SecondsBehind", formatDuration),
   amountColumn("Files", "BytesLeft", formatBytes),
   amountColumn("Rows", "UnsealedRows", formatCount),
@@ -168,6 +169,7 @@ export class PipePanel {
 /** @param {Row[]} regions */
 function figures(regions) {
   return definitions("figures", [
+    ["Live lag", formatDuration(total(regions, "LiveLagSeconds", Math.max))],
     ["Lag", formatDuration(total(regions, "SecondsBehind", Math.max))],
     ["Backlog in files", formatBytes(total(regions, "BytesLeft"))],
     ["Backlog in rows", formatCount(total(regions, "UnsealedRows"))],

@@ -2,7 +2,6 @@ package io.sluice.datanode.replication.group;
 
 import io.sluice.datanode.replication.log.LogWriter;
 import io.sluice.storage.region.ApplyResult;
-import io.sluice.storage.region.DeletionAt;
 import io.sluice.storage.region.DurableImage;
 import io.sluice.storage.region.MemoryRows;
 import io.sluice.storage.region.RegionFigures;
@@ -81,16 +80,6 @@ public final class UnusedRegion implements LocalRegion {
   @Override
   public RegionFigures figures() {
     return new RegionFigures(0, 0, 0, 0, 0);
-  }
-
-  @Override
-  public Optional<SealedFile> firstSealedAfter(long index) {
-    return Optional.empty();
-  }
-
-  @Override
-  public Optional<DeletionAt> firstDeletionAfter(long index, UUID receiver) {
-    return Optional.empty();
   }
 
   @Override
@@ -177,5 +166,11 @@ public final class UnusedRegion implements LocalRegion {
 
   private IllegalStateException unused() {
     return new IllegalStateException("region " + id + " has not been made yet");
+  }
+
+  @Override
+  public CompletableFuture<ApplyResult> proposeUnlessEdited(
+      LogEntry.LoadPoints load, long readIndex, WriteId write) {
+    throw unused();
   }
 }

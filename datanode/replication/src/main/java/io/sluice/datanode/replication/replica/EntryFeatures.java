@@ -49,6 +49,12 @@ public final class EntryFeatures {
     if (entry instanceof LogEntry.WriteSourceHistory) {
       return unless(Feature.SOURCE_HISTORIES, cluster);
     }
+    if (entry instanceof LogEntry.TrackSource) {
+      return unless(Feature.RECEIVER_EDITS, cluster);
+    }
+    if (entry instanceof LogEntry.ChangeDeferrals) {
+      return unless(Feature.DEFERRED_BACKLOGS, cluster);
+    }
     if (entry instanceof LogEntry.SetBaseline) {
       return unless(Feature.REPLICATED_BASELINES, cluster);
     }

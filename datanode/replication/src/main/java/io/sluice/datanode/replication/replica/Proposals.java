@@ -18,6 +18,7 @@ import io.sluice.storage.region.store.RegionStore;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -42,6 +43,9 @@ public final class Proposals {
   /** How long the others may take to stage a file. */
   private static final long STAGE_WAIT_MS = 60_000;
 
+  /** An entry without effect: no pipe has this number. */
+  private static final LogEntry BARRIER = new LogEntry.ForgetPipe(0);
+
   private final UUID id;
   private final RegionOptions options;
   private final RegionLog log;
@@ -54,7 +58,7 @@ public final class Proposals {
   private final Supplier<ClusterFeatures> features;
   private final WritesUnderWay writes;
   private final AliasGuard aliases;
-  private final FetchGuard fetches;
+  private final EditGuard edits;
 
   /** Of this region's entries alone. */
   private final AtomicLong inFlightBytes = new AtomicLong();
@@ -68,6 +72,14 @@ public final class Proposals {
    * @param inFlight bytes of entries not yet applied
    */
   public record Limits(MemoryBudget memtables, MemoryBudget inFlight) {}
+
+  /**
+   * The conditions of a proposal.
+   *
+   * @param write null if the entry may be applied twice
+   * @param readIndex see {@link EditGuard}
+   */
+  record Terms(WriteId write, OptionalLong readIndex) {}
 
   /**
    * @param writer appends the region's entries to {@code log}
@@ -95,7 +107,7 @@ public final class Proposals {
     this.features = features;
     this.writes = new WritesUnderWay(store::image);
     this.aliases = new AliasGuard(store::image, options.writeWaitMs());
-    this.fetches = new FetchGuard(store, () -> submit(new LogEntry.Seal()), options.writeWaitMs());
+    this.edits = new EditGuard(store, () -> submit(BARRIER), options.writeWaitMs());
   }
 
   void close() {
@@ -103,13 +115,13 @@ public final class Proposals {
   }
 
   /** See {@link io.sluice.storage.region.replica.LocalRegion#propose}. */
-  CompletableFuture<ApplyResult> propose(LogEntry entry, WriteId write) {
+  CompletableFuture<ApplyResult> propose(LogEntry entry, Terms terms) {
     try {
       Unavailable no = admit(AliasGuard.unrestricted(entry));
       if (no != null) {
         return CompletableFuture.completedFuture(no);
       }
-      return aliases.append(entry, allowed -> proposeAllowed(allowed, write));
+      return aliases.append(entry, allowed -> proposeAllowed(allowed, terms));
     } catch (StatusException e) {
       // A pipe keeps an Unavailable changeset and retries it until there is room for its series.
       boolean waits = e.code() == StatusCode.SERIES_LIMIT && entry instanceof LogEntry.LoadPoints;
@@ -127,17 +139,17 @@ public final class Proposals {
     }
   }
 
-  private CompletableFuture<ApplyResult> proposeAllowed(LogEntry entry, WriteId write)
+  private CompletableFuture<ApplyResult> proposeAllowed(LogEntry entry, Terms terms)
       throws StatusException, IOException, InterruptedException {
     SchemaGrowth growth = SchemaGrowth.of(store.image(), entry);
     return growth.heapBytes() > 0
-        ? proposeGrowing(entry, write, growth)
-        : proposeAdmitted(entry, write);
+        ? proposeGrowing(entry, terms, growth)
+        : proposeAdmitted(entry, terms);
   }
 
   /** Holds the memory for the entry's new series until they are counted as part of the schema. */
   private CompletableFuture<ApplyResult> proposeGrowing(
-      LogEntry entry, WriteId write, SchemaGrowth growth)
+      LogEntry entry, Terms terms, SchemaGrowth growth)
       throws StatusException, IOException, InterruptedException {
     // A pipe must be able to deliver the series that an older sender has.
     if (!(entry instanceof LogEntry.LoadPoints || entry instanceof LogEntry.LoadProperties)) {
@@ -146,7 +158,7 @@ public final class Proposals {
     quotas.get().checkGrowth(database(), growth);
     schema.reserve(growth, log.others());
     try {
-      return proposeAdmitted(entry, write)
+      return proposeAdmitted(entry, terms)
           .whenComplete((result, failure) -> schema.release(growth));
     } catch (StatusException | IOException | InterruptedException | RuntimeException e) {
       schema.release(growth);
@@ -154,7 +166,7 @@ public final class Proposals {
     }
   }
 
-  private CompletableFuture<ApplyResult> proposeAdmitted(LogEntry entry, WriteId write)
+  private CompletableFuture<ApplyResult> proposeAdmitted(LogEntry entry, Terms terms)
       throws StatusException, IOException, InterruptedException {
     if (entry instanceof LogEntry.LoadFile load) {
       ApplyResult known = beforeLoading(load);
@@ -165,7 +177,7 @@ public final class Proposals {
     if (entry instanceof LogEntry.CreateSeries create) {
       sealBeforeFirstDeadband(create);
     }
-    return proposeWithin(entry, write, EntryEncoder.heapBytes(entry) + IN_FLIGHT_OVERHEAD_BYTES);
+    return proposeWithin(entry, terms, EntryEncoder.heapBytes(entry) + IN_FLIGHT_OVERHEAD_BYTES);
   }
 
   /**
@@ -252,8 +264,8 @@ public final class Proposals {
   }
 
   /** Takes the entry's share of memory before anything is made of it. */
-  private CompletableFuture<ApplyResult> proposeWithin(
-      LogEntry entry, WriteId write, long heapBytes) throws InterruptedException, StatusException {
+  private CompletableFuture<ApplyResult> proposeWithin(LogEntry entry, Terms terms, long heapBytes)
+      throws InterruptedException, StatusException {
     if (!limits.inFlight().takeWhenRoom(heapBytes, inFlightBytes::get, options.writeWaitMs())) {
       return CompletableFuture.completedFuture(
           new Unavailable(StatusCode.WRITE_REJECTED, "too much is being written: try again later"));
@@ -261,7 +273,7 @@ public final class Proposals {
     inFlightBytes.addAndGet(heapBytes);
     CompletableFuture<ApplyResult> all;
     try {
-      all = submitIfSupported(entry, write, limits.inFlight().usedBytes() <= heapBytes);
+      all = submitIfSupported(entry, terms, limits.inFlight().usedBytes() <= heapBytes);
     } catch (StatusException | RuntimeException e) {
       giveBack(heapBytes);
       throw e;
@@ -275,7 +287,7 @@ public final class Proposals {
   }
 
   private CompletableFuture<ApplyResult> submitIfSupported(
-      LogEntry entry, WriteId write, boolean alone) throws StatusException {
+      LogEntry entry, Terms terms, boolean alone) throws StatusException {
     List<EntryEncoder.Prepared> parts = EntryEncoder.prepare(entry, alone);
     ClusterFeatures cluster = features.get();
     Optional<ApplyResult> rejection =
@@ -284,8 +296,8 @@ public final class Proposals {
       return CompletableFuture.completedFuture(rejection.get());
     }
     // Write ids reach the manifest, which a lagging replica of 0.1.0 would copy and fail to read.
-    WriteId named = cluster.supports(Feature.WRITE_DEDUPLICATION) ? write : null;
-    return fetches.append(entry, () -> submitAll(parts, named));
+    WriteId named = cluster.supports(Feature.WRITE_DEDUPLICATION) ? terms.write() : null;
+    return edits.append(entry, terms.readIndex(), () -> submitAll(parts, named));
   }
 
   private CompletableFuture<ApplyResult> submitAll(

@@ -6,7 +6,6 @@ import io.sluice.datanode.replication.log.LogWriter;
 import io.sluice.datanode.replication.log.NewLeaderEntry;
 import io.sluice.datanode.replication.raft.EncodedEntry;
 import io.sluice.storage.region.ApplyResult;
-import io.sluice.storage.region.DeletionAt;
 import io.sluice.storage.region.DurableImage;
 import io.sluice.storage.region.MemoryRows;
 import io.sluice.storage.region.RegionFigures;
@@ -15,7 +14,6 @@ import io.sluice.storage.region.ReplicaState;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.WriteId;
 import io.sluice.storage.region.entry.LogEntry;
-import io.sluice.storage.region.image.ClientDeletions;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.image.WritePart;
 import io.sluice.storage.region.manifest.ManifestIdentity;
@@ -27,6 +25,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -249,8 +248,19 @@ public final class RegionReplica implements LocalRegion {
 
   @Override
   public CompletableFuture<ApplyResult> propose(LogEntry entry, WriteId write) {
+    return propose(entry, write, EditGuard.readIndexOf(entry));
+  }
+
+  @Override
+  public CompletableFuture<ApplyResult> proposeUnlessEdited(
+      LogEntry.LoadPoints load, long readIndex, WriteId write) {
+    return propose(load, write, OptionalLong.of(readIndex));
+  }
+
+  private CompletableFuture<ApplyResult> propose(
+      LogEntry entry, WriteId write, OptionalLong readIndex) {
     return serves
-        ? proposals.propose(entry, write)
+        ? proposals.propose(entry, new Proposals.Terms(write, readIndex))
         : CompletableFuture.completedFuture(LogWriter.notLed(id()));
   }
 
@@ -341,11 +351,6 @@ public final class RegionReplica implements LocalRegion {
   }
 
   @Override
-  public Optional<SealedFile> firstSealedAfter(long index) {
-    return store.firstSealedAfter(index);
-  }
-
-  @Override
   public boolean mustMergeBeforeSending(long position) throws IOException {
     boolean waits = store.layout().mustMergeBeforeSending(position);
     Optional<String> failure = compaction.failure();
@@ -354,11 +359,6 @@ public final class RegionReplica implements LocalRegion {
       throw new IOException("region " + id() + " cannot continue because " + failure.get());
     }
     return waits;
-  }
-
-  @Override
-  public Optional<DeletionAt> firstDeletionAfter(long index, UUID receiver) {
-    return ClientDeletions.firstAfter(store.image(), index, receiver);
   }
 
   @Override

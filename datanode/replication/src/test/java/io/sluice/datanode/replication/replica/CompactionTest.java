@@ -11,6 +11,7 @@ import io.sluice.datanode.replication.RegionHostOptions;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.ApplyResult.Applied;
+import io.sluice.storage.region.DurableRanges;
 import io.sluice.storage.region.NoPeers;
 import io.sluice.storage.region.RegionMember;
 import io.sluice.storage.region.RegionView;
@@ -141,7 +142,7 @@ class CompactionTest {
   private void ship(LocalRegion region) throws Exception {
     while (true) {
       try (RegionView view = region.view()) {
-        Optional<SealedFile> next = region.firstSealedAfter(floor.position());
+        Optional<SealedFile> next = DurableRanges.firstAfter(region, floor.position());
         if (next.isEmpty()) {
           return;
         }
@@ -172,9 +173,9 @@ class CompactionTest {
   private List<Path> begin(LocalRegion region) {
     List<Path> begun = new ArrayList<>();
     long at = floor.position();
-    for (Optional<SealedFile> next = region.firstSealedAfter(at);
+    for (Optional<SealedFile> next = DurableRanges.firstAfter(region, at);
         next.isPresent();
-        next = region.firstSealedAfter(at)) {
+        next = DurableRanges.firstAfter(region, at)) {
       at = next.get().end();
       if (next.get().path() != null) {
         begun.add(next.get().path());

@@ -11,6 +11,7 @@ import io.sluice.datanode.replication.RegionHostOptions;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.region.ApplyResult.Applied;
+import io.sluice.storage.region.DurableRanges;
 import io.sluice.storage.region.NoPeers;
 import io.sluice.storage.region.RegionMember;
 import io.sluice.storage.region.RegionView;
@@ -115,7 +116,7 @@ class FileExpiryTest {
     firstTimeMs = 250;
     writeFile(400);
     awaitFiles(2);
-    assertThat(region.firstSealedAfter(first)).isPresent();
+    assertThat(DurableRanges.firstAfter(region, first)).isPresent();
     assertThat(points()).containsExactlyInAnyOrder("root.x.d.s 300", "root.x.d.s 400");
     host.close();
     open();
@@ -124,7 +125,7 @@ class FileExpiryTest {
     firstTimeMs = 1_000;
     awaitFiles(0);
     // What a pipe asks for next is the end of it all, with nothing in it.
-    assertThat(region.firstSealedAfter(0).orElseThrow().path()).isNull();
+    assertThat(DurableRanges.firstAfter(region, 0).orElseThrow().path()).isNull();
   }
 
   /** What was being read when a file went is read to its end. */

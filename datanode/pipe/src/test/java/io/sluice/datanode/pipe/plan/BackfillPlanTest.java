@@ -1,4 +1,4 @@
-package io.sluice.datanode.pipe.outgoing;
+package io.sluice.datanode.pipe.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

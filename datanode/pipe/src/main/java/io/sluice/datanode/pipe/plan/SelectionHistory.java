@@ -1,17 +1,16 @@
-package io.sluice.datanode.pipe.outgoing;
+package io.sluice.datanode.pipe.plan;
 
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.storage.region.SelectionStep;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The selections of a pipe along the log of one region (ADR 48). A changeset contains only points
  * that are selected at its index and by every later selection. Immutable.
  */
-final class SelectionHistory {
+public final class SelectionHistory {
   private final String database;
   private final List<SelectionStep> steps;
   private final List<Period> periods = new ArrayList<>();
@@ -20,7 +19,7 @@ final class SelectionHistory {
   record Period(long index, int revision, PipeSelection selection) {}
 
   /** Creates the history from the region's steps, whose revisions the scope must know. */
-  SelectionHistory(PipeScope scope, List<SelectionStep> steps, String database) {
+  public SelectionHistory(PipeScope scope, List<SelectionStep> steps, String database) {
     this.database = database;
     this.steps = steps;
     PipeSelection original = scope.selectionOf(0);
@@ -36,7 +35,7 @@ final class SelectionHistory {
   }
 
   /** Returns the revision of the last switch among the steps, or 0 if there is none. */
-  static int revisionOf(List<SelectionStep> steps) {
+  public static int revisionOf(List<SelectionStep> steps) {
     return steps.stream().mapToInt(SelectionStep::revision).max().orElse(0);
   }
 
@@ -44,7 +43,7 @@ final class SelectionHistory {
     return database;
   }
 
-  List<SelectionStep> steps() {
+  public List<SelectionStep> steps() {
     return steps;
   }
 
@@ -63,13 +62,8 @@ final class SelectionHistory {
     return periods.get(periods.size() - 1).index();
   }
 
-  /** Returns the first step after an index that is sent as a changeset. */
-  Optional<SelectionStep> nextBackfill(long index) {
-    return steps.stream().filter(step -> step.index() > index && !step.isSwitch()).findFirst();
-  }
-
   /** Returns the filter for the changeset that ends at an index. */
-  PointFilter filterAt(long end) {
+  public PointFilter filterAt(long end) {
     int period = periods.size() - 1;
     while (period > 0 && periods.get(period).index() >= end) {
       period--;

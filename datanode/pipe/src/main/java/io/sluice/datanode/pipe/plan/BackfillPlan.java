@@ -1,4 +1,4 @@
-package io.sluice.datanode.pipe.outgoing;
+package io.sluice.datanode.pipe.plan;
 
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.time.TimeRange;
@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  * For each revision, the deletions that the pipe may have skipped come first, and then the rows by
  * ascending time. A plan continues after the steps that the log already has. Performs no I/O.
  */
-final class BackfillPlan {
+public final class BackfillPlan {
   /** Approximate size of the files that one step reads. */
   static final long STEP_BYTES = 64L << 20;
 
@@ -34,7 +34,7 @@ final class BackfillPlan {
    * @param earlierPipes whether another pipe may have sent points of the region
    * @param deletionAfter returns the first deletion after a log index that the pipe can send
    */
-  BackfillPlan(
+  public BackfillPlan(
       SelectionHistory history,
       boolean earlierPipes,
       List<SealedFile> files,
@@ -47,7 +47,7 @@ final class BackfillPlan {
   }
 
   /** Returns the steps that are not in the log yet, in the order in which to add them. */
-  List<SelectionStep> missingSteps() {
+  public List<SelectionStep> missingSteps() {
     List<SelectionStep> missing = new ArrayList<>();
     for (int period = 1; period < history.periods().size(); period++) {
       SelectionStep last = lastStepOf(history.periods().get(period).revision());

@@ -1,4 +1,4 @@
-package io.sluice.datanode.pipe.outgoing;
+package io.sluice.datanode.pipe.plan;
 
 import io.sluice.common.path.PatternSet;
 import io.sluice.common.sync.PipeSelection;
@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  *
  * @param series tests a series' own name, never its alias; empty if all series pass
  */
-record PointFilter(TimeRange times, Optional<Predicate<SeriesKey>> series) {
+public record PointFilter(TimeRange times, Optional<Predicate<SeriesKey>> series) {
   /** Returns the filter of a selection for a region of the database. */
   static PointFilter of(PipeSelection selection, String database) {
     if (selection.includesDatabase(database)) {
@@ -26,16 +26,16 @@ record PointFilter(TimeRange times, Optional<Predicate<SeriesKey>> series) {
     return new PointFilter(selection.times(), Optional.of(key -> patterns.matches(key.path())));
   }
 
-  boolean includes(SeriesKey key) {
+  public boolean includes(SeriesKey key) {
     return series.isEmpty() || series.get().test(key);
   }
 
   /** Returns whether every point of the region passes if its timestamp is in the range. */
-  boolean includesAll(TimeRange range) {
+  public boolean includesAll(TimeRange range) {
     return series.isEmpty() && times.contains(range);
   }
 
-  PointFilter within(TimeRange range) {
+  public PointFilter within(TimeRange range) {
     return new PointFilter(times.intersect(range), series);
   }
 

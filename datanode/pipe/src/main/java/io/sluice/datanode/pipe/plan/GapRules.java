@@ -1,0 +1,239 @@
+package io.sluice.datanode.pipe.plan;
+
+import io.sluice.common.sync.Route;
+import io.sluice.common.time.TimeRange;
+import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.core.FileLayout;
+import io.sluice.storage.region.defer.Deferral;
+import io.sluice.storage.region.defer.Deferrals;
+import io.sluice.storage.region.defer.Gap;
+import io.sluice.storage.region.defer.PriorityClass;
+import io.sluice.storage.region.defer.Sequel;
+import io.sluice.storage.region.defer.Slice;
+import io.sluice.sync.sender.port.Pace;
+import io.sluice.sync.sender.port.RowBounds;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Decides when a pipe defers its backlog, and in which order it makes up for that (ADR 75). */
+final class GapRules {
+  /**
+   * The size of a slice, and of a backlog that is not deferred, if the receiver accepts only files.
+   */
+  private static final int FILE_POINTS = 500_000;
+
+  /** The newest points of a backlog that go first. This covers the time to reconnect. */
+  private static final long FRESH_MS = 3_000;
+
+  private final Outlook outlook;
+  private final Deferrals deferrals;
+  private final long position;
+  private final Pace pace;
+  private final PriorityClass bulk;
+
+  GapRules(Outlook outlook) {
+    this.outlook = outlook;
+    this.deferrals = outlook.deferrals;
+    this.position = outlook.position;
+    this.pace = outlook.wanted.pace();
+    this.bulk = PriorityClass.bulk(pace.order().priorities());
+  }
+
+  /** Returns what must be logged before the next changeset. */
+  Optional<Plan> next() {
+    if (!outlook.facts.canDefer()) {
+      return Optional.empty();
+    }
+    return change().<Plan>map(Plan.Log::new).or(this::nextSlice);
+  }
+
+  /** Returns the index up to which gaps take every series, or the position. */
+  long takenTo() {
+    List<Gap> here =
+        deferrals.gaps().stream().filter(gap -> gap.takes(position, position + 1)).toList();
+    long takenTo = position;
+    for (Gap gap : here) {
+      long allClasses =
+          gap.series().partition().stream()
+              .mapToLong(
+                  series ->
+                      here.stream()
+                          .filter(one -> one.series().equals(series))
+                          .mapToLong(Gap::upTo)
+                          .reduce(position, Math::max))
+              .min()
+              .orElseThrow();
+      takenTo = Math.max(takenTo, allClasses);
+    }
+    return takenTo;
+  }
+
+  /** Removes the series that gaps take from the changeset with this end. */
+  PointFilter withoutTaken(PointFilter filter, long end) {
+    List<Gap> taking =
+        deferrals.gaps().stream()
+            .filter(gap -> gap.takes(position, end) && gap.series().times().equals(TimeRange.ALL))
+            .toList();
+    return taking.isEmpty()
+        ? filter
+        : filter.only(key -> taking.stream().noneMatch(gap -> gap.series().includes(key)));
+  }
+
+  /** Returns the newest entry by which a gap may take points from the changeset with this end. */
+  long cutBy(long end) {
+    return deferrals.gaps().stream().anyMatch(gap -> gap.takes(position, end))
+        ? deferrals.boundary()
+        : 0;
+  }
+
+  static Omissions omissions(Outlook outlook, Gap gap, Slice slice) {
+    return outlook.omissions(
+        slice.file().end(),
+        filter -> filter.only(gap.series()::includes).within(gap.series().times()));
+  }
+
+  private Optional<Deferral> change() {
+    Optional<Gap> open = deferrals.openGap();
+    if (open.isPresent() && !open.get().series().equals(bulk)) {
+      return Optional.of(new Deferral.Resume());
+    }
+    boolean prioritized = !bulk.equals(PriorityClass.ALL);
+    boolean starting = pace.lag() == Pace.Lag.UNKNOWN;
+    boolean passing = position < deferrals.boundary() || open.isPresent();
+    if (pace.order().liveFirst() && (starting || !passing) && isBehind()) {
+      // If the link cannot keep up with the new rows, the bulk must stay out of the way for longer.
+      boolean keepsBulkOpen = prioritized && (pace.bulkPaused() || !starting);
+      return defer(
+          PriorityClass.partition(
+              bulk.priorities(), keepsBulkOpen ? Long.MIN_VALUE : freshFromMs()),
+          keepsBulkOpen);
+    }
+    if (prioritized
+        && open.isEmpty()
+        && (pace.bulkPaused() || ((starting || !passing) && isBehind()))) {
+      return defer(List.of(bulk), true);
+    }
+    if (deferrals.gaps().stream().anyMatch(gap -> gap.hasForgotten(position))) {
+      return defer(List.of(), false);
+    }
+    if (pace.bulkPaused()) {
+      return Optional.empty();
+    }
+    if (open.isPresent()
+        && isReadyForSlices()
+        && isFlushed(open.get())
+        && nextSlice(open.get()).isEmpty()) {
+      return Optional.of(new Deferral.Resume());
+    }
+    return deferrals.sequels().stream()
+        .filter(sequel -> sequel.index() == Sequel.POSTPONED)
+        .findFirst()
+        .map(sequel -> new Deferral.SetSequel(sequel.stepIndex(), sequel.route(), false));
+  }
+
+  private Optional<Deferral> defer(List<PriorityClass> classes, boolean keepsBulkOpen) {
+    return Optional.of(
+        new Deferral.Defer(
+            position, Math.max(position, outlook.wanted.deliveredTo()), classes, keepsBulkOpen));
+  }
+
+  /** Rows that were written while the link was returning must not wait for the whole backlog. */
+  private long freshFromMs() {
+    long newestMs = Math.max(outlook.facts.newestMs(), Long.MIN_VALUE + FRESH_MS);
+    return deferrals
+        .extendedFrom(position)
+        .map(gap -> gap.series().freshFromMs())
+        .orElse(newestMs - FRESH_MS);
+  }
+
+  /**
+   * Returns whether the unsent data would delay a new row by seconds. A point takes about a byte.
+   */
+  private boolean isBehind() {
+    long tolerated = 2L * changesetPoints();
+    long fileBytes =
+        outlook.facts.rows().isPresent()
+            ? 0
+            : outlook
+                .filesAfter(position)
+                .filter(outlook::sends)
+                .mapToLong(SealedFile::lengthBytes)
+                .sum();
+    return fileBytes + (pace.lag() == Pace.Lag.NONE ? 0 : outlook.facts.unsentPoints()) > tolerated;
+  }
+
+  private int changesetPoints() {
+    return outlook.wanted.rows().map(RowBounds::points).orElse(FILE_POINTS);
+  }
+
+  /** Only one slice is logged ahead, so that slices and new rows take turns. */
+  private boolean isReadyForSlices() {
+    return position >= deferrals.boundary()
+        && deferrals.sliceIndexAfter(position) == Long.MAX_VALUE;
+  }
+
+  private boolean isFlushed(Gap gap) {
+    return outlook.facts.parts().flushedTo(0) >= Math.min(gap.upTo(), deferrals.boundary());
+  }
+
+  /** Takes the most urgent rank first. Within it, fresh points precede the oldest gap. */
+  private Optional<Plan> nextSlice() {
+    if (!isReadyForSlices()) {
+      return Optional.empty();
+    }
+    return deferrals.gaps().stream()
+        .filter(gap -> !gap.isFinishedAt(position) && !(gap.series().isBulk() && pace.bulkPaused()))
+        .min(
+            Comparator.comparingInt(GapRules::urgency)
+                .thenComparing(gap -> !gap.series().isFresh())
+                .thenComparingLong(Gap::after))
+        // Another replica may have executed a pending merge, and passed files that it has replaced.
+        .filter(
+            gap ->
+                isFlushed(gap)
+                    && !new FileLayout(outlook.image, outlook.image)
+                        .mustMergeBeforeSending(gap.doneTo(position)))
+        .flatMap(
+            gap ->
+                nextSlice(gap)
+                    .map(
+                        slice ->
+                            new Plan.CutSlice(
+                                gap,
+                                slice,
+                                omissions(outlook, gap, slice),
+                                Math.max(1, changesetPoints() / 2))));
+  }
+
+  private static int urgency(Gap gap) {
+    return gap.series().isBulk() ? Integer.MAX_VALUE : gap.series().rank();
+  }
+
+  /** Returns the start of a gap's next slice, or nothing if an open gap has no further file yet. */
+  private Optional<Slice> nextSlice(Gap gap) {
+    long doneTo = gap.doneTo(position);
+    Optional<Slice> unfinished = gap.lastSlice().filter(last -> last.until().isPresent());
+    Optional<Slice.FileRange> file = unfinished.map(Slice::file).or(() -> nextFile(gap, doneTo));
+    Slice.Place from = unfinished.flatMap(Slice::until).orElse(Slice.Place.FIRST);
+    return file.map(range -> new Slice(0, gap.lastIndex(), doneTo, range, from, Optional.empty()));
+  }
+
+  private Optional<Slice.FileRange> nextFile(Gap gap, long doneTo) {
+    long flushedTo = gap.upTo() == Gap.OPEN ? outlook.facts.parts().flushedTo(0) : Long.MAX_VALUE;
+    Optional<Slice.FileRange> end =
+        Optional.of(new Slice.FileRange(gap.upTo(), gap.upTo(), Route.HERE))
+            .filter(range -> gap.upTo() != Gap.OPEN);
+    return outlook.facts.parts().files().stream()
+        .filter(
+            file ->
+                doneTo < file.end()
+                    && file.end() <= flushedTo
+                    && file.start() < gap.upTo()
+                    && file.times().overlaps(gap.series().times())
+                    && outlook.sends(file, doneTo, gap.repeatedTo()))
+        .findFirst()
+        .map(Slice.FileRange::of)
+        .or(() -> end);
+  }
+}

@@ -1,0 +1,119 @@
+package io.sluice.datanode.pipe.plan;
+
+import io.sluice.common.time.TimeRange;
+import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.region.Delivery;
+import io.sluice.storage.region.QuarantinedSeries;
+import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.defer.Deferrals;
+import io.sluice.storage.region.image.RegionImage;
+import io.sluice.sync.sender.port.Wanted;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A region as one pipe sees it from its position: the questions that all rules of planning share.
+ */
+final class Outlook {
+  final RegionFacts facts;
+  final RegionImage image;
+  final long position;
+  final Wanted wanted;
+  final Deferrals deferrals;
+  final SelectionHistory selections;
+
+  private final List<QuarantinedSeries> quarantined;
+
+  Outlook(RegionFacts facts, long position, Wanted wanted) {
+    this.facts = facts;
+    this.image = facts.image();
+    this.position = position;
+    this.wanted = wanted;
+    this.deferrals = image.deferralsOf(wanted.pipeNumber());
+    this.selections =
+        new SelectionHistory(
+            wanted.scope(),
+            image.quarantine().selectionSteps(wanted.pipeNumber()),
+            facts.database());
+    this.quarantined = List.copyOf(image.quarantine().of(wanted.pipeNumber()));
+  }
+
+  /**
+   * Returns the index up to which the pipe returns the receiver's own points to it, or 0. It does
+   * so only if it has passed them before and the receiver has gone back, which means that it was
+   * restored.
+   */
+  static long returnedTo(RegionImage image, long position, Wanted wanted, long deliveredTo) {
+    Delivery passed = image.deliveries().get(wanted.pipeNumber());
+    boolean lost =
+        passed != null
+            && passed.receiver().equals(wanted.receiver())
+            && Math.max(position, Math.max(deliveredTo, wanted.lostAfter())) < passed.index();
+    return lost ? passed.index() : 0;
+  }
+
+  /**
+   * Returns whether the pipe sends a file. It omits the receiver's own points, which prevents
+   * loops.
+   */
+  boolean sends(SealedFile file) {
+    return sends(file, position, wanted.deliveredTo());
+  }
+
+  boolean sends(SealedFile file, long after, long deliveredTo) {
+    return !file.route().passes(wanted.receiver())
+        || (file.end() > deliveredTo
+            && file.start() < returnedTo(image, after, wanted, deliveredTo));
+  }
+
+  /** Returns the durable files that end after an index, by ascending end. */
+  Stream<SealedFile> filesAfter(long index) {
+    return facts.parts().files().stream()
+        .filter(file -> index < file.end() && file.end() <= facts.durableIndex());
+  }
+
+  /** Returns the selected points of the range with this end that are not quarantined. */
+  PointFilter selected(long end) {
+    return unquarantined(selections.filterAt(end), end);
+  }
+
+  PointFilter unquarantined(PointFilter filter, long end) {
+    return filter.withoutQuarantined(quarantined, end);
+  }
+
+  /** Returns the series that RETRY PIPE has released at an index. */
+  Set<SeriesKey> rejoining(long index) {
+    return quarantined.stream()
+        .filter(series -> series.rejoinIndex() == index)
+        .map(QuarantinedSeries::key)
+        .collect(Collectors.toSet());
+  }
+
+  /**
+   * Returns what is omitted from the range with this end. Without SyncDelOp, points are sent as
+   * they were written, unless they were deleted before the pipe selected the database.
+   */
+  Omissions omissions(long end, UnaryOperator<PointFilter> narrowed) {
+    long historyEnd = facts.baseline().certainIndex();
+    PointFilter filter =
+        selected(end)
+            .within(
+                new TimeRange(
+                    end <= historyEnd ? facts.expiredBeforeMs() : Long.MIN_VALUE, Long.MAX_VALUE));
+    return new Omissions(
+        narrowed.apply(filter),
+        wanted.deletions() ? Long.MAX_VALUE : Math.max(historyEnd, selections.selectedAt()),
+        image);
+  }
+
+  /**
+   * Returns the newest entry apart from deletions that may have removed points from any changeset.
+   */
+  long cutByState() {
+    // The index of the entry that quarantined a series is not recorded, but it was applied.
+    return quarantined.isEmpty() ? selections.alteredAt() : facts.logEnd();
+  }
+}

@@ -1,0 +1,185 @@
+package io.sluice.datanode.pipe.plan;
+
+import io.sluice.common.sync.Route;
+import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.region.DeletionAt;
+import io.sluice.storage.region.SelectionStep;
+import io.sluice.storage.region.defer.Deferral;
+import io.sluice.storage.region.defer.Gap;
+import io.sluice.storage.region.defer.Sequel;
+import io.sluice.storage.region.defer.Slice;
+import io.sluice.sync.sender.port.Wanted;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Plans the steps: log entries that are changesets of their own. They are deletions, the slices of
+ * gaps, and history, which backfills, rejoins, resends and their sequels send.
+ */
+final class StepRules {
+  private final Outlook outlook;
+  private final Wanted wanted;
+
+  StepRules(Outlook outlook) {
+    this.outlook = outlook;
+    this.wanted = outlook.wanted;
+  }
+
+  /** Returns the index of the first step after the position, or Long.MAX_VALUE. */
+  long nextIndex() {
+    long position = outlook.position;
+    return Stream.of(
+            Stream.ofNullable(
+                outlook.image.quarantine().stepIndexes(wanted.pipeNumber()).higher(position)),
+            deletionAfter(position).map(DeletionAt::index).stream(),
+            outlook.deferrals.sequels().stream().map(Sequel::index),
+            Stream.of(outlook.deferrals.sliceIndexAfter(position), outlook.deferrals.boundary()))
+        .flatMap(indexes -> indexes)
+        .filter(index -> index > position)
+        .reduce(Long.MAX_VALUE, Math::min);
+  }
+
+  /** Plans the step at {@link #nextIndex}. */
+  Plan at(long index) {
+    Optional<DeletionAt> deletion = deletionAt(index);
+    if (deletion.isPresent()) {
+      return send(
+          index,
+          deletion.get().route(),
+          new Plan.DeletedPoints(
+              deletion.get(),
+              outlook.selections.filterAt(index),
+              false,
+              outlook.selections.alteredAt()));
+    }
+    for (Gap gap : outlook.deferrals.gaps()) {
+      Optional<Slice> slice = gap.sliceAfter(index - 1).filter(next -> next.index() == index);
+      if (slice.isPresent()) {
+        return slice(gap, slice.get());
+      }
+    }
+    Optional<SelectionStep> backfill = backfillAt(index).filter(SelectionStep::isDeletion);
+    if (backfill.isPresent()) {
+      return repeatedDeletion(backfill.get());
+    }
+    Optional<Sequel> sequel =
+        outlook.deferrals.sequels().stream().filter(one -> one.index() == index).findFirst();
+    Optional<Plan.History> history = historyOf(sequel.map(Sequel::stepIndex).orElse(index), index);
+    if (history.isEmpty()) {
+      return send(index, Route.HERE, new Plan.Nothing());
+    }
+    if (outlook.facts.parts().flushedTo(0) < index) {
+      return new Plan.Wait();
+    }
+    return sequel.isPresent() ? sequel(sequel.get(), history.get()) : history(index, history.get());
+  }
+
+  private Optional<DeletionAt> deletionAfter(long index) {
+    return Planner.deletionAfter(outlook.image, index, wanted);
+  }
+
+  private Optional<DeletionAt> deletionAt(long index) {
+    return deletionAfter(index - 1).filter(found -> found.index() == index);
+  }
+
+  private Optional<SelectionStep> backfillAt(long index) {
+    return outlook.selections.steps().stream()
+        .filter(step -> step.index() == index && !step.isSwitch())
+        .findFirst();
+  }
+
+  /** A later deletion may have replaced the one that the step repeats. */
+  private Plan repeatedDeletion(SelectionStep step) {
+    PointFilter added = outlook.unquarantined(outlook.selections.filterOf(step), step.index());
+    return deletionAt(step.deletionIndex())
+        .map(at -> send(step.index(), at.route(), new Plan.DeletedPoints(at, added, true, 0)))
+        .orElseGet(() -> send(step.index(), Route.HERE, new Plan.Nothing()));
+  }
+
+  private Plan slice(Gap gap, Slice slice) {
+    // A restored sender has lost its record of the slices that it had sent.
+    long deliveredTo = gap.id() <= wanted.lostAfter() ? Long.MAX_VALUE : gap.deliveredBefore(slice);
+    var content = new Plan.Sliced(gap, slice, GapRules.omissions(outlook, gap, slice), deliveredTo);
+    // Any later write may replace a point of the slice.
+    return new Plan.Send(
+        outlook.position, slice.index(), outlook.facts.logEnd(), slice.file().route(), content, 0);
+  }
+
+  /**
+   * Returns the points that the step at {@code stepIndex} asks for, as they are at {@code index}.
+   */
+  private Optional<Plan.History> historyOf(long stepIndex, long index) {
+    Optional<SelectionStep> backfill = backfillAt(stepIndex);
+    if (backfill.isPresent()) {
+      PointFilter added = outlook.unquarantined(outlook.selections.filterOf(backfill.get()), index);
+      return Optional.of(
+          new Plan.History(added, List.of(), route -> !route.passes(wanted.receiver()), false));
+    }
+    // The receiver may have lost or overwritten its own points, so these two send them too.
+    PointFilter selected = outlook.unquarantined(outlook.selections.filterAt(stepIndex), index);
+    Set<SeriesKey> released = outlook.rejoining(stepIndex);
+    if (!released.isEmpty()) {
+      return Optional.of(
+          new Plan.History(selected.only(released::contains), List.of(), route -> true, true));
+    }
+    return outlook.image.quarantine().resends(wanted.pipeNumber()).stream()
+        .filter(resend -> resend.index() == stepIndex && !resend.parts().isEmpty())
+        .findFirst()
+        .map(resend -> new Plan.History(selected, resend.parts(), route -> true, true));
+  }
+
+  /** Leaves each relayed route to a sequel, and every route while the bulk is paused. */
+  private Plan history(long index, Plan.History history) {
+    Set<Route> later =
+        outlook.deferrals.sequels().stream()
+            .filter(sequel -> sequel.stepIndex() == index)
+            .map(Sequel::route)
+            .collect(Collectors.toSet());
+    boolean paused = wanted.pace().bulkPaused();
+    Optional<Route> unplanned =
+        outlook.facts.parts().files().stream()
+            .filter(
+                file ->
+                    file.start() < index
+                        && history.routes().test(file.route())
+                        && history.overlaps(file.times()))
+            .map(file -> labelOf(file.route()))
+            .filter(route -> (paused || !route.isHere()) && !later.contains(route))
+            .findFirst();
+    if (unplanned.isPresent() && outlook.facts.canDefer()) {
+      return new Plan.Log(new Deferral.SetSequel(index, unplanned.get(), paused));
+    }
+    return history(index, Route.HERE, history, route -> !later.contains(labelOf(route)));
+  }
+
+  private Plan sequel(Sequel sequel, Plan.History history) {
+    return wanted.pace().bulkPaused()
+        ? new Plan.Log(new Deferral.SetSequel(sequel.stepIndex(), sequel.route(), true))
+        : history(
+            sequel.index(),
+            sequel.route(),
+            history,
+            route -> labelOf(route).equals(sequel.route()));
+  }
+
+  private Plan history(long index, Route label, Plan.History history, Predicate<Route> routes) {
+
+    var content =
+        new Plan.History(
+            history.filter(), history.parts(), history.routes().and(routes), history.overwrites());
+    return new Plan.Send(outlook.position, index, outlook.image.lastDeletion(), label, content, 0);
+  }
+
+  /** Points that return to their own cluster count as written here. */
+  private Route labelOf(Route route) {
+    return route.passes(wanted.receiver()) ? Route.HERE : route;
+  }
+
+  private Plan send(long index, Route route, Plan.Content content) {
+    return new Plan.Send(outlook.position, index, 0, route, content, 0);
+  }
+}

@@ -1,0 +1,2 @@
+/** Decides what a pipe sends next of a region. Nothing here performs I/O or reads a clock. */
+package io.sluice.datanode.pipe.plan;

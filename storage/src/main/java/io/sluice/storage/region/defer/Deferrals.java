@@ -1,0 +1,182 @@
+package io.sluice.storage.region.defer;
+
+import io.sluice.storage.region.SealedFile;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+
+/**
+ * Everything that one pipe has passed in a region's log and sends later. No change ever uncovers a
+ * range that a gap has taken, so the pipe's position may be anywhere.
+ *
+ * @param gaps oldest first. Finished ones stay, because a restored receiver may need them again.
+ * @param boundary the log index of the last entry that opened or ended a gap; 0 for none
+ */
+public record Deferrals(List<Gap> gaps, List<Sequel> sequels, long boundary) {
+  public static final Deferrals NONE = new Deferrals(List.of(), List.of(), 0);
+
+  /**
+   * With more unfinished gaps, the newest one grows instead, and so repeats the rows in between.
+   */
+  static final int UNFINISHED_MAX = 64;
+
+  private static final int FINISHED_MAX = 16;
+
+  public Deferrals {
+    gaps = List.copyOf(gaps);
+    sequels = List.copyOf(sequels);
+  }
+
+  /** Returns the index up to which a receiver at this position lacks nothing. */
+  public long completeTo(long position) {
+    long complete = position;
+    for (Gap gap : gaps) {
+      complete = gap.isFinishedAt(position) ? complete : Math.min(complete, gap.doneTo(position));
+    }
+    for (Sequel sequel : sequels) {
+      complete = sequel.index() <= position ? complete : Math.min(complete, sequel.stepIndex() - 1);
+    }
+    return complete;
+  }
+
+  /**
+   * Returns whether a receiver at this position lacks points of a file that the pipe has passed.
+   */
+  public boolean owes(SealedFile file, long position) {
+    return gaps.stream().anyMatch(gap -> gap.owes(file, position));
+  }
+
+  /** Returns the index of the first slice after a position, or Long.MAX_VALUE. */
+  public long sliceIndexAfter(long position) {
+    return gaps.stream()
+        .flatMap(gap -> gap.sliceAfter(position).stream())
+        .mapToLong(Slice::index)
+        .reduce(Long.MAX_VALUE, Math::min);
+  }
+
+  /** Returns the newest gap that a new one from this position should extend, if there is one. */
+  public Optional<Gap> extendedFrom(long position) {
+    boolean crowded = isCrowded(gaps);
+    return gaps.stream()
+        .filter(gap -> crowded || gap.upTo() > position)
+        .reduce((older, newer) -> newer);
+  }
+
+  private static boolean isCrowded(List<Gap> all) {
+    return all.stream().filter(gap -> !gap.isFinishedAt(Long.MAX_VALUE)).count() >= UNFINISHED_MAX;
+  }
+
+  /** Returns the gap that takes new rows, if there is one. */
+  public Optional<Gap> openGap() {
+    return gaps.stream().filter(gap -> gap.upTo() == Gap.OPEN).findFirst();
+  }
+
+  /**
+   * Returns the indexes across which files should not be merged, because points would be sent
+   * twice.
+   */
+  public LongStream mergeBounds(long position) {
+    return gaps.stream()
+        .filter(gap -> !gap.isFinishedAt(position))
+        .flatMapToLong(
+            gap -> LongStream.of(gap.doneTo(position), gap.doneTo(Long.MAX_VALUE), gap.upTo()));
+  }
+
+  /**
+   * Applies a change.
+   *
+   * @param isStep whether the pipe still has a backfill, rejoin or resend at a log index
+   */
+  public Deferrals with(long index, Deferral change, LongPredicate isStep) {
+    if (change instanceof Deferral.Defer defer) {
+      return new Deferrals(deferred(index, defer), sequels, defer.seals() ? index : boundary);
+    } else if (change instanceof Deferral.AddSlice add) {
+      return new Deferrals(
+          mapped(gaps, gap -> continues(gap, add) ? gap.with(add.slice().at(index)) : gap),
+          sequels,
+          boundary);
+    } else if (change instanceof Deferral.SetSequel set) {
+      List<Sequel> kept = new ArrayList<>(sequels);
+      kept.removeIf(
+          one ->
+              !isStep.test(one.stepIndex())
+                  || (one.stepIndex() == set.stepIndex() && one.route().equals(set.route())));
+      kept.add(
+          new Sequel(set.stepIndex(), set.route(), set.postponed() ? Sequel.POSTPONED : index));
+      return new Deferrals(gaps, kept, boundary);
+    }
+    return new Deferrals(
+        mapped(gaps, gap -> gap.endingAt(Math.min(gap.upTo(), index))), sequels, index);
+  }
+
+  private static boolean continues(Gap gap, Deferral.AddSlice add) {
+    return gap.id() == add.gapId()
+        && gap.series().equals(add.series())
+        && gap.lastIndex() == add.slice().previous();
+  }
+
+  private List<Gap> deferred(long index, Deferral.Defer defer) {
+    List<Gap> all = mapped(gaps, gap -> gap.rewound(defer.position(), defer.deliveredTo()));
+    for (PriorityClass series : defer.classes()) {
+      // Gaps of different partitions can have the same points.
+      Predicate<Gap> overlaps =
+          gap -> gap.upTo() > defer.position() && !gap.series().partition().contains(series);
+      long repeatedTo = all.stream().anyMatch(overlaps) ? index : defer.deliveredTo();
+      all.replaceAll(gap -> overlaps.test(gap) ? gap.repeatedUpTo(index) : gap);
+      long upTo = series.isBulk() && defer.keepsBulkOpen() ? Gap.OPEN : index;
+      cover(all, new Gap(index, series, defer.position(), upTo, repeatedTo, List.of()));
+    }
+    return withFewFinished(all);
+  }
+
+  /**
+   * Adds a gap, or extends the one of its class that reaches it. It replaces the gaps inside it.
+   */
+  private static void cover(List<Gap> all, Gap wanted) {
+    all.removeIf(
+        gap ->
+            gap.series().equals(wanted.series())
+                && gap.after() >= wanted.after()
+                && gap.slices().isEmpty());
+    boolean crowded = isCrowded(all);
+    for (int i = all.size() - 1; i >= 0; i--) {
+      Gap gap = all.get(i);
+      boolean reaches = wanted.after() <= gap.upTo();
+      if (gap.series().equals(wanted.series())
+          && gap.after() <= wanted.after()
+          && (reaches || crowded)) {
+        boolean repeats = !reaches || wanted.repeatedTo() > gap.upTo();
+        all.set(i, gap.endingAt(wanted.upTo()).repeatedUpTo(repeats ? wanted.repeatedTo() : 0));
+        return;
+      }
+    }
+    all.add(wanted);
+  }
+
+  private static List<Gap> withFewFinished(List<Gap> all) {
+    List<Gap> finished = new ArrayList<>();
+    List<Gap> unfinished = new ArrayList<>();
+    for (Gap gap : all) {
+      if (gap.isFinishedAt(Long.MAX_VALUE)) {
+        finished.add(gap.summarized());
+      } else {
+        unfinished.add(gap);
+      }
+    }
+    while (finished.size() > FINISHED_MAX) {
+      Gap oldest = finished.remove(0);
+      finished.set(0, oldest.joinedWith(finished.get(0)));
+    }
+    finished.addAll(unfinished);
+    return finished;
+  }
+
+  private static List<Gap> mapped(List<Gap> gaps, UnaryOperator<Gap> change) {
+    return gaps.stream().map(change).collect(Collectors.toCollection(ArrayList::new));
+  }
+}

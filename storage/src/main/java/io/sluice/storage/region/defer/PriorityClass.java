@@ -1,0 +1,74 @@
+package io.sluice.storage.region.defer;
+
+import io.sluice.common.path.PathPattern;
+import io.sluice.common.time.TimeRange;
+import io.sluice.storage.point.SeriesKey;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The series whose first matching pattern is the one at {@code rank}. The rank after the last
+ * pattern is the bulk: all series that match none.
+ *
+ * @param times all timestamps, or those before or from the one at which fresh points begin
+ */
+public record PriorityClass(List<PathPattern> priorities, int rank, TimeRange times) {
+  /** The only class of a pipe without priorities. */
+  public static final PriorityClass ALL = bulk(List.of());
+
+  public PriorityClass {
+    priorities = List.copyOf(priorities);
+  }
+
+  /** Returns the class of the series that match no pattern. */
+  public static PriorityClass bulk(List<PathPattern> priorities) {
+    return new PriorityClass(priorities, priorities.size(), TimeRange.ALL);
+  }
+
+  /**
+   * Returns classes that have each point exactly once.
+   *
+   * @param freshFromMs Long.MIN_VALUE for classes with all timestamps
+   */
+  public static List<PriorityClass> partition(List<PathPattern> priorities, long freshFromMs) {
+    List<PriorityClass> classes = new ArrayList<>();
+    for (int rank = 0; rank <= priorities.size(); rank++) {
+      classes.add(new PriorityClass(priorities, rank, new TimeRange(freshFromMs, Long.MAX_VALUE)));
+      if (freshFromMs > Long.MIN_VALUE) {
+        classes.add(
+            new PriorityClass(priorities, rank, new TimeRange(Long.MIN_VALUE, freshFromMs - 1)));
+      }
+    }
+    return classes;
+  }
+
+  /** Returns the partition to which this class belongs. */
+  public List<PriorityClass> partition() {
+    return partition(priorities, freshFromMs());
+  }
+
+  /** Returns the timestamp at which this class's partition is divided, or Long.MIN_VALUE. */
+  public long freshFromMs() {
+    return times.last() == Long.MAX_VALUE ? times.first() : times.last() + 1;
+  }
+
+  public boolean isFresh() {
+    return times.first() > Long.MIN_VALUE;
+  }
+
+  public boolean isBulk() {
+    return rank == priorities.size();
+  }
+
+  public boolean includes(SeriesKey series) {
+    if (priorities.isEmpty()) {
+      return true;
+    }
+    List<String> nodes = PathPattern.split(series.path());
+    int first = 0;
+    while (first < priorities.size() && !priorities.get(first).matches(nodes)) {
+      first++;
+    }
+    return first == rank;
+  }
+}

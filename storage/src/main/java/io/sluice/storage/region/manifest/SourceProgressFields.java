@@ -1,0 +1,57 @@
+package io.sluice.storage.region.manifest;
+
+import io.sluice.common.sync.SyncBytes;
+import io.sluice.storage.region.SourceProgress;
+import io.sluice.storage.region.entry.EntryFields;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The bytes of a {@link SourceProgress} and of the marks of a deletion. */
+final class SourceProgressFields {
+  private static final int MARK_BYTES = 56;
+
+  private SourceProgressFields() {}
+
+  static void write(DataOutputStream out, SourceProgress progress) throws IOException {
+    SyncBytes.write(out, progress.source());
+    out.writeLong(progress.trackedAt());
+    out.writeLong(progress.deliveredTo());
+    EntryFields.writeRange(out, progress.times());
+    out.writeLong(progress.rewoundAt());
+    out.writeLong(progress.rewoundTo());
+  }
+
+  static SourceProgress read(ByteBuffer in, DataInputStream sync) throws IOException {
+    return new SourceProgress(
+        SyncBytes.readSource(sync),
+        in.getLong(),
+        in.getLong(),
+        EntryFields.readRange(in),
+        in.getLong(),
+        in.getLong());
+  }
+
+  static void writeMarks(DataOutputStream out, List<SourceProgress.Mark> marks) throws IOException {
+    out.writeInt(marks.size());
+    for (SourceProgress.Mark mark : marks) {
+      SyncBytes.write(out, mark.source());
+      out.writeLong(mark.index());
+      EntryFields.writeRange(out, mark.times());
+    }
+  }
+
+  static List<SourceProgress.Mark> readMarks(ByteBuffer in, DataInputStream sync)
+      throws IOException {
+    List<SourceProgress.Mark> marks = new ArrayList<>();
+    for (int left = EntryFields.readCount(in, MARK_BYTES); left > 0; left--) {
+      marks.add(
+          new SourceProgress.Mark(
+              SyncBytes.readSource(sync), in.getLong(), EntryFields.readRange(in)));
+    }
+    return List.copyOf(marks);
+  }
+}

@@ -1,0 +1,131 @@
+package io.sluice.storage.region.defer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.common.path.PathPattern;
+import io.sluice.common.sync.Route;
+import io.sluice.common.time.TimeRange;
+import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.region.entry.DeferralFields;
+import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.region.entry.LogEntryBytes;
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class DeferralsTest {
+  private static final List<PriorityClass> ALL = List.of(PriorityClass.ALL);
+
+  private Deferrals deferrals = Deferrals.NONE;
+  private long index = 1_000;
+
+  @Test
+  void thePositionStaysBeforeAGapUntilItsLastSliceHasArrived() {
+    apply(new Deferral.Defer(10, 10, ALL, false));
+    long first = slice(10, 500);
+    long last = finish();
+
+    assertThat(deferrals.completeTo(first - 1)).isEqualTo(10);
+    assertThat(deferrals.completeTo(first)).isEqualTo(500);
+    assertThat(deferrals.completeTo(last)).isEqualTo(last);
+  }
+
+  @Test
+  void aReceiverThatNeedsForgottenSlicesGetsThemFromAnEarlierOneAsRepeats() {
+    apply(new Deferral.Defer(0, 0, ALL, false));
+    for (long start = 0; start < 900; start++) {
+      slice(start, start + 1);
+    }
+    long position = index - 400;
+    assertThat(newest().slices()).hasSizeLessThanOrEqualTo(32);
+    assertThat(newest().hasForgotten(position)).isTrue();
+    assertThat(newest().hasForgotten(index - 10)).isFalse();
+
+    apply(new Deferral.Defer(position, position, List.of(), false));
+
+    assertThat(newest().hasForgotten(position)).isFalse();
+    assertThat(newest().doneTo(Long.MAX_VALUE)).isLessThanOrEqualTo(500);
+    assertThat(newest().repeatedTo()).isGreaterThanOrEqualTo(500);
+  }
+
+  @Test
+  void manyOutagesTakeBoundedSpaceAndUncoverNoRange() {
+    List<Long> starts = new ArrayList<>();
+    for (int outage = 0; outage < 300; outage++) {
+      index += 10;
+      starts.add(index);
+      index += 10;
+      apply(new Deferral.Defer(starts.get(outage), starts.get(outage), ALL, false));
+      if (outage < 100) {
+        finish();
+      }
+    }
+
+    assertThat(deferrals.gaps()).hasSizeLessThanOrEqualTo(Deferrals.UNFINISHED_MAX + 16);
+    assertThat(starts)
+        .allMatch(start -> deferrals.gaps().stream().anyMatch(gap -> gap.takes(start, start + 10)));
+  }
+
+  @Test
+  void everyChangeAndTheStateAreReadAsTheyWereWritten() throws Exception {
+    Route route = Route.of(new UUID(1, 2));
+    var urgent =
+        new PriorityClass(
+            List.of(PathPattern.parse("root.**.trip")), 0, new TimeRange(7, Long.MAX_VALUE));
+    var place = new Slice.Place(new SeriesKey("root.a.d", "trip"), -5);
+    var slice =
+        new Slice(
+            0,
+            index + 1,
+            3,
+            new Slice.FileRange(2, 7, route),
+            Slice.Place.FIRST,
+            Optional.of(place));
+    for (Deferral change :
+        List.of(
+            new Deferral.Defer(
+                3, 4, List.of(urgent, PriorityClass.bulk(urgent.priorities())), true),
+            new Deferral.AddSlice(index + 1, urgent, slice),
+            new Deferral.SetSequel(9, route, true),
+            new Deferral.Resume())) {
+      LogEntry entry = new LogEntry.ChangeDeferrals(7, change);
+      assertThat(LogEntryBytes.decode(ByteBuffer.wrap(LogEntryBytes.encode(entry))))
+          .isEqualTo(entry);
+      apply(change);
+    }
+    var bytes = new ByteArrayOutputStream();
+    DeferralFields.write(new DataOutputStream(bytes), deferrals);
+
+    assertThat(deferrals.gaps().get(0).slices()).hasSize(1);
+    assertThat(DeferralFields.read(ByteBuffer.wrap(bytes.toByteArray()))).isEqualTo(deferrals);
+  }
+
+  private void apply(Deferral change) {
+    deferrals = deferrals.with(++index, change, step -> true);
+  }
+
+  private Gap newest() {
+    return deferrals.gaps().get(deferrals.gaps().size() - 1);
+  }
+
+  private long finish() {
+    return slice(newest().upTo(), newest().upTo());
+  }
+
+  private long slice(long start, long end) {
+    Gap gap = newest();
+    var file = new Slice.FileRange(start, end, Route.HERE);
+    apply(
+        new Deferral.AddSlice(
+            gap.id(),
+            gap.series(),
+            new Slice(
+                0, gap.lastIndex(), gap.doneTo(index), file, Slice.Place.FIRST, Optional.empty())));
+    return index;
+  }
+}
