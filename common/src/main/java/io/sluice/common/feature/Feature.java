@@ -36,7 +36,8 @@ public enum Feature {
   SENDER_PROCESSES(4, "the detection of two running copies of a sender"),
   RECEIVER_EDITS(4, "the protection of a receiver's edits from resends"),
   LINK_POLICIES(4, "the sink attributes for a byte budget, a rate schedule and a proxy"),
-  DEFERRED_BACKLOGS(4, "the sink attributes backlog_order and priority");
+  DEFERRED_BACKLOGS(4, "the sink attributes backlog_order and priority"),
+  SENDER_MANAGEMENT(4, "the management of senders from their receiver");
 
   private final int level;
   private final String description;

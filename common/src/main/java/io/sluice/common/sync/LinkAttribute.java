@@ -16,7 +16,8 @@ public enum LinkAttribute {
   TIME_ZONE(Feature.LINK_POLICIES),
   PROXY(Feature.LINK_POLICIES),
   PROXY_USER(Feature.LINK_POLICIES),
-  PROXY_PASSWORD(Feature.LINK_POLICIES);
+  PROXY_PASSWORD(Feature.LINK_POLICIES),
+  MANAGED_SELECTION(Feature.SENDER_MANAGEMENT);
 
   private final Feature feature;
 

@@ -32,6 +32,7 @@ public record LinkPolicy(
    * @throws IllegalArgumentException with a message that names the invalid attribute
    */
   public static LinkPolicy of(LinkAttributes attributes) {
+    ManagedSelection.of(attributes);
     return of(attributes, parse(attributes, LinkAttribute.TIME_ZONE, LinkPolicy::parseZone));
   }
 
@@ -40,7 +41,10 @@ public record LinkPolicy(
         new BacklogOrder(
             parse(attributes, LinkAttribute.BACKLOG_ORDER, LinkPolicy::parseLiveFirst)
                 .orElse(false),
-            parse(attributes, LinkAttribute.PRIORITY, LinkPolicy::parsePriorities)
+            parse(
+                    attributes,
+                    LinkAttribute.PRIORITY,
+                    text -> parsePatterns(text, BacklogOrder.PRIORITIES_MAX))
                 .orElse(List.of())),
         parse(attributes, LinkAttribute.BYTE_BUDGET, ByteBudget::parse),
         parse(attributes, LinkAttribute.RATE_SCHEDULE, RateSchedule::parse)
@@ -61,7 +65,7 @@ public record LinkPolicy(
     }
   }
 
-  private static <T> Optional<T> parse(
+  static <T> Optional<T> parse(
       LinkAttributes attributes, LinkAttribute attribute, Function<String, T> parser) {
     String text = attributes.get(attribute);
     if (text.length() > TEXT_CHARS_MAX) {
@@ -82,8 +86,8 @@ public record LinkPolicy(
     return true;
   }
 
-  private static List<PathPattern> parsePriorities(String text) {
-    List<String> patterns = PatternList.split(text, BacklogOrder.PRIORITIES_MAX);
+  static List<PathPattern> parsePatterns(String text, int patternsMax) {
+    List<String> patterns = PatternList.split(text, patternsMax);
     if (patterns.contains("")) {
       throw new IllegalArgumentException("one of its paths is empty. Remove the extra comma");
     }

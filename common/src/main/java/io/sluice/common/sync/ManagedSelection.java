@@ -1,0 +1,39 @@
+package io.sluice.common.sync;
+
+import io.sluice.common.path.PathPattern;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The series that a sink's receiver may ask for. A sink without one is not managed (ADR 80). */
+public record ManagedSelection(List<PathPattern> patterns) {
+  private static final int PATTERNS_MAX = 100;
+
+  public ManagedSelection {
+    patterns = List.copyOf(patterns);
+  }
+
+  /**
+   * Returns the value of the attribute {@code managed_selection}, if the sink has it.
+   *
+   * @throws IllegalArgumentException with a message that names the attribute, if it is invalid
+   */
+  public static Optional<ManagedSelection> of(LinkAttributes attributes) {
+    return LinkPolicy.parse(
+        attributes,
+        LinkAttribute.MANAGED_SELECTION,
+        text -> new ManagedSelection(LinkPolicy.parsePatterns(text, PATTERNS_MAX)));
+  }
+
+  /** Returns the first pattern of a selection that no single allowed pattern includes. */
+  public Optional<PathPattern> firstOutside(PipeSelection selection) {
+    return selection.patterns().stream()
+        .filter(wanted -> patterns.stream().noneMatch(allowed -> allowed.includes(wanted)))
+        .findFirst();
+  }
+
+  @Override
+  public String toString() {
+    return patterns.stream().map(PathPattern::toString).collect(Collectors.joining(", "));
+  }
+}
