@@ -97,7 +97,7 @@ public final class MqttParameters {
           "mqtt_broker_write_password",
           Parameter.secretText(),
           "root",
-          "The password of mqtt_broker_write_user.");
+          "Not used. The node needs no password to write as mqtt_broker_write_user.");
 
   static final List<Parameter<?>> ALL =
       List.of(

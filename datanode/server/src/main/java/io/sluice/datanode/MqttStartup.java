@@ -60,7 +60,7 @@ final class MqttStartup {
               node.certificates::port);
       LOG.info("Serving MQTT on port {}", port);
     }
-    if (broker.filter(options -> options.atSluice().user().equals("root")).isPresent()
+    if (broker.filter(options -> options.writeUser().equals("root")).isPresent()
         && !settings.get(MqttParameters.CONFINED)) {
       LOG.warn(
           "The subscription to the MQTT broker writes as root, so every device that may publish"

@@ -201,13 +201,17 @@ class MqttIT {
   }
 
   @Test
-  void reconnectsAfterARestartOfTheBroker() throws Exception {
-    broker.close();
-    awaitSubscribed(0);
-    broker.start();
-    publish(brokerPort, "-q 1 -t broker/queued -s", "1");
+  void reconnectsAfterARestartOfTheBrokerAndAChangeOfRootsPassword() throws Exception {
+    try (Sql sql = Sql.at(node)) {
+      sql.run("ALTER USER root SET PASSWORD 'another-password'");
+      broker.close();
+      awaitSubscribed(0);
+      broker.start();
+      publish(brokerPort, "-q 1 -t broker/queued -s", "1");
+      awaitSubscribed(1);
+      sql.run("ALTER USER root SET PASSWORD 'root'");
+    }
 
-    awaitSubscribed(1);
     // Only now, because Mosquitto does not save shared subscriptions.
     publish(brokerPort, "-q 1 -t other/t -s", "1");
     patiently().until(() -> values("queued", "root.broker").equals(List.of("1.0")));

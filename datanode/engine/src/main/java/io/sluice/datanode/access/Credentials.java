@@ -3,6 +3,7 @@ package io.sluice.datanode.access;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.rights.Account;
+import java.util.Optional;
 
 /** Who may log in. Thread-safe. */
 public interface Credentials {
@@ -14,6 +15,11 @@ public interface Credentials {
    * @throws StatusException with the code and text for the client
    */
   Account login(String user, String password, String address) throws StatusException;
+
+  /** Returns the account of a user whom the node's own configuration names, if it exists. */
+  default Optional<Account> find(String user) {
+    return Optional.of(Account.named(user)).filter(this::knows);
+  }
 
   /** Whether sessions of this account may go on. Quick. */
   boolean knows(Account account);

@@ -2,6 +2,7 @@ package io.sluice.datanode.session;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.common.memory.HeapBudget;
+import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.access.Credentials;
@@ -102,6 +103,19 @@ public final class Sessions {
         user == null
             ? Account.named("root")
             : services.credentials().login(user, password, address);
+    return open(account, address, ZoneOffset.UTC, () -> {});
+  }
+
+  /** Opens a session for the node itself, as a user whom its configuration names. */
+  public Session actAs(String user, String address) throws StatusException {
+    Account account =
+        services
+            .credentials()
+            .find(user)
+            .orElseThrow(
+                () ->
+                    new StatusException(
+                        StatusCode.USER_NOT_EXIST, "User " + user + " does not exist"));
     return open(account, address, ZoneOffset.UTC, () -> {});
   }
 

@@ -13,10 +13,10 @@ import java.util.regex.Pattern;
  *
  * @param topics MQTT topic filters
  * @param atBroker has an empty user name for an anonymous connection
- * @param atSluice the user who writes the messages
+ * @param writeUser the user who writes the messages
  */
 public record BrokerOptions(
-    BrokerUrl url, List<String> topics, String clientId, Account atBroker, Account atSluice) {
+    BrokerUrl url, List<String> topics, String clientId, Account atBroker, String writeUser) {
   /** A wildcard must be a whole level, and only the last level may be {@code #}. */
   private static final Pattern FILTER = Pattern.compile("((\\+|[^/+#]*)/)*(#|\\+|[^/+#]*)");
 
@@ -47,9 +47,7 @@ public record BrokerOptions(
                     new Account(
                         settings.get(MqttParameters.BROKER_USER),
                         settings.get(MqttParameters.BROKER_PASSWORD)),
-                    new Account(
-                        settings.get(MqttParameters.WRITE_USER),
-                        settings.get(MqttParameters.WRITE_PASSWORD))));
+                    settings.get(MqttParameters.WRITE_USER)));
   }
 
   private static List<String> filters(String text) {

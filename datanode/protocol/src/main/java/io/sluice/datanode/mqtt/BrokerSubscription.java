@@ -68,9 +68,9 @@ final class BrokerSubscription {
   private Preparation prepare() {
     SslContext security = options.url().tls() ? tls.get() : null;
     InetSocketAddress address = new InetSocketAddress(options.url().host(), options.url().port());
-    BrokerOptions.Account writer = options.atSluice();
+
     return new Preparation(
-        Login.attempt(context, writer.user(), writer.password(), options.url().toString()),
+        Login.configured(context, options.writeUser(), options.url().toString()),
         address,
         security);
   }
@@ -78,9 +78,7 @@ final class BrokerSubscription {
   private void connect(Preparation prepared) {
     Session session = prepared.login().session();
     if (session == null) {
-      retry(
-          "cannot log in to Sluice with mqtt_broker_write_user and mqtt_broker_write_password: "
-              + prepared.login().failure().getMessage());
+      retry("cannot write as mqtt_broker_write_user: " + prepared.login().failure().getMessage());
       return;
     }
     if (prepared.address().isUnresolved()) {

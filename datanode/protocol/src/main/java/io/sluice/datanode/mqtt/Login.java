@@ -14,4 +14,13 @@ record Login(Session session, StatusException failure) {
       return new Login(null, e);
     }
   }
+
+  /** Opens a session without a password, for a user whom the node's configuration names. */
+  static Login configured(MqttContext context, String user, String address) {
+    try {
+      return new Login(context.sessions().actAs(user, address), null);
+    } catch (StatusException e) {
+      return new Login(null, e);
+    }
+  }
 }

@@ -43,7 +43,7 @@ class BrokerSubscriptionTest extends MqttFixture {
                 List.of("plant/#"),
                 "edge",
                 new BrokerOptions.Account("reader", "secret"),
-                new BrokerOptions.Account("root", "root")),
+                "root"),
             () -> null,
             problems);
   }
