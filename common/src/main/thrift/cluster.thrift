@@ -175,6 +175,8 @@ struct Catalog {
   21: optional map<string, SpaceQuotaInfo> quotas
   /** Since 0.4.0; absent: none. */
   22: optional list<DeliveredDropInfo> deliveredDrops
+  /** The certificate subject of each revoked sender, or an empty text, by cluster ID. Since 0.4.0. */
+  30: optional map<string, string> revoked
   /** Only in the answer to a registration, since 0.3.0. Heartbeats keep it current. */
   16: optional FeatureLevelInfo features
   /** TTLs by device, or by a path that ends in .**; 0: points never expire. Absent: none. */
@@ -204,6 +206,7 @@ struct CatalogChange {
   20: optional map<string, i64> ttlRules
   21: optional map<string, SpaceQuotaInfo> quotas
   22: optional list<DeliveredDropInfo> deliveredDrops
+  30: optional map<string, string> revoked
 }
 
 /** At most one of catalog and change is there; neither when the caller's version is the current one. */
@@ -379,7 +382,7 @@ struct PipeDetailsResp {
 // ---------------------------------------------------------------- senders of other clusters
 
 /** In the order in which SHOW SENDERS lists them. */
-enum SenderState { REFUSED = 1, SILENT = 2, BEHIND = 3, ONLINE = 4 }
+enum SenderState { REFUSED = 1, SILENT = 2, BEHIND = 3, ONLINE = 4, REVOKED = 5 }
 
 /** The other end of a connection. A text that is not known is empty. */
 struct SenderPeer {
@@ -523,6 +526,12 @@ struct SenderInfo {
   /** The sender was dropped or replaced, and is not shown. */
   9: optional bool retired
 }
+struct RevokeSenderResp {
+  1: required Status status
+  /** For the operator. */
+  2: optional string note
+}
+
 struct SendersResp {
   1: required Status status
   /** Problems first, then by name. */
@@ -809,6 +818,8 @@ service ConfigNodeService {
   SendersResp getSenders()
   /** sender is a cluster name or a cluster id; an empty pipe stands for all of its pipes. */
   Status dropSender(1: string sender, 2: string pipe)
+  /** REVOKE SENDER. Since 0.4.0. */
+  RevokeSenderResp revokeSender(1: string sender)
 
   /** These two need feature level 3. Adding a receipt is idempotent. */
   ReceiptResp findReceipt(1: Receipt receipt)

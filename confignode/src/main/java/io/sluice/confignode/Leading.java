@@ -6,11 +6,14 @@ import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.confignode.controller.LeaderTasks;
+import io.sluice.confignode.core.command.KeepAccess;
 import io.sluice.confignode.core.command.NodeCommand;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.core.statement.MilestoneListener;
 import io.sluice.confignode.raft.Decider;
+import io.sluice.confignode.raft.KeptAccessFile;
 import io.sluice.confignode.raft.MetadataGroup;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
@@ -135,6 +138,7 @@ final class Leading implements MetadataGroup.LeadershipListener, AutoCloseable {
     Backoff backoff = Backoff.endless(BEGIN_PAUSE_MS);
     while (true) {
       try {
+        keepAccess();
         decider.submit(found).get();
         return true;
       } catch (ExecutionException e) {
@@ -146,6 +150,20 @@ final class Leading implements MetadataGroup.LeadershipListener, AutoCloseable {
         LOG.warn("term {} cannot begin yet: {}", term, e.getCause().toString());
         backoff.pause();
       }
+    }
+  }
+
+  /** Applies what a restore has left, before any DataNode can see the users of the backup. */
+  private void keepAccess() throws ExecutionException, InterruptedException {
+    var file = new KeptAccessFile(options.folder());
+    try {
+      Optional<KeepAccess> changes = file.read();
+      if (changes.isPresent()) {
+        decider.submit(changes.get()).get();
+        file.delete();
+      }
+    } catch (IOException e) {
+      throw new ExecutionException(e);
     }
   }
 

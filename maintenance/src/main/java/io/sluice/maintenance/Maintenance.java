@@ -41,7 +41,9 @@ public record Maintenance(
         case "check-backup" ->
             BackupCheck.run(new Arguments(words, "--from").requiredPath("--from"), out);
         case "restore" ->
-            restore(new Arguments(words, "--home", "--conf", "--from", "--backup", "--node"));
+            restore(
+                new Arguments(
+                    words, "--home", "--conf", "--from", "--backup", "--node", "--previous"));
         case "checksums" ->
             RegionChecksums.run(node(new Arguments(words, "--home", "--conf")), out);
         case "new-identity" -> NewIdentity.run(node(new Arguments(words, "--home", "--conf")), out);
@@ -72,6 +74,7 @@ public record Maintenance(
             arguments.path("--conf").orElse(home.resolve("conf")),
             arguments.number("--backup", 1),
             arguments.number("--node", 0),
+            arguments.path("--previous"),
             environment),
         out);
   }

@@ -126,6 +126,8 @@ final class RecordPayload {
       return SenderPayload.SENDER_SET;
     } else if (record instanceof MetadataRecord.SenderGone) {
       return SenderPayload.SENDER_GONE;
+    } else if (record instanceof MetadataRecord.RevocationSet) {
+      return SenderPayload.REVOCATION_SET;
     } else if (record instanceof MetadataRecord.ReceiptsAdded) {
       return ReceiptsPayload.RECEIPTS_ADDED;
     } else if (record instanceof MetadataRecord.ReceiptsGone) {
@@ -231,6 +233,8 @@ final class RecordPayload {
       out.writeLong(set.quota().devices());
       out.writeLong(set.quota().series());
       out.writeLong(set.quota().diskBytes());
+    } else if (record instanceof MetadataRecord.RevocationSet set) {
+      SenderPayload.write(out, set.revocation());
     } else if (record instanceof MetadataRecord.SenderSet set) {
       SenderPayload.write(out, set.sender());
     } else if (record instanceof MetadataRecord.SenderGone gone) {
@@ -298,6 +302,8 @@ final class RecordPayload {
       case ReceiptsPayload.RECEIPTS_GONE ->
           new MetadataRecord.ReceiptsGone(FieldBytes.readText(in));
       case SenderPayload.SENDER_SET -> new MetadataRecord.SenderSet(SenderPayload.read(in));
+      case SenderPayload.REVOCATION_SET ->
+          new MetadataRecord.RevocationSet(SenderPayload.readRevocation(in));
       case SenderPayload.SENDER_GONE -> new MetadataRecord.SenderGone(FieldBytes.readText(in));
       case DATABASE_GONE -> new MetadataRecord.DatabaseGone(FieldBytes.readText(in));
       case REGION_SET -> new MetadataRecord.RegionSet(FieldBytes.readRegion(in, false));

@@ -1,6 +1,7 @@
 package io.sluice.confignode.format;
 
 import io.sluice.confignode.core.metadata.Pipe;
+import io.sluice.confignode.core.metadata.Revocation;
 import io.sluice.confignode.core.metadata.Sender;
 import java.io.DataInput;
 import java.io.DataOutput;
@@ -10,6 +11,7 @@ import java.io.IOException;
 final class SenderPayload {
   static final int SENDER_SET = 51;
   static final int SENDER_GONE = 52;
+  static final int REVOCATION_SET = 100;
 
   private SenderPayload() {}
 
@@ -71,5 +73,17 @@ final class SenderPayload {
                 ? new Sender.Backlog(in.readLong(), in.readLong(), in.readLong())
                 : null),
         in.readBoolean());
+  }
+
+  static void write(DataOutput out, Revocation revocation) throws IOException {
+    FieldBytes.writeUuid(out, revocation.clusterId());
+    FieldBytes.writeText(out, revocation.name());
+    FieldBytes.writeText(out, revocation.certificate());
+    out.writeLong(revocation.atMs());
+  }
+
+  static Revocation readRevocation(DataInput in) throws IOException {
+    return new Revocation(
+        FieldBytes.readUuid(in), FieldBytes.readText(in), FieldBytes.readText(in), in.readLong());
   }
 }

@@ -47,7 +47,7 @@ final class SenderMeters implements AutoCloseable {
     List<MultiGauge.Row<?>> named = new ArrayList<>();
     rows.stream()
         // Peers that have not authenticated must not choose label values.
-        .filter(row -> row.isSetStatus() && row.getState() != SenderState.ONLINE)
+        .filter(row -> row.isSetStatus() && row.getState().compareTo(SenderState.ONLINE) < 0)
         .sorted(SenderTable.PROBLEMS_FIRST)
         .map(SenderMeters::tags)
         .distinct()

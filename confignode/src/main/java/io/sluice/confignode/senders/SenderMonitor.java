@@ -12,6 +12,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.confignode.core.command.Command;
+import io.sluice.confignode.core.command.RevokeSender;
 import io.sluice.confignode.core.command.SaveSenders;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import java.security.SecureRandom;
@@ -65,7 +66,7 @@ public final class SenderMonitor implements AutoCloseable {
     this.arbiter = new ProcessArbiter(new SecureRandom().nextLong(), ROWS_MAX, tickedAtMs);
     this.plan = new SavePlan(tickedAtMs);
     this.meters = new SenderMeters(registry);
-    meters.update(table.unsorted());
+    meters.update(marked(table.unsorted()));
   }
 
   /** Applies a DataNode's report, and returns what it is to tell senders, by channel. */
@@ -82,7 +83,16 @@ public final class SenderMonitor implements AutoCloseable {
 
   /** Returns the rows, including the retired ones, with problems first. */
   public synchronized List<SenderInfo> list() {
-    return table.list();
+    return marked(table.unsorted()).stream().sorted(SenderTable.PROBLEMS_FIRST).toList();
+  }
+
+  private List<SenderInfo> marked(List<SenderInfo> rows) {
+    return RevokedRows.mark(rows, image.get().revocations().values());
+  }
+
+  /** Returns the command for REVOKE SENDER. */
+  public synchronized RevokeSender revocation(String sender) throws StatusException {
+    return table.revocation(sender);
   }
 
   /**
@@ -97,7 +107,7 @@ public final class SenderMonitor implements AutoCloseable {
     }
     tickedAtMs = nowMs;
     table.advance(nowMs);
-    meters.update(table.unsorted());
+    meters.update(marked(table.unsorted()));
     if (saving.isDone()) {
       saving =
           save()

@@ -10,6 +10,7 @@ import io.sluice.common.rpc.SenderPipe;
 import io.sluice.common.rpc.SendersReport;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.confignode.core.command.RevokeSender;
 import io.sluice.confignode.core.metadata.Pipe;
 import io.sluice.confignode.core.metadata.Sender;
 import java.util.ArrayList;
@@ -20,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -184,9 +187,33 @@ final class SenderTable {
    * @param pipe the name of one pipe, or empty for all
    */
   List<Sender> drop(String sender, String pipe) throws StatusException {
+    List<TrackedSender> found = find(sender, pipe, row -> !row.retired());
+    found.forEach(TrackedSender::retire);
+    return found.stream().map(TrackedSender::snapshot).toList();
+  }
+
+  /**
+   * Returns the command that revokes a sender. One that was replaced is found if no other has its
+   * name.
+   */
+  RevokeSender revocation(String sender) throws StatusException {
+    boolean listed =
+        rows.values().stream().anyMatch(row -> !row.retired() && isNamed(row.profile(), sender));
+    UUID id = find(sender, "", row -> !listed || !row.retired()).get(0).profile().clusterId();
+    return new RevokeSender(
+        ofCluster(id.toString()).stream().map(TrackedSender::snapshot).toList(),
+        rows.values().stream()
+            .filter(row -> !row.retired() && !row.profile().clusterId().equals(id))
+            .map(TrackedSender::snapshot)
+            .toList());
+  }
+
+  /** Returns rows of exactly one cluster. */
+  private List<TrackedSender> find(String sender, String pipe, Predicate<TrackedSender> among)
+      throws StatusException {
     List<TrackedSender> found =
         rows.values().stream()
-            .filter(row -> !row.retired() && isNamed(row.profile(), sender))
+            .filter(row -> among.test(row) && isNamed(row.profile(), sender))
             .filter(row -> pipe.isEmpty() || row.profile().pipe().equals(pipe))
             .toList();
     if (found.isEmpty()) {
@@ -206,8 +233,7 @@ final class SenderTable {
                   sender,
                   ids.stream().limit(IDS_IN_MESSAGE_MAX).collect(Collectors.joining(", "))));
     }
-    found.forEach(TrackedSender::retire);
-    return found.stream().map(TrackedSender::snapshot).toList();
+    return found;
   }
 
   private static boolean isNamed(Sender.Profile profile, String sender) {
@@ -215,14 +241,7 @@ final class SenderTable {
         || profile.clusterId().toString().equalsIgnoreCase(sender);
   }
 
-  /** Returns all rows, including the retired ones and the refused peers, with problems first. */
-  List<SenderInfo> list() {
-    List<SenderInfo> all = unsorted();
-    all.sort(PROBLEMS_FIRST);
-    return all;
-  }
-
-  /** Returns the same rows as {@link #list} in any order. */
+  /** Returns all rows in any order, including the retired ones and the refused peers. */
   List<SenderInfo> unsorted() {
     List<SenderInfo> all = new ArrayList<>(refusedPeers.list());
     for (TrackedSender row : rows.values()) {

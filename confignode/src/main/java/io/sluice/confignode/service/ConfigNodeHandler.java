@@ -25,6 +25,7 @@ import io.sluice.common.rpc.RegisterConfigNodeReq;
 import io.sluice.common.rpc.RegisterConfigNodeResp;
 import io.sluice.common.rpc.RegisterDataNodeReq;
 import io.sluice.common.rpc.RegisterDataNodeResp;
+import io.sluice.common.rpc.RevokeSenderResp;
 import io.sluice.common.rpc.SendersReport;
 import io.sluice.common.rpc.SendersReportResp;
 import io.sluice.common.rpc.SendersResp;
@@ -45,6 +46,7 @@ import io.sluice.confignode.core.command.PipeRequest;
 import io.sluice.confignode.core.command.PipeSinkCommand;
 import io.sluice.confignode.core.command.RegionCommand;
 import io.sluice.confignode.core.command.RemovalCommand;
+import io.sluice.confignode.core.command.RevokeSender;
 import io.sluice.confignode.core.command.SetSpaceQuota;
 import io.sluice.confignode.core.command.TemplateCommand;
 import io.sluice.confignode.core.metadata.Database;
@@ -445,6 +447,18 @@ public final class ConfigNodeHandler extends RightsCalls {
           leader.features().require(Feature.SENDER_TABLE);
           leader.senders().drop(sender, pipe);
         });
+  }
+
+  @Override
+  public RevokeSenderResp revokeSender(String sender) {
+    return leading.answer(
+        leader -> {
+          RevokeSender command = leader.senders().revocation(sender);
+          String note = command.note(group.image());
+          leader.decideForAll(command);
+          return new RevokeSenderResp(success()).setNote(note);
+        },
+        RevokeSenderResp::new);
   }
 
   @Override

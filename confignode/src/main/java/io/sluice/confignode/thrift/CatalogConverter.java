@@ -34,6 +34,7 @@ public final class CatalogConverter {
         .setRoles(UserConverter.roles(image))
         .setQuotas(quotas(image))
         .setPartings(pendingDrops(image))
+        .setRevoked(revoked(image))
         .setDeliveredDrops(deliveredDrops(image))
         .setTemplates(TemplateConverter.templates(image))
         .setTemplatePaths(TemplateConverter.paths(image))
@@ -96,6 +97,9 @@ public final class CatalogConverter {
     if (!before.deliveredDrops().equals(image.deliveredDrops())) {
       change.setDeliveredDrops(deliveredDrops(image));
     }
+    if (!before.revocations().equals(image.revocations())) {
+      change.setRevoked(revoked(image));
+    }
     if (!before.quotas().equals(image.quotas())) {
       change.setQuotas(quotas(image));
     }
@@ -125,6 +129,14 @@ public final class CatalogConverter {
                     database,
                     new SpaceQuotaInfo(quota.devices(), quota.series(), quota.diskBytes())));
     return quotas;
+  }
+
+  private static Map<String, String> revoked(ClusterImage image) {
+    Map<String, String> revoked = new HashMap<>();
+    image
+        .revocations()
+        .forEach((id, revocation) -> revoked.put(id.toString(), revocation.certificate()));
+    return revoked;
   }
 
   private static List<DeliveredDropInfo> deliveredDrops(ClusterImage image) {

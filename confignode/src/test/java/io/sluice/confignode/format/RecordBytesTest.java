@@ -30,6 +30,7 @@ import io.sluice.confignode.core.metadata.PipeProcedure;
 import io.sluice.confignode.core.metadata.PipeSink;
 import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.core.metadata.RegionChange;
+import io.sluice.confignode.core.metadata.Revocation;
 import io.sluice.confignode.core.metadata.Sender;
 import io.sluice.confignode.core.metadata.SinkOptions;
 import io.sluice.confignode.core.metadata.SpaceQuota;
@@ -339,6 +340,9 @@ class RecordBytesTest {
               new DeliveredDrop(
                   3, 4, ID, "root.a", 5, 6, new DropBytes(ByteBuffer.wrap(new byte[] {7, 8})))));
 
+  private static final List<MetadataRecord> REVOCATIONS =
+      List.of(new MetadataRecord.RevocationSet(new Revocation(ID, "a", "CN=a", 5)));
+
   private static final Proposal PROPOSAL = new Proposal(ID, 5, 29, RECORDS);
 
   @Test
@@ -360,6 +364,7 @@ class RecordBytesTest {
                 SENDERS,
                 RECEIPTS,
                 DELIVERED_DROPS,
+                REVOCATIONS,
                 List.of(new MetadataRecord.FeatureLevelSet(3)))
             .flatMap(List::stream)
             .map(MetadataRecord::getClass)
@@ -505,6 +510,14 @@ class RecordBytesTest {
     ClusterImage image = ClusterImage.EMPTY.replay(RECORDS).replay(CONTINUOUS_QUERIES);
     assertThat(image.continuousQueries().get("stündlich").dueAtMs()).isEqualTo(1_700_003_600_013L);
     assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
+  }
+
+  @Test
+  void revocationsAreTheGoldenBytes() throws IOException {
+    Proposal proposal = new Proposal(ID, 5, 40, REVOCATIONS);
+    assertThat(hex(proposal.toBytes())).isEqualTo(golden("revocations-v1.hex"));
+    assertThat(Proposal.fromBytes(ByteBuffer.wrap(proposal.toBytes()), "entry"))
+        .isEqualTo(proposal);
   }
 
   @Test

@@ -103,7 +103,10 @@ class SenderTableTest {
   }
 
   private List<SenderInfo> rows() {
-    return table.list().stream().filter(row -> !row.isRetired()).toList();
+    return table.unsorted().stream()
+        .sorted(SenderTable.PROBLEMS_FIRST)
+        .filter(row -> !row.isRetired())
+        .toList();
   }
 
   private List<String> states() {
@@ -377,14 +380,14 @@ class SenderTableTest {
     stranger.getPeer().setUser("site2");
     stranger.getPipe().setCreatedAtMs(6);
     hear(own, stranger, stranger.deepCopy().setStatus(PipeStatus.DROP));
-    assertThat(table.list())
+    assertThat(table.unsorted())
         .singleElement()
         .matches(row -> row.getPeer().getUser().equals("edge"))
         .matches(row -> row.getState() == SenderState.ONLINE);
 
     own.getPeer().setUser("renamed");
     hear(own);
-    assertThat(table.list().get(0).getPeer().getUser()).isEqualTo("renamed");
+    assertThat(table.unsorted().get(0).getPeer().getUser()).isEqualTo("renamed");
   }
 
   /** IoTDB does not tell when its pipe was created. */
@@ -395,7 +398,7 @@ class SenderTableTest {
     SenderContact stranger = own.deepCopy().setChannel("other");
     stranger.getPeer().setUser("site2");
     hear(own, stranger);
-    assertThat(table.list())
+    assertThat(table.unsorted())
         .singleElement()
         .matches(row -> row.getPeer().getUser().equals("edge"))
         .matches(row -> row.getPipe().getCreatedAtMs() != 0);

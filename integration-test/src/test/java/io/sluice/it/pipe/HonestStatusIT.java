@@ -1,16 +1,16 @@
 package io.sluice.it.pipe;
 
+import static io.sluice.it.pipe.NodeStatements.column;
+import static io.sluice.it.pipe.NodeStatements.eventually;
+import static io.sluice.it.pipe.NodeStatements.run;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.sluice.it.Meters;
 import io.sluice.it.Sql;
 import io.sluice.it.TestClusters;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
-import java.time.Duration;
 import java.util.List;
-import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -175,22 +175,5 @@ class HonestStatusIT {
 
   private static List<String> causes(LocalNode node, String pipe) throws Exception {
     return column(node, "SHOW PIPE " + pipe + " DETAILS", "Cause");
-  }
-
-  private static List<String> column(LocalNode node, String query, String column) throws Exception {
-    try (Sql sql = Sql.at(node)) {
-      Sql.Table table = sql.table(query);
-      return table.rows().stream().map(row -> String.valueOf(table.value(row, column))).toList();
-    }
-  }
-
-  private static void run(LocalNode node, String... statements) throws Exception {
-    try (Sql sql = Sql.at(node)) {
-      sql.run(statements);
-    }
-  }
-
-  private static void eventually(ThrowingRunnable check) {
-    await().atMost(Duration.ofSeconds(20)).untilAsserted(check);
   }
 }

@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
@@ -55,6 +56,7 @@ public final class Restore {
    *
    * @param backup the number of the backup; by default the latest one
    * @param node the ID of a node in the backup; required for a cluster
+   * @param previous where the node's former data is, if it is not beside the new
    * @param environment {@code SLUICE_<key>} overrides a directory, as it does for a node
    */
   public record Request(
@@ -63,6 +65,7 @@ public final class Restore {
       Path conf,
       OptionalInt backup,
       OptionalInt node,
+      Optional<Path> previous,
       Map<String, String> environment) {}
 
   private Restore(Request request, NodeBackup node, ChunkStore chunks, PrintStream out) {
@@ -90,8 +93,7 @@ public final class Restore {
       int number = request.backup().orElse(Collections.max(source.numbers()));
       BackupIndex index = source.index(number);
       NodeBackup node = select(index, request.node());
-      new Restore(request, node, source.chunks(), out)
-          .restore(new ClusterState(index, source.chunks()), node);
+      new Restore(request, node, source.chunks(), out).restore(source, index, node);
       out.printf(
           Locale.ROOT,
           "Restored %s to %s from backup %d, as of %s.%n",
@@ -116,14 +118,18 @@ public final class Restore {
     return matching.get(0);
   }
 
-  private void restore(ClusterState cluster, NodeBackup node) throws IOException {
+  private void restore(BackupDirectory source, BackupIndex index, NodeBackup node)
+      throws IOException {
+    var cluster = new ClusterState(index, chunks);
+    var previous = new PreviousDirectories(request.home(), request.previous());
+    var lists = new SenderLists(request);
     UnfinishedCommand marker = new UnfinishedCommand(request.home());
     Set<Path> directories = new TreeSet<>(dataRoots.values());
     try (StoppedNode stopped = StoppedNode.require(request.home(), directories)) {
-      boolean resumed = marker.resume(COMMAND).isPresent();
+      Optional<List<String>> resumed = marker.resume(COMMAND);
       for (Path directory : directories) {
         // The operator may have moved the old data back since the interruption.
-        if (!resumed || !Files.exists(directory.resolve(RESTORING))) {
+        if (resumed.isEmpty() || !Files.exists(directory.resolve(RESTORING))) {
           requireEmpty(directory);
         }
       }
@@ -131,11 +137,24 @@ public final class Restore {
       new BackupCheck(chunks).verify(files);
 
       PrivateFiles.createDirectories(request.home());
-      marker.begin(COMMAND, List.of());
+      // An interrupted restore may have replaced the configuration already.
+      List<String> formerLists =
+          resumed.orElseGet(
+              () ->
+                  node.hasDataNode()
+                      ? lists.read(previous.of(roots.get(Parameters.DN_SYSTEM_DIR.key())))
+                      : List.of());
+      marker.begin(COMMAND, formerLists);
       for (Path directory : directories) {
         markAndClear(directory);
       }
       write(files);
+      if (node.hasConfigNode()) {
+        Path directory = roots.get(Parameters.CN_SYSTEM_DIR.key());
+        new LaterAccess(cluster.metadata(), index, out)
+            .keep(directory, previous.of(directory), source);
+      }
+      lists.keep(formerLists, out);
       if (node.hasDataNode()) {
         new DroppedRegionsFile(roots.get(Parameters.DN_SYSTEM_DIR.key()))
             .write(cluster.droppedRegions(files.keySet()));

@@ -54,6 +54,11 @@ public final class ClusterState {
     }
   }
 
+  /** Returns the metadata that a restore of this state has. */
+  public ClusterImage metadata() {
+    return metadata;
+  }
+
   /** Returns the IDs of the cluster's DataNodes that have no copy. */
   public List<Integer> missingDataNodes() {
     return missing(metadata.nodes().dataNodes().keySet());

@@ -98,6 +98,7 @@ statement
       ({"FORCE".equalsIgnoreCase(getCurrentToken().getText())}? force=ID)? DETACHED?      # repairPipe
   | SHOW SENDERS (WHERE condition)? limits                                                # showSenders
   | DROP SENDER (sender=identifier | STRING) (PIPE pipe=identifier)?                      # dropSender
+  | REVOKE SENDER (sender=identifier | STRING)                                            # revokeSender
   | FETCH PIPE identifier WHERE condition DETACHED?                                       # fetchPipe
   | SHOW TASKS                                                                            # showTasks
   | SHOW TASK INT                                                                         # showTask

@@ -378,6 +378,14 @@ public final class StatementBuilder extends ClusterBuilder {
   }
 
   @Override
+  public Statement visitRevokeSender(SqlGrammar.RevokeSenderContext context) {
+    return new SenderStatement.Revoke(
+        context.sender == null
+            ? Words.unquoted(context.STRING().getText())
+            : Words.name(context.sender));
+  }
+
+  @Override
   public Statement visitDropSender(SqlGrammar.DropSenderContext context) {
     return new SenderStatement.Drop(
         context.sender == null

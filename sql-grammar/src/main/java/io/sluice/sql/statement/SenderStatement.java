@@ -18,4 +18,11 @@ public sealed interface SenderStatement extends Statement {
    * @param pipe null for all of its pipes
    */
   record Drop(String sender, String pipe) implements SenderStatement {}
+
+  /**
+   * REVOKE SENDER sender.
+   *
+   * @param sender the name or the id of a cluster
+   */
+  record Revoke(String sender) implements SenderStatement {}
 }

@@ -10,10 +10,12 @@ import io.sluice.sync.receiver.contact.ForeignContact;
 import io.sluice.sync.receiver.contact.ForeignPipe;
 import io.sluice.sync.receiver.contact.SenderContacts;
 import io.sluice.sync.receiver.net.ReceiverConnection;
+import io.sluice.sync.receiver.net.RevocationGate;
 import io.sluice.sync.receiver.port.SenderUsers;
 import io.sluice.sync.receiver.staging.IncomingFiles;
 import java.net.InetSocketAddress;
 import java.util.Collection;
+import java.util.UUID;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +37,8 @@ public final class ForeignSender {
 
   /** Null unless the sender is admitted. */
   private ForeignContact contact;
+
+  private UUID cluster;
 
   /** Both null for a sender without a user. */
   private String user;
@@ -95,11 +99,15 @@ public final class ForeignSender {
       throw reject(claimed, refused);
     }
     try {
+      if (users.isRevoked(pipe.clusterId(), admission.subject(channel))) {
+        throw reject(claimed, RevocationGate.REFUSAL);
+      }
       if (name == null && users.required()) {
         throw reject(claimed, userRequired());
       }
       S session = logIn(claimed, name, login);
       user = name;
+      cluster = pipe.clusterId();
       verifier = name == null ? null : users.verifier(name).orElse(null);
       contact = claimed;
       contact.heard();
@@ -122,7 +130,9 @@ public final class ForeignSender {
   /** Checks a request of an admitted sender against the current rules and users. */
   public void check() throws StatusException {
     Frame.Refused refused = brokenRule.get();
-    if (refused == null && user == null && users.required()) {
+    if (users.isRevoked(cluster, admission.subject(channel))) {
+      refused = RevocationGate.REFUSAL;
+    } else if (refused == null && user == null && users.required()) {
       refused = userRequired();
     } else if (refused == null
         && user != null

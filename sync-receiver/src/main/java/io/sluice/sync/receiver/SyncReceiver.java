@@ -22,6 +22,7 @@ import io.sluice.sync.receiver.contact.ContactRecorder;
 import io.sluice.sync.receiver.contact.SenderContacts;
 import io.sluice.sync.receiver.net.ProcessGate;
 import io.sluice.sync.receiver.net.ReceiverConnection;
+import io.sluice.sync.receiver.net.RevocationGate;
 import io.sluice.sync.receiver.net.SessionHost;
 import io.sluice.sync.receiver.port.ChangesetSplitter;
 import io.sluice.sync.receiver.port.SenderUsers;
@@ -111,6 +112,7 @@ public final class SyncReceiver implements AutoCloseable {
             contacts,
             () -> rules.subject(tls(pipeline.channel())),
             () -> RefusedCertificates.shown(tls(pipeline.channel()))),
+        new RevocationGate(host.users(), () -> RefusedCertificates.shown(tls(pipeline.channel()))),
         new ProcessGate(host, processes),
         new ReceiverConnection(host, new Door()));
   }

@@ -274,28 +274,33 @@ public sealed interface Frame {
    */
   record Asker(Source source, long pipeNumber, String database) {}
 
+  /** A frame with which a sender asks about its data at the receiver. */
+  interface Question {
+    Asker asker();
+  }
+
   /** Asks for hashes of what the receiver holds. Since version 2. */
-  record DigestsWanted(Asker asker, List<DigestSpans> parts) implements FromSender {
+  record DigestsWanted(Asker asker, List<DigestSpans> parts) implements FromSender, Question {
     public DigestsWanted {
       parts = List.copyOf(parts);
     }
   }
 
   /** Asks for a page of rows' hashes. Since version 2. */
-  record RowsWanted(Asker asker, DigestPart part, TimeRange span) implements FromSender {}
+  record RowsWanted(Asker asker, DigestPart part, TimeRange span) implements FromSender, Question {}
 
   /**
    * Asks which of the receiver's files are corrupt that hold rows of the asker's cluster alone.
    * Since version 3.
    */
-  record CorruptWanted(Asker asker) implements FromSender {}
+  record CorruptWanted(Asker asker) implements FromSender, Question {}
 
   /**
    * Brings rows of the asker's region for one of those files. Since version 3.
    *
    * @param file as {@link Corrupt} named it
    */
-  record Repair(Asker asker, CorruptFile file, RowsPart part) implements FromSender {}
+  record Repair(Asker asker, CorruptFile file, RowsPart part) implements FromSender, Question {}
 
   /**
    * Answers {@link Identify}, of a user that exists or not. Since version 2.
@@ -384,7 +389,7 @@ public sealed interface Frame {
   }
 
   /** Asks for the receiver's TTLs in the asker's database. Since version 5. */
-  record TtlsWanted(Asker asker) implements FromSender {}
+  record TtlsWanted(Asker asker) implements FromSender, Question {}
 
   /** Answers {@link TtlsWanted}. Later hashes on the same connection use these cutoffs. */
   record Ttls(ExpiryCutoffs cutoffs) implements FromReceiver {}
@@ -425,7 +430,7 @@ public sealed interface Frame {
    */
   record UnselectedWanted(
       Asker asker, CorruptFile file, PathPrefix prefix, List<PathPattern> patterns)
-      implements FromSender {
+      implements FromSender, Question {
     public UnselectedWanted {
       patterns = List.copyOf(patterns);
     }

@@ -22,7 +22,9 @@ public sealed interface Command
         RegionCommand,
         RemovalCommand,
         RightsCommand,
+        RevokeSender,
         SaveSenders,
+        KeepAccess,
         SetSpaceQuota,
         TemplateCommand,
         UserCommand {

@@ -95,7 +95,7 @@ public sealed interface UserCommand extends Command {
   }
 
   /** Deactivates a user's queries, so that they never run as a later user of the same name. */
-  private static List<MetadataRecord> detachContinuousQueries(ClusterImage image, String user) {
+  static List<MetadataRecord> detachContinuousQueries(ClusterImage image, String user) {
     List<MetadataRecord> records = new ArrayList<>();
     for (ContinuousQuery query : image.continuousQueries().values()) {
       if (query.user().equals(user)) {

@@ -5,6 +5,7 @@ import io.sluice.common.feature.FeatureLevels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * All that is known of the cluster, as of one point of the metadata log. Immutable; made only by
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param senders the pipes of other clusters that send to this one, by {@link Sender#key}
  * @param quotas by the name of a database, which need not exist
  * @param receipts what IoTDB senders have brought, by stream
+ * @param revocations by the cluster ID of the sender
  * @param featureLevel the cluster feature level, which never falls
  * @param catalogVersion rises with every change of what DataNodes cache: nodes, databases, regions,
  *     users, templates
@@ -35,6 +37,7 @@ public record ClusterImage(
     PersistentMap<String, SpaceQuota> quotas,
     PersistentMap<String, Receipts> receipts,
     DeliveredDrops deliveredDrops,
+    PersistentMap<UUID, Revocation> revocations,
     int featureLevel,
     long catalogVersion,
     long revision) {
@@ -53,6 +56,7 @@ public record ClusterImage(
           PersistentMap.empty(),
           PersistentMap.empty(),
           DeliveredDrops.NONE,
+          PersistentMap.empty(),
           FeatureLevels.OF_0_1_0,
           0,
           0);
@@ -118,6 +122,7 @@ public record ClusterImage(
         (stream, r) ->
             records.add(
                 new MetadataRecord.ReceiptsAdded(stream, r.updatedAtMs(), r.fingerprints())));
+    revocations.values().forEach(r -> records.add(new MetadataRecord.RevocationSet(r)));
     deliveredDrops.drops().forEach(drop -> records.add(new MetadataRecord.DropDelivered(drop)));
     records.add(
         new MetadataRecord.CountersSet(
@@ -172,6 +177,13 @@ public record ClusterImage(
   ClusterImage with(DeliveredDrops changed) {
     Draft next = new Draft();
     next.deliveredDrops = changed;
+    next.catalogVersion++;
+    return next.image();
+  }
+
+  ClusterImage with(Revocation revocation) {
+    Draft next = new Draft();
+    next.revocations = revocations.with(revocation.clusterId(), revocation);
     next.catalogVersion++;
     return next.image();
   }
@@ -245,6 +257,7 @@ public record ClusterImage(
     private PersistentMap<String, SpaceQuota> quotas = ClusterImage.this.quotas;
     private PersistentMap<String, Receipts> receipts = ClusterImage.this.receipts;
     private DeliveredDrops deliveredDrops = ClusterImage.this.deliveredDrops;
+    private PersistentMap<UUID, Revocation> revocations = ClusterImage.this.revocations;
     private int featureLevel = ClusterImage.this.featureLevel;
     private long catalogVersion = ClusterImage.this.catalogVersion;
     private long revision = ClusterImage.this.revision;
@@ -263,6 +276,7 @@ public record ClusterImage(
           quotas,
           receipts,
           deliveredDrops,
+          revocations,
           featureLevel,
           catalogVersion,
           revision);

@@ -212,6 +212,14 @@ public sealed interface MetadataRecord {
     }
   }
 
+  /** A sender is revoked. */
+  record RevocationSet(Revocation revocation) implements MetadataRecord {
+    @Override
+    public ClusterImage replayOn(ClusterImage image) {
+      return image.with(revocation);
+    }
+  }
+
   /** A pipe with SyncDelOp has delivered the drop of a region. */
   record DropDelivered(DeliveredDrop drop) implements MetadataRecord {
     @Override
@@ -246,6 +254,7 @@ public sealed interface MetadataRecord {
           image.quotas(),
           image.receipts(),
           image.deliveredDrops(),
+          image.revocations(),
           image.featureLevel(),
           catalogVersion,
           revision);

@@ -41,6 +41,9 @@ final class CatalogModel {
     if (change.isSetUsers()) {
       catalog.setUsers(change.getUsers()).setRoles(change.getRoles());
     }
+    if (change.isSetRevoked()) {
+      catalog.setRevoked(change.getRevoked());
+    }
     if (change.isSetDeliveredDrops()) {
       catalog.setDeliveredDrops(change.getDeliveredDrops());
     }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -39,6 +40,8 @@ public final class CatalogIndex {
   private final PersistentMap<UUID, Place> places;
   private final Map<Integer, DataNodeLocation> dataNodes = new HashMap<>();
   private final Map<String, UserInfo> users = new HashMap<>();
+  private final Set<UUID> revokedClusters = new HashSet<>();
+  private final Set<String> revokedSubjects = new HashSet<>();
   private final Map<UUID, PartingRegion> pendingDrops = new HashMap<>();
   private final NavigableMap<String, Long> ttlRules = new TreeMap<>();
 
@@ -121,6 +124,7 @@ public final class CatalogIndex {
     return next.setUsers(change.isSetUsers() ? change.getUsers() : before.getUsers())
         .setTtlRules(change.isSetTtlRules() ? change.getTtlRules() : before.getTtlRules())
         .setRoles(change.isSetRoles() ? change.getRoles() : before.getRoles())
+        .setRevoked(change.isSetRevoked() ? change.getRevoked() : before.getRevoked())
         .setQuotas(change.isSetQuotas() ? change.getQuotas() : before.getQuotas())
         .setDeliveredDrops(
             change.isSetDeliveredDrops() ? change.getDeliveredDrops() : before.getDeliveredDrops())
@@ -131,7 +135,18 @@ public final class CatalogIndex {
         .setFunctions(change.isSetFunctions() ? change.getFunctions() : before.getFunctions());
   }
 
+  /** Returns whether a sender is revoked. Its cluster may be null, and its subject empty. */
+  public boolean isRevoked(UUID cluster, String subject) {
+    return revokedClusters.contains(cluster)
+        || (!subject.isEmpty() && revokedSubjects.contains(subject));
+  }
+
   private void indexWholeLists() {
+    if (catalog.isSetRevoked()) {
+      catalog.getRevoked().keySet().forEach(id -> revokedClusters.add(UUID.fromString(id)));
+      revokedSubjects.addAll(catalog.getRevoked().values());
+    }
+
     if (catalog.isSetTtlRules()) {
       ttlRules.putAll(catalog.getTtlRules());
     }

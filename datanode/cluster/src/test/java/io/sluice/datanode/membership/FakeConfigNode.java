@@ -30,6 +30,7 @@ import io.sluice.common.rpc.RegisterConfigNodeReq;
 import io.sluice.common.rpc.RegisterConfigNodeResp;
 import io.sluice.common.rpc.RegisterDataNodeReq;
 import io.sluice.common.rpc.RegisterDataNodeResp;
+import io.sluice.common.rpc.RevokeSenderResp;
 import io.sluice.common.rpc.SenderInfo;
 import io.sluice.common.rpc.SendersReport;
 import io.sluice.common.rpc.SendersReportResp;
@@ -447,6 +448,11 @@ public class FakeConfigNode implements ConfigNodeService.Iface {
 
   @Override
   public ProcessReportResp reportSenderProcesses(ProcessReport report) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public RevokeSenderResp revokeSender(String sender) {
     throw new UnsupportedOperationException();
   }
 

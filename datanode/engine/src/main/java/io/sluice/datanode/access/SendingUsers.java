@@ -11,6 +11,7 @@ import io.sluice.sync.receiver.port.SenderUsers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /** Authenticates senders of other clusters as users of this cluster. Thread-safe. */
 public final class SendingUsers implements SenderUsers {
@@ -42,6 +43,11 @@ public final class SendingUsers implements SenderUsers {
   @Override
   public Optional<Verifier> verifier(String user) {
     return users.verifier(user);
+  }
+
+  @Override
+  public boolean isRevoked(UUID cluster, String subject) {
+    return catalog.index().isRevoked(cluster, subject);
   }
 
   @Override

@@ -116,6 +116,7 @@ public final class StatementNeeds {
           Map.entry(PipeStatement.Details.class, Need.of(Privilege.SHOW_PIPES)),
           Map.entry(PipeStatement.Quarantine.class, Need.of(Privilege.SHOW_PIPES)),
           Map.entry(SenderStatement.Show.class, Need.of(Privilege.SHOW_PIPES)),
+          Map.entry(SenderStatement.Revoke.class, Need.of(Privilege.DELETE_USER)),
           Map.entry(SenderStatement.Drop.class, Need.of(Privilege.DROP_PIPE)),
           Map.entry(TemplateStatement.Create.class, Need.of(Privilege.UPDATE_TEMPLATE)),
           Map.entry(TemplateStatement.Extend.class, Need.of(Operation.ALTER_TEMPLATE)),

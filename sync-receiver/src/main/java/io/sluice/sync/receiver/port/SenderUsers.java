@@ -2,6 +2,7 @@ package io.sluice.sync.receiver.port;
 
 import io.sluice.common.credential.Verifier;
 import java.util.Optional;
+import java.util.UUID;
 
 /** The users of this cluster, as far as senders come in their names. Thread-safe. */
 public interface SenderUsers {
@@ -56,6 +57,16 @@ public interface SenderUsers {
 
   /** What proofs of that user are checked with; empty for one that does not exist. May be slow. */
   Optional<Verifier> verifier(String user);
+
+  /**
+   * Returns whether REVOKE SENDER has locked out a cluster or a certificate. Quick.
+   *
+   * @param cluster null if the sender has not named it
+   * @param subject of the certificate; empty for none
+   */
+  default boolean isRevoked(UUID cluster, String subject) {
+    return false;
+  }
 
   /** Whether the user is still there with this password. Quick. */
   boolean holds(String user, Verifier verifier);

@@ -2,6 +2,7 @@ package io.sluice.datanode.statement.sender;
 
 import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.feature.Feature;
+import io.sluice.common.rpc.RevokeSenderResp;
 import io.sluice.common.rpc.SenderInfo;
 import io.sluice.common.rpc.SendersResp;
 import io.sluice.common.status.StatusException;
@@ -18,7 +19,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.tsfile.enums.TSDataType;
 
-/** Executes SHOW SENDERS and DROP SENDER. Thread-safe. */
+/** Executes SHOW SENDERS, DROP SENDER and REVOKE SENDER. Thread-safe. */
 public final class SenderStatements {
   private final ConfigNodeClient configNode;
   private final Supplier<ClusterFeatures> features;
@@ -35,6 +36,12 @@ public final class SenderStatements {
       String pipe = Objects.requireNonNullElse(drop.pipe(), "");
       RemoteFailure.check(configNode.call(node -> node.dropSender(drop.sender(), pipe)));
       return new StatementResult.Done();
+    }
+    if (statement instanceof SenderStatement.Revoke revoke) {
+      features.get().require(Feature.REVOCATIONS);
+      RevokeSenderResp answer = configNode.call(node -> node.revokeSender(revoke.sender()));
+      RemoteFailure.check(answer.getStatus());
+      return new StatementResult.Done(answer.getNote());
     }
     return show((SenderStatement.Show) statement, zone);
   }

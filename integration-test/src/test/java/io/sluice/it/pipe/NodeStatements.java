@@ -1,0 +1,33 @@
+package io.sluice.it.pipe;
+
+import static org.awaitility.Awaitility.await;
+
+import io.sluice.it.Sql;
+import io.sluice.tools.local.LocalNode;
+import java.time.Duration;
+import java.util.List;
+import org.awaitility.core.ThrowingRunnable;
+
+/**
+ * Runs statements as root, each call in a session of its own, so that nodes can restart in between.
+ */
+final class NodeStatements {
+  private NodeStatements() {}
+
+  static List<String> column(LocalNode node, String query, String column) throws Exception {
+    try (Sql sql = Sql.at(node)) {
+      Sql.Table table = sql.table(query);
+      return table.rows().stream().map(row -> String.valueOf(table.value(row, column))).toList();
+    }
+  }
+
+  static void run(LocalNode node, String... statements) throws Exception {
+    try (Sql sql = Sql.at(node)) {
+      sql.run(statements);
+    }
+  }
+
+  static void eventually(ThrowingRunnable check) {
+    await().atMost(Duration.ofSeconds(20)).untilAsserted(check);
+  }
+}

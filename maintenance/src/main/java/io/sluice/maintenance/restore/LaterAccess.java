@@ -1,0 +1,158 @@
+package io.sluice.maintenance.restore;
+
+import io.sluice.confignode.core.command.KeepAccess;
+import io.sluice.confignode.core.metadata.ClusterImage;
+import io.sluice.confignode.core.metadata.MetadataRecord;
+import io.sluice.confignode.raft.KeptAccessFile;
+import io.sluice.confignode.raft.StoredMetadata;
+import io.sluice.maintenance.store.BackupDirectory;
+import io.sluice.maintenance.store.BackupIndex;
+import io.sluice.maintenance.store.ClusterState;
+import io.sluice.maintenance.store.NodeBackup;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Keeps a restore from admitting senders that were locked out after its backup (ADR 81). */
+final class LaterAccess {
+  private final ClusterImage backup;
+  private final BackupIndex index;
+  private final PrintStream out;
+
+  /** A state of the metadata, and when it was last current. */
+  private record State(ClusterImage image, long atMs) {}
+
+  LaterAccess(ClusterImage backup, BackupIndex index, PrintStream out) {
+    this.backup = backup;
+    this.index = index;
+    this.out = out;
+  }
+
+  /**
+   * Leaves the later changes in the restored ConfigNode's directory, and reports them.
+   *
+   * @param previous directories that the ConfigNode may have had before the restore
+   */
+  void keep(Path directory, List<Path> previous, BackupDirectory backups) throws IOException {
+    List<State> found = previous.stream().flatMap(place -> read(place).stream()).toList();
+    Optional<State> live =
+        found.stream().filter(this::followsBackup).max(Comparator.comparingLong(State::atMs));
+    Optional<State> saved =
+        latestBackup(backups)
+            .filter(
+                state ->
+                    live.isEmpty()
+                        || (state.atMs() > live.get().atMs()
+                            && !state.image().equals(live.get().image())));
+    Optional<State> newest = saved.or(() -> live);
+    ClusterImage newer = withRevocations(newest.map(State::image).orElse(backup), found);
+    if (backup.senders().isEmpty() && newer.senders().isEmpty()) {
+      return;
+    }
+
+    KeepAccess changes = KeepAccess.between(backup, newer);
+    if (!changes.records().isEmpty()) {
+      new KeptAccessFile(directory).write(changes);
+      out.println("Kept these later changes:");
+      changes.records().stream()
+          .flatMap(record -> describe(record).stream())
+          .distinct()
+          .forEach(line -> out.println("  " + line));
+    }
+    if (live.isEmpty() || saved.isPresent()) {
+      out.printf(
+          Locale.ROOT,
+          """
+          WARNING: It is not known which senders were locked out after %s, because this node's former data was not found or is unreadable.
+          Such senders can connect again. Repeat every later REVOKE SENDER, DROP USER, DROP JOIN TOKEN and change of a password before you open the cluster to them. If you have the former data, restore again with --previous DIR.
+          """,
+          Instant.ofEpochMilli(newest.map(State::atMs).orElse(startedAtMs(index))));
+    }
+  }
+
+  /** A revocation is permanent, so it counts even if its copy is of another history. */
+  private static ClusterImage withRevocations(ClusterImage image, List<State> copies) {
+    return image.replay(
+        copies.stream()
+            .flatMap(copy -> copy.image().revocations().values().stream())
+            .filter(revocation -> !image.revocations().containsKey(revocation.clusterId()))
+            .<MetadataRecord>map(MetadataRecord.RevocationSet::new)
+            .toList());
+  }
+
+  /** An older copy lacks users that the backup has, which must not count as dropped. */
+  private boolean followsBackup(State state) {
+    return state.image().equals(backup)
+        || (state.image().revision() > backup.revision() && state.atMs() >= startedAtMs(index));
+  }
+
+  private Optional<State> read(Path directory) {
+    Path log = directory.resolve("raft").resolve(index.clusterId().toString());
+    if (!Files.isDirectory(log)) {
+      return Optional.empty();
+    }
+
+    try (Stream<Path> files = Files.walk(log)) {
+      long atMs =
+          files
+              .filter(Files::isRegularFile)
+              .mapToLong(file -> file.toFile().lastModified())
+              .max()
+              .orElse(0);
+      ClusterImage image = new StoredMetadata(log).image();
+      List<MetadataRecord> waiting =
+          new KeptAccessFile(directory)
+              .read()
+              .map(changes -> changes.decide(image, atMs))
+              .orElse(List.of());
+      return Optional.of(
+          new State(waiting.isEmpty() ? image : image.replay(waiting).nextRevision(), atMs));
+    } catch (IOException | UncheckedIOException e) {
+      out.println("Cannot read the former metadata in " + directory + ": " + e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  private Optional<State> latestBackup(BackupDirectory backups) {
+    try {
+      int number = Collections.max(backups.numbers());
+      BackupIndex latest = backups.index(number);
+      if (startedAtMs(latest) <= startedAtMs(index)) {
+        return Optional.empty();
+      }
+      return Optional.of(
+          new State(new ClusterState(latest, backups.chunks()).metadata(), startedAtMs(latest)));
+    } catch (IOException e) {
+      out.println("Cannot read the metadata of the latest backup: " + e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  private static long startedAtMs(BackupIndex backup) {
+    return backup.nodes().stream().mapToLong(NodeBackup::startedAtMs).min().orElseThrow();
+  }
+
+  private static Optional<String> describe(MetadataRecord record) {
+    if (record instanceof MetadataRecord.RevocationSet set) {
+      return Optional.of(
+          ("Sender " + set.revocation().clusterId() + " " + set.revocation().name()).strip()
+              + " is revoked.");
+    } else if (record instanceof MetadataRecord.UserGone gone) {
+      return Optional.of("User " + gone.name() + " is dropped.");
+    } else if (record instanceof MetadataRecord.UserSet set) {
+      return Optional.of("User " + set.user().name() + " has its latest password.");
+    } else if (record instanceof MetadataRecord.UserRightsSet set) {
+      return Optional.of("User " + set.user() + " has its latest privileges.");
+    }
+    return Optional.empty();
+  }
+}
