@@ -237,7 +237,8 @@ final class SimFeed {
     // Small changesets make even these short histories a backlog.
     Optional<RowBounds> bounds =
         Optional.ofNullable(stream)
-            .map(accepted -> new RowBounds(accepted.bounds(open).positions(), 2, open.fileEnd()));
+            .map(
+                accepted -> new RowBounds(accepted.bounds(open, 0).positions(), 2, open.fileEnd()));
     var wanted =
         new Wanted(
             pipeNumber,

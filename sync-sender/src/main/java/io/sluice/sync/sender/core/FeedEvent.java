@@ -77,6 +77,7 @@ public sealed interface FeedEvent {
    * @param bytes the length of the frames
    * @param lingerMs how long to wait before the next range is opened; 0 if that is ready already
    * @param newest whether no newer row was waiting
+   * @param delayMs how long the rows have waited for the rate limit
    */
   record OpenedRows(
       long token,
@@ -86,7 +87,8 @@ public sealed interface FeedEvent {
       List<Frame.FromSender> frames,
       long bytes,
       long lingerMs,
-      boolean newest)
+      boolean newest,
+      long delayMs)
       implements FeedEvent {
     /** Creates a range after which the feed lingers exactly if it has the newest rows. */
     public OpenedRows(
@@ -97,7 +99,12 @@ public sealed interface FeedEvent {
         List<Frame.FromSender> frames,
         long bytes,
         long lingerMs) {
-      this(token, end, cutBy, via, frames, bytes, lingerMs, lingerMs > 0);
+      this(token, end, cutBy, via, frames, bytes, lingerMs, lingerMs > 0, 0);
+    }
+
+    /** Returns the same rows after they have waited for the rate limit. */
+    public OpenedRows delayedBy(long ms) {
+      return new OpenedRows(token, end, cutBy, via, frames, bytes, lingerMs, newest, ms);
     }
   }
 

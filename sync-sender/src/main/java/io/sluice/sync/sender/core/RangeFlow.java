@@ -161,7 +161,7 @@ final class RangeFlow {
   void openedRows(FeedEvent.OpenedRows opened, long nowMs) {
     if (opened.token() == opening) {
       waiting = opened;
-      waitingSinceMs = nowMs;
+      waitingSinceMs = nowMs - opened.delayMs();
       sendWaitingRows(nowMs);
     }
   }

@@ -130,6 +130,11 @@ public final class SendWindow {
     return Math.max(CHUNK_BYTES_MIN, limitBytes / CHUNKS_PER_WINDOW);
   }
 
+  /** Returns the size of the next chunk under a limit of the sink. */
+  public long chunkBytes(long bytesMax) {
+    return Math.max(CHUNK_BYTES_MIN, Math.min(bytesMax, chunkBytes()));
+  }
+
   /** Returns the size of the files that must be announced in advance to keep the link busy. */
   public long announcedBytes() {
     return baseMs < NEAR_MS ? 0 : Math.min(ANNOUNCED_BYTES_MAX, WINDOWS_ANNOUNCED * limitBytes);

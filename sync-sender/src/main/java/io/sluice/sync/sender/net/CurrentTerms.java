@@ -158,6 +158,19 @@ public final class CurrentTerms {
     return budget().filter(BudgetState::usedUp).isPresent();
   }
 
+  /**
+   * Returns the size of a piece that neither delays the next one nor overshoots the budget by much.
+   */
+  long burstBytes() {
+    long rate = limit().bytesPerSecondMax();
+    long left =
+        budget()
+            .filter(state -> !state.usedUp())
+            .map(state -> state.limitBytes() - state.usedBytes())
+            .orElse(Long.MAX_VALUE);
+    return Math.min(rate == 0 ? Long.MAX_VALUE : rate / 2, left / 8);
+  }
+
   /** Returns the state of the sink's byte budget, if it has one. */
   public Optional<BudgetState> budget() {
     return meter.state(terms.link());

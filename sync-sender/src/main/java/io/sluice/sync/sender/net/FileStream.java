@@ -86,7 +86,7 @@ final class FileStream {
         && (next != null || source.more())) {
       try {
         if (next == null) {
-          next = source.read(terms.now(), window.chunkBytes(), channel.alloc());
+          next = source.read(terms.now(), window.chunkBytes(terms.burstBytes()), channel.alloc());
         }
         if (myTurn()) {
           sendNext();

@@ -113,7 +113,7 @@ final class OpenChangesets {
                   pipe.syncDeletions(),
                   receiver,
                   handshake.map(HandshakeRecovery::lostAfter).orElse(0L),
-                  rows.map(stream -> stream.bounds(wanted)),
+                  rows.map(stream -> stream.bounds(wanted, terms.burstBytes())),
                   handshake.map(HandshakeRecovery::deliveredTo).orElse(0L),
                   pace));
       session.opened(next, terms.now().linger(), clock.nowMs());
@@ -144,7 +144,9 @@ final class OpenChangesets {
     if (delayMs <= 0) {
       post.accept(opened);
     } else {
-      var unused = loop.schedule(() -> step.accept(opened), delayMs, TimeUnit.MILLISECONDS);
+      var unused =
+          loop.schedule(
+              () -> step.accept(opened.delayedBy(delayMs)), delayMs, TimeUnit.MILLISECONDS);
     }
   }
 

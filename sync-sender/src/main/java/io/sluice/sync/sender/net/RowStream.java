@@ -8,6 +8,7 @@ import io.sluice.common.sync.rows.RowBatch;
 import io.sluice.common.sync.rows.RowEncoder;
 import io.sluice.sync.sender.core.FeedEffect;
 import io.sluice.sync.sender.core.FeedEvent;
+import io.sluice.sync.sender.core.SliceSizes;
 import io.sluice.sync.sender.port.ReadyRange;
 import io.sluice.sync.sender.port.ReadyRows;
 import io.sluice.sync.sender.port.RowBounds;
@@ -32,6 +33,7 @@ public final class RowStream {
   static final long BUSY_LINGER_MS_MAX = 200;
 
   private final RowEncoder encoder = new RowEncoder();
+  private final SliceSizes slices = new SliceSizes();
   private final List<Long> positions;
 
   /** Begins the stream that the receiver has accepted. */
@@ -39,9 +41,17 @@ public final class RowStream {
     this.positions = accepted.positions();
   }
 
-  /** Returns the bounds of the changeset that the feed wants. */
-  public RowBounds bounds(FeedEffect.OpenNext wanted) {
-    return new RowBounds(positions, wanted.rowPoints(), wanted.fileEnd());
+  /**
+   * Returns the bounds of the changeset that the feed wants.
+   *
+   * @param sliceBytesMax what the sink's limits allow a slice
+   */
+  public RowBounds bounds(FeedEffect.OpenNext wanted, long sliceBytesMax) {
+    return new RowBounds(
+        positions,
+        wanted.rowPoints(),
+        wanted.fileEnd(),
+        slices.next(Math.min(wanted.rowPoints() / 2, sliceBytesMax)));
   }
 
   /** Turns a range that has {@link ReadyRange#rows} into the answer to an OpenNext. */
@@ -56,6 +66,9 @@ public final class RowStream {
     for (Frame frame : frames) {
       bytes += FrameEncoder.lengthBytes(frame);
     }
+    if (range.writtenAfter().isPresent() && !rows.batches().isEmpty()) {
+      slices.sent(bytes);
+    }
     long lingerMs = rows.more() ? 0 : Math.max(leastLingerMs(range, rows), linger.ms());
     return new FeedEvent.OpenedRows(
         token,
@@ -65,7 +78,8 @@ public final class RowStream {
         frames,
         bytes,
         lingerMs,
-        range.reachesNewestRows());
+        range.reachesNewestRows(),
+        0);
   }
 
   private static long leastLingerMs(ReadyRange range, ReadyRows rows) {

@@ -11,8 +11,14 @@ import java.util.stream.Stream;
  * @param points a changeset ends at the first log index at which it has this many
  * @param fileEnd the rows up to this index go as a file, whose transfer continues after a lost
  *     connection. Later rows are left out, so that each attempt has the same content. 0 for none.
+ * @param slicePoints the size of a gap's next slice
  */
-public record RowBounds(List<Long> positions, int points, long fileEnd) {
+public record RowBounds(List<Long> positions, int points, long fileEnd, int slicePoints) {
+  /** Creates bounds with slices of half a changeset. */
+  public RowBounds(List<Long> positions, int points, long fileEnd) {
+    this(positions, points, fileEnd, Math.max(1, points / 2));
+  }
+
   public RowBounds {
     positions = List.copyOf(positions);
   }

@@ -18,10 +18,8 @@ import java.util.Optional;
 
 /** Decides when a pipe defers its backlog, and in which order it makes up for that (ADR 75). */
 final class GapRules {
-  /**
-   * The size of a slice, and of a backlog that is not deferred, if the receiver accepts only files.
-   */
-  private static final int FILE_POINTS = 500_000;
+  /** The size of a slice if the receiver accepts only files. */
+  private static final int FILE_POINTS = 250_000;
 
   /** The newest points of a backlog that go first. This covers the time to reconnect. */
   private static final long FRESH_MS = 3_000;
@@ -151,7 +149,7 @@ final class GapRules {
    * Returns whether the unsent data would delay a new row by seconds. A point takes about a byte.
    */
   private boolean isBehind() {
-    long tolerated = 2L * changesetPoints();
+    long tolerated = 4L * slicePoints();
     long fileBytes =
         outlook.facts.rows().isPresent()
             ? 0
@@ -163,8 +161,8 @@ final class GapRules {
     return fileBytes + (pace.lag() == Pace.Lag.NONE ? 0 : outlook.facts.unsentPoints()) > tolerated;
   }
 
-  private int changesetPoints() {
-    return outlook.wanted.rows().map(RowBounds::points).orElse(FILE_POINTS);
+  private int slicePoints() {
+    return outlook.wanted.rows().map(RowBounds::slicePoints).orElse(FILE_POINTS);
   }
 
   /** Only one slice is logged ahead, so that slices and new rows take turns. */
@@ -200,10 +198,7 @@ final class GapRules {
                     .map(
                         slice ->
                             new Plan.CutSlice(
-                                gap,
-                                slice,
-                                omissions(outlook, gap, slice),
-                                Math.max(1, changesetPoints() / 2))));
+                                gap, slice, omissions(outlook, gap, slice), slicePoints())));
   }
 
   private static int urgency(Gap gap) {
