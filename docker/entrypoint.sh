@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # What a container of the image runs: ROLE [ARGUMENT]..., ROLE being standalone, confignode, datanode, cli (arguments are
-# those of ./sluice cli), reset-password, backup, check-backup, restore, new-identity, or health, which the engine calls.
+# those of ./sluice cli), reset-password, backup, check-backup, restore, new-identity, join, authority, or health, which the engine calls.
 # Any other first word is run as a command.
 #
 # Values come from SLUICE_<key> in the environment, else from a folder mounted at /conf, else from the image's. A value that
@@ -163,6 +163,13 @@ case "$role" in
   cli) exec /opt/sluice/sluice cli "$@" ;;
   reset-password) exec /opt/sluice/sluice reset-password --home "$home" --conf "$conf" ;;
   backup | new-identity) exec /opt/sluice/sluice "$role" --home "$home" --conf "$conf" "$@" ;;
+  # These need the running node, as in: docker exec CONTAINER entrypoint.sh join ...
+  join | authority)
+    [ -e "$home/run/standalone.pid" ] || [ -e "$home/run/datanode.pid" ] ||
+      { echo "sluice: run $role with docker exec in the container of a running node" >&2; exit 1; }
+    addresses "$(tr '\0' '\n' </proc/1/cmdline | tail -1)"
+    SLUICE_SUPERVISED=true exec /opt/sluice/sluice "$role" --home "$home" --conf "$conf" "$@"
+    ;;
   # A container does not read the configuration in its volume, which is where the backup's copy goes.
   restore) exec /opt/sluice/sluice restore --home "$home" "$@" ;;
   check-backup) exec /opt/sluice/sluice check-backup "$@" ;;

@@ -8,6 +8,7 @@
   <!-- These tests hash passwords. -->
   <properties><ut.compiler.tier>4</ut.compiler.tier></properties>
   <dependencies>
+    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode-query</artifactId></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode-pipe</artifactId></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>

@@ -150,6 +150,26 @@ struct SpaceQuotaInfo {
   3: required i64 diskBytes
 }
 
+/** The certificate authority of a cluster. Since 0.4.0. */
+struct AuthorityInfo {
+  /** PKCS#8. */
+  1: required binary privateKey
+  /** PEM. */
+  2: required string certificate
+  3: required list<string> hosts
+}
+
+struct EnrolledBox {
+  1: required string name
+  2: required string clusterId
+}
+
+struct JoinCatalog {
+  1: optional AuthorityInfo authority
+  /** By the SHA-256 of the box's public key, in hexadecimal. */
+  2: required map<string, EnrolledBox> boxes
+}
+
 /** What every DataNode caches: where everything is, and who may log in. Any change raises version. */
 struct Catalog {
   1: required i64 version
@@ -171,6 +191,8 @@ struct Catalog {
   11: optional list<RoleInfo> roles
   /** Classes of users' functions by name in upper case; absent: none. */
   15: optional map<string, string> functions
+  /** Since 0.4.0. */
+  40: optional JoinCatalog joins
   /** By database, since 0.3.0; absent: none. */
   21: optional map<string, SpaceQuotaInfo> quotas
   /** Since 0.4.0; absent: none. */
@@ -203,6 +225,7 @@ struct CatalogChange {
   12: optional list<TemplateInfo> templates
   13: optional list<TemplatePathInfo> templatePaths
   14: optional map<string, string> functions
+  40: optional JoinCatalog joins
   20: optional map<string, i64> ttlRules
   21: optional map<string, SpaceQuotaInfo> quotas
   22: optional list<DeliveredDropInfo> deliveredDrops
@@ -738,6 +761,33 @@ struct ContinuousQueryInfo {
   /** In answers only: why the latest run has failed. */
   9: optional string lastError
 }
+struct JoinTokenInfo {
+  1: required string id
+  /** SHA-256 of the secret; empty in a listing. */
+  2: required binary hash
+  3: required string creator
+  4: required i64 createdAtMs
+  5: required i64 expiresAtMs
+  6: required i32 uses
+  7: required i32 used
+  8: required string namePattern
+  9: required bool replaces
+}
+
+struct JoinTokensResp {
+  1: required Status status
+  2: optional list<JoinTokenInfo> tokens
+}
+
+struct EnrolReq {
+  1: required string tokenId
+  2: required binary tokenHash
+  /** The box's name and the verifier of its password. */
+  3: required UserInfo user
+  4: required string clusterId
+  5: required string key
+}
+
 struct ContinuousQueriesResp {
   1: required Status status
   /** By name. */
@@ -847,6 +897,13 @@ service ConfigNodeService {
   Status revokePrivileges(1: PrivilegesReq req)
   Status grantRole(1: string role, 2: string user)
   Status revokeRole(1: string role, 2: string user)
+
+  /** These five need feature level 4. */
+  Status createAuthority(1: AuthorityInfo authority)
+  Status createJoinToken(1: JoinTokenInfo token)
+  Status dropJoinToken(1: string id)
+  JoinTokensResp getJoinTokens()
+  Status enrol(1: EnrolReq req)
 }
 
 // ---------------------------------------------------------------- DataNodeService

@@ -55,11 +55,13 @@ public final class Settings {
     List<String> errors = new ArrayList<>();
     IotdbSettings iotdb = new IotdbSettings();
     Map<Parameter<?>, String> texts = readFiles(folder, iotdb, warnings, ignored);
-    texts.putAll(readEnvironment(environment, iotdb));
+    Map<Parameter<?>, String> fromEnvironment = readEnvironment(environment, iotdb);
+    texts.putAll(fromEnvironment);
     Map<Parameter<?>, String> fromSystemFile =
         SystemFile.read(folder.resolve(SystemFile.NAME), home, texts, iotdb, ignored::add);
     texts.putAll(fromSystemFile);
     IotdbSettings.translate(texts, home, ignored::add);
+    AdoptedSettings.applyTo(texts, fromEnvironment.keySet(), home);
     ignored.addAll(0, iotdb.unsupported());
     for (Parameter<?> parameter : Parameters.ALL) {
       String text = texts.getOrDefault(parameter, parameter.defaultText());

@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
 import java.util.zip.CRC32C;
 
 /** File operations that are durable when they return. Stateless. */
@@ -41,6 +43,19 @@ public final class DurableFiles {
     }
     Files.move(fresh, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     syncFolder(target.toAbsolutePath().getParent());
+  }
+
+  /** Like {@link #replace}, for a file that only the owner of its directory may read. */
+  public static void replacePrivately(Path target, byte[] bytes) throws IOException {
+    Path fresh = target.resolveSibling(target.getFileName() + UNFINISHED_SUFFIX);
+    Files.deleteIfExists(fresh);
+    Files.createFile(
+        fresh, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    UserPrincipal owner = Files.getOwner(target.toAbsolutePath().getParent());
+    if (Files.getOwner(fresh).getName().equals("root") && !owner.getName().equals("root")) {
+      Files.setOwner(fresh, owner);
+    }
+    replace(target, bytes);
   }
 
   /** Whether this is a temporary file that {@link #replace} left behind in a crash. */

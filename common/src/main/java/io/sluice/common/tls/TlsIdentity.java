@@ -253,4 +253,18 @@ public final class TlsIdentity {
    * @param own null for one that shows no certificate
    */
   private record Loaded(OwnKey own, X509ExtendedTrustManager trust, ChannelTls channels) {}
+
+  /** Returns the highest known authority of the certificate shown, which a peer can trust. */
+  public Optional<X509Certificate> authority() {
+    Loaded now = current;
+    X509Certificate[] chain = now.own().chain();
+    X509Certificate top = chain[chain.length - 1];
+    if (top.getIssuerX500Principal().equals(top.getSubjectX500Principal())) {
+      return Optional.of(top);
+    }
+    return Arrays.stream(now.trust().getAcceptedIssuers())
+        .filter(each -> each.getSubjectX500Principal().equals(top.getIssuerX500Principal()))
+        .findFirst()
+        .or(() -> chain.length > 1 ? Optional.of(top) : Optional.empty());
+  }
 }

@@ -138,6 +138,8 @@ final class RecordPayload {
       return UserPayload.ROLE_SET;
     } else if (record instanceof MetadataRecord.RoleGone) {
       return UserPayload.ROLE_GONE;
+    } else if (record instanceof MetadataRecord.OfJoins joins) {
+      return JoinPayload.type(joins);
     }
     throw new IllegalStateException("no type number for " + record.getClass().getName());
   }
@@ -257,6 +259,8 @@ final class RecordPayload {
     } else if (record instanceof MetadataRecord.RoleSet set) {
       FieldBytes.writeText(out, set.name());
       UserPayload.write(out, set.grants());
+    } else if (record instanceof MetadataRecord.OfJoins joins) {
+      JoinPayload.write(out, joins);
     } else if (record instanceof MetadataRecord.RoleGone gone) {
       FieldBytes.writeText(out, gone.name());
     } else {
@@ -341,6 +345,7 @@ final class RecordPayload {
         MetadataRecord record = MembershipPayload.readOrNull(in, type);
         record = record == null ? PendingDropPayload.readOrNull(in, type) : record;
         record = record == null ? UserPayload.readOrNull(in, type) : record;
+        record = record == null ? JoinPayload.readOrNull(in, type) : record;
         record = record == null ? TemplatePayload.readOrNull(in, type) : record;
         record = record == null ? ContinuousQueryPayload.readOrNull(in, type) : record;
         if (record == null) {

@@ -69,7 +69,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Answers {@code ConfigNodeService}. Never throws: what goes wrong is in the status. */
-public final class ConfigNodeHandler extends RightsCalls {
+public final class ConfigNodeHandler extends JoinCalls {
   private static final Logger LOG = LoggerFactory.getLogger(ConfigNodeHandler.class);
 
   /** Said to who asks for two replicas. */
@@ -103,7 +103,7 @@ public final class ConfigNodeHandler extends RightsCalls {
       Supplier<Optional<LeaderTasks>> duties,
       Variables variables,
       NodeConfiguration own) {
-    super(new LeaderCalls(group, duties), own);
+    super(new LeaderCalls(group, duties), own, group);
     this.self = self;
     this.group = group;
     this.registration = new Registration(group);

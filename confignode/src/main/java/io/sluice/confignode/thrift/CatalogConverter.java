@@ -38,7 +38,8 @@ public final class CatalogConverter {
         .setDeliveredDrops(deliveredDrops(image))
         .setTemplates(TemplateConverter.templates(image))
         .setTemplatePaths(TemplateConverter.paths(image))
-        .setFunctions(image.functions());
+        .setFunctions(image.functions())
+        .setJoins(JoinConverter.catalog(image.users().joins()));
   }
 
   /** A catalog without databases and all that belongs to them. */
@@ -108,6 +109,9 @@ public final class CatalogConverter {
     }
     if (!before.users().equals(image.users())) {
       change.setUsers(UserConverter.users(image)).setRoles(UserConverter.roles(image));
+    }
+    if (!before.users().joins().equals(image.users().joins())) {
+      change.setJoins(JoinConverter.catalog(image.users().joins()));
     }
     if (!before.templates().equals(image.templates())) {
       change

@@ -17,12 +17,16 @@ import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.common.sync.Linger;
 import io.sluice.common.sync.LinkAttributes;
 import io.sluice.common.sync.PipeScope;
+import io.sluice.confignode.core.command.Images;
+import io.sluice.confignode.core.metadata.Authority;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.core.metadata.ContinuousQuery;
 import io.sluice.confignode.core.metadata.DataNodeMember;
 import io.sluice.confignode.core.metadata.Database;
+import io.sluice.confignode.core.metadata.Enrolment;
 import io.sluice.confignode.core.metadata.Identity;
+import io.sluice.confignode.core.metadata.JoinToken;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.PendingDrop;
 import io.sluice.confignode.core.metadata.Pipe;
@@ -340,6 +344,15 @@ class RecordBytesTest {
               new DeliveredDrop(
                   3, 4, ID, "root.a", 5, 6, new DropBytes(ByteBuffer.wrap(new byte[] {7, 8})))));
 
+  private static final List<MetadataRecord> JOINS =
+      List.of(
+          new MetadataRecord.AuthoritySet(
+              new Authority(Images.secret(4, 1), "pem", List.of("a", "b"))),
+          new MetadataRecord.JoinTokenSet(
+              new JoinToken("id", Images.secret(32, 2), "root", 5, 6, 3, 1, "site*", true)),
+          new MetadataRecord.JoinTokenGone("old"),
+          new MetadataRecord.EnrolmentSet(new Enrolment("site1", ID, "ab", Images.secret(32, 2))));
+
   private static final List<MetadataRecord> REVOCATIONS =
       List.of(new MetadataRecord.RevocationSet(new Revocation(ID, "a", "CN=a", 5)));
 
@@ -365,11 +378,18 @@ class RecordBytesTest {
                 RECEIPTS,
                 DELIVERED_DROPS,
                 REVOCATIONS,
+                JOINS,
                 List.of(new MetadataRecord.FeatureLevelSet(3)))
             .flatMap(List::stream)
             .map(MetadataRecord::getClass)
             .collect(Collectors.toSet());
-    assertThat(MetadataRecord.class.getPermittedSubclasses())
+    assertThat(
+            Stream.of(MetadataRecord.class.getPermittedSubclasses())
+                .flatMap(
+                    kind ->
+                        kind.isInterface()
+                            ? Stream.of(kind.getPermittedSubclasses())
+                            : Stream.<Class<?>>of(kind)))
         .allSatisfy(c -> assertThat(shown).contains(c));
   }
 
@@ -509,6 +529,16 @@ class RecordBytesTest {
     assertThat(Proposal.fromBytes(ByteBuffer.wrap(stored), "entry")).isEqualTo(proposal);
     ClusterImage image = ClusterImage.EMPTY.replay(RECORDS).replay(CONTINUOUS_QUERIES);
     assertThat(image.continuousQueries().get("stündlich").dueAtMs()).isEqualTo(1_700_003_600_013L);
+    assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
+  }
+
+  @Test
+  void joinsAreTheGoldenBytesAndSurviveSnapshots() throws IOException {
+    Proposal proposal = new Proposal(ID, 5, 40, JOINS);
+    assertThat(hex(proposal.toBytes())).isEqualTo(golden("joins-v1.hex"));
+    assertThat(Proposal.fromBytes(ByteBuffer.wrap(proposal.toBytes()), "entry"))
+        .isEqualTo(proposal);
+    ClusterImage image = ClusterImage.EMPTY.replay(RECORDS).replay(JOINS);
     assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
   }
 

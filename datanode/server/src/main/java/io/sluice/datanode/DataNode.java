@@ -1,5 +1,6 @@
 package io.sluice.datanode;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.feature.Feature;
@@ -10,6 +11,7 @@ import io.sluice.common.node.NodeFault;
 import io.sluice.common.node.NodeProblems;
 import io.sluice.common.node.Reconfiguration;
 import io.sluice.common.rpc.DataNodeService;
+import io.sluice.common.rpc.Endpoint;
 import io.sluice.common.rpc.HeartbeatReq;
 import io.sluice.common.rpc.MetadataVersions;
 import io.sluice.common.status.StatusException;
@@ -27,6 +29,12 @@ import io.sluice.datanode.internal.client.ClusterTasks;
 import io.sluice.datanode.internal.client.ReceivingCluster;
 import io.sluice.datanode.internal.client.ScrubbedCluster;
 import io.sluice.datanode.internal.server.InternalService;
+import io.sluice.datanode.join.CloudAuthority;
+import io.sluice.datanode.join.JoinAnswers;
+import io.sluice.datanode.join.JoinPort;
+import io.sluice.datanode.join.JoinTasks;
+import io.sluice.datanode.join.ManagedCertificates;
+import io.sluice.datanode.join.OwnCluster;
 import io.sluice.datanode.lineprotocol.LineWriter;
 import io.sluice.datanode.membership.MetadataVersionWatch;
 import io.sluice.datanode.pipe.ExpiredFiles;
@@ -51,6 +59,7 @@ import io.sluice.storage.tsfile.cut.ChunkCutter;
 import io.sluice.storage.tsfile.write.SealOptions;
 import io.sluice.storage.tsfile.write.TsFileSealer;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -104,7 +113,10 @@ public final class DataNode implements AutoCloseable {
 
   private void serve() throws IOException, InterruptedException, ProvisioningException {
     Users users = new Users(new CatalogUsers(cluster.catalog), node.clock);
-    PipeService pipes = startPipes(users);
+    SendingUsers senders =
+        new SendingUsers(
+            users, cluster.catalog, node.settings.get(Parameters.SYNC_REQUIRE_CREDENTIALS));
+    PipeService pipes = startPipes(senders);
     UnknownRegions unknown =
         resources.add(new UnknownRegions(regions.host::all, cluster.catalog::index));
     startMaintenance(pipes, unknown);
@@ -124,7 +136,8 @@ public final class DataNode implements AutoCloseable {
     Sessions sessions =
         engine.sessions(
             users, node.options.clients().sessions(), memory, node.metrics.registry(), node.clock);
-    ClientServer clients = serveClients(sessions, pipes);
+    ClientServer clients =
+        serveClients(sessions, pipes, serveBoxes(engine.statements(), pipes, senders));
     LineWriter lines = new LineWriter(node.metrics.registry(), WallClock.SYSTEM, node.clock);
     HistorySampler sampler = new HistorySampler(cluster.nodeId(), regions.host, pipes, node.clock);
     HttpService.start(node, sessions, lines, sampler, resources);
@@ -148,10 +161,7 @@ public final class DataNode implements AutoCloseable {
     }
   }
 
-  private PipeService startPipes(Users users) throws IOException {
-    SendingUsers senders =
-        new SendingUsers(
-            users, cluster.catalog, node.settings.get(Parameters.SYNC_REQUIRE_CREDENTIALS));
+  private PipeService startPipes(SendingUsers senders) throws IOException {
     PipeService pipes =
         resources.add(
             new PipeService(
@@ -286,14 +296,41 @@ public final class DataNode implements AutoCloseable {
         node.checks);
   }
 
+  /** Starts this node's part in joins, both as a cloud and as a box. */
+  private JoinPort serveBoxes(
+      StatementExecutor statements, PipeService pipes, SendingUsers senders) {
+    ManagedCertificates managed = node.certificates.managed();
+    Endpoint client = node.options.membership(cluster.processId).client();
+    var authority =
+        new CloudAuthority(
+            cluster.catalog::catalog,
+            managed,
+            () -> node.certificates.port().identity(),
+            new HostPort(client.getHost(), client.getPort()),
+            WallClock.SYSTEM);
+    authority.maintain();
+    statements.joins().offer(authority);
+    pipes.receiver().admit(authority);
+    resources.add(
+        new JoinTasks(
+            node.settings,
+            new OwnCluster(statements, cluster.configNode, cluster.catalog),
+            managed,
+            authority,
+            node.clock));
+    return resources.add(
+        new JoinPort(new JoinAnswers(authority, cluster.configNode, cluster.catalog, senders)));
+  }
+
   /** Opens the client port, on which the senders of other clusters connect too. */
-  private ClientServer serveClients(Sessions sessions, PipeService pipes)
+  private ClientServer serveClients(Sessions sessions, PipeService pipes, JoinPort joins)
       throws IOException, InterruptedException {
     ProtocolSwitch senders =
         new ProtocolSwitch.Sync(
             Opening.MAGIC,
             channel -> pipes.receiver().install(channel.pipeline()),
-            pipes.receiver()::foreign);
+            pipes.receiver()::foreign,
+            Map.of(JoinPort.MAGIC, joins::attach));
     ClientServer clients =
         resources.add(
             new ClientServer(
@@ -312,7 +349,7 @@ public final class DataNode implements AutoCloseable {
         .withUnknownRegions(unknown)
         .withPorts(clients)
         .withCertificate(
-            new CertificateWatch(node.certificates::identity, WallClock.SYSTEM)
+            new CertificateWatch(node.certificates::watched, WallClock.SYSTEM)
                 .lookingBy(node.checks))
         .withClock(regions.clockWatch.time())
         .refreshedFor(node.metrics);

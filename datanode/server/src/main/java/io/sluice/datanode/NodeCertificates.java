@@ -12,6 +12,7 @@ import io.sluice.common.time.WallClock;
 import io.sluice.common.tls.CertificateRenewal;
 import io.sluice.common.tls.StoreFile;
 import io.sluice.common.tls.TlsIdentity;
+import io.sluice.datanode.join.ManagedCertificates;
 import io.sluice.datanode.rpc.PortSecurity;
 import io.sluice.sync.sender.port.TlsContexts;
 import java.time.Instant;
@@ -38,6 +39,7 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
    */
   private final boolean https;
 
+  private final ManagedCertificates managed;
   private Settings settings;
   private volatile TlsIdentity identity;
   private volatile PortSecurity port;
@@ -45,13 +47,13 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
   /** The new identity that was checked and is to be applied next. */
   private TlsIdentity checked;
 
-  private NodeCertificates(Settings settings, TlsIdentity identity, PortSecurity port)
-      throws SettingsException {
+  private NodeCertificates(Settings settings, TlsIdentity identity) throws SettingsException {
+    this.managed = new ManagedCertificates(settings);
     this.https = settings.get(RestParameters.ENABLED) && settings.get(RestParameters.HTTPS);
     prepareHttps(identity);
     this.settings = settings;
     this.identity = identity;
-    this.port = port;
+    this.port = port(settings, identity);
   }
 
   /**
@@ -59,7 +61,7 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
    */
   static NodeCertificates open(Settings settings) throws SettingsException {
     TlsIdentity read = TlsIdentity.load(keys(settings), trust(settings));
-    return new NodeCertificates(settings, read, port(settings, read));
+    return new NodeCertificates(settings, read);
   }
 
   private static StoreFile keys(Settings settings) {
@@ -72,8 +74,7 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
         settings, ClientTlsParameters.TRUST_STORE_PATH, ClientTlsParameters.TRUST_STORE_PASSWORD);
   }
 
-  private static PortSecurity port(Settings settings, TlsIdentity identity)
-      throws SettingsException {
+  private PortSecurity port(Settings settings, TlsIdentity identity) throws SettingsException {
     if (!settings.get(ClientTlsParameters.CLIENT_TLS)) {
       return PortSecurity.NONE;
     }
@@ -87,7 +88,8 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
     }
   }
 
-  private static void prepareToListen(TlsIdentity identity, String key) throws SettingsException {
+  private void prepareToListen(TlsIdentity configured, String key) throws SettingsException {
+    TlsIdentity identity = orManaged(configured);
     if (identity.subject() == null) {
       throw new SettingsException(key + "=true requires a certificate. Set key_store_path.", null);
     }
@@ -110,12 +112,33 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
     return identity;
   }
 
+  ManagedCertificates managed() {
+    return managed;
+  }
+
+  /** Returns the identity whose expiry the node reports. */
+  TlsIdentity watched() {
+    return identity.subject() != null
+        ? identity
+        : managed.box().or(managed::server).orElse(identity);
+  }
+
+  /** Returns the client port's settings. A cluster with an authority always offers TLS. */
   PortSecurity port() {
-    return port;
+    PortSecurity configured = port;
+    return new PortSecurity(
+        configured.identity() == null
+            ? managed.server().orElse(null)
+            : orManaged(configured.identity()),
+        configured.plainClients());
+  }
+
+  private TlsIdentity orManaged(TlsIdentity configured) {
+    return configured.subject() != null ? configured : managed.server().orElse(configured);
   }
 
   PortSecurity httpPort() {
-    return https ? new PortSecurity(identity, false) : port;
+    return https ? new PortSecurity(orManaged(identity), false) : port();
   }
 
   /**
@@ -127,7 +150,7 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
     if (trustStore.isEmpty()) {
       return identity.connecting();
     }
-    TlsIdentity known = bySinksTrust.get(trustStore);
+    TlsIdentity known = managed.forSink(trustStore).orElseGet(() -> bySinksTrust.get(trustStore));
     if (known == null) {
       known =
           identity.trusting(

@@ -55,7 +55,9 @@ final class LaterAccess {
                             && !state.image().equals(live.get().image())));
     Optional<State> newest = saved.or(() -> live);
     ClusterImage newer = withRevocations(newest.map(State::image).orElse(backup), found);
-    if (backup.senders().isEmpty() && newer.senders().isEmpty()) {
+    if (backup.senders().isEmpty()
+        && newer.senders().isEmpty()
+        && newer.users().joins().authority().isEmpty()) {
       return;
     }
 
@@ -152,6 +154,10 @@ final class LaterAccess {
       return Optional.of("User " + set.user().name() + " has its latest password.");
     } else if (record instanceof MetadataRecord.UserRightsSet set) {
       return Optional.of("User " + set.user() + " has its latest privileges.");
+    } else if (record instanceof MetadataRecord.EnrolmentSet set) {
+      return Optional.of("Box " + set.enrolment().name() + " has joined.");
+    } else if (record instanceof MetadataRecord.JoinTokenGone gone) {
+      return Optional.of("Join token " + gone.id() + " is dropped.");
     }
     return Optional.empty();
   }

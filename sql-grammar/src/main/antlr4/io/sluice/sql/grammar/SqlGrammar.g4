@@ -101,6 +101,10 @@ statement
   | REVOKE SENDER (sender=identifier | STRING)                                            # revokeSender
   | FETCH PIPE identifier WHERE condition DETACHED?                                       # fetchPipe
   | SHOW TASKS                                                                            # showTasks
+  | CREATE AUTHORITY (WITH attribute (COMMA? attribute)*)?                                # createAuthority
+  | CREATE JOIN TOKEN (WITH attribute (COMMA? attribute)*)?                               # createJoinToken
+  | SHOW JOIN TOKENS                                                                      # showJoinTokens
+  | DROP JOIN TOKEN STRING                                                                # dropJoinToken
   | SHOW TASK INT                                                                         # showTask
   | STOP TASK INT                                                                         # stopTask
   | CREATE PIPE (IF NOT EXISTS)? name=identifier
@@ -250,6 +254,7 @@ keyword
   | QUOTA | SET | SHOW | SLIMIT | SPACE
   | SOFFSET | START | STATEFUL | STATELESS | STOP | STORAGE | SYSTEM | TAGS | TASK | TASKS | TEMPLATE | TEMPLATES
   | THEN | TIMEOUT | TIMESERIES | TIME_ZONE | TO | TRIGGER | TRIGGERS | TRUE | TTL | UNSET | UPSERT | URLS | USER
+  | AUTHORITY | JOIN | TOKEN | TOKENS
   | ANALYZE | ESCAPE | VERBOSE
   | USING | VALUES | VARIABLES | VERIFY | VERSION | WHEN | WHERE | WITH
   ;

@@ -6,9 +6,11 @@ import io.sluice.sql.statement.ContinuousQueryStatement;
 import io.sluice.sql.statement.DatabaseStatement;
 import io.sluice.sql.statement.DeleteData;
 import io.sluice.sql.statement.Explain;
+import io.sluice.sql.statement.JoinStatement;
 import io.sluice.sql.statement.PipeSinkStatement;
 import io.sluice.sql.statement.PipeStatement;
 import io.sluice.sql.statement.QueryStatement;
+import io.sluice.sql.statement.Secret;
 import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.SenderStatement;
 import io.sluice.sql.statement.SeriesStatement;
@@ -456,5 +458,25 @@ public final class StatementBuilder extends ClusterBuilder {
   public Statement visitPipeServer(SqlGrammar.PipeServerContext context) {
     throw ParseRefusal.semantic(
         "The pipe service is always open on the client port; there is no PIPESERVER to manage");
+  }
+
+  @Override
+  public Statement visitCreateAuthority(SqlGrammar.CreateAuthorityContext context) {
+    return new JoinStatement.CreateAuthority(Words.attributes(context.attribute()));
+  }
+
+  @Override
+  public Statement visitCreateJoinToken(SqlGrammar.CreateJoinTokenContext context) {
+    return new JoinStatement.CreateToken(Words.attributes(context.attribute()));
+  }
+
+  @Override
+  public Statement visitShowJoinTokens(SqlGrammar.ShowJoinTokensContext context) {
+    return new JoinStatement.ShowTokens();
+  }
+
+  @Override
+  public Statement visitDropJoinToken(SqlGrammar.DropJoinTokenContext context) {
+    return new JoinStatement.DropToken(new Secret(Words.unquoted(context.STRING().getText())));
   }
 }

@@ -13,6 +13,7 @@ public sealed interface Statement
         ClusterStatement,
         ConfigurationStatement,
         SessionStatement,
+        JoinStatement,
         LoadFiles,
         ContinuousQueryStatement,
         PipeSinkStatement,

@@ -2,9 +2,8 @@ package io.sluice.sync.receiver;
 
 import io.sluice.common.collect.LastUsed;
 import io.sluice.common.time.MonotonicClock;
-import java.security.cert.X509Certificate;
+import io.sluice.common.tls.PeerCertificate;
 import java.util.Map;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
 /**
@@ -46,13 +45,9 @@ final class RefusedCertificates {
 
   /** Believed or not. */
   static String shown(SSLSession tls) {
-    try {
-      return tls != null && tls.getPeerCertificates()[0] instanceof X509Certificate certificate
-          ? certificate.getSubjectX500Principal().getName()
-          : "";
-    } catch (SSLPeerUnverifiedException e) {
-      return ""; // It has shown none.
-    }
+    return PeerCertificate.of(tls)
+        .map(certificate -> certificate.getSubjectX500Principal().getName())
+        .orElse("");
   }
 
   synchronized boolean contains(String address, String subject) {

@@ -1,5 +1,6 @@
 package io.sluice.sync.receiver;
 
+import io.sluice.common.sync.BoxName;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
 import io.sluice.common.tls.TlsIdentity;
@@ -47,14 +48,19 @@ public record SenderRules(
               + address
               + " ssl='true'");
     }
+    Frame.Refused revoked = denial(sender, tls);
+    return revoked != null || certificates.isEmpty() ? revoked : certificateRefusal(address, tls);
+  }
+
+  /** Applies the deny list, which is the only one of these rules that holds for enrolled boxes. */
+  Frame.Refused denial(InetAddress sender, SSLSession tls) {
     // The name counts even if the certificate is not trusted, for example because it has expired.
     String presented = RefusedCertificates.shown(tls);
-    if (denied.matches(presented)) {
-      return uncertain(
-          "%s from %s is revoked: it is on the receiver's sync_certificate_deny_list"
-              .formatted(presented, address));
-    }
-    return certificates.isEmpty() ? null : certificateRefusal(address, tls);
+    return denied.matches(presented)
+        ? uncertain(
+            "%s from %s is revoked: it is on the receiver's sync_certificate_deny_list"
+                .formatted(presented, sender.getHostAddress()))
+        : null;
   }
 
   private Frame.Refused certificateRefusal(String address, SSLSession tls) {
@@ -102,6 +108,9 @@ public record SenderRules(
 
   /** Whether a sender that came before would be refused, as far as is known of it. */
   boolean refuses(String address, String subject) {
+    if (BoxName.isSubject(subject)) {
+      return denied.matches(subject);
+    }
     return !addresses.allows(address)
         || denied.matches(subject)
         || !certificates.isEmpty() && !certificates.matches(subject);

@@ -16,15 +16,18 @@ import io.sluice.common.sync.frame.LargeFrames;
 import io.sluice.common.sync.frame.Refusal;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.tls.PeerCertificate;
 import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import io.sluice.sync.receiver.contact.ConnectedProcesses;
 import io.sluice.sync.receiver.contact.ContactRecorder;
 import io.sluice.sync.receiver.contact.SenderContacts;
+import io.sluice.sync.receiver.net.BoxGate;
 import io.sluice.sync.receiver.net.ProcessGate;
 import io.sluice.sync.receiver.net.ReceiverConnection;
 import io.sluice.sync.receiver.net.RevocationGate;
 import io.sluice.sync.receiver.net.SessionHost;
 import io.sluice.sync.receiver.port.ChangesetSplitter;
+import io.sluice.sync.receiver.port.EnrolledBoxes;
 import io.sluice.sync.receiver.port.SenderUsers;
 import io.sluice.sync.receiver.port.TargetCluster;
 import io.sluice.sync.receiver.staging.StagingArea;
@@ -61,6 +64,7 @@ public final class SyncReceiver implements AutoCloseable {
   private final SenderContacts contacts;
   private final ConnectedProcesses processes;
   private volatile SenderRules rules;
+  private volatile EnrolledBoxes boxes = EnrolledBoxes.NONE;
   private volatile boolean closing;
 
   /**
@@ -105,12 +109,14 @@ public final class SyncReceiver implements AutoCloseable {
   public void install(ChannelPipeline pipeline) {
     // In front of TLS, because a part of a record is a sign of life too.
     pipeline.addFirst(new IdleStateHandler(options.silenceMsMax(), 0, 0, TimeUnit.MILLISECONDS));
+    pipeline.addLast(new FrameDecoder(true, largeFrames), new FrameEncoder());
+    PeerCertificate.of(tls(pipeline.channel()))
+        .filter(boxes::hasIssued)
+        .ifPresent(certificate -> pipeline.addLast(new BoxGate(boxes, certificate)));
     pipeline.addLast(
-        new FrameDecoder(true, largeFrames),
-        new FrameEncoder(),
         new ContactRecorder(
             contacts,
-            () -> rules.subject(tls(pipeline.channel())),
+            () -> subject(pipeline.channel()),
             () -> RefusedCertificates.shown(tls(pipeline.channel()))),
         new RevocationGate(host.users(), () -> RefusedCertificates.shown(tls(pipeline.channel()))),
         new ProcessGate(host, processes),
@@ -143,6 +149,11 @@ public final class SyncReceiver implements AutoCloseable {
     }
   }
 
+  /** Admits these boxes on new connections, whatever the white lists say. */
+  public void admit(EnrolledBoxes enrolled) {
+    boxes = enrolled;
+  }
+
   /** Whether the sender of this pipe would be refused, as far as it is known. */
   public boolean refuses(SourceCheckpoint.PipeFacts pipe) {
     return rules.refuses(pipe.senderAddress(), pipe.subject())
@@ -156,9 +167,21 @@ public final class SyncReceiver implements AutoCloseable {
       return null;
     }
     SSLSession tls = tls(channel);
-    Frame.Refused refused = rules.refusal(sender.getAddress(), tls);
+    Frame.Refused refused =
+        isBox(channel)
+            ? rules.denial(sender.getAddress(), tls)
+            : rules.refusal(sender.getAddress(), tls);
     refusedCertificates.judged(sender.getAddress().getHostAddress(), tls, refused != null);
     return refused;
+  }
+
+  /** A box is admitted from any address, because its gate checks its key and its user. */
+  private static boolean isBox(Channel channel) {
+    return channel.pipeline().get(BoxGate.class) != null;
+  }
+
+  private String subject(Channel channel) {
+    return isBox(channel) ? RefusedCertificates.shown(tls(channel)) : rules.subject(tls(channel));
   }
 
   /** Null for a plain connection. */
@@ -232,7 +255,7 @@ public final class SyncReceiver implements AutoCloseable {
 
     @Override
     public String subject(Channel channel) {
-      return rules.subject(tls(channel));
+      return SyncReceiver.this.subject(channel);
     }
 
     @Override

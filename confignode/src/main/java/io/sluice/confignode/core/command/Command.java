@@ -15,6 +15,7 @@ public sealed interface Command
         CheckedRegistration,
         DatabaseCommand,
         FunctionCommand,
+        JoinCommand,
         RaiseFeatureLevel,
         PendingDropCommand,
         PipeCommand,

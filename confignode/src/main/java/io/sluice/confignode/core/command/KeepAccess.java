@@ -2,6 +2,7 @@ package io.sluice.confignode.core.command;
 
 import io.sluice.common.feature.Feature;
 import io.sluice.confignode.core.metadata.ClusterImage;
+import io.sluice.confignode.core.metadata.JoinsImage;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.User;
 import io.sluice.confignode.core.metadata.UserRights;
@@ -28,8 +29,8 @@ public record KeepAccess(long revision, List<MetadataRecord> records) implements
   }
 
   /**
-   * Returns the changes that a restore must not undo: revocations, dropped users, and the passwords
-   * and privileges of senders.
+   * Returns the changes that a restore must not undo: revocations, dropped users, the passwords and
+   * privileges of senders, enrolments and the uses of join tokens.
    *
    * @param newer a later state of the cluster that {@code backup} is of
    */
@@ -39,6 +40,7 @@ public record KeepAccess(long revision, List<MetadataRecord> records) implements
         .filter(revocation -> !revocation.equals(backup.revocations().get(revocation.clusterId())))
         .forEach(revocation -> records.add(new MetadataRecord.RevocationSet(revocation)));
 
+    JoinsImage joins = newer.users().joins();
     Set<String> sending =
         Stream.of(backup, newer)
             .flatMap(image -> image.senders().values().stream())
@@ -51,9 +53,11 @@ public record KeepAccess(long revision, List<MetadataRecord> records) implements
       }
     }
     newer.users().users().values().stream()
-        .filter(user -> sending.contains(user.name()))
+        .filter(
+            user -> sending.contains(user.name()) || joins.enrolments().containsKey(user.name()))
         .forEach(user -> records.addAll(changesOf(user, backup.users(), newer.users())));
 
+    records.addAll(joins.changesSince(backup.users().joins()));
     int level =
         Math.max(
             newer.featureLevel(), newer.revocations().isEmpty() ? 0 : Feature.REVOCATIONS.level());

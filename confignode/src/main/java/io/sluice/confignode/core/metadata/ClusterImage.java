@@ -112,6 +112,7 @@ public record ClusterImage(
     users.users().values().forEach(u -> records.add(new MetadataRecord.UserSet(u)));
     users.roles().forEach((name, grants) -> records.add(new MetadataRecord.RoleSet(name, grants)));
     users.rights().forEach((user, r) -> records.add(new MetadataRecord.UserRightsSet(user, r)));
+    records.addAll(users.joins().changesSince(JoinsImage.EMPTY));
     templates.templates().values().forEach(t -> records.add(new MetadataRecord.TemplateSet(t)));
     templates.paths().values().forEach(p -> records.add(new MetadataRecord.TemplatePathSet(p)));
     functions.forEach((name, type) -> records.add(new MetadataRecord.FunctionSet(name, type)));

@@ -411,4 +411,47 @@ public sealed interface MetadataRecord {
       return image.with(image.templates().withoutPath(path));
     }
   }
+
+  /** A change of the authority, the join tokens or the enrolled boxes. Requires feature level 4. */
+  sealed interface OfJoins extends MetadataRecord {
+    /** Returns the image after this change. */
+    JoinsImage applyTo(JoinsImage joins);
+
+    @Override
+    default ClusterImage replayOn(ClusterImage image) {
+      return image.with(image.users().with(applyTo(image.users().joins())));
+    }
+  }
+
+  /** The authority is new, or has other hosts. */
+  record AuthoritySet(Authority authority) implements OfJoins {
+    @Override
+    public JoinsImage applyTo(JoinsImage joins) {
+      return joins.with(authority);
+    }
+  }
+
+  /** A token is new, or was used. */
+  record JoinTokenSet(JoinToken token) implements OfJoins {
+    @Override
+    public JoinsImage applyTo(JoinsImage joins) {
+      return joins.with(token);
+    }
+  }
+
+  /** A token was dropped. */
+  record JoinTokenGone(String id) implements OfJoins {
+    @Override
+    public JoinsImage applyTo(JoinsImage joins) {
+      return joins.withoutToken(id);
+    }
+  }
+
+  /** A box has joined, or has replaced another one. */
+  record EnrolmentSet(Enrolment enrolment) implements OfJoins {
+    @Override
+    public JoinsImage applyTo(JoinsImage joins) {
+      return joins.with(enrolment);
+    }
+  }
 }

@@ -13,10 +13,12 @@ import io.sluice.common.rights.Grants;
 public record UsersImage(
     PersistentMap<String, User> users,
     PersistentMap<String, UserRights> rights,
-    PersistentMap<String, Grants> roles) {
+    PersistentMap<String, Grants> roles,
+    JoinsImage joins) {
 
   public static final UsersImage EMPTY =
-      new UsersImage(PersistentMap.empty(), PersistentMap.empty(), PersistentMap.empty());
+      new UsersImage(
+          PersistentMap.empty(), PersistentMap.empty(), PersistentMap.empty(), JoinsImage.EMPTY);
 
   public UserRights rightsOf(String user) {
     return rights.getOrDefault(user, UserRights.OF_EARLIER_USERS);
@@ -24,19 +26,24 @@ public record UsersImage(
 
   /** What the user may do stays as it is. */
   UsersImage with(User user) {
-    return new UsersImage(users.with(user.name(), user), rights, roles);
+    return new UsersImage(users.with(user.name(), user), rights, roles, joins);
+  }
+
+  UsersImage with(JoinsImage changed) {
+    return new UsersImage(users, rights, roles, changed);
   }
 
   UsersImage withoutUser(String name) {
-    return new UsersImage(users.without(name), rights.without(name), roles);
+    return new UsersImage(
+        users.without(name), rights.without(name), roles, joins.withoutEnrolment(name));
   }
 
   UsersImage with(String user, UserRights changed) {
-    return new UsersImage(users, rights.with(user, changed), roles);
+    return new UsersImage(users, rights.with(user, changed), roles, joins);
   }
 
   UsersImage withRole(String name, Grants grants) {
-    return new UsersImage(users, rights, roles.with(name, grants));
+    return new UsersImage(users, rights, roles.with(name, grants), joins);
   }
 
   UsersImage withoutRole(String name) {
@@ -47,6 +54,6 @@ public record UsersImage(
         without = without.with(user, now.withoutRole(name));
       }
     }
-    return new UsersImage(users, without, roles.without(name));
+    return new UsersImage(users, without, roles.without(name), joins);
   }
 }

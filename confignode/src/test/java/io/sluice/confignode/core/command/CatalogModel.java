@@ -41,6 +41,9 @@ final class CatalogModel {
     if (change.isSetUsers()) {
       catalog.setUsers(change.getUsers()).setRoles(change.getRoles());
     }
+    if (change.isSetJoins()) {
+      catalog.setJoins(change.getJoins());
+    }
     if (change.isSetRevoked()) {
       catalog.setRevoked(change.getRevoked());
     }

@@ -144,7 +144,7 @@ public final class Images {
         name, new Verifier(secret(16, value), 60_000, secret(32, value), secret(32, value)));
   }
 
-  private static SecretBytes secret(int length, int value) {
+  public static SecretBytes secret(int length, int value) {
     byte[] bytes = new byte[length];
     Arrays.fill(bytes, (byte) value);
     return SecretBytes.of(bytes);

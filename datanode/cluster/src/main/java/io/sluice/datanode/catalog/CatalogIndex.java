@@ -122,6 +122,7 @@ public final class CatalogIndex {
             databases.values().stream().map(Database::info).toList(),
             List.copyOf(regions.values()));
     return next.setUsers(change.isSetUsers() ? change.getUsers() : before.getUsers())
+        .setJoins(change.isSetJoins() ? change.getJoins() : before.getJoins())
         .setTtlRules(change.isSetTtlRules() ? change.getTtlRules() : before.getTtlRules())
         .setRoles(change.isSetRoles() ? change.getRoles() : before.getRoles())
         .setRevoked(change.isSetRevoked() ? change.getRevoked() : before.getRevoked())

@@ -1,6 +1,7 @@
 package io.sluice.datanode.membership;
 
 import io.sluice.common.feature.ClusterFeatures;
+import io.sluice.common.rpc.AuthorityInfo;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.CatalogResp;
 import io.sluice.common.rpc.ClusterStateResp;
@@ -13,7 +14,10 @@ import io.sluice.common.rpc.CreatePipeSinkReq;
 import io.sluice.common.rpc.DataNodeLocation;
 import io.sluice.common.rpc.DatabaseInfo;
 import io.sluice.common.rpc.Endpoint;
+import io.sluice.common.rpc.EnrolReq;
 import io.sluice.common.rpc.IdentityResp;
+import io.sluice.common.rpc.JoinTokenInfo;
+import io.sluice.common.rpc.JoinTokensResp;
 import io.sluice.common.rpc.PipeDetailsResp;
 import io.sluice.common.rpc.PipeSelectionInfo;
 import io.sluice.common.rpc.PipeSinkChange;
@@ -373,6 +377,31 @@ public class FakeConfigNode implements ConfigNodeService.Iface {
 
   @Override
   public Status grantRole(String role, String user) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Status createAuthority(AuthorityInfo authority) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Status createJoinToken(JoinTokenInfo token) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Status dropJoinToken(String id) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public JoinTokensResp getJoinTokens() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Status enrol(EnrolReq req) {
     throw new UnsupportedOperationException();
   }
 

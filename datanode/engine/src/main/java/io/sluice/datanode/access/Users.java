@@ -3,16 +3,19 @@ package io.sluice.datanode.access;
 import io.sluice.common.credential.PasswordKey;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.credential.Verifier;
+import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.UserInfo;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.rights.Account;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -244,5 +247,15 @@ public final class Users implements Credentials {
         info.getIterations(),
         SecretBytes.of(info.getStoredKey()),
         SecretBytes.of(info.getServerKey()));
+  }
+
+  /** Returns whether a user has this password, without counting a failed login. Slow. */
+  public static boolean hasPassword(Catalog catalog, String user, String password) {
+    return Stream.ofNullable(catalog.getUsers())
+        .flatMap(List::stream)
+        .filter(info -> info.getName().equals(user))
+        .findFirst()
+        .map(info -> verifier(info).accepts(PasswordKey.of(user, password)))
+        .orElse(user.equals(ROOT) && password.equals(ROOT_PASSWORD_AT_FIRST));
   }
 }

@@ -12,6 +12,7 @@ import io.sluice.sql.statement.DatabaseStatement;
 import io.sluice.sql.statement.DeleteData;
 import io.sluice.sql.statement.Explain;
 import io.sluice.sql.statement.Insert;
+import io.sluice.sql.statement.JoinStatement;
 import io.sluice.sql.statement.LoadFiles;
 import io.sluice.sql.statement.PipeSinkStatement;
 import io.sluice.sql.statement.PipeStatement;
@@ -118,6 +119,14 @@ public final class StatementNeeds {
           Map.entry(SenderStatement.Show.class, Need.of(Privilege.SHOW_PIPES)),
           Map.entry(SenderStatement.Revoke.class, Need.of(Privilege.DELETE_USER)),
           Map.entry(SenderStatement.Drop.class, Need.of(Privilege.DROP_PIPE)),
+          Map.entry(
+              JoinStatement.CreateAuthority.class,
+              Need.of(Privilege.CREATE_USER).and(Need.of(Privilege.GRANT_USER_PRIVILEGE))),
+          Map.entry(
+              JoinStatement.CreateToken.class,
+              Need.of(Privilege.CREATE_USER).and(Need.of(Privilege.GRANT_USER_PRIVILEGE))),
+          Map.entry(JoinStatement.ShowTokens.class, Need.of(Privilege.LIST_USER)),
+          Map.entry(JoinStatement.DropToken.class, Need.of(Privilege.CREATE_USER)),
           Map.entry(TemplateStatement.Create.class, Need.of(Privilege.UPDATE_TEMPLATE)),
           Map.entry(TemplateStatement.Extend.class, Need.of(Operation.ALTER_TEMPLATE)),
           Map.entry(TemplateStatement.Drop.class, Need.of(Privilege.UPDATE_TEMPLATE)),

@@ -31,6 +31,7 @@ import io.sluice.datanode.statement.pipe.SinkMove;
 import io.sluice.datanode.statement.running.QueryStatements;
 import io.sluice.datanode.statement.running.RunningQueries;
 import io.sluice.datanode.statement.schema.QuotaStatements;
+import io.sluice.datanode.statement.sender.JoinStatements;
 import io.sluice.datanode.statement.sender.ReceiptLedger;
 import io.sluice.datanode.statement.sender.RetentionPolicies;
 import io.sluice.datanode.statement.sender.SenderStatements;
@@ -50,6 +51,7 @@ import io.sluice.sql.statement.DatabaseStatement;
 import io.sluice.sql.statement.DeleteData;
 import io.sluice.sql.statement.Explain;
 import io.sluice.sql.statement.Insert;
+import io.sluice.sql.statement.JoinStatement;
 import io.sluice.sql.statement.LoadFiles;
 import io.sluice.sql.statement.PipeSinkStatement;
 import io.sluice.sql.statement.PipeStatement;
@@ -86,6 +88,7 @@ public final class StatementExecutor {
   private final PipeSinkStatements pipeSinks;
   private final PipeStatements pipes;
   private final SenderStatements senders;
+  private final JoinStatements joins;
   private final ReceiptLedger receipts;
   private final RetentionPolicies policies;
   private final UserStatements users;
@@ -195,6 +198,7 @@ public final class StatementExecutor {
             ports.sinkProbe());
     PipeRegions sent = new PipeRegions(ports.configNode(), ports.regions(), ports.received());
     this.senders = new SenderStatements(ports.configNode(), ports.regions()::features);
+    this.joins = new JoinStatements(ports.configNode(), ports.regions(), clock);
     this.receipts = new ReceiptLedger(ports.configNode(), ports.regions()::features);
     this.policies = new RetentionPolicies(regions, receipts);
     this.pipes =
@@ -285,6 +289,9 @@ public final class StatementExecutor {
     if (statement instanceof SenderStatement sender) {
       return senders.execute(sender, context.zone());
     }
+    if (statement instanceof JoinStatement join) {
+      return joins.execute(join, context.user(), context.zone());
+    }
     if (statement instanceof UserStatement user) {
       return users.execute(user);
     }
@@ -372,6 +379,11 @@ public final class StatementExecutor {
   /** Returns the receipts for the changes of IoTDB senders. */
   public ReceiptLedger receipts() {
     return receipts;
+  }
+
+  /** Returns the executor of the statements about join tokens. */
+  public JoinStatements joins() {
+    return joins;
   }
 
   /** Returns the paths of InfluxDB's retention policies. */

@@ -87,8 +87,8 @@ final class FirstBytes extends ByteToMessageDecoder {
       decrypt(ctx, security.identity());
       return;
     }
-    if (other instanceof ProtocolSwitch.Sync sync && first == sync.magic()) {
-      sync.attach().accept(ctx.channel());
+    if (other instanceof ProtocolSwitch.Sync sync && sync.protocolOf(first) != null) {
+      sync.protocolOf(first).accept(ctx.channel());
       ctx.pipeline().remove(this);
       return;
     }

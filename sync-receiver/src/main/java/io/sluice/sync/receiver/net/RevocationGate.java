@@ -46,7 +46,7 @@ public final class RevocationGate extends ChannelInboundHandlerAdapter {
     ctx.fireChannelRead(message);
   }
 
-  private static Optional<UUID> clusterOf(Frame.FromSender frame) {
+  static Optional<UUID> clusterOf(Frame.FromSender frame) {
     if (frame instanceof Frame.SenderProcess process) {
       return Optional.of(process.clusterId());
     } else if (frame instanceof Frame.Introduction sender) {

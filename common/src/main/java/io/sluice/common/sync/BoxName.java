@@ -1,0 +1,39 @@
+package io.sluice.common.sync;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/** The rules for the name of a box, which is also its user and the last node of its prefix. */
+public final class BoxName {
+  private static final Set<String> RESERVED = Set.of("root", "time", "timestamp", "defaultcluster");
+  private static final String SUBJECT_SUFFIX = ",OU=Sluice box";
+
+  private BoxName() {}
+
+  /** Returns why a box cannot have this name, if there is a reason. */
+  public static Optional<String> problem(String name) {
+    if (!name.matches("[A-Za-z][A-Za-z0-9_]{0,63}")) {
+      return Optional.of(
+          "The name of a box must begin with a letter and consist of at most 64 letters, digits and underscores. Choose another one with --name.");
+    }
+    return RESERVED.contains(name.toLowerCase(Locale.ROOT))
+        ? Optional.of("A box cannot have the name " + name + ". Choose another one with --name.")
+        : Optional.empty();
+  }
+
+  /** Returns the path below which the cloud stores the box's data. */
+  public static String prefix(String name) {
+    return "root." + name;
+  }
+
+  /** Returns the subject of the box's certificate. */
+  public static String subject(String name) {
+    return "CN=" + name + SUBJECT_SUFFIX;
+  }
+
+  /** Returns whether a certificate's subject is that of a box. */
+  public static boolean isSubject(String subject) {
+    return subject.endsWith(SUBJECT_SUFFIX);
+  }
+}

@@ -1,0 +1,22 @@
+package io.sluice.common.tls;
+
+import java.security.cert.X509Certificate;
+import java.util.Optional;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+
+/** Finds the certificate whose private key the other end of a connection has proved to own. */
+public final class PeerCertificate {
+  private PeerCertificate() {}
+
+  /** Returns the certificate, trusted or not. The session is null for a plain connection. */
+  public static Optional<X509Certificate> of(SSLSession tls) {
+    try {
+      return tls != null && tls.getPeerCertificates()[0] instanceof X509Certificate certificate
+          ? Optional.of(certificate)
+          : Optional.empty();
+    } catch (SSLPeerUnverifiedException e) {
+      return Optional.empty();
+    }
+  }
+}

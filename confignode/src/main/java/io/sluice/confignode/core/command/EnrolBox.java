@@ -1,0 +1,161 @@
+package io.sluice.confignode.core.command;
+
+import io.sluice.common.credential.Verifier;
+import io.sluice.common.rights.Grants;
+import io.sluice.common.rights.Privilege;
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.BoxName;
+import io.sluice.confignode.core.metadata.ClusterImage;
+import io.sluice.confignode.core.metadata.Enrolment;
+import io.sluice.confignode.core.metadata.JoinToken;
+import io.sluice.confignode.core.metadata.MetadataRecord;
+import io.sluice.confignode.core.metadata.Revocation;
+import io.sluice.confignode.core.metadata.Sender;
+import io.sluice.confignode.core.metadata.User;
+import io.sluice.confignode.core.metadata.UserRights;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Uses a join token, creates the box's user and stores its enrolment, all in one log entry.
+ *
+ * @param box its key is one that the caller has proved to own
+ * @param verifier of the password that the box has chosen
+ */
+public record EnrolBox(String tokenId, Enrolment box, Verifier verifier) implements JoinCommand {
+  private static final String NEW_TOKEN = " Create a new one at the cloud with CREATE JOIN TOKEN.";
+
+  @Override
+  public List<MetadataRecord> decide(ClusterImage image, long nowMs) throws StatusException {
+    String name = box.name();
+    var user = new MetadataRecord.UserSet(new User(name, verifier));
+    Enrolment former = image.users().joins().enrolments().get(name);
+    if (box.equals(former) && !image.revocations().containsKey(box.clusterId())) {
+      // The box has not received the answer to its join.
+      return List.of(user);
+    }
+    JoinToken token = validToken(image, nowMs);
+    checkBox(image, token);
+    boolean sameBox =
+        former != null
+            && former.clusterId().equals(box.clusterId())
+            && former.key().equals(box.key());
+    if (!sameBox) {
+      checkName(image, token);
+    }
+    List<MetadataRecord> records = new ArrayList<>();
+    records.add(new MetadataRecord.JoinTokenSet(token.usedAgain()));
+    if (image.users().users().containsKey(name)) {
+      records.add(user);
+    } else {
+      records.addAll(new UserCommand.CreateUser(user.user(), false).decide(image, nowMs));
+      Grants own =
+          Grants.NONE.with(
+              BoxName.prefix(name) + ".**",
+              Set.of(Privilege.INSERT_TIMESERIES, Privilege.READ_TIMESERIES));
+      records.add(new MetadataRecord.UserRightsSet(name, UserRights.NONE.with(own)));
+    }
+    records.add(new MetadataRecord.EnrolmentSet(box));
+    revocationsOfName(image)
+        .forEach(old -> records.add(new MetadataRecord.RevocationSet(old.replaced())));
+    return records;
+  }
+
+  private JoinToken validToken(ClusterImage image, long nowMs) throws StatusException {
+    JoinToken token = image.users().joins().tokens().get(tokenId);
+    if (token == null || !token.hash().equals(box.tokenHash())) {
+      throw refused("The join token is wrong, or it was dropped." + NEW_TOKEN);
+    } else if (token.used() >= token.uses()) {
+      throw refused(
+          "The join token is used up: it was valid for "
+              + (token.uses() == 1 ? "one box." : token.uses() + " boxes.")
+              + NEW_TOKEN);
+    } else if (nowMs >= token.expiresAtMs()) {
+      throw refused("The join token has expired." + NEW_TOKEN);
+    }
+    return token;
+  }
+
+  private void checkBox(ClusterImage image, JoinToken token) throws StatusException {
+    Optional<String> problem = BoxName.problem(box.name());
+    if (problem.isPresent()) {
+      throw refused(problem.get());
+    }
+    if (!token.allows(box.name())) {
+      throw refused(
+          "The join token is only for the name '%s', not for %s. Pass a matching --name."
+              .formatted(token.namePattern(), box.name()));
+    }
+    if (image.identity().filter(own -> own.clusterId().equals(box.clusterId())).isPresent()) {
+      throw refused("A cluster cannot join itself. Run the command at the box.");
+    }
+    if (image.revocations().containsKey(box.clusterId())) {
+      throw refused(
+          "This box was revoked. To admit it again, stop it, run ./sluice new-identity, and join with a token that has replace=true.");
+    }
+    for (Enrolment other : image.users().joins().enrolments().values()) {
+      if (!other.name().equals(box.name())
+          && (other.clusterId().equals(box.clusterId()) || other.key().equals(box.key()))) {
+        throw refused(
+            "This box has already joined as %s. If it is a copy of that box, stop it and run ./sluice new-identity."
+                .formatted(other.name()));
+      }
+    }
+  }
+
+  private void checkName(ClusterImage image, JoinToken token) throws StatusException {
+    String name = box.name();
+    boolean userExists = image.users().users().containsKey(name);
+    if (userExists && !hasBoxUser(image)) {
+      throw refused(
+          "The name %s belongs to a user of the cloud that is not a box. Choose another one with --name."
+              .formatted(name));
+    }
+    boolean taken =
+        userExists
+            || revocationsOfName(image).findAny().isPresent()
+            || image.databases().databases().keySet().stream().anyMatch(this::isBelowPrefix)
+            || image.senders().values().stream()
+                .map(Sender::profile)
+                .anyMatch(
+                    sender ->
+                        !sender.clusterId().equals(box.clusterId())
+                            && (sender.clusterName().equals(name)
+                                || isBelowPrefix(sender.prefix())));
+    if (taken && !token.replaces()) {
+      throw refused(
+          "The name %1$s is taken: the cloud has a box or data of that name. Choose another one with --name. To replace that box, use a token from CREATE JOIN TOKEN WITH name='%1$s', replace=true."
+              .formatted(name));
+    }
+  }
+
+  /** A box that was provisioned by hand has a user that has sent, and has only its own prefix. */
+  private boolean hasBoxUser(ClusterImage image) {
+    UserRights rights = image.users().rightsOf(box.name());
+    return image.users().joins().enrolments().containsKey(box.name())
+        || (rights.roles().isEmpty()
+            && rights.own().byPath().keySet().stream().allMatch(this::isBelowPrefix)
+            && image.senders().values().stream()
+                .anyMatch(sender -> sender.peer().user().equals(box.name())));
+  }
+
+  private boolean isBelowPrefix(String path) {
+    return (path + ".").startsWith(BoxName.prefix(box.name()) + ".");
+  }
+
+  private Stream<Revocation> revocationsOfName(ClusterImage image) {
+    return image.revocations().values().stream()
+        .filter(
+            old ->
+                old.name().equals(box.name())
+                    || old.certificate().equals(BoxName.subject(box.name())));
+  }
+
+  private static StatusException refused(String why) {
+    return new StatusException(StatusCode.NO_PERMISSION, why);
+  }
+}

@@ -1,0 +1,190 @@
+package io.sluice.datanode.join;
+
+import io.sluice.common.config.HostPort;
+import io.sluice.common.config.Parameters;
+import io.sluice.common.credential.PasswordKey;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.BoxName;
+import io.sluice.common.sync.LinkAttribute;
+import io.sluice.common.sync.LinkAttributes;
+import io.sluice.common.sync.LinkPolicy;
+import io.sluice.datanode.authority.Token;
+import io.sluice.datanode.statement.sender.JoinStatements;
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Turns the arguments of {@code sluice join} and {@code sluice authority} into requests. */
+final class CommandWords {
+  static final String LISTEN = "listen";
+  private static final String JOIN_USAGE =
+      "usage: sluice join HOST:PORT TOKEN [--name NAME] [--manage PATTERNS]";
+  private static final int PASSWORD_BYTES = 12;
+
+  private final List<String> operands = new ArrayList<>();
+  private final Map<String, String> options = new HashMap<>();
+
+  /** No error repeats an argument, because it may be a token. */
+  private CommandWords(List<String> words, List<String> known) throws RejectedException {
+    Deque<String> rest = new ArrayDeque<>(words);
+    while (!rest.isEmpty()) {
+      String word = rest.remove();
+      if (!word.startsWith("--")) {
+        operands.add(word);
+        continue;
+      }
+      String[] option = word.split("=", 2);
+      if (!known.contains(option[0])) {
+        throw new RejectedException("Unknown option. Use " + String.join(" or ", known) + ".");
+      }
+      String value = option.length == 2 ? option[1] : rest.poll();
+      if (value == null || value.isEmpty()) {
+        throw new RejectedException(option[0] + " requires a value.");
+      }
+      options.merge(option[0], value, (first, second) -> first + "," + second);
+    }
+  }
+
+  /** Returns a join request; {@code clusterName} is the configured one. */
+  static Map<String, String> join(
+      List<String> words, String clusterName, Optional<String> sensorPassword)
+      throws RejectedException {
+    var given = new CommandWords(words, List.of("--name", "--manage"));
+    if (given.operands.size() != 2) {
+      throw new RejectedException(JOIN_USAGE);
+    }
+    HostPort cloud;
+    try {
+      cloud = HostPort.parse(given.operands.get(0));
+    } catch (IllegalArgumentException e) {
+      throw new RejectedException(
+          "The first argument must be the cloud's host and client port, such as cloud.example.com:6667.");
+    }
+    if (Token.parse(given.operands.get(1)).isEmpty()) {
+      throw new RejectedException(
+          "The token is incomplete or mistyped. Copy the column Token of CREATE JOIN TOKEN, which begins with 'sluice1.'.");
+    }
+    String name =
+        given.options.containsKey("--name")
+            ? given.options.get("--name")
+            : defaultName(clusterName);
+    Optional<String> problem =
+        name.equals("NAME")
+            ? Optional.of("Replace NAME with the name of this box, such as site17.")
+            : BoxName.problem(name);
+    if (problem.isPresent()) {
+      throw new RejectedException(problem.get());
+    }
+    String manage = given.options.getOrDefault("--manage", "");
+    try {
+      LinkPolicy.of(
+          new LinkAttributes(
+              manage.isEmpty() ? Map.of() : Map.of(LinkAttribute.MANAGED_SELECTION.key(), manage)));
+    } catch (IllegalArgumentException e) {
+      throw new RejectedException("--manage is invalid: " + e.getMessage());
+    }
+    return new HashMap<>(
+        Map.of(
+            JoinJob.CLOUD,
+            cloud.toString(),
+            JoinJob.TOKEN,
+            given.operands.get(1),
+            JoinJob.NAME,
+            name,
+            JoinJob.MANAGE,
+            manage,
+            JoinJob.PASSWORD,
+            Token.randomHex(32),
+            JoinJob.SENSOR_PASSWORD,
+            password(sensorPassword)));
+  }
+
+  private static String defaultName(String clusterName) {
+    if (!clusterName.equals(Parameters.CLUSTER_NAME.defaultText())) {
+      return clusterName;
+    }
+    return hostName().map(host -> host.replaceFirst("\\..*", "").replace('-', '_')).orElse("");
+  }
+
+  /** Returns an authority request. */
+  static Map<String, String> authority(List<String> words, Optional<String> rootPassword)
+      throws RejectedException, IOException {
+    var given = new CommandWords(words, List.of("--host", "--listen"));
+    if (!given.operands.isEmpty()) {
+      throw new RejectedException("usage: sluice authority [--host HOST,...] [--listen ADDRESS]");
+    }
+    List<String> hosts;
+    try {
+      hosts =
+          JoinStatements.hosts(
+              given.options.containsKey("--host") ? given.options.get("--host") : ownHosts());
+    } catch (StatusException e) {
+      throw new RejectedException(e.getMessage());
+    }
+    boolean local = hosts.stream().allMatch(host -> host.matches("localhost|127\\.0\\.0\\.1"));
+    String listen = given.options.getOrDefault("--listen", local ? "127.0.0.1" : "0.0.0.0");
+    InetAddress address = io.netty.util.NetUtil.createInetAddressFromIpAddressString(listen);
+    if (address == null
+        || !(address.isAnyLocalAddress()
+            || address.isLoopbackAddress()
+            || NetworkInterface.getByInetAddress(address) != null)) {
+      throw new RejectedException(
+          "--listen must be an IP address of this machine, or 0.0.0.0 for all of them.");
+    }
+    if (rootPassword.equals(Optional.of("root"))) {
+      throw new RejectedException("SLUICE_ROOT_PASSWORD must not be the default password.");
+    }
+    return Map.of(
+        AuthorityJob.HOSTS,
+        String.join(",", hosts),
+        LISTEN,
+        listen,
+        AuthorityJob.ROOT_PASSWORD,
+        password(rootPassword));
+  }
+
+  private static String password(Optional<String> chosen) throws RejectedException {
+    if (chosen.isPresent() && chosen.get().length() > PasswordKey.PASSWORD_CHARS_MAX) {
+      throw new RejectedException(
+          "A password can have at most " + PasswordKey.PASSWORD_CHARS_MAX + " characters.");
+    }
+    return chosen.orElseGet(() -> Token.randomHex(PASSWORD_BYTES));
+  }
+
+  private static String ownHosts() throws IOException, RejectedException {
+    Stream<String> addresses =
+        NetworkInterface.networkInterfaces()
+            .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
+            .flatMap(NetworkInterface::inetAddresses)
+            .filter(
+                address ->
+                    address instanceof Inet4Address
+                        && !address.isLoopbackAddress()
+                        && !address.isLinkLocalAddress())
+            .map(InetAddress::getHostAddress);
+    String hosts =
+        Stream.concat(addresses, hostName().filter(name -> !name.contains("_")).stream())
+            .collect(Collectors.joining(","));
+    if (hosts.isEmpty()) {
+      throw new RejectedException("This machine has no address for boxes. Pass one with --host.");
+    }
+    return hosts;
+  }
+
+  /** Returns what the launcher has passed, which needs no name server. */
+  private static Optional<String> hostName() {
+    return Optional.ofNullable(System.getProperty("sluice.host"))
+        .filter(name -> !name.isEmpty() && !name.equals("localhost"));
+  }
+}

@@ -1,0 +1,200 @@
+package io.sluice.datanode.join;
+
+import io.sluice.common.config.AdoptedSettings;
+import io.sluice.common.config.Parameters;
+import io.sluice.common.config.Settings;
+import io.sluice.common.config.SettingsException;
+import io.sluice.common.file.FileTrouble;
+import io.sluice.common.thread.Backoff;
+import io.sluice.common.time.MonotonicClock;
+import io.sluice.datanode.join.RequestFile.Result;
+import io.sluice.datanode.join.RequestFile.State;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The process of {@code sluice join} and {@code sluice authority}. It submits a request, has the
+ * launcher start the node, and reports the node's result.
+ */
+public record EnrolCommands(
+    Settings settings, Map<String, String> environment, PrintStream out, PrintStream err) {
+  private static final int EXIT_FAILED = 1;
+  private static final int EXIT_PENDING = 3;
+
+  /** Tells the launcher to start the node and to repeat the command. */
+  private static final int EXIT_START = 10;
+
+  /** Tells the launcher to restart the node. */
+  private static final int EXIT_RESTART = 11;
+
+  private static final long WAIT_MS = 30_000;
+  private static final long POLL_MS = 200;
+
+  /** Takes the command, {@code running} or {@code stopped} for the node, and the arguments. */
+  public static void main(String[] arguments) throws InterruptedException {
+    int status;
+    try {
+      Settings settings =
+          Settings.read(
+              Path.of(System.getProperty("sluice.conf")),
+              Path.of(System.getProperty("sluice.home")),
+              System.getenv());
+      status =
+          new EnrolCommands(settings, System.getenv(), System.out, System.err)
+              .run(
+                  arguments[0],
+                  arguments[1].equals("running"),
+                  List.of(arguments).subList(2, arguments.length));
+    } catch (IOException | SettingsException | RejectedException e) {
+      System.err.println("sluice: " + FileTrouble.textOf(e));
+      status = EXIT_FAILED;
+    }
+    System.exit(status);
+  }
+
+  int run(String command, boolean running, List<String> words)
+      throws IOException, RejectedException, InterruptedException {
+    return switch (command) {
+      case JoinJob.KIND -> join(words, running);
+      case AuthorityJob.KIND -> authority(words, running);
+      default -> joinAtStart();
+    };
+  }
+
+  /** Leaves the request in SLUICE_JOIN for the node that is about to start. */
+  private int joinAtStart() throws IOException, RejectedException {
+    if (ManagedCertificates.boxKey(settings).exists()) {
+      return 0;
+    }
+    List<String> words =
+        Stream.of(environment.get("SLUICE_JOIN").strip().split("\\s+"))
+            .map(word -> word.replaceAll("^['\"]|['\"]$", ""))
+            .dropWhile(word -> word.matches("(\\./)?sluice|join"))
+            .toList();
+    Map<String, String> request;
+    try {
+      request = joinRequest(words);
+    } catch (RejectedException e) {
+      throw new RejectedException("SLUICE_JOIN is invalid. " + e.getMessage());
+    }
+    request.put(JoinJob.UNATTENDED, "true");
+    // Nobody would see a password that is drawn here.
+    request.put(JoinJob.SENSOR_PASSWORD, variable("SLUICE_SENSOR_PASSWORD").orElse(""));
+    RequestFile.of(settings, JoinJob.KIND).submit(request);
+    return 0;
+  }
+
+  /** Checks the arguments, and gives a new node the name of the box. */
+  private Map<String, String> joinRequest(List<String> words)
+      throws IOException, RejectedException {
+    Map<String, String> request =
+        CommandWords.join(
+            words, settings.get(Parameters.CLUSTER_NAME), variable("SLUICE_SENSOR_PASSWORD"));
+    if (AdoptedSettings.isNewNode(settings)) {
+      AdoptedSettings.adopt(settings, Parameters.CLUSTER_NAME, request.get(JoinJob.NAME));
+    }
+    return request;
+  }
+
+  private int join(List<String> words, boolean running)
+      throws IOException, RejectedException, InterruptedException {
+    Map<String, String> request = joinRequest(words);
+    if (!running) {
+      return EXIT_START;
+    }
+    Result result = await(RequestFile.of(settings, JoinJob.KIND), request);
+    String user = "Sensors write as the user " + JoinJob.SENSOR_USER;
+    String password =
+        variable("SLUICE_SENSOR_PASSWORD").isPresent()
+            ? " with the password in SLUICE_SENSOR_PASSWORD."
+            : " with this password, which is not shown again: "
+                + request.get(JoinJob.SENSOR_PASSWORD);
+    if (result.state() == State.FAILED) {
+      throw new RejectedException("The join has failed. " + result.message());
+    }
+    if (result.state() == State.WAITING) {
+      err.println(
+          "sluice: The box has not joined yet. It keeps trying in the background, also after a restart, and logs the result in node.log. Another join command replaces this one.");
+      out.println("After the join, unless that user exists: " + user + password);
+      return EXIT_PENDING;
+    }
+    out.println(result.message());
+    out.println(
+        user
+            + (result.passwordSet()
+                ? password
+                : ", which already existed and keeps its password."));
+    return 0;
+  }
+
+  private int authority(List<String> words, boolean running)
+      throws IOException, RejectedException, InterruptedException {
+    Map<String, String> request = CommandWords.authority(words, variable("SLUICE_ROOT_PASSWORD"));
+    if (!running) {
+      return EXIT_START;
+    }
+    RequestFile file = RequestFile.of(settings, AuthorityJob.KIND);
+    Result result = await(file, request);
+    if (result.state() == State.WAITING) {
+      // The node must not set a password later that nobody has seen.
+      Files.deleteIfExists(file.request());
+    }
+    if (result.passwordSet() && variable("SLUICE_ROOT_PASSWORD").isEmpty()) {
+      out.println(
+          "The password of root is now this one, which is not shown again: "
+              + request.get(AuthorityJob.ROOT_PASSWORD));
+    }
+    if (result.state() != State.DONE) {
+      throw new RejectedException("The authority was not created. " + result.message());
+    }
+    out.println(result.message());
+    out.println("SQL clients can use TLS with " + ManagedCertificates.ownAuthority(settings) + ".");
+    out.println("Next, create a token: sluice cli -pw PASSWORD -e \"CREATE JOIN TOKEN\"");
+    return listen(request.get(CommandWords.LISTEN));
+  }
+
+  /** Opens the client port to the network. By now, root does not have its default password. */
+  private int listen(String address) throws IOException {
+    String configured = settings.get(Parameters.DN_RPC_ADDRESS);
+    if (!configured.equals(Parameters.DN_RPC_ADDRESS.defaultText()) || configured.equals(address)) {
+      return 0;
+    }
+    if (variable("SLUICE_" + Parameters.DN_RPC_ADDRESS.key()).isPresent()) {
+      err.println(
+          "sluice: SLUICE_dn_rpc_address keeps this node on "
+              + configured
+              + ", where boxes cannot reach it. Change the variable and restart the node.");
+      return 0;
+    }
+    AdoptedSettings.adopt(settings, Parameters.DN_RPC_ADDRESS, address);
+    out.println("Restarting the node to listen on " + address + ".");
+    return EXIT_RESTART;
+  }
+
+  private Result await(RequestFile file, Map<String, String> request)
+      throws IOException, InterruptedException {
+    Map<String, String> asked = file.submit(request);
+    Result latest =
+        new Result(State.WAITING, "The node has not answered. See its node.log.", false);
+    Backoff backoff = Backoff.within(MonotonicClock.SYSTEM, WAIT_MS, POLL_MS);
+    while (latest.state() == State.WAITING && !backoff.expired()) {
+      backoff.pause();
+      Result now = file.resultOf(asked).orElse(latest);
+      if (now.state() == State.WAITING && !now.equals(latest)) {
+        err.println("waiting: " + now.message());
+      }
+      latest = now;
+    }
+    return latest;
+  }
+
+  private Optional<String> variable(String name) {
+    return Optional.ofNullable(environment.get(name)).filter(value -> !value.isEmpty());
+  }
+}

@@ -1,0 +1,46 @@
+package io.sluice.datanode.join;
+
+import io.sluice.common.rpc.PipeInfo;
+import io.sluice.common.rpc.PipeSinkInfo;
+import io.sluice.common.rpc.PipeSinksResp;
+import io.sluice.common.rpc.PipeStatus;
+import io.sluice.common.rpc.PipeView;
+import io.sluice.common.rpc.PipesResp;
+import io.sluice.common.status.StatusException;
+import io.sluice.datanode.access.Users;
+import io.sluice.datanode.catalog.CatalogCache;
+import io.sluice.datanode.membership.ConfigNodeClient;
+import io.sluice.datanode.membership.RemoteFailure;
+import io.sluice.datanode.statement.StatementContext;
+import io.sluice.datanode.statement.StatementExecutor;
+import io.sluice.sql.statement.Statement;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+
+/** The cluster of this node, on which the requests of its commands act as root. */
+public record OwnCluster(
+    StatementExecutor statements, ConfigNodeClient configNode, CatalogCache catalog) {
+  void execute(Statement statement) throws StatusException {
+    statements.execute(statement, new StatementContext("root", ZoneOffset.UTC));
+  }
+
+  boolean hasPassword(String user, String password) {
+    return Users.hasPassword(catalog.catalog(), user, password);
+  }
+
+  List<PipeSinkInfo> sinks() throws StatusException {
+    PipeSinksResp answer = configNode.read(node -> node.getPipeSinks(""));
+    RemoteFailure.check(answer.getStatus());
+    return answer.getSinks();
+  }
+
+  Optional<PipeInfo> pipe(String name) throws StatusException {
+    PipesResp answer = configNode.read(node -> node.getPipes(""));
+    RemoteFailure.check(answer.getStatus());
+    return answer.getPipes().stream()
+        .map(PipeView::getPipe)
+        .filter(pipe -> pipe.getName().equals(name) && pipe.getStatus() != PipeStatus.DROP)
+        .findFirst();
+  }
+}
