@@ -86,7 +86,7 @@ final class ReceiverRows {
       return pipe;
     }
     return switch (state) {
-      case REFUSED -> new ReceivedPipe(pipe).setHealth(PipeHealth.ERROR);
+      case REFUSED, REVOKED -> new ReceivedPipe(pipe).setHealth(PipeHealth.ERROR);
       case SILENT -> new ReceivedPipe(pipe).setHealth(PipeHealth.WARN);
       case BEHIND, ONLINE -> pipe;
     };
