@@ -27,6 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class FetchedPointsTest {
   private static final String DEVICE = "root.line.d";
+  private static final StoredSeries SERIES =
+      new StoredSeries(DEVICE, "s", false, TSDataType.INT64, TSEncoding.PLAIN, CompressionType.LZ4);
 
   @TempDir Path folder;
 
@@ -47,10 +49,7 @@ class FetchedPointsTest {
           };
       var points =
           new FetchedPoints(node.clusterRegions, writesMeanwhile, folder, UUID.randomUUID());
-      points.add(
-          new StoredSeries(
-              DEVICE, "s", false, TSDataType.INT64, TSEncoding.PLAIN, CompressionType.LZ4),
-          new PointBatch(TSDataType.INT64, new long[] {1, 2, 3}, new long[] {7, 7, 7}, 3));
+      points.add(SERIES, sevens());
 
       points.flush();
 
@@ -59,5 +58,29 @@ class FetchedPointsTest {
           .isEqualTo(Map.of(at + 1, "-1", at + 2, "-1", at + 3, "7", at + 99, "-1"));
       assertThat(List.of(points.stored(), points.skipped())).containsExactly(1L, 2L);
     }
+  }
+
+  @Test
+  void theRegionsLatestRowsInTheRangeAreNoConcurrentWrite() throws Exception {
+    try (InProcessCluster<PipeNode> cluster =
+        InProcessCluster.start(folder.resolve("box"), 1, PipeNode.factory(1))) {
+      PipeNode node = cluster.node(1);
+      node.write(row(DEVICE, "s", 2, -1), DEVICE);
+      var points =
+          new FetchedPoints(
+              node.clusterRegions,
+              new TsFileSealer(SealOptions.DEFAULT),
+              folder,
+              UUID.randomUUID());
+      points.add(SERIES, sevens());
+      points.flush();
+
+      String at = DEVICE + ".s ";
+      assertThat(node.points()).isEqualTo(Map.of(at + 1, "7", at + 2, "-1", at + 3, "7"));
+    }
+  }
+
+  private static PointBatch sevens() {
+    return new PointBatch(TSDataType.INT64, new long[] {1, 2, 3}, new long[] {7, 7, 7}, 3);
   }
 }

@@ -89,6 +89,10 @@ final class EditGuard {
     if (!(passed instanceof ApplyResult.Applied)) {
       return Optional.of(passed);
     }
+    if (store.image().lastDataIndex() <= readIndex) {
+      // The last file may end after that index, but only because of the entry that has sealed it.
+      return Optional.empty();
+    }
     Set<SeriesKey> series = load.series().stream().map(SeriesInfo::key).collect(Collectors.toSet());
     // A sender's own changesets arrive one by one, but a fetch can meet the pipe of the same
     // cluster.
