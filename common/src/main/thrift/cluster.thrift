@@ -453,6 +453,8 @@ struct SenderContact {
   9: optional SenderState state
   10: optional string cause
   11: optional SenderBacklog backlog
+  /** The latest SenderStatus of a heartbeat connection (ManagementBytes). Since 0.4.0. */
+  12: optional binary report
 }
 
 /** A peer that was refused before it had authenticated. Only its address can be trusted. */
@@ -484,6 +486,8 @@ struct SendersReportResp {
   1: required Status status
   /** What to tell senders, by SenderContact.channel. */
   2: optional map<string, DeviceOverwrite> overwrites
+  /** The open directives of managed senders (ManagementBytes), by SenderContact.channel. Since 0.4.0. */
+  3: optional map<string, binary> directives
 }
 
 /** One run of a DataNode of a sending cluster, as one user. Copies of a node differ only in the number. */
@@ -535,6 +539,16 @@ struct ProcessReportResp {
   3: optional list<ProcessVerdict> verdicts
 }
 
+/** The columns of SHOW SENDERS about management. A text that does not apply is empty, and a number is absent. */
+struct SenderManagement {
+  1: required string managedSelection
+  2: required string settings
+  3: required string pending
+  4: required string failures
+  5: optional i64 freeDiskBytes
+  6: optional i64 certificateExpiresAtMs
+}
+
 /** One row of SHOW SENDERS. */
 struct SenderInfo {
   1: required SenderPipe pipe
@@ -548,11 +562,52 @@ struct SenderInfo {
   8: optional SenderBacklog backlog
   /** The sender was dropped or replaced, and is not shown. */
   9: optional bool retired
+  /** Since 0.4.0. */
+  10: optional SenderManagement management
 }
 struct RevokeSenderResp {
   1: required Status status
   /** For the operator. */
   2: optional string note
+}
+
+/** Directives for the senders whose names match a pattern, or for the one with this cluster ID. */
+struct DirectivesInfo {
+  1: required string senders
+  /** Empty for all pipes. */
+  2: required string pipe
+  /** A list in ManagementBytes. The leader assigns the IDs of new ones. */
+  3: required binary directives
+}
+struct DirectResp {
+  1: required Status status
+  2: optional i64 id
+  /** The numbers of rows of SHOW SENDERS that the directives concern. */
+  3: optional i64 senders
+  4: optional i64 unreachable
+  5: optional i64 notManaged
+}
+struct DirectivesResp {
+  1: required Status status
+  2: optional list<DirectivesInfo> directives
+}
+
+/** A request or an outage of one sender. */
+struct SenderEvent {
+  1: required SenderPipe pipe
+  /** The ID of a request. */
+  2: required i64 beganMs
+  3: required string state
+  /** The result of a request, or the cause of an outage. */
+  4: required string text
+  5: optional i64 endedMs
+  6: optional string request
+  7: optional string user
+}
+struct SenderEventsResp {
+  1: required Status status
+  /** Newest first. */
+  2: optional list<SenderEvent> events
 }
 
 struct SendersResp {
@@ -870,6 +925,14 @@ service ConfigNodeService {
   Status dropSender(1: string sender, 2: string pipe)
   /** REVOKE SENDER. Since 0.4.0. */
   RevokeSenderResp revokeSender(1: string sender)
+  /** ALTER SENDERS ... SET and the requests to senders. This and the next five calls are since 0.4.0. */
+  DirectResp directSenders(1: DirectivesInfo directives)
+  Status resetSenderSettings(1: string senders, 2: string pipe, 3: list<string> attributes)
+  Status stopSenderRequest(1: i64 id)
+  DirectivesResp getSenderSettings()
+  /** id is 0 for all requests. */
+  SenderEventsResp getSenderRequests(1: string senders, 2: i64 id)
+  SenderEventsResp getSenderOutages(1: string senders)
 
   /** These two need feature level 3. Adding a receipt is idempotent. */
   ReceiptResp findReceipt(1: Receipt receipt)

@@ -14,17 +14,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import picocli.CommandLine;
 
-/** Measures SHOW SENDERS, and what the heartbeats of many senders write to the metadata log. */
+/**
+ * Measures SHOW SENDERS, what the heartbeats of many senders write to the metadata log, and how
+ * long ALTER SENDERS takes to reach them.
+ */
 @CommandLine.Command(
     name = "bench --senders",
     mixinStandardHelpOptions = true,
-    description = "Measures SHOW SENDERS at a standalone node with many simulated senders.")
+    description =
+        "Measures SHOW SENDERS and ALTER SENDERS at a standalone node with many simulated senders.")
 final class SendersBench implements Callable<Integer> {
   static final String FLAG = "--senders";
 
   private static final int QUERIES_PER_ROUND = 5;
+  private static final int CHANGE_ROUNDS_MAX = 6;
+  private static final String CHANGED = "linger_ms";
 
   /** The time that the node gets to list and store the senders of a round. */
   private static final long SETTLE_SECONDS = 10;
@@ -38,12 +45,15 @@ final class SendersBench implements Callable<Integer> {
       description = "heartbeat intervals of 30 seconds to measure; default ${DEFAULT-VALUE}")
   private int rounds;
 
+  private List<SimulatedSender> fleet;
+
   @Override
   public Integer call() throws Exception {
     if (senders < 1 || rounds < 1) {
       System.err.println("bench: --senders and --rounds must be at least 1");
       return 2;
     }
+    fleet = IntStream.range(0, senders).mapToObj(SimulatedSender::new).toList();
     try (ScratchFolder folder = new ScratchFolder("sluice-bench");
         LocalCluster cloud =
             new LocalCluster("cloud", folder.path(), LocalNode.Launcher.fromSystem(), Map.of())) {
@@ -83,15 +93,44 @@ final class SendersBench implements Callable<Integer> {
     figures.put("show_senders_max_s", Figures.percentile(querySeconds, 100));
     figures.put("show_senders_node_cpu_s", queryCpuSeconds / querySeconds.size());
     figures.put("metadata_entries_per_minute", (metadataRevision(node) - revisionBefore) / minutes);
+    if (!measureChange(node, client, figures)) {
+      System.err.println("bench: no figures: the change has not reached all senders");
+      return 1;
+    }
     System.out.println(figures.json(""));
     return 0;
+  }
+
+  /** Spreads the heartbeats evenly over the interval, as those of a real fleet are. */
+  private boolean measureChange(LocalNode node, BenchClient client, Figures figures)
+      throws Exception {
+    long intervalNs = TimeUnit.MILLISECONDS.toNanos(HeartbeatInterval.DEFAULT.ms());
+    long startNs = System.nanoTime();
+    client.rows("ALTER SENDERS 'site*' SET " + CHANGED + "=100");
+    figures.put("alter_senders_s", (System.nanoTime() - startNs) / 1e9);
+    for (int round = 1; round <= CHANGE_ROUNDS_MAX; round++) {
+      boolean reachedBefore = fleet.stream().allMatch(sender -> sender.has(CHANGED));
+      for (int number = 0; number < senders; number++) {
+        long dueNs = startNs + (round - 1) * intervalNs + intervalNs * (number + 1) / senders;
+        TimeUnit.NANOSECONDS.sleep(dueNs - System.nanoTime());
+        fleet.get(number).heartbeat(node.clientAddress().getPort());
+      }
+      if (reachedBefore) {
+        TimeUnit.SECONDS.sleep(SETTLE_SECONDS);
+        return client.rows("SHOW SENDERS WHERE Pending IS NOT NULL") == 0;
+      } else if (fleet.stream().allMatch(sender -> sender.has(CHANGED))) {
+        figures.put("change_reaches_all_heartbeats", round);
+        figures.put("change_reaches_all_s", (System.nanoTime() - startNs) / 1e9);
+      }
+    }
+    return false;
   }
 
   /** Sends one heartbeat of every sender, and waits for the end of the interval. */
   private void round(LocalNode node) throws IOException, InterruptedException {
     long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(HeartbeatInterval.DEFAULT.seconds());
-    for (int number = 0; number < senders; number++) {
-      new SimulatedSender(number).heartbeat(node.clientAddress().getPort());
+    for (SimulatedSender sender : fleet) {
+      sender.heartbeat(node.clientAddress().getPort());
     }
     TimeUnit.NANOSECONDS.sleep(
         Math.max(endNs - System.nanoTime(), TimeUnit.SECONDS.toNanos(SETTLE_SECONDS)));

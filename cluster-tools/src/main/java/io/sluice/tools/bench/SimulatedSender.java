@@ -10,16 +10,37 @@ import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.FrameDecoder;
 import io.sluice.common.sync.frame.FrameEncoder;
 import io.sluice.common.sync.frame.Opening;
+import io.sluice.common.sync.manage.Directive;
+import io.sluice.common.sync.manage.Outcome;
+import io.sluice.common.sync.manage.Outcomes;
+import io.sluice.common.sync.manage.SenderStatus;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/** An edge that sends only heartbeats, each over a new connection. */
-public record SimulatedSender(int number) {
+/** A managed edge without data, which sends each heartbeat over a new connection. */
+public final class SimulatedSender {
   private static final int TIMEOUT_MS = 60_000;
+  private static final long FREE_DISK_BYTES = 8L << 30;
+
+  private final int number;
+  private final Map<String, String> settings = new LinkedHashMap<>();
+  private Outcomes outcomes = Outcomes.NONE;
+
+  public SimulatedSender(int number) {
+    this.number = number;
+    settings.put(Directive.Setting.SELECTION, "root.**");
+  }
+
+  /** Returns whether a receiver has changed this attribute. */
+  boolean has(String attribute) {
+    return settings.containsKey(attribute);
+  }
 
   /** Sends one heartbeat to a receiver on this machine, and waits for the answer. */
   public void heartbeat(int port) throws IOException {
@@ -49,11 +70,14 @@ public record SimulatedSender(int number) {
             HeartbeatInterval.DEFAULT),
         bytes);
     FrameEncoder.write(
+        new Frame.Status(new SenderStatus("root.**", settings, outcomes, FREE_DISK_BYTES, 0)),
+        bytes);
+    FrameEncoder.write(
         new Frame.Heartbeat(new PipeCondition(PipeCondition.State.CURRENT, "", backlog)), bytes);
     return ByteBufUtil.getBytes(bytes);
   }
 
-  private static void awaitAck(Socket socket) throws IOException {
+  private void awaitAck(Socket socket) throws IOException {
     EmbeddedChannel decoder = new EmbeddedChannel(new FrameDecoder(false));
     byte[] buffer = new byte[256];
     try {
@@ -62,6 +86,8 @@ public record SimulatedSender(int number) {
           frame = decoder.readInbound()) {
         if (frame instanceof Frame.Refused refused) {
           throw new IOException("the receiver refused a heartbeat: " + refused.text());
+        } else if (frame instanceof Frame.Directives directives) {
+          directives.open().forEach(this::apply);
         } else if (frame == null) {
           int count = socket.getInputStream().read(buffer);
           if (count < 0) {
@@ -72,6 +98,13 @@ public record SimulatedSender(int number) {
       }
     } finally {
       decoder.finishAndReleaseAll();
+    }
+  }
+
+  private void apply(Directive directive) {
+    if (directive instanceof Directive.Setting setting) {
+      settings.put(setting.attribute(), setting.value());
+      outcomes = outcomes.with(Outcome.of(setting, Outcome.State.DONE, ""));
     }
   }
 }

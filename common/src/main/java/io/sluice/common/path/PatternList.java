@@ -2,6 +2,7 @@ package io.sluice.common.path;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Parses a comma-separated list of series patterns in the value of an attribute. */
 public final class PatternList {
@@ -58,5 +59,10 @@ public final class PatternList {
           text + " cannot match a series. Use a path such as root.plant.**");
     }
     return PathPattern.of(nodes);
+  }
+
+  /** Returns the text that {@link #split} and {@link #pattern} read as these patterns. */
+  public static String join(List<PathPattern> patterns) {
+    return patterns.stream().map(PathPattern::toString).collect(Collectors.joining(", "));
   }
 }

@@ -1,9 +1,9 @@
 package io.sluice.common.sync;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.path.PatternList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** The series that a sink's receiver may ask for. A sink without one is not managed (ADR 80). */
 public record ManagedSelection(List<PathPattern> patterns) {
@@ -22,7 +22,16 @@ public record ManagedSelection(List<PathPattern> patterns) {
     return LinkPolicy.parse(
         attributes,
         LinkAttribute.MANAGED_SELECTION,
-        text -> new ManagedSelection(LinkPolicy.parsePatterns(text, PATTERNS_MAX)));
+        text -> new ManagedSelection(parsePatterns(text)));
+  }
+
+  /**
+   * Parses the value of the setting {@code selection}.
+   *
+   * @throws IllegalArgumentException with the reason, if it is invalid
+   */
+  public static List<PathPattern> parsePatterns(String text) {
+    return LinkPolicy.parsePatterns(text, PATTERNS_MAX);
   }
 
   /** Returns the first pattern of a selection that no single allowed pattern includes. */
@@ -34,6 +43,6 @@ public record ManagedSelection(List<PathPattern> patterns) {
 
   @Override
   public String toString() {
-    return patterns.stream().map(PathPattern::toString).collect(Collectors.joining(", "));
+    return PatternList.join(patterns);
   }
 }

@@ -140,6 +140,8 @@ final class RecordPayload {
       return UserPayload.ROLE_GONE;
     } else if (record instanceof MetadataRecord.OfJoins joins) {
       return JoinPayload.type(joins);
+    } else if (record instanceof MetadataRecord.OfManagement management) {
+      return ManagementPayload.type(management);
     }
     throw new IllegalStateException("no type number for " + record.getClass().getName());
   }
@@ -261,6 +263,8 @@ final class RecordPayload {
       UserPayload.write(out, set.grants());
     } else if (record instanceof MetadataRecord.OfJoins joins) {
       JoinPayload.write(out, joins);
+    } else if (record instanceof MetadataRecord.OfManagement management) {
+      ManagementPayload.write(out, management);
     } else if (record instanceof MetadataRecord.RoleGone gone) {
       FieldBytes.writeText(out, gone.name());
     } else {
@@ -346,6 +350,7 @@ final class RecordPayload {
         record = record == null ? PendingDropPayload.readOrNull(in, type) : record;
         record = record == null ? UserPayload.readOrNull(in, type) : record;
         record = record == null ? JoinPayload.readOrNull(in, type) : record;
+        record = record == null ? ManagementPayload.readOrNull(in, type) : record;
         record = record == null ? TemplatePayload.readOrNull(in, type) : record;
         record = record == null ? ContinuousQueryPayload.readOrNull(in, type) : record;
         if (record == null) {

@@ -68,11 +68,7 @@ final class SavePlan {
     return !before.profile().equals(now.profile())
         || before.status() != now.status()
         || before.retired() != now.retired()
-        || (before.state() != now.state() && (isAlarm(before) || isAlarm(now)))
+        || (before.state() != now.state() && (before.state().isOutage() || now.state().isOutage()))
         || (before.activity().lastDataMs() == 0 && now.activity().lastDataMs() != 0);
-  }
-
-  private static boolean isAlarm(Sender sender) {
-    return sender.state() == Sender.State.SILENT || sender.state() == Sender.State.REFUSED;
   }
 }

@@ -35,20 +35,24 @@ final class SenderConverter {
     return toldMs == 0 ? sender.activity().firstContactMs() : toldMs;
   }
 
-  static SenderInfo info(Sender sender) {
+  static SenderPipe pipe(Sender sender) {
     Sender.Profile profile = sender.profile();
+    return new SenderPipe(
+        profile.clusterId().toString(),
+        profile.clusterName(),
+        profile.pipe(),
+        profile.pipeNumber(),
+        createdAtMs(sender),
+        profile.prefix(),
+        profile.heartbeatIntervalSeconds());
+  }
+
+  static SenderInfo info(Sender sender) {
     Sender.Peer peer = sender.peer();
     Sender.Activity activity = sender.activity();
     SenderInfo info =
         new SenderInfo(
-                new SenderPipe(
-                    profile.clusterId().toString(),
-                    profile.clusterName(),
-                    profile.pipe(),
-                    profile.pipeNumber(),
-                    createdAtMs(sender),
-                    profile.prefix(),
-                    profile.heartbeatIntervalSeconds()),
+                pipe(sender),
                 new SenderPeer(peer.address(), peer.user(), peer.certificate(), peer.version()),
                 SenderState.valueOf(sender.state().name()),
                 sender.cause(),

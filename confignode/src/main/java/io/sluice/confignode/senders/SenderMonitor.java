@@ -2,20 +2,27 @@ package io.sluice.confignode.senders;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.common.feature.Feature;
-import io.sluice.common.rpc.DeviceOverwrite;
+import io.sluice.common.rpc.DirectResp;
 import io.sluice.common.rpc.ProcessReport;
 import io.sluice.common.rpc.ProcessReportResp;
+import io.sluice.common.rpc.SenderEvent;
 import io.sluice.common.rpc.SenderInfo;
 import io.sluice.common.rpc.SendersReport;
+import io.sluice.common.rpc.SendersReportResp;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.confignode.core.command.Command;
+import io.sluice.confignode.core.command.ManagementCommand;
 import io.sluice.confignode.core.command.RevokeSender;
 import io.sluice.confignode.core.command.SaveSenders;
 import io.sluice.confignode.core.metadata.ClusterImage;
+import io.sluice.confignode.core.metadata.Sender;
+import io.sluice.confignode.core.metadata.SenderScope;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -43,6 +50,8 @@ public final class SenderMonitor implements AutoCloseable {
   private final MonotonicClock clock;
   private final WallClock wallClock;
   private final SenderTable table;
+  private final SenderHistories histories;
+  private final SenderDirectives directives;
   private final ProcessArbiter arbiter;
   private final SavePlan plan;
   private final SenderMeters meters;
@@ -63,6 +72,8 @@ public final class SenderMonitor implements AutoCloseable {
     this.wallClock = wallClock;
     this.tickedAtMs = clock.nowMs();
     this.table = new SenderTable(image.get().senders().values(), ROWS_MAX, tickedAtMs);
+    this.histories = new SenderHistories(image.get().management().histories());
+    this.directives = new SenderDirectives(image, table, histories);
     this.arbiter = new ProcessArbiter(new SecureRandom().nextLong(), ROWS_MAX, tickedAtMs);
     this.plan = new SavePlan(tickedAtMs);
     this.meters = new SenderMeters(registry);
@@ -70,8 +81,11 @@ public final class SenderMonitor implements AutoCloseable {
   }
 
   /** Applies a DataNode's report, and returns what it is to tell senders, by channel. */
-  public synchronized Map<String, DeviceOverwrite> report(SendersReport report) {
-    return table.report(report, new ClockReading(clock.nowMs(), wallClock.nowMs()));
+  public synchronized SendersReportResp report(SendersReport report) {
+    var now = new ClockReading(clock.nowMs(), wallClock.nowMs());
+    return new SendersReportResp()
+        .setOverwrites(table.report(report, now))
+        .setDirectives(directives.answer(report, now.epochMs()));
   }
 
   /** Applies a DataNode's report of senders' processes, and returns the verdicts. */
@@ -83,7 +97,31 @@ public final class SenderMonitor implements AutoCloseable {
 
   /** Returns the rows, including the retired ones, with problems first. */
   public synchronized List<SenderInfo> list() {
-    return marked(table.unsorted()).stream().sorted(SenderTable.PROBLEMS_FIRST).toList();
+    List<SenderInfo> rows = marked(table.unsorted());
+    directives.addColumns(rows, wallClock.nowMs());
+    return rows.stream().sorted(SenderTable.PROBLEMS_FIRST).toList();
+  }
+
+  /** Returns the command that stores the directives of a statement, with their ID. */
+  public synchronized ManagementCommand.Direct direct(SenderScope scope, List<Directive> wanted)
+      throws StatusException {
+    return directives.command(scope, wanted, wallClock.nowMs());
+  }
+
+  /** Counts the senders in a scope. */
+  public synchronized DirectResp count(SenderScope scope) {
+    return directives.count(scope);
+  }
+
+  /** Lists the requests to the senders in a scope; {@code id} is 0 for all requests. */
+  public synchronized List<SenderEvent> requests(SenderScope scope, long id)
+      throws StatusException {
+    return directives.requests(scope, id, wallClock.nowMs());
+  }
+
+  /** Lists the outages of the senders in a scope. */
+  public synchronized List<SenderEvent> outages(SenderScope scope) throws StatusException {
+    return directives.outages(scope, wallClock.nowMs());
   }
 
   private List<SenderInfo> marked(List<SenderInfo> rows) {
@@ -108,9 +146,11 @@ public final class SenderMonitor implements AutoCloseable {
     tickedAtMs = nowMs;
     table.advance(nowMs);
     meters.update(marked(table.unsorted()));
+    Map<String, Sender> rows = table.snapshot();
+    histories.observe(rows, wallClock.nowMs());
     if (saving.isDone()) {
       saving =
-          save()
+          save(rows)
               .exceptionally(
                   error -> {
                     LOG.debug("The senders were not stored, which will be retried", error);
@@ -119,15 +159,17 @@ public final class SenderMonitor implements AutoCloseable {
     }
   }
 
-  private CompletableFuture<Void> save() {
+  private CompletableFuture<Void> save(Map<String, Sender> rows) {
     ClusterImage stored = image.get();
     if (stored.featureLevel() < Feature.SENDER_TABLE.level()) {
       return CompletableFuture.completedFuture(null);
     }
+    List<Command> commands = new ArrayList<>(plan.next(rows, stored.senders(), clock.nowMs()));
+    if (stored.featureLevel() >= Feature.SENDER_MANAGEMENT.level()) {
+      commands.addAll(histories.toSave(stored.management().histories()));
+    }
     return CompletableFuture.allOf(
-        plan.next(table.snapshot(), stored.senders(), clock.nowMs()).stream()
-            .map(decide)
-            .toArray(CompletableFuture<?>[]::new));
+        commands.stream().map(decide).toArray(CompletableFuture<?>[]::new));
   }
 
   /**

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -133,6 +134,14 @@ final class SenderTable {
       }
     }
     return row;
+  }
+
+  /** Returns the row that has accepted a contact, after {@link #report} has applied it. */
+  Optional<Sender> rowOf(SenderContact contact) {
+    SenderPipe pipe = contact.getPipe();
+    return Optional.ofNullable(rows.get(Sender.key(pipe.getClusterId(), pipe.getName())))
+        .filter(row -> !row.isImpersonatedBy(contact))
+        .map(TrackedSender::snapshot);
   }
 
   private void addRefused(SendersReport report, ClockReading now) {

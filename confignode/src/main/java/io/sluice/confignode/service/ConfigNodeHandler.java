@@ -69,7 +69,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Answers {@code ConfigNodeService}. Never throws: what goes wrong is in the status. */
-public final class ConfigNodeHandler extends JoinCalls {
+public final class ConfigNodeHandler extends ManagementCalls {
   private static final Logger LOG = LoggerFactory.getLogger(ConfigNodeHandler.class);
 
   /** Said to who asks for two replicas. */
@@ -419,8 +419,7 @@ public final class ConfigNodeHandler extends JoinCalls {
   @Override
   public SendersReportResp reportSenders(SendersReport report) {
     return leading.answer(
-        leader -> new SendersReportResp(success()).setOverwrites(leader.senders().report(report)),
-        SendersReportResp::new);
+        leader -> leader.senders().report(report).setStatus(success()), SendersReportResp::new);
   }
 
   @Override

@@ -34,6 +34,7 @@ class CoreArchitectureTest {
                     "io.sluice.common.path..",
                     "io.sluice.common.rights..",
                     "io.sluice.common.sync",
+                    "io.sluice.common.sync.manage",
                     "io.sluice.common.ttl",
                     "java.lang",
                     "java.lang.invoke",

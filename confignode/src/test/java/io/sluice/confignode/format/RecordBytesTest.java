@@ -17,6 +17,9 @@ import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.common.sync.Linger;
 import io.sluice.common.sync.LinkAttributes;
 import io.sluice.common.sync.PipeScope;
+import io.sluice.common.sync.manage.Directive;
+import io.sluice.common.sync.manage.Outcomes;
+import io.sluice.common.sync.manage.SenderStatus;
 import io.sluice.confignode.core.command.Images;
 import io.sluice.confignode.core.metadata.Authority;
 import io.sluice.confignode.core.metadata.ClusterImage;
@@ -36,9 +39,12 @@ import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.core.metadata.RegionChange;
 import io.sluice.confignode.core.metadata.Revocation;
 import io.sluice.confignode.core.metadata.Sender;
+import io.sluice.confignode.core.metadata.SenderHistory;
+import io.sluice.confignode.core.metadata.SenderScope;
 import io.sluice.confignode.core.metadata.SinkOptions;
 import io.sluice.confignode.core.metadata.SpaceQuota;
 import io.sluice.confignode.core.metadata.StaleReplica;
+import io.sluice.confignode.core.metadata.StoredDirective;
 import io.sluice.confignode.core.metadata.Template;
 import io.sluice.confignode.core.metadata.TemplatePath;
 import io.sluice.confignode.core.metadata.User;
@@ -356,6 +362,19 @@ class RecordBytesTest {
   private static final List<MetadataRecord> REVOCATIONS =
       List.of(new MetadataRecord.RevocationSet(new Revocation(ID, "a", "CN=a", 5)));
 
+  private static final List<MetadataRecord> MANAGEMENT =
+      List.of(
+          new MetadataRecord.DirectiveSet(
+              new StoredDirective(
+                  new SenderScope("a*", "p"), new Directive.Setting(5, "u", "port", "1"))),
+          new MetadataRecord.DirectiveGone("5/port"),
+          new MetadataRecord.SenderHistorySet(
+              "k",
+              new SenderHistory(
+                  Optional.of(
+                      new SenderStatus("root.**", Map.of("port", "2"), Outcomes.NONE, 7, 8)),
+                  List.of(new SenderHistory.Outage(Sender.State.SILENT, "c", 1, 2)))));
+
   private static final Proposal PROPOSAL = new Proposal(ID, 5, 29, RECORDS);
 
   @Test
@@ -379,6 +398,7 @@ class RecordBytesTest {
                 DELIVERED_DROPS,
                 REVOCATIONS,
                 JOINS,
+                MANAGEMENT,
                 List.of(new MetadataRecord.FeatureLevelSet(3)))
             .flatMap(List::stream)
             .map(MetadataRecord::getClass)
@@ -540,6 +560,14 @@ class RecordBytesTest {
         .isEqualTo(proposal);
     ClusterImage image = ClusterImage.EMPTY.replay(RECORDS).replay(JOINS);
     assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
+  }
+
+  @Test
+  void managementRecordsAreTheGoldenBytes() throws IOException {
+    Proposal proposal = new Proposal(ID, 5, 40, MANAGEMENT);
+    assertThat(hex(proposal.toBytes())).isEqualTo(golden("management-v1.hex"));
+    assertThat(Proposal.fromBytes(ByteBuffer.wrap(proposal.toBytes()), "entry"))
+        .isEqualTo(proposal);
   }
 
   @Test

@@ -36,6 +36,7 @@ import io.sluice.datanode.join.JoinTasks;
 import io.sluice.datanode.join.ManagedCertificates;
 import io.sluice.datanode.join.OwnCluster;
 import io.sluice.datanode.lineprotocol.LineWriter;
+import io.sluice.datanode.management.ManagementAgent;
 import io.sluice.datanode.membership.MetadataVersionWatch;
 import io.sluice.datanode.pipe.ExpiredFiles;
 import io.sluice.datanode.pipe.PipeService;
@@ -59,6 +60,7 @@ import io.sluice.storage.tsfile.cut.ChunkCutter;
 import io.sluice.storage.tsfile.write.SealOptions;
 import io.sluice.storage.tsfile.write.TsFileSealer;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -133,6 +135,7 @@ public final class DataNode implements AutoCloseable {
     // DELETE DATABASE took this node for stopped until its internal port opened (ADR 37).
     cluster.awaitCurrentCatalog();
     provision(engine.statements());
+    acceptManagement(engine.statements(), pipes, tasks);
     Sessions sessions =
         engine.sessions(
             users, node.options.clients().sessions(), memory, node.metrics.registry(), node.clock);
@@ -159,6 +162,23 @@ public final class DataNode implements AutoCloseable {
               (statement, zone) ->
                   statements.execute(statement, new StatementContext("root", zone)));
     }
+  }
+
+  /** Receivers manage a cluster through its DataNode with the lowest ID. */
+  private void acceptManagement(
+      StatementExecutor statements, PipeService pipes, BackgroundTasks tasks) {
+    var ports =
+        new ManagementAgent.Ports(
+            pipes,
+            statements.directed(),
+            tasks,
+            () ->
+                cluster.catalog.catalog().getDataNodes().stream()
+                    .noneMatch(other -> other.getId() < cluster.nodeId()),
+            regions.disk::freeBytes,
+            () -> Optional.ofNullable(node.certificates.watched().expiresAt()));
+    Path file = node.settings.folder(Parameters.DN_SYNC_DIR).resolve("agendas");
+    pipes.manageBy(resources.add(new ManagementAgent(ports, file, node.clock)));
   }
 
   private PipeService startPipes(SendingUsers senders) throws IOException {

@@ -25,6 +25,7 @@ import io.sluice.sync.receiver.port.TargetDigests;
 import io.sluice.sync.receiver.port.TargetHistory;
 import io.sluice.sync.receiver.port.TargetProperties;
 import io.sluice.sync.receiver.port.TargetRegion;
+import io.sluice.sync.receiver.port.TargetUploads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -199,6 +200,11 @@ final class NodeTargets implements TargetCluster, ChangesetSplitter {
 
   @Override
   public TargetHistory history() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public TargetUploads uploads() {
     throw new UnsupportedOperationException();
   }
 }

@@ -99,6 +99,7 @@ statement
   | SHOW SENDERS (WHERE condition)? limits                                                # showSenders
   | DROP SENDER (sender=identifier | STRING) (PIPE pipe=identifier)?                      # dropSender
   | REVOKE SENDER (sender=identifier | STRING)                                            # revokeSender
+  | management                                                                            # managementStatement
   | FETCH PIPE identifier WHERE condition DETACHED?                                       # fetchPipe
   | SHOW TASKS                                                                            # showTasks
   | CREATE AUTHORITY (WITH attribute (COMMA? attribute)*)?                                # createAuthority
@@ -123,6 +124,20 @@ statement
   | rights                                                                                # rightsStatement
   | (START | STOP | SHOW) PIPESERVER                                                      # pipeServer
   ;
+
+// ---- management of senders
+
+management
+  : ALTER SENDERS senders (PIPE pipe=identifier)? SET attribute (COMMA attribute)*        # setSenders
+  | ALTER SENDERS senders (PIPE pipe=identifier)? RESET attributeKey (COMMA attributeKey)* # resetSenders
+  | (VERIFY | REPAIR) SENDERS senders                                                     # compareSenders
+  | FETCH SENDERS senders FROM LPAREN select RPAREN                                       # fetchSenders
+  | STOP SENDER REQUEST INT                                                               # stopSenderRequest
+  | SHOW SENDER SETTINGS                                                                  # showSenderSettings
+  | SHOW SENDER (REQUESTS senders? | REQUEST INT)                                         # showSenderRequests
+  | SHOW SENDER OUTAGES senders?                                                          # showSenderOutages
+  ;
+senders : identifier | STRING ;
 
 // ---- continuous queries
 
@@ -254,7 +269,7 @@ keyword
   | QUOTA | SET | SHOW | SLIMIT | SPACE
   | SOFFSET | START | STATEFUL | STATELESS | STOP | STORAGE | SYSTEM | TAGS | TASK | TASKS | TEMPLATE | TEMPLATES
   | THEN | TIMEOUT | TIMESERIES | TIME_ZONE | TO | TRIGGER | TRIGGERS | TRUE | TTL | UNSET | UPSERT | URLS | USER
-  | AUTHORITY | JOIN | TOKEN | TOKENS
+  | AUTHORITY | JOIN | TOKEN | TOKENS | OUTAGES | REQUEST | REQUESTS | RESET | SETTINGS
   | ANALYZE | ESCAPE | VERBOSE
   | USING | VALUES | VARIABLES | VERIFY | VERSION | WHEN | WHERE | WITH
   ;

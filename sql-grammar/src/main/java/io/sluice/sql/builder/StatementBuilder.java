@@ -380,6 +380,11 @@ public final class StatementBuilder extends ClusterBuilder {
   }
 
   @Override
+  public Statement visitManagementStatement(SqlGrammar.ManagementStatementContext context) {
+    return new ManagementBuilder(moment).of(context.management());
+  }
+
+  @Override
   public Statement visitRevokeSender(SqlGrammar.RevokeSenderContext context) {
     return new SenderStatement.Revoke(
         context.sender == null

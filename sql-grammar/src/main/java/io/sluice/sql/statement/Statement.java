@@ -14,6 +14,7 @@ public sealed interface Statement
         ConfigurationStatement,
         SessionStatement,
         JoinStatement,
+        ManagementStatement,
         LoadFiles,
         ContinuousQueryStatement,
         PipeSinkStatement,

@@ -7,6 +7,8 @@ import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.PipeCondition;
 import io.sluice.common.sync.PipeCondition.State;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.sync.manage.Directive;
+import io.sluice.common.sync.manage.SenderStatus;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
@@ -16,6 +18,7 @@ import io.sluice.sync.sender.core.Health;
 import io.sluice.sync.sender.net.CurrentTerms;
 import io.sluice.sync.sender.net.HeartbeatLink;
 import io.sluice.sync.sender.net.KnownReceivers;
+import io.sluice.sync.sender.port.PipeManagement;
 import io.sluice.sync.sender.port.SourceRegion;
 import io.sluice.sync.sender.port.SourceRegions;
 import io.sluice.sync.sender.report.FeedReport;
@@ -24,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -48,6 +52,7 @@ final class PipeHeartbeats {
 
   private String version;
   private volatile NodeProblems problems = new NodeProblems();
+  private volatile PipeManagement management = PipeManagement.NONE;
 
   PipeHeartbeats(
       SyncSender sender,
@@ -67,6 +72,10 @@ final class PipeHeartbeats {
     this.clusterName = clusterName;
     this.version = version;
     pipes.values().forEach(MonitoredPipe::connect);
+  }
+
+  void manageBy(PipeManagement replacement) {
+    management = replacement;
   }
 
   /** Follows a pipe that was started, stopped or altered. */
@@ -221,6 +230,16 @@ final class PipeHeartbeats {
     @Override
     public void overwritten(Frame.Shared shared) {
       sender.overwritten(spec.number(), shared);
+    }
+
+    @Override
+    public Optional<SenderStatus> status() {
+      return management.status(spec.number());
+    }
+
+    @Override
+    public void directed(UUID receiver, List<Directive> open) {
+      management.direct(spec.number(), receiver, open);
     }
   }
 }

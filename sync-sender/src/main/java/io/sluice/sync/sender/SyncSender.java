@@ -32,6 +32,7 @@ import io.sluice.sync.sender.net.OwnProcess;
 import io.sluice.sync.sender.net.PipeDrops;
 import io.sluice.sync.sender.net.ReceiverQuestions;
 import io.sluice.sync.sender.net.RegionFeed;
+import io.sluice.sync.sender.port.PipeManagement;
 import io.sluice.sync.sender.port.SourceRegion;
 import io.sluice.sync.sender.port.SourceRegions;
 import io.sluice.sync.sender.port.TlsContexts;
@@ -307,6 +308,11 @@ public final class SyncSender implements AutoCloseable {
   public synchronized void sendHeartbeats(
       String clusterName, String version, NodeProblems problems) {
     heartbeats.enable(clusterName, version, problems);
+  }
+
+  /** Lets the heartbeats carry the pipes' statuses and their receivers' directives. */
+  public void manageBy(PipeManagement management) {
+    heartbeats.manageBy(management);
   }
 
   /** Warns that another sender has written a device that this pipe sent earlier. */

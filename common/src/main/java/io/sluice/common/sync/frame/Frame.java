@@ -18,6 +18,8 @@ import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.digest.RangeHash;
 import io.sluice.common.sync.digest.RowPage;
+import io.sluice.common.sync.manage.Directive;
+import io.sluice.common.sync.manage.SenderStatus;
 import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.sync.repair.RowsPart;
@@ -194,6 +196,19 @@ public sealed interface Frame {
 
   /** Shows that the sender is alive. Since version 4. */
   record Heartbeat(PipeCondition condition) implements FromSender {}
+
+  /** A frame by which a receiver manages a sender (ADR 80). Since version 5. */
+  sealed interface OfManagement extends Frame {}
+
+  /** Precedes the first heartbeat of a connection, and the first one after a change. */
+  record Status(SenderStatus status) implements FromSender, OfManagement {}
+
+  /** The directives that are open for a sender. They replace those that it has received before. */
+  record Directives(List<Directive> open) implements FromReceiver, OfManagement {
+    public Directives {
+      open = List.copyOf(open);
+    }
+  }
 
   /** The frames by which a receiver tells two running copies of a sender apart (ADR 77). */
   sealed interface OfProcess extends Frame {}
@@ -404,7 +419,7 @@ public sealed interface Frame {
     }
   }
 
-  /** A question or an answer of FETCH PIPE. Since version 4. */
+  /** A question or an answer of FETCH PIPE or FETCH SENDERS. Since version 4. */
   sealed interface History extends Frame {}
 
   /** Asks for the readable series below {@code prefix} whose paths sort after {@code afterPath}. */
@@ -422,6 +437,26 @@ public sealed interface Frame {
 
   /** Answers {@link PointsWanted}; later points follow unless it is complete. */
   record Points(ByteBuffer points, boolean complete) implements FromReceiver, History {}
+
+  /** Consecutive points of one series, encoded as in {@link Points}. */
+  record SeriesPage(StoredSeries series, ByteBuffer points) {}
+
+  /**
+   * Brings points that FETCH SENDERS has asked for. Since version 5.
+   *
+   * @param database like the series, with the pipe's prefix
+   */
+  record Upload(UUID clusterId, String database, List<SeriesPage> pages)
+      implements FromSender, History {
+    public static final int PAGES_MAX = 200;
+
+    public Upload {
+      pages = List.copyOf(pages);
+    }
+  }
+
+  /** Answers {@link Upload} when its points are durable. Skipped points had a value already. */
+  record Uploaded(long stored, long skipped) implements FromReceiver, History {}
 
   /**
    * Asks how many series a file may hold that a pipe does not send. Since version 4.

@@ -72,6 +72,8 @@ final class FrameBody {
       return HeartbeatBody.HEARTBEAT_ACK;
     } else if (frame instanceof Frame.OfProcess process) {
       return ProcessBody.type(process);
+    } else if (frame instanceof Frame.OfManagement management) {
+      return ManagementBody.type(management);
     } else if (frame instanceof Frame.Notice) {
       return NOTICE;
     } else if (frame instanceof Frame.Preamble preamble) {
@@ -134,6 +136,7 @@ final class FrameBody {
             || type == DropsBody.DROPS
             || type == DropsBody.REPEAT_DROP
             || type == HistoryBody.POINTS
+            || type == HistoryBody.UPLOAD
             || type == PropertyBody.PROPERTIES
         ? FrameLimits.BODY_BYTES_MAX
         : FrameLimits.OTHER_BODY_BYTES_MAX;
@@ -142,6 +145,8 @@ final class FrameBody {
   static void write(Frame frame, DataOutput out) throws IOException {
     if (frame instanceof Frame.Hello hello) {
       writeHello(hello, out);
+    } else if (frame instanceof Frame.OfManagement management) {
+      ManagementBody.write(management, out);
     } else if (frame instanceof Frame.FileBegin file) {
       out.writeLong(file.start());
       out.writeLong(file.end());
@@ -305,6 +310,7 @@ final class FrameBody {
       case ProcessBody.SENDER_PROCESS -> ProcessBody.readProcess(in);
       case ProcessBody.LIVENESS_CHECK -> new Frame.LivenessCheck();
       case ProcessBody.ALIVE -> new Frame.Alive();
+      case ManagementBody.STATUS, ManagementBody.DIRECTIVES -> ManagementBody.read(type, in);
       case NOTICE -> readNotice(in);
       case PreambleBody.CURRENT_PIPES -> PreambleBody.readCurrentPipes(in);
       case PreambleBody.LOG_HISTORY -> new Frame.LogHistory(readEpochHistory(in), in.readLong());

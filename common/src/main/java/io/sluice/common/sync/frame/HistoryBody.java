@@ -1,27 +1,31 @@
 package io.sluice.common.sync.frame;
 
 import io.sluice.common.sync.StoredSeries;
+import io.sluice.common.sync.SyncBytes;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.file.metadata.enums.CompressionType;
 import org.apache.tsfile.file.metadata.enums.TSEncoding;
 
-/** Types and bodies of the frames with which a sender fetches its history. */
+/** Types and bodies of the frames that copy history outside a session. */
 final class HistoryBody {
   private static final int SERIES_WANTED = 0x3A;
   private static final int SERIES = 0x3B;
   private static final int POINTS_WANTED = 0x3C;
   static final int POINTS = 0x3D;
+  static final int UPLOAD = 0x7A;
+  private static final int UPLOADED = 0x7B;
 
   private HistoryBody() {}
 
   static boolean isFor(int type) {
-    return type >= SERIES_WANTED && type <= POINTS;
+    return (type >= SERIES_WANTED && type <= POINTS) || type == UPLOAD || type == UPLOADED;
   }
 
   static int type(Frame.History frame) {
@@ -29,6 +33,10 @@ final class HistoryBody {
       return SERIES_WANTED;
     } else if (frame instanceof Frame.Series) {
       return SERIES;
+    } else if (frame instanceof Frame.Upload) {
+      return UPLOAD;
+    } else if (frame instanceof Frame.Uploaded) {
+      return UPLOADED;
     }
     return frame instanceof Frame.PointsWanted ? POINTS_WANTED : POINTS;
   }
@@ -47,12 +55,27 @@ final class HistoryBody {
       write(wanted.series(), out);
       DigestBody.write(wanted.times(), out);
     } else if (frame instanceof Frame.Points page) {
-      byte[] bytes = new byte[page.points().remaining()];
-      page.points().duplicate().get(bytes);
       out.writeBoolean(page.complete());
-      out.writeInt(bytes.length);
-      out.write(bytes);
+      write(page.points(), out);
+    } else if (frame instanceof Frame.Upload upload) {
+      SyncBytes.write(out, upload.clusterId());
+      out.writeUTF(upload.database());
+      out.writeInt(upload.pages().size());
+      for (Frame.SeriesPage page : upload.pages()) {
+        write(page.series(), out);
+        write(page.points(), out);
+      }
+    } else if (frame instanceof Frame.Uploaded uploaded) {
+      out.writeLong(uploaded.stored());
+      out.writeLong(uploaded.skipped());
     }
+  }
+
+  private static void write(ByteBuffer points, DataOutput out) throws IOException {
+    byte[] bytes = new byte[points.remaining()];
+    points.duplicate().get(bytes);
+    out.writeInt(bytes.length);
+    out.write(bytes);
   }
 
   private static void write(StoredSeries series, DataOutput out) throws IOException {
@@ -69,7 +92,12 @@ final class HistoryBody {
       case SERIES_WANTED -> new Frame.SeriesWanted(in.readUTF(), in.readUTF());
       case SERIES -> readSeriesPage(in);
       case POINTS_WANTED -> new Frame.PointsWanted(readSeries(in), DigestBody.readSpan(in));
-      default -> readPoints(in);
+      case UPLOAD -> readUpload(in);
+      case UPLOADED -> new Frame.Uploaded(in.readLong(), in.readLong());
+      default -> {
+        boolean complete = in.readBoolean();
+        yield new Frame.Points(readPoints(in), complete);
+      }
     };
   }
 
@@ -99,10 +127,19 @@ final class HistoryBody {
     }
   }
 
-  private static Frame readPoints(DataInput in) throws IOException {
-    boolean complete = in.readBoolean();
+  private static Frame readUpload(DataInput in) throws IOException {
+    UUID clusterId = SyncBytes.readUuid(in);
+    String database = in.readUTF();
+    List<Frame.SeriesPage> pages = new ArrayList<>();
+    for (int left = DigestBody.readCount(in, Frame.Upload.PAGES_MAX); left > 0; left--) {
+      pages.add(new Frame.SeriesPage(readSeries(in), readPoints(in)));
+    }
+    return new Frame.Upload(clusterId, database, pages);
+  }
+
+  private static ByteBuffer readPoints(DataInput in) throws IOException {
     byte[] bytes = new byte[DigestBody.readCount(in, FrameLimits.BODY_BYTES_MAX)];
     in.readFully(bytes);
-    return new Frame.Points(ByteBuffer.wrap(bytes), complete);
+    return ByteBuffer.wrap(bytes);
   }
 }

@@ -9,19 +9,26 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.credential.SecretBytes;
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.common.sync.PipeCondition;
+import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.Source;
+import io.sluice.common.sync.StoredSeries;
 import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.digest.RangeHash;
 import io.sluice.common.sync.digest.RowDigest;
 import io.sluice.common.sync.digest.RowPage;
+import io.sluice.common.sync.manage.Directive;
+import io.sluice.common.sync.manage.Outcome;
+import io.sluice.common.sync.manage.Outcomes;
+import io.sluice.common.sync.manage.SenderStatus;
 import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.sync.repair.RowsPart;
@@ -41,6 +48,9 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.apache.tsfile.enums.TSDataType;
+import org.apache.tsfile.file.metadata.enums.CompressionType;
+import org.apache.tsfile.file.metadata.enums.TSEncoding;
 import org.junit.jupiter.api.Test;
 
 class FrameBytesTest {
@@ -98,6 +108,28 @@ class FrameBytesTest {
         "repeat_drop",
         new Frame.RepeatDrop(
             CLUSTER, 3, drop, List.of(CLUSTER), ByteBuffer.wrap(new byte[] {1, 2})));
+    var setting = new Directive.Setting(5, "u", "port", "1");
+    var request =
+        new Directive.Request(
+            6,
+            "u",
+            Directive.Kind.FETCH,
+            new PipeSelection(List.of(PathPattern.parse("root.a.*")), span));
+    var outcomes = Outcomes.NONE.with(Outcome.of(setting, Outcome.State.FAILED, "x"));
+    frames.put(
+        "status",
+        new Frame.Status(new SenderStatus("root.**", Map.of("port", "2"), outcomes, 7, 8)));
+    frames.put("directives", new Frame.Directives(List.of(setting, request)));
+    var uploaded =
+        new StoredSeries(
+            "root.a.d", "s", true, TSDataType.INT32, TSEncoding.PLAIN, CompressionType.LZ4);
+    frames.put(
+        "upload",
+        new Frame.Upload(
+            CLUSTER,
+            "root.a",
+            List.of(new Frame.SeriesPage(uploaded, ByteBuffer.wrap(new byte[] {1, 2})))));
+    frames.put("uploaded", new Frame.Uploaded(3, 4));
     frames.put("ttls_wanted", new Frame.TtlsWanted(asker));
     var ttl = new DatabaseTtl("root.a", 1_000, new TreeMap<>(Map.of("root.a.d", 5L)));
     frames.put("ttls", new Frame.Ttls(new ExpiryCutoffs(ttl, 1_700)));

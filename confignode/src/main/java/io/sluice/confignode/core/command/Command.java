@@ -16,6 +16,7 @@ public sealed interface Command
         DatabaseCommand,
         FunctionCommand,
         JoinCommand,
+        ManagementCommand,
         RaiseFeatureLevel,
         PendingDropCommand,
         PipeCommand,

@@ -38,6 +38,7 @@ public record ClusterImage(
     PersistentMap<String, Receipts> receipts,
     DeliveredDrops deliveredDrops,
     PersistentMap<UUID, Revocation> revocations,
+    ManagementImage management,
     int featureLevel,
     long catalogVersion,
     long revision) {
@@ -57,6 +58,7 @@ public record ClusterImage(
           PersistentMap.empty(),
           DeliveredDrops.NONE,
           PersistentMap.empty(),
+          ManagementImage.EMPTY,
           FeatureLevels.OF_0_1_0,
           0,
           0);
@@ -124,6 +126,7 @@ public record ClusterImage(
             records.add(
                 new MetadataRecord.ReceiptsAdded(stream, r.updatedAtMs(), r.fingerprints())));
     revocations.values().forEach(r -> records.add(new MetadataRecord.RevocationSet(r)));
+    records.addAll(management.asRecords());
     deliveredDrops.drops().forEach(drop -> records.add(new MetadataRecord.DropDelivered(drop)));
     records.add(
         new MetadataRecord.CountersSet(
@@ -186,6 +189,12 @@ public record ClusterImage(
     Draft next = new Draft();
     next.revocations = revocations.with(revocation.clusterId(), revocation);
     next.catalogVersion++;
+    return next.image();
+  }
+
+  ClusterImage with(ManagementImage changed) {
+    Draft next = new Draft();
+    next.management = changed;
     return next.image();
   }
 
@@ -259,6 +268,7 @@ public record ClusterImage(
     private PersistentMap<String, Receipts> receipts = ClusterImage.this.receipts;
     private DeliveredDrops deliveredDrops = ClusterImage.this.deliveredDrops;
     private PersistentMap<UUID, Revocation> revocations = ClusterImage.this.revocations;
+    private ManagementImage management = ClusterImage.this.management;
     private int featureLevel = ClusterImage.this.featureLevel;
     private long catalogVersion = ClusterImage.this.catalogVersion;
     private long revision = ClusterImage.this.revision;
@@ -278,6 +288,7 @@ public record ClusterImage(
           receipts,
           deliveredDrops,
           revocations,
+          management,
           featureLevel,
           catalogVersion,
           revision);

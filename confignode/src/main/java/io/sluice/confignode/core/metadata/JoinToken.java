@@ -1,6 +1,7 @@
 package io.sluice.confignode.core.metadata;
 
 import io.sluice.common.credential.SecretBytes;
+import io.sluice.common.sync.NamePattern;
 
 /**
  * Permits boxes to enrol (ADR 79).
@@ -27,21 +28,6 @@ public record JoinToken(
 
   /** Returns whether a box may take this name. */
   public boolean allows(String name) {
-    String[] parts = namePattern.split("\\*", -1);
-    if (parts.length == 1) {
-      return name.equals(namePattern);
-    }
-    if (!name.startsWith(parts[0])) {
-      return false;
-    }
-    int from = parts[0].length();
-    for (int i = 1; i < parts.length - 1; i++) {
-      int found = name.indexOf(parts[i], from);
-      if (found < 0) {
-        return false;
-      }
-      from = found + parts[i].length();
-    }
-    return name.substring(from).endsWith(parts[parts.length - 1]);
+    return new NamePattern(namePattern).matches(name);
   }
 }

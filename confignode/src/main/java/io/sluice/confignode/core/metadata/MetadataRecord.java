@@ -212,6 +212,33 @@ public sealed interface MetadataRecord {
     }
   }
 
+  /** A record about the management of senders. */
+  sealed interface OfManagement extends MetadataRecord {}
+
+  /** Senders are to get a setting or a request. */
+  record DirectiveSet(StoredDirective stored) implements OfManagement {
+    @Override
+    public ClusterImage replayOn(ClusterImage image) {
+      return image.with(image.management().with(stored));
+    }
+  }
+
+  /** A directive was withdrawn or superseded. */
+  record DirectiveGone(String key) implements OfManagement {
+    @Override
+    public ClusterImage replayOn(ClusterImage image) {
+      return image.with(image.management().withoutDirective(key));
+    }
+  }
+
+  /** The status or the outages of the sender with this key have changed. */
+  record SenderHistorySet(String sender, SenderHistory history) implements OfManagement {
+    @Override
+    public ClusterImage replayOn(ClusterImage image) {
+      return image.with(image.management().with(sender, history));
+    }
+  }
+
   /** A sender is revoked. */
   record RevocationSet(Revocation revocation) implements MetadataRecord {
     @Override
@@ -255,6 +282,7 @@ public sealed interface MetadataRecord {
           image.receipts(),
           image.deliveredDrops(),
           image.revocations(),
+          image.management(),
           image.featureLevel(),
           catalogVersion,
           revision);
@@ -354,7 +382,9 @@ public sealed interface MetadataRecord {
   record SenderGone(String key) implements MetadataRecord {
     @Override
     public ClusterImage replayOn(ClusterImage image) {
-      return image.withSenders(image.senders().without(key));
+      return image
+          .withSenders(image.senders().without(key))
+          .with(image.management().withoutHistory(key));
     }
   }
 

@@ -72,6 +72,11 @@ public record Sender(
       this.code = code;
     }
 
+    /** Returns whether a sender in this state delivers nothing. */
+    public boolean isOutage() {
+      return this == REFUSED || this == SILENT;
+    }
+
     /** Returns the number that stands for this state in a record. */
     public int code() {
       return code;

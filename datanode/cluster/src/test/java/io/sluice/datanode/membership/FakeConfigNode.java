@@ -13,6 +13,9 @@ import io.sluice.common.rpc.CreatePipeReq;
 import io.sluice.common.rpc.CreatePipeSinkReq;
 import io.sluice.common.rpc.DataNodeLocation;
 import io.sluice.common.rpc.DatabaseInfo;
+import io.sluice.common.rpc.DirectResp;
+import io.sluice.common.rpc.DirectivesInfo;
+import io.sluice.common.rpc.DirectivesResp;
 import io.sluice.common.rpc.Endpoint;
 import io.sluice.common.rpc.EnrolReq;
 import io.sluice.common.rpc.IdentityResp;
@@ -35,6 +38,7 @@ import io.sluice.common.rpc.RegisterConfigNodeResp;
 import io.sluice.common.rpc.RegisterDataNodeReq;
 import io.sluice.common.rpc.RegisterDataNodeResp;
 import io.sluice.common.rpc.RevokeSenderResp;
+import io.sluice.common.rpc.SenderEventsResp;
 import io.sluice.common.rpc.SenderInfo;
 import io.sluice.common.rpc.SendersReport;
 import io.sluice.common.rpc.SendersReportResp;
@@ -492,6 +496,36 @@ public class FakeConfigNode implements ConfigNodeService.Iface {
 
   @Override
   public Status dropFunction(String name) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public DirectResp directSenders(DirectivesInfo directives) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Status resetSenderSettings(String senders, String pipe, List<String> attributes) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Status stopSenderRequest(long id) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public DirectivesResp getSenderSettings() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public SenderEventsResp getSenderRequests(String senders, long id) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public SenderEventsResp getSenderOutages(String senders) {
     throw new UnsupportedOperationException();
   }
 }

@@ -14,6 +14,7 @@ import io.sluice.sql.statement.Explain;
 import io.sluice.sql.statement.Insert;
 import io.sluice.sql.statement.JoinStatement;
 import io.sluice.sql.statement.LoadFiles;
+import io.sluice.sql.statement.ManagementStatement;
 import io.sluice.sql.statement.PipeSinkStatement;
 import io.sluice.sql.statement.PipeStatement;
 import io.sluice.sql.statement.QueryStatement;
@@ -117,6 +118,14 @@ public final class StatementNeeds {
           Map.entry(PipeStatement.Details.class, Need.of(Privilege.SHOW_PIPES)),
           Map.entry(PipeStatement.Quarantine.class, Need.of(Privilege.SHOW_PIPES)),
           Map.entry(SenderStatement.Show.class, Need.of(Privilege.SHOW_PIPES)),
+          Map.entry(ManagementStatement.Set.class, Need.of(Privilege.CREATE_PIPE)),
+          Map.entry(ManagementStatement.Reset.class, Need.of(Privilege.CREATE_PIPE)),
+          Map.entry(ManagementStatement.Compare.class, Need.of(Privilege.MAINTAIN)),
+          Map.entry(ManagementStatement.Fetch.class, Need.of(Privilege.MAINTAIN)),
+          Map.entry(ManagementStatement.Stop.class, Need.of(Privilege.MAINTAIN)),
+          Map.entry(ManagementStatement.ShowSettings.class, Need.of(Privilege.SHOW_PIPES)),
+          Map.entry(ManagementStatement.ShowRequests.class, Need.of(Privilege.SHOW_PIPES)),
+          Map.entry(ManagementStatement.ShowOutages.class, Need.of(Privilege.SHOW_PIPES)),
           Map.entry(SenderStatement.Revoke.class, Need.of(Privilege.DELETE_USER)),
           Map.entry(SenderStatement.Drop.class, Need.of(Privilege.DROP_PIPE)),
           Map.entry(

@@ -21,6 +21,8 @@ import io.sluice.datanode.statement.cluster.ClusterStatements;
 import io.sluice.datanode.statement.cluster.ConfigurationStatements;
 import io.sluice.datanode.statement.cluster.ServerVersion;
 import io.sluice.datanode.statement.load.FileLoads;
+import io.sluice.datanode.statement.management.ManagementStatements;
+import io.sluice.datanode.statement.pipe.DirectedPipes;
 import io.sluice.datanode.statement.pipe.PipeFetch;
 import io.sluice.datanode.statement.pipe.PipeRegions;
 import io.sluice.datanode.statement.pipe.PipeSinkStatements;
@@ -53,6 +55,7 @@ import io.sluice.sql.statement.Explain;
 import io.sluice.sql.statement.Insert;
 import io.sluice.sql.statement.JoinStatement;
 import io.sluice.sql.statement.LoadFiles;
+import io.sluice.sql.statement.ManagementStatement;
 import io.sluice.sql.statement.PipeSinkStatement;
 import io.sluice.sql.statement.PipeStatement;
 import io.sluice.sql.statement.QueryStatement;
@@ -89,6 +92,8 @@ public final class StatementExecutor {
   private final PipeStatements pipes;
   private final SenderStatements senders;
   private final JoinStatements joins;
+  private final ManagementStatements management;
+  private final DirectedPipes directed;
   private final ReceiptLedger receipts;
   private final RetentionPolicies policies;
   private final UserStatements users;
@@ -210,13 +215,17 @@ public final class StatementExecutor {
             ports.regions()::features,
             pipeSinks,
             clock);
+    this.management =
+        new ManagementStatements(ports.configNode(), ports.regions()::features, clock);
+    var verification = new PipeVerification(sent, ports.verifier());
+    this.directed = new DirectedPipes(sent, pipes, pipeSinks, verification, ports.sinkProbe());
     TaskOwners owners = new TaskOwners(new CatalogRights(ports.regions()::catalog));
     this.tasks =
         new TaskStatements(
             ports.tasks(),
             owners,
             ports.clusterTasks(),
-            new PipeVerification(sent, ports.verifier()),
+            verification,
             new PipeFetch(sent, ports.history()),
             ports.scrub());
     this.quotas = new QuotaStatements(ports.regions(), ports.configNode());
@@ -288,6 +297,9 @@ public final class StatementExecutor {
     }
     if (statement instanceof SenderStatement sender) {
       return senders.execute(sender, context.zone());
+    }
+    if (statement instanceof ManagementStatement managing) {
+      return management.execute(managing, context.user(), context.zone());
     }
     if (statement instanceof JoinStatement join) {
       return joins.execute(join, context.user(), context.zone());
@@ -379,6 +391,11 @@ public final class StatementExecutor {
   /** Returns the receipts for the changes of IoTDB senders. */
   public ReceiptLedger receipts() {
     return receipts;
+  }
+
+  /** Returns the executor of the directives that this cluster's receivers send. */
+  public DirectedPipes directed() {
+    return directed;
   }
 
   /** Returns the executor of the statements about join tokens. */

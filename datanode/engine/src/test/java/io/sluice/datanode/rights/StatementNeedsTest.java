@@ -114,6 +114,14 @@ class StatementNeedsTest {
           "SHOW PIPES | SHOW_PIPES",
           "SHOW SENDERS | SHOW_PIPES",
           "DROP SENDER site17 | DROP_PIPE",
+          "ALTER SENDERS 'site*' SET linger_ms=1 | CREATE_PIPE",
+          "ALTER SENDERS 'site*' RESET linger_ms | CREATE_PIPE",
+          "VERIFY SENDERS 'site*' | MAINTAIN",
+          "FETCH SENDERS a FROM (SELECT ** FROM root WHERE time = 1) | MAINTAIN",
+          "STOP SENDER REQUEST 1 | MAINTAIN",
+          "SHOW SENDER SETTINGS | SHOW_PIPES",
+          "SHOW SENDER REQUESTS | SHOW_PIPES",
+          "SHOW SENDER OUTAGES | SHOW_PIPES",
           "REVOKE SENDER site17 | DELETE_USER",
           "SHOW PIPE p DETAILS | SHOW_PIPES",
           "SHOW PIPE p QUARANTINE | SHOW_PIPES",
@@ -193,7 +201,7 @@ class StatementNeedsTest {
       SECURITY        : (CREATE|DROP|ALTER) (USER|ROLE).*|(GRANT|REVOKE|LIST) .*|.* (JOIN .*|AUTHORITY)
       USE_UDF         : (CREATE|DROP) FUNCTION.*
       USE_CQ          : DROP CQ q|SHOW CONTINUOUS QUERIES
-      USE_PIPE        : (DROP|SHOW|START|STOP|RETRY) (CREATE )?(PIPE|SENDER).*
+      USE_PIPE        : (DROP|SHOW|START|STOP|RETRY) (CREATE )?PIPE.*|(DROP|SHOW) SENDER.*
       EXTEND_TEMPLATE : ALTER SCHEMA TEMPLATE.*
       USE_TRIGGER     : none
       """)

@@ -3,13 +3,16 @@ package io.sluice.datanode.pipe;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.node.NodeProblems;
+import io.sluice.common.rpc.PipeInfo;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.catalog.Expiry;
 import io.sluice.datanode.internal.server.PipeControl;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.pipe.fetch.HistoryFetch;
+import io.sluice.datanode.pipe.fetch.HistoryUpload;
 import io.sluice.datanode.pipe.fetch.ReceiverHistory;
+import io.sluice.datanode.pipe.fetch.UploadedPoints;
 import io.sluice.datanode.pipe.incoming.CatalogTargets;
 import io.sluice.datanode.pipe.incoming.TsFileSplitter;
 import io.sluice.datanode.pipe.outgoing.ConfigNodePipes;
@@ -30,6 +33,7 @@ import io.sluice.sync.receiver.port.SenderUsers;
 import io.sluice.sync.sender.SyncSender;
 import io.sluice.sync.sender.budget.BudgetState;
 import io.sluice.sync.sender.core.Health;
+import io.sluice.sync.sender.port.PipeManagement;
 import io.sluice.sync.sender.report.FeedReport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,6 +62,7 @@ public final class PipeService implements AutoCloseable {
   private final RegionSources sources;
   private final OutgoingRows outgoingRows;
   private final ReceiverHistory history;
+  private final HistoryUpload upload;
   private final PipeBaselines baselines;
   private final PipeTableHolder table;
   private final PipeBacklog backlog;
@@ -89,7 +94,12 @@ public final class PipeService implements AutoCloseable {
             options.receiver(),
             options.rules(),
             options.folder().resolve("staging"),
-            new CatalogTargets(clusterRegions, configNode, clock, parts),
+            new CatalogTargets(
+                clusterRegions,
+                configNode,
+                clock,
+                parts,
+                new UploadedPoints(clusterRegions, files.writer(), parts)),
             new TsFileSplitter(clusterRegions, files.cutter(), parts, loaders),
             users,
             clock);
@@ -119,6 +129,7 @@ public final class PipeService implements AutoCloseable {
     sender.repeatDrops(new CatalogDrops(clusterRegions::catalog));
     sender.identifyAs(options.dataNode());
     history = new HistoryFetch(sender, clusterRegions, files.writer(), parts);
+    upload = new HistoryUpload(sender, clusterRegions);
     backlog = new PipeBacklog(sources::led, sender::shipped, clock);
     table = openTable(options, baselines, clock);
     swaps =
@@ -175,6 +186,21 @@ public final class PipeService implements AutoCloseable {
   /** Fetches data back from the receivers. */
   public ReceiverHistory history() {
     return history;
+  }
+
+  /** Sends the points that receivers ask for. */
+  public HistoryUpload upload() {
+    return upload;
+  }
+
+  /** Returns the running and stopped pipes, without asking a ConfigNode. */
+  public List<PipeInfo> pipes() {
+    return table.pipes();
+  }
+
+  /** Lets the heartbeats carry the pipes' statuses and their receivers' directives. */
+  public void manageBy(PipeManagement management) {
+    sender.manageBy(management);
   }
 
   /** Identifies the clusters behind the addresses of sinks. */

@@ -265,6 +265,14 @@ public final class PipeTableHolder implements PipeControl {
     return confirmed && clock.nowMs() - confirmedAtMs < COMPLETE_MS_MAX;
   }
 
+  /** Returns the running and stopped pipes. */
+  synchronized List<PipeInfo> pipes() {
+    return known.pipes().values().stream()
+        .filter(pipe -> pipe.state() != KnownPipe.State.DROPPED)
+        .map(KnownPipe::what)
+        .toList();
+  }
+
   /** Returns the numbers of the running and stopped pipes. */
   synchronized List<Long> pipeNumbers() {
     return known.pipes().values().stream()

@@ -2,14 +2,19 @@ package io.sluice.datanode.pipe;
 
 import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.feature.Feature;
+import io.sluice.common.rpc.SenderContact;
 import io.sluice.common.rpc.SendersReport;
 import io.sluice.common.rpc.SendersReportResp;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.manage.ManagementBytes;
 import io.sluice.common.thread.Lane;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.sync.receiver.contact.SenderContacts;
+import java.nio.ByteBuffer;
+import java.util.Map;
 import java.util.function.Supplier;
+import org.apache.thrift.TBaseHelper;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,9 +52,20 @@ public final class SenderReporter implements AutoCloseable {
       SendersReportResp answer = configNode.read(node -> node.reportSenders(report));
       RemoteFailure.check(answer.getStatus());
       answer.getOverwrites().forEach(contacts::tell);
+      if (answer.isSetDirectives()) {
+        report.getContacts().forEach(contact -> direct(contact, answer.getDirectives()));
+      }
     } catch (StatusException e) {
       LOG.debug("The senders were not reported, which will be retried: {}", e.getMessage());
       contacts.putBack(report);
+    }
+  }
+
+  private void direct(SenderContact contact, Map<String, ByteBuffer> byChannel) {
+    ByteBuffer open = byChannel.get(contact.getChannel());
+    if (open != null) {
+      byte[] bytes = TBaseHelper.byteBufferToByteArray(open);
+      contacts.direct(contact, ManagementBytes.decode(bytes, ManagementBytes::readDirectives));
     }
   }
 

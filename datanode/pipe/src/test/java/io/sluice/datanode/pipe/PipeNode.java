@@ -245,7 +245,7 @@ public final class PipeNode extends LoopbackNode {
   }
 
   public CatalogTargets targets() {
-    return new CatalogTargets(clusterRegions, client, MonotonicClock.SYSTEM, folder);
+    return new CatalogTargets(clusterRegions, client, MonotonicClock.SYSTEM, folder, null);
   }
 
   public TsFileSplitter splitter() {

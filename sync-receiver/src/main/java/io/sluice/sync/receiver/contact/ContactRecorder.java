@@ -16,7 +16,9 @@ import io.sluice.common.sync.PipeCondition;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
+import io.sluice.common.sync.manage.ManagementBytes;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -53,6 +55,12 @@ public final class ContactRecorder extends ChannelDuplexHandler {
   private String channelId;
   private PipeCondition condition;
   private Frame.Notice notice;
+
+  /** The encoded status of the sender; null until it has sent one. */
+  private ByteBuffer status;
+
+  /** The directives that were last sent on this connection; null if there were none. */
+  private Frame.Directives directed;
 
   /** Whether the receiver has accepted the pipe's HELLO or heartbeat, and no NOTICE since. */
   private boolean accepted;
@@ -125,6 +133,8 @@ public final class ContactRecorder extends ChannelDuplexHandler {
               .setHeartbeatIntervalSeconds(sender.interval().seconds());
     } else if (message instanceof Frame.Heartbeat heartbeat) {
       condition = heartbeat.condition();
+    } else if (message instanceof Frame.Status report) {
+      status = ManagementBytes.encode(out -> ManagementBytes.write(out, report.status()));
     } else if (message instanceof Frame.Notice told) {
       notice = told;
     } else if (message instanceof Frame.FileBegin file) {
@@ -145,7 +155,8 @@ public final class ContactRecorder extends ChannelDuplexHandler {
   @Override
   @SuppressWarnings("FutureReturnValueIgnored") // The caller has the promise.
   public void write(ChannelHandlerContext ctx, Object message, ChannelPromise promise) {
-    if (message instanceof Frame.Shared shared && !ended && reportAndHoldBack(shared, ctx)) {
+    if ((message instanceof Frame.Shared shared && !ended && reportAndHoldBack(shared, ctx))
+        || (message instanceof Frame.Directives directives && !isNews(directives))) {
       promise.trySuccess();
       return;
     }
@@ -153,6 +164,13 @@ public final class ContactRecorder extends ChannelDuplexHandler {
       sent(message, ctx);
     }
     ctx.write(message instanceof Confirmed confirmed ? confirmed.warning() : message, promise);
+  }
+
+  /** The link may be metered, so a connection does not carry the same directives twice in a row. */
+  private boolean isNews(Frame.Directives directives) {
+    boolean news = !ended && !directives.equals(directed);
+    directed = directives;
+    return news;
   }
 
   /**
@@ -184,7 +202,18 @@ public final class ContactRecorder extends ChannelDuplexHandler {
     } else if (message instanceof Frame.HeartbeatAck) {
       accepted = true;
       contacts.opened(channelId, ctx.channel());
-      contacts.add(heartbeat());
+      SenderContact heartbeat = heartbeat();
+      if (status != null) {
+        heartbeat.setReport(status);
+        contacts
+            .takeDirectives(heartbeat)
+            .filter(this::isNews)
+            .ifPresent(
+                open -> {
+                  var unused = ctx.write(open, ctx.voidPromise());
+                });
+      }
+      contacts.add(heartbeat);
     } else if (message instanceof Frame.Applied applied && applied.end() >= firstFileEnd) {
       firstFileEnd = applied.end() < lastFileEnd ? applied.end() + 1 : NO_FILE;
       contacts.add(heard().setDataAtMs(contacts.nowMs()));

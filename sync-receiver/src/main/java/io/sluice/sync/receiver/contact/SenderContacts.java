@@ -8,6 +8,7 @@ import io.sluice.common.rpc.SenderContact;
 import io.sluice.common.rpc.SenderPipe;
 import io.sluice.common.rpc.SendersReport;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.time.MonotonicClock;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,7 @@ public final class SenderContacts {
   private final Map<List<?>, DeviceOverwrite> overwrites = new LastUsed<>(OVERWRITES_MAX);
   private final Map<List<?>, Boolean> unresolved = new LastUsed<>(UNRESOLVED_MAX);
   private final Map<String, Channel> channels = new ConcurrentHashMap<>();
+  private final WaitingDirectives waiting = new WaitingDirectives();
   private volatile boolean reported;
 
   public SenderContacts(MonotonicClock clock) {
@@ -135,5 +137,21 @@ public final class SenderContacts {
               new Frame.Shared(overwrite.getDevice(), UUID.fromString(overwrite.getByClusterId()))),
           channel.voidPromise());
     }
+  }
+
+  /** Sends a sender its open directives, now or with the answer to its next heartbeat. */
+  @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the channel.
+  public void direct(SenderContact contact, List<Directive> open) {
+    var frame = new Frame.Directives(open);
+    // The connection may be closing, so the directives wait in any case.
+    waiting.put(contact, frame, clock.nowMs());
+    Channel channel = channels.get(contact.getChannel());
+    if (channel != null) {
+      channel.writeAndFlush(frame);
+    }
+  }
+
+  Optional<Frame.Directives> takeDirectives(SenderContact contact) {
+    return waiting.take(contact, clock.nowMs());
   }
 }

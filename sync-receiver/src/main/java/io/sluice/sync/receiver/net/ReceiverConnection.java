@@ -151,6 +151,7 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
       send(new Frame.Pong(ping.token()));
     } else if (message instanceof Frame.Introduction
         || message instanceof Frame.Heartbeat
+        || message instanceof Frame.Status
         || heartbeats != null
             && !(message instanceof Frame.Identify
                 || message instanceof Frame.Proof
@@ -164,6 +165,8 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
         bytes += 16L * history.epochs().spans().size();
       } else if (frame instanceof Frame.CurrentPipes current) {
         bytes += 16L * current.pipes().size();
+      } else if (frame instanceof Frame.Upload upload) {
+        bytes += upload.pages().stream().mapToLong(page -> page.points().remaining()).sum();
       } else if (asks(frame) || frame instanceof Frame.OfDrops) {
         bytes = DigestHandler.QUESTION_BYTES;
       } else if (frame instanceof Frame.Properties properties) {
@@ -196,6 +199,11 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
     boolean unused = heartbeats == null && !shaken && version >= Opening.VERSION_4;
     if (unused && frame instanceof Frame.Introduction sender) {
       heartbeats = new HeartbeatResponder(host, channel, this, session, sender);
+    } else if (heartbeats != null
+        && frame instanceof Frame.Status
+        && version >= Opening.VERSION_5) {
+      // ContactRecorder reports it with the next accepted heartbeat.
+      return;
     } else if (heartbeats == null || !(frame instanceof Frame.Heartbeat)) {
       refuse(Refusal.PROTOCOL, frame.getClass().getSimpleName() + " is not expected");
       leaving = true;

@@ -131,6 +131,8 @@ public final class ReceiverSession {
       history = sent;
     } else if (DigestHandler.isFor(frame)) {
       say(digests.answer(frame));
+    } else if (frame instanceof Frame.Upload upload) {
+      say(new UploadHandler(host, identity).answer(upload));
     } else if (frame instanceof Frame.History question) {
       say(new HistoryHandler(host, identity).answer(question));
     } else if (frame instanceof Frame.OfDrops drops) {

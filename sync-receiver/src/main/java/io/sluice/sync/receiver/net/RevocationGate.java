@@ -51,6 +51,8 @@ public final class RevocationGate extends ChannelInboundHandlerAdapter {
       return Optional.of(process.clusterId());
     } else if (frame instanceof Frame.Introduction sender) {
       return Optional.of(sender.clusterId());
+    } else if (frame instanceof Frame.Upload upload) {
+      return Optional.of(upload.clusterId());
     } else if (frame instanceof Frame.Hello hello) {
       return Optional.of(hello.source().clusterId());
     } else if (frame instanceof Frame.Notice notice) {

@@ -37,6 +37,9 @@ public interface TargetCluster {
   /** Returns the stored series and points, for senders that fetch their history. */
   TargetHistory history();
 
+  /** Returns where the points go that senders bring for FETCH SENDERS. */
+  TargetUploads uploads();
+
   /** Returns whether all nodes can store streamed rows. Does not block. */
   default boolean acceptsRows() {
     return false;

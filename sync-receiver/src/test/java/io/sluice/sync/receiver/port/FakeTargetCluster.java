@@ -475,4 +475,9 @@ public final class FakeTargetCluster implements TargetCluster, ChangesetSplitter
       }
     };
   }
+
+  @Override
+  public TargetUploads uploads() {
+    throw new UnsupportedOperationException();
+  }
 }

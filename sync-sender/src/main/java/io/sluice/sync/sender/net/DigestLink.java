@@ -10,6 +10,7 @@ import io.sluice.common.thread.Backoff;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.core.FeedEvent;
+import io.sluice.sync.sender.core.RateLimit;
 import io.sluice.sync.sender.core.RoundTrip;
 import java.io.IOException;
 import java.util.UUID;
@@ -203,6 +204,9 @@ public final class DigestLink implements AutoCloseable {
     long questionBytes = FrameEncoder.lengthBytes(question);
     Backoff busy = null;
     while (true) {
+      if (question instanceof Frame.Upload) {
+        awaitTurn(questionBytes);
+      }
       send(question, questionBytes);
       Frame said = next(ANSWER_MS_MAX, silenceMsMax);
       exchangedBytes += questionBytes + FrameEncoder.lengthBytes(said);
@@ -219,6 +223,15 @@ public final class DigestLink implements AutoCloseable {
         throw new LinkLostException(named() + " is busy with other comparisons. Try again later.");
       }
       busy.pause(e -> new IOException("this node is closing", e));
+    }
+  }
+
+  /** Uploads share the pipe's rate limit with its feeds. */
+  private void awaitTurn(long bytes) throws IOException {
+    RateLimit.Turn turn = terms.limit().take(bytes, clock.nowMs());
+    Backoff waiting = Backoff.endless(BUSY_PAUSE_MS);
+    while (turn.atMs() > clock.nowMs() && terms.limit().holds(turn)) {
+      waiting.pause(e -> new IOException("this node is closing", e));
     }
   }
 

@@ -6,6 +6,8 @@ import io.sluice.common.sync.PipeCondition;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
+import io.sluice.common.sync.manage.Directive;
+import io.sluice.common.sync.manage.SenderStatus;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.sender.core.FeedEvent;
 import io.sluice.sync.sender.core.Health;
@@ -13,6 +15,7 @@ import io.sluice.sync.sender.core.HeartbeatSchedule;
 import io.sluice.sync.sender.core.SinkRoute;
 import io.sluice.sync.sender.core.Trouble;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -44,6 +47,12 @@ public final class HeartbeatLink {
 
     /** Handles the news that another sender has written one of the pipe's devices. */
     void overwritten(Frame.Shared shared);
+
+    /** Returns the status, if this node reports one. */
+    Optional<SenderStatus> status();
+
+    /** Handles the receiver's open directives. */
+    void directed(UUID receiver, List<Directive> open);
   }
 
   private final Frame.Introduction introduction;
@@ -72,6 +81,15 @@ public final class HeartbeatLink {
 
   /** The result of {@link Pipe#warns} when the latest heartbeat was sent. */
   private boolean sentWarning;
+
+  /** The result of {@link Pipe#status} when the latest heartbeat was sent. */
+  private Optional<SenderStatus> sentStatus = Optional.empty();
+
+  /** Whether the present connection has carried a heartbeat. */
+  private boolean used;
+
+  /** The protocol version of the latest connection. */
+  private int version;
 
   /** The pipe's accepted sessions when the latest heartbeat began. */
   private long sessionsBefore;
@@ -138,7 +156,10 @@ public final class HeartbeatLink {
   }
 
   private boolean hasNews() {
-    return provisional || pipe.state() != sentState || pipe.warns() != sentWarning;
+    return provisional
+        || pipe.state() != sentState
+        || pipe.warns() != sentWarning
+        || (version >= Opening.VERSION_5 && !pipe.status().equals(sentStatus));
   }
 
   /**
@@ -195,9 +216,15 @@ public final class HeartbeatLink {
     // The first heartbeat can precede the handshakes of the feeds. Then it is repeated soon.
     provisional = first && condition.backlog().isEmpty();
     first = false;
+    version = connection.version();
+    Optional<SenderStatus> status = pipe.status();
+    if (version >= Opening.VERSION_5 && !(used && status.equals(sentStatus))) {
+      status.map(Frame.Status::new).ifPresent(connection::send);
+    }
+    sentStatus = status;
+    used = true;
     connection.send(
-        new Frame.Heartbeat(
-            connection.version() >= Opening.VERSION_5 ? condition : condition.withoutLiveLag()));
+        new Frame.Heartbeat(version >= Opening.VERSION_5 ? condition : condition.withoutLiveLag()));
   }
 
   private void handle(FeedEvent event) {
@@ -221,6 +248,8 @@ public final class HeartbeatLink {
       answered(ack);
     } else if (frame instanceof Frame.Shared shared && receiver != null) {
       pipe.overwritten(shared);
+    } else if (frame instanceof Frame.Directives directives && receiver != null) {
+      pipe.directed(receiver, directives.open());
     } else if (frame.equals(SenderIntroduction.UNSUPPORTED)) {
       health = Health.NORMAL;
       giveUp(SenderIntroduction.UNSUPPORTED.text());
@@ -247,7 +276,8 @@ public final class HeartbeatLink {
     health = Health.NORMAL;
     terms.process().ifPresent(own -> own.acceptedBy(receiver));
     FeedEvent.Learned known = receivers.behind(sink);
-    if (!ack.receivers().isEmpty() && (known == null || known.clusterId().equals(receiver))) {
+    // A receiver that listens on a wildcard address names none, but its cluster must be known.
+    if (known == null ? atSink : !ack.receivers().isEmpty() && known.clusterId().equals(receiver)) {
       receivers.learned(
           sink, receiver, atSink ? SinkRoute.usable(sink, ack.receivers()) : ack.receivers());
     }
@@ -277,6 +307,7 @@ public final class HeartbeatLink {
       connection.close();
     }
     connection = null;
+    used = false;
     receiver = null;
   }
 }

@@ -28,6 +28,7 @@ import io.sluice.storage.point.SeriesKey;
 import java.time.ZoneId;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -83,6 +84,19 @@ public final class PipeVerification {
     return table(name, zone, task, verifier::repair, PipeVerification::repaired);
   }
 
+  /** Runs VERIFY PIPE, and returns the report of each region. */
+  List<RegionReport> verifyAll(String name, TaskProgress task) throws StatusException {
+    return List.copyOf(reports(name, task, verifier::verify).values());
+  }
+
+  /** Repairs the receiver's corrupt files if it has any, and otherwise sends what differs. */
+  List<RegionReport> repairAll(String name, TaskProgress task) throws StatusException {
+    boolean corrupt =
+        reports(name, task, verifier.corruptFileRepair(false)::repair).values().stream()
+            .anyMatch(outcomes -> !outcomes.isEmpty());
+    return corrupt ? List.of() : List.copyOf(reports(name, task, verifier::repair).values());
+  }
+
   private static Object[] corruptRow(
       PipeDetail detail, CorruptFileRepair.Outcome outcome, ZoneId zone) {
     CorruptFile file = outcome.file();
@@ -111,24 +125,35 @@ public final class PipeVerification {
       Work<RegionReport> work,
       Function<RowDifference, String> outcome)
       throws StatusException {
-    PipeDetailsResp pipe = running(name);
-    Collection<PipeDetail> regions = regions(pipe);
+    Map<PipeDetail, RegionReport> reports = reports(name, task, work);
     ResultTable table = table();
-    if (regions.isEmpty()) {
-      requireAccepted(pipe);
+    if (reports.isEmpty()) {
       table.row(null, null, null, null, null, null, null, NOTHING_COMPARED);
     }
-    int done = 0;
-    for (PipeDetail detail : regions) {
-      String before = "%d of %d regions done; ".formatted(done++, regions.size());
-      RegionReport report = on(pipe, detail, now -> task.report(before + now), work);
-      for (RowDifference difference : report.differences()) {
-        table.row(row(detail, difference, outcome.apply(difference), zone));
-      }
-      table.row(detail.getRegion(), null, null, null, null, null, null, summary(report, zone));
-    }
-    task.report("%d of %d regions done".formatted(done, regions.size()));
+    reports.forEach(
+        (detail, report) -> {
+          for (RowDifference difference : report.differences()) {
+            table.row(row(detail, difference, outcome.apply(difference), zone));
+          }
+          table.row(detail.getRegion(), null, null, null, null, null, null, summary(report, zone));
+        });
     return table.result();
+  }
+
+  private <T> Map<PipeDetail, T> reports(String name, TaskProgress task, Work<T> work)
+      throws StatusException {
+    PipeDetailsResp pipe = running(name);
+    Collection<PipeDetail> regions = regions(pipe);
+    if (regions.isEmpty()) {
+      requireAccepted(pipe);
+    }
+    Map<PipeDetail, T> reports = new LinkedHashMap<>();
+    for (PipeDetail detail : regions) {
+      String before = "%d of %d regions done; ".formatted(reports.size(), regions.size());
+      reports.put(detail, on(pipe, detail, now -> task.report(before + now), work));
+    }
+    task.report("%d of %d regions done".formatted(reports.size(), regions.size()));
+    return reports;
   }
 
   /** Without a region, only the heartbeats show that the receiver refuses the pipe. */

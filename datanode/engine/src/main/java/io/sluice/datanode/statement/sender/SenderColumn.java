@@ -2,6 +2,7 @@ package io.sluice.datanode.statement.sender;
 
 import io.sluice.common.rpc.SenderBacklog;
 import io.sluice.common.rpc.SenderInfo;
+import io.sluice.common.rpc.SenderManagement;
 import java.util.List;
 import java.util.function.Function;
 
@@ -38,7 +39,14 @@ record SenderColumn(String name, Type type, Function<SenderInfo, Object> value) 
           text("ClusterId", row -> row.getPipe().getClusterId()),
           backlog(
               "LiveLagSeconds",
-              left -> left.isSetLiveSeconds() ? left.getLiveSeconds() : left.getSeconds()));
+              left -> left.isSetLiveSeconds() ? left.getLiveSeconds() : left.getSeconds()),
+          managed("ManagedSelection", SenderManagement::getManagedSelection),
+          managed("Settings", SenderManagement::getSettings),
+          managed("Pending", SenderManagement::getPending),
+          managed("Failures", SenderManagement::getFailures),
+          reported("FreeDiskBytes", Type.NUMBER, SenderManagement._Fields.FREE_DISK_BYTES),
+          reported(
+              "CertificateExpires", Type.TIME, SenderManagement._Fields.CERTIFICATE_EXPIRES_AT_MS));
 
   private static SenderColumn text(String name, Function<SenderInfo, String> text) {
     return new SenderColumn(name, Type.TEXT, text.andThen(value -> value.isEmpty() ? null : value));
@@ -47,5 +55,19 @@ record SenderColumn(String name, Type type, Function<SenderInfo, Object> value) 
   private static SenderColumn backlog(String name, Function<SenderBacklog, Long> number) {
     return new SenderColumn(
         name, Type.NUMBER, row -> row.isSetBacklog() ? number.apply(row.getBacklog()) : null);
+  }
+
+  private static SenderColumn managed(String name, Function<SenderManagement, String> text) {
+    return text(name, row -> row.isSetManagement() ? text.apply(row.getManagement()) : "");
+  }
+
+  private static SenderColumn reported(String name, Type type, SenderManagement._Fields field) {
+    return new SenderColumn(
+        name,
+        type,
+        row ->
+            row.isSetManagement() && row.getManagement().isSet(field)
+                ? row.getManagement().getFieldValue(field)
+                : null);
   }
 }

@@ -57,11 +57,11 @@ final class FetchedPoints {
   private long stored;
   private long skipped;
 
-  FetchedPoints(ClusterRegions regions, SealedFileWriter writer, Path scratch, UUID receiver) {
+  FetchedPoints(ClusterRegions regions, SealedFileWriter writer, Path scratch, UUID origin) {
     this.regions = regions;
     this.writer = writer;
     this.scratch = scratch;
-    this.source = Source.ofFetch(receiver);
+    this.source = Source.ofFetch(origin);
   }
 
   /** Returns the number of points that are durable here. */

@@ -23,6 +23,7 @@ import io.sluice.sync.receiver.port.TargetHistory;
 import io.sluice.sync.receiver.port.TargetProperties;
 import io.sluice.sync.receiver.port.TargetRegion;
 import io.sluice.sync.receiver.port.TargetUnavailableException;
+import io.sluice.sync.receiver.port.TargetUploads;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,12 +50,18 @@ public final class CatalogTargets implements TargetCluster {
   private final ConfigNodeClient configNode;
   private final TargetCalls calls;
   private final Path scratch;
+  private final TargetUploads uploads;
 
   /**
    * @param scratch folder for rows that senders bring for corrupt files
    */
   public CatalogTargets(
-      ClusterRegions regions, ConfigNodeClient configNode, MonotonicClock clock, Path scratch) {
+      ClusterRegions regions,
+      ConfigNodeClient configNode,
+      MonotonicClock clock,
+      Path scratch,
+      TargetUploads uploads) {
+    this.uploads = uploads;
     this.scratch = scratch;
     this.regions = regions;
     this.configNode = configNode;
@@ -96,6 +103,11 @@ public final class CatalogTargets implements TargetCluster {
   @Override
   public TargetHistory history() {
     return new CatalogHistory(regions);
+  }
+
+  @Override
+  public TargetUploads uploads() {
+    return uploads;
   }
 
   @Override

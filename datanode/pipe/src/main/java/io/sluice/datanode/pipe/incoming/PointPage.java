@@ -26,7 +26,12 @@ public final class PointPage {
   /** Keeps a frame small enough for a slow link, unless a single value is larger. */
   private static final int VALUES_BYTES = 128 << 10;
 
+  /** An uploaded page must fit into a frame that the receiver does not count as large. */
+  private static final int SMALL_DIVISOR = 6;
+
   private final TSDataType type;
+  private final int pointsMax;
+  private final int valuesBytesMax;
   private final ByteArrayOutputStream timeBytes = new ByteArrayOutputStream();
   private final ByteArrayOutputStream valueBytes = new ByteArrayOutputStream();
   private final DataOutputStream times = new DataOutputStream(timeBytes);
@@ -35,7 +40,28 @@ public final class PointPage {
   private long lastTime;
 
   PointPage(TSDataType type) {
+    this(type, POINTS_MAX, VALUES_BYTES);
+  }
+
+  private PointPage(TSDataType type, int pointsMax, int valuesBytesMax) {
     this.type = type;
+    this.pointsMax = pointsMax;
+    this.valuesBytesMax = valuesBytesMax;
+  }
+
+  /** Returns an empty page for an UPLOAD frame. */
+  public static PointPage small(TSDataType type) {
+    return new PointPage(type, POINTS_MAX / SMALL_DIVISOR, VALUES_BYTES / SMALL_DIVISOR);
+  }
+
+  /** Returns the number of points. */
+  public int count() {
+    return count;
+  }
+
+  /** Returns the timestamp of the last point. */
+  public long lastTime() {
+    return lastTime;
   }
 
   /**
@@ -44,7 +70,7 @@ public final class PointPage {
    * @return whether all of them were added
    * @throws IOException if the first value is too large for a frame
    */
-  boolean fill(RowBlocks rows) throws StatusException, IOException {
+  public boolean fill(RowBlocks rows) throws StatusException, IOException {
     for (TsBlock block = rows.next(); block != null; block = rows.next()) {
       Column column = block.getColumn(0);
       for (int row = 0; row < block.getPositionCount(); row++) {
@@ -58,7 +84,7 @@ public final class PointPage {
 
   private boolean add(long time, Column column, int row) throws IOException {
     int length = type.isBinary() ? column.getBinary(row).getLength() : 0;
-    if (count == POINTS_MAX || (count > 0 && (long) values.size() + length > VALUES_BYTES)) {
+    if (count == pointsMax || (count > 0 && (long) values.size() + length > valuesBytesMax)) {
       return false;
     }
     if (length > VALUE_BYTES_MAX) {
@@ -83,7 +109,8 @@ public final class PointPage {
     return true;
   }
 
-  ByteBuffer encode() throws IOException {
+  /** Returns the compressed page. */
+  public ByteBuffer encode() throws IOException {
     ByteArrayOutputStream compressed = new ByteArrayOutputStream();
     try (DataOutputStream out = new DataOutputStream(new DeflaterOutputStream(compressed))) {
       out.writeInt(count);

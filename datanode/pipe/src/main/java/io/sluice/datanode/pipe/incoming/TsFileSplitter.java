@@ -167,6 +167,14 @@ public final class TsFileSplitter implements ChangesetSplitter {
     return List.copyOf(parts.values());
   }
 
+  /** Rejects a series that is outside the database or has an illegal name. */
+  public static void requireLegal(StoredSeries series, String database)
+      throws CorruptChangesetException {
+    requireWithin(series.device(), database);
+    requirePath(series.device(), Integer.MAX_VALUE);
+    requirePath(series.measurement(), 1);
+  }
+
   /** Rejects a name that could not be written to a TsFile or queried. */
   private static void requirePath(String name, int nodesMax) throws CorruptChangesetException {
     requireNoWildcard(name);

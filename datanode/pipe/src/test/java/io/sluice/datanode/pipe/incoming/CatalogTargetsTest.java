@@ -113,7 +113,7 @@ class CatalogTargetsTest extends TargetContract {
                   return List.of();
                 });
     AtomicLong nowMs = new AtomicLong();
-    CatalogTargets targets = new CatalogTargets(regions, null, nowMs::get, folder);
+    CatalogTargets targets = new CatalogTargets(regions, null, nowMs::get, folder, null);
     List<CompletableFuture<Optional<String>>> waiting = new ArrayList<>();
     for (int i = 0; i < TargetCalls.LONG_WAITS_MAX; i++) {
       waiting.add(CompletableFuture.supplyAsync(() -> databaseAt(targets)));

@@ -1,0 +1,172 @@
+package io.sluice.common.sync.manage;
+
+import io.sluice.common.path.PathPattern;
+import io.sluice.common.path.PatternList;
+import io.sluice.common.sync.PipeSelection;
+import io.sluice.common.time.TimeRange;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInput;
+import java.io.DataInputStream;
+import java.io.DataOutput;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToIntFunction;
+
+/**
+ * The bytes of directives, outcomes and statuses in frames, records and files. See "Management" in
+ * {@code docs/formats/sync-frames.md}. The containing format has the version and the checksum.
+ */
+public final class ManagementBytes {
+  private static final int SETTING = 0;
+  private static final int ITEMS_MAX = 1_000;
+
+  private ManagementBytes() {}
+
+  /** Writes fields. */
+  public interface Writer {
+    /** Writes to a stream in memory. */
+    void write(DataOutput out) throws IOException;
+  }
+
+  /** Reads fields. */
+  public interface Reader<T> {
+    /** Throws if the bytes are malformed. */
+    T read(DataInput in) throws IOException;
+  }
+
+  /** Returns the bytes that a writer produces. */
+  public static ByteBuffer encode(Writer writer) {
+    var bytes = new ByteArrayOutputStream();
+    try {
+      writer.write(new DataOutputStream(bytes));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return ByteBuffer.wrap(bytes.toByteArray());
+  }
+
+  /** Reads bytes that this cluster has encoded. Malformed ones cause an unchecked exception. */
+  public static <T> T decode(byte[] bytes, Reader<T> reader) {
+    try {
+      return reader.read(new DataInputStream(new ByteArrayInputStream(bytes)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  public static void write(DataOutput out, List<Directive> directives) throws IOException {
+    out.writeInt(directives.size());
+    for (Directive directive : directives) {
+      write(out, directive);
+    }
+  }
+
+  public static void write(DataOutput out, Directive directive) throws IOException {
+    out.writeLong(directive.id());
+    out.writeUTF(directive.user());
+    if (directive instanceof Directive.Setting setting) {
+      out.writeByte(SETTING);
+      out.writeUTF(setting.attribute());
+      out.writeUTF(setting.value());
+    } else if (directive instanceof Directive.Request request) {
+      out.writeByte(request.kind().code);
+      out.writeUTF(PatternList.join(request.selection().patterns()));
+      out.writeLong(request.selection().times().first());
+      out.writeLong(request.selection().times().last());
+    }
+  }
+
+  public static void write(DataOutput out, Outcomes outcomes) throws IOException {
+    out.writeInt(outcomes.all().size());
+    for (Outcome outcome : outcomes.all()) {
+      out.writeLong(outcome.id());
+      out.writeUTF(outcome.attribute());
+      out.writeByte(outcome.state().code);
+      out.writeUTF(outcome.message());
+    }
+  }
+
+  public static void write(DataOutput out, SenderStatus status) throws IOException {
+    out.writeUTF(status.managedSelection());
+    out.writeInt(status.settings().size());
+    for (Map.Entry<String, String> setting : status.settings().entrySet()) {
+      out.writeUTF(setting.getKey());
+      out.writeUTF(setting.getValue());
+    }
+    write(out, status.outcomes());
+    out.writeLong(status.freeDiskBytes());
+    out.writeLong(status.certificateExpiresAtMs());
+  }
+
+  public static List<Directive> readDirectives(DataInput in) throws IOException {
+    return readList(in, ManagementBytes::readDirective);
+  }
+
+  public static Directive readDirective(DataInput in) throws IOException {
+    long id = in.readLong();
+    String user = SenderStatus.shown(in.readUTF(), Directive.VALUE_CHARS_MAX);
+    int code = in.readUnsignedByte();
+    if (code == SETTING) {
+      return new Directive.Setting(id, user, in.readUTF(), in.readUTF());
+    }
+    Directive.Kind kind = withCode(code, Directive.Kind.values(), each -> each.code);
+    try {
+      List<PathPattern> patterns =
+          PatternList.split(in.readUTF(), ITEMS_MAX).stream().map(PatternList::pattern).toList();
+      var times = new TimeRange(in.readLong(), in.readLong());
+      return new Directive.Request(id, user, kind, new PipeSelection(patterns, times));
+    } catch (IllegalArgumentException e) {
+      throw new IOException("a request has an invalid selection", e);
+    }
+  }
+
+  public static Outcomes readOutcomes(DataInput in) throws IOException {
+    return new Outcomes(readList(in, ManagementBytes::readOutcome));
+  }
+
+  private static Outcome readOutcome(DataInput in) throws IOException {
+    return new Outcome(
+        in.readLong(),
+        in.readUTF(),
+        withCode(in.readUnsignedByte(), Outcome.State.values(), state -> state.code),
+        in.readUTF());
+  }
+
+  public static SenderStatus readStatus(DataInput in) throws IOException {
+    String managedSelection = in.readUTF();
+    Map<String, String> settings = new LinkedHashMap<>();
+    for (Map.Entry<String, String> setting :
+        readList(in, next -> Map.entry(next.readUTF(), next.readUTF()))) {
+      settings.put(setting.getKey(), setting.getValue());
+    }
+    return new SenderStatus(
+        managedSelection, settings, readOutcomes(in), in.readLong(), in.readLong());
+  }
+
+  private static <T> List<T> readList(DataInput in, Reader<T> item) throws IOException {
+    int count = in.readInt();
+    if (count < 0 || count > ITEMS_MAX) {
+      throw new IOException("a list has " + count + " items, but the limit is " + ITEMS_MAX);
+    }
+    List<T> items = new ArrayList<>();
+    while (items.size() < count) {
+      items.add(item.read(in));
+    }
+    return List.copyOf(items);
+  }
+
+  private static <E> E withCode(int code, E[] values, ToIntFunction<E> codeOf) throws IOException {
+    return Arrays.stream(values)
+        .filter(value -> codeOf.applyAsInt(value) == code)
+        .findFirst()
+        .orElseThrow(() -> new IOException("unknown code " + code));
+  }
+}

@@ -1,0 +1,43 @@
+package io.sluice.common.sync.manage;
+
+/**
+ * What has become of a directive at its sender.
+ *
+ * @param attribute of a setting; empty for a request
+ * @param message the cause of a failure, or the result of a request
+ */
+public record Outcome(long id, String attribute, State state, String message) {
+  private static final int MESSAGE_CHARS_MAX = 500;
+
+  /** The codes are stored and sent. */
+  public enum State {
+    RUNNING(1),
+    DONE(2),
+    /** A comparison has ended, and the two ends are not known to be equal. */
+    DIFFERENT(3),
+    FAILED(4);
+
+    final int code;
+
+    State(int code) {
+      this.code = code;
+    }
+  }
+
+  /** Shortens the texts and removes their control characters. */
+  public Outcome {
+    attribute = SenderStatus.shown(attribute, SenderStatus.NAME_CHARS_MAX);
+    message = SenderStatus.shown(message, MESSAGE_CHARS_MAX);
+  }
+
+  /** Returns an outcome of this directive. */
+  public static Outcome of(Directive directive, State state, String message) {
+    String attribute = directive instanceof Directive.Setting setting ? setting.attribute() : "";
+    return new Outcome(directive.id(), attribute, state, message);
+  }
+
+  /** Returns whether this is the outcome of a request. */
+  public boolean isRequest() {
+    return attribute.isEmpty();
+  }
+}

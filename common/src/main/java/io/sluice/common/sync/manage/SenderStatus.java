@@ -1,0 +1,62 @@
+package io.sluice.common.sync.manage;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * What a sender reports about one pipe in addition to its heartbeats.
+ *
+ * @param managedSelection the value of the sink's attribute; empty if the sender has not opted in
+ * @param settings the selection and the manageable attributes that the sink has, in display order
+ * @param certificateExpiresAtMs in epoch milliseconds; 0 if the sender has no certificate
+ */
+public record SenderStatus(
+    String managedSelection,
+    Map<String, String> settings,
+    Outcomes outcomes,
+    long freeDiskBytes,
+    long certificateExpiresAtMs) {
+  static final int SETTINGS_MAX = 20;
+  static final int NAME_CHARS_MAX = 64;
+  private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]");
+
+  /** Limits the size of the texts and removes their control characters. */
+  public SenderStatus {
+    managedSelection = shown(managedSelection, Directive.VALUE_CHARS_MAX);
+    Map<String, String> limited = new LinkedHashMap<>();
+    settings.entrySet().stream()
+        .limit(SETTINGS_MAX)
+        .forEach(
+            setting ->
+                limited.put(
+                    shown(setting.getKey(), NAME_CHARS_MAX),
+                    shown(setting.getValue(), Directive.VALUE_CHARS_MAX)));
+    settings = Collections.unmodifiableMap(limited);
+  }
+
+  /** Returns whether the sender carries out directives. */
+  public boolean isManaged() {
+    return !managedSelection.isEmpty();
+  }
+
+  /** Returns this status with other outcomes. */
+  public SenderStatus with(Outcomes other) {
+    return new SenderStatus(
+        managedSelection, settings, other, freeDiskBytes, certificateExpiresAtMs);
+  }
+
+  /** Returns the total length of the texts, as a measure of memory. */
+  public int chars() {
+    return managedSelection.length()
+        + settings.values().stream().mapToInt(value -> NAME_CHARS_MAX + value.length()).sum()
+        + outcomes.all().stream().mapToInt(one -> NAME_CHARS_MAX + one.message().length()).sum();
+  }
+
+  static String shown(String untrusted, int charsMax) {
+    String text =
+        untrusted.length() <= charsMax ? untrusted : untrusted.substring(0, charsMax - 3) + "...";
+    return CONTROL.matcher(text).replaceAll(" ");
+  }
+}

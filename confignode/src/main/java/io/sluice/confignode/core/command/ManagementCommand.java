@@ -1,0 +1,140 @@
+package io.sluice.confignode.core.command;
+
+import io.sluice.common.feature.Feature;
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.manage.Directive;
+import io.sluice.confignode.core.metadata.ClusterImage;
+import io.sluice.confignode.core.metadata.MetadataRecord;
+import io.sluice.confignode.core.metadata.SenderHistory;
+import io.sluice.confignode.core.metadata.SenderScope;
+import io.sluice.confignode.core.metadata.StoredDirective;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Commands about the management of senders (ADR 80). */
+public sealed interface ManagementCommand extends Command {
+  int SETTINGS_MAX = 10_000;
+
+  /** Beyond this number, the oldest requests are forgotten. */
+  int REQUESTS_MAX = 500;
+
+  @Override
+  default Optional<Feature> requiredFeature() {
+    return Optional.of(Feature.SENDER_MANAGEMENT);
+  }
+
+  /** Stores the directives of one statement, and removes the settings that they supersede. */
+  record Direct(SenderScope scope, List<Directive> directives) implements ManagementCommand {
+    public Direct {
+      directives = List.copyOf(directives);
+    }
+
+    @Override
+    public List<MetadataRecord> decide(ClusterImage image, long nowMs) throws StatusException {
+      List<String> attributes = attributes(directives.stream()).toList();
+      List<MetadataRecord> records = gone(settings(image, scope::includes, attributes::contains));
+      long settings = settings(image, any -> true, any -> true).count();
+      if (settings - records.size() + attributes.size() > SETTINGS_MAX) {
+        throw new StatusException(
+            StatusCode.PIPE_ERROR,
+            "The limit of %d stored settings is reached. Use patterns, or remove settings with ALTER SENDERS ... RESET."
+                .formatted(SETTINGS_MAX));
+      }
+      int newRequests = directives.size() - attributes.size();
+      records.addAll(
+          gone(
+              requests(image)
+                  .sorted(Comparator.comparingLong(stored -> -stored.directive().id()))
+                  .skip(REQUESTS_MAX - newRequests)));
+      for (Directive directive : directives) {
+        records.add(new MetadataRecord.DirectiveSet(new StoredDirective(scope, directive)));
+      }
+      return records;
+    }
+  }
+
+  /** Removes the settings that were made for a scope or for a part of it. */
+  record Reset(SenderScope scope, List<String> attributes) implements ManagementCommand {
+    public Reset {
+      attributes = List.copyOf(attributes);
+    }
+
+    @Override
+    public List<MetadataRecord> decide(ClusterImage image, long nowMs) throws StatusException {
+      List<MetadataRecord> records = gone(settings(image, scope::includes, attributes::contains));
+      if (records.isEmpty()) {
+        throw new StatusException(
+            StatusCode.PIPE_ERROR,
+            "No such setting is stored for %s. Use a pattern that SHOW SENDER SETTINGS lists."
+                .formatted(scope));
+      }
+      return records;
+    }
+  }
+
+  /** Removes a request. */
+  record Stop(long id) implements ManagementCommand {
+    @Override
+    public List<MetadataRecord> decide(ClusterImage image, long nowMs) throws StatusException {
+      List<MetadataRecord> records =
+          gone(requests(image).filter(stored -> stored.directive().id() == id));
+      if (records.isEmpty()) {
+        throw new StatusException(
+            StatusCode.PIPE_ERROR,
+            "Request " + id + " does not exist. Use an Id from SHOW SENDER REQUESTS.");
+      }
+      return records;
+    }
+  }
+
+  /** Stores histories that the leader keeps in memory, by the key of their sender. */
+  record SaveHistories(Map<String, SenderHistory> histories) implements ManagementCommand {
+    public SaveHistories {
+      histories = Map.copyOf(histories);
+    }
+
+    @Override
+    public List<MetadataRecord> decide(ClusterImage image, long nowMs) {
+      return new TreeMap<>(histories)
+          .entrySet().stream()
+              .filter(entry -> image.senders().containsKey(entry.getKey()))
+              .<MetadataRecord>map(
+                  entry -> new MetadataRecord.SenderHistorySet(entry.getKey(), entry.getValue()))
+              .toList();
+    }
+  }
+
+  private static Stream<String> attributes(Stream<Directive> directives) {
+    return directives
+        .filter(Directive.Setting.class::isInstance)
+        .map(directive -> ((Directive.Setting) directive).attribute());
+  }
+
+  private static Stream<StoredDirective> settings(
+      ClusterImage image, Predicate<SenderScope> scope, Predicate<String> attribute) {
+    return image.management().directives().values().stream()
+        .filter(
+            stored ->
+                stored.directive() instanceof Directive.Setting setting
+                    && attribute.test(setting.attribute())
+                    && scope.test(stored.scope()));
+  }
+
+  private static Stream<StoredDirective> requests(ClusterImage image) {
+    return image.management().directives().values().stream()
+        .filter(stored -> stored.directive() instanceof Directive.Request);
+  }
+
+  private static List<MetadataRecord> gone(Stream<StoredDirective> directives) {
+    List<MetadataRecord> records = new ArrayList<>();
+    directives.forEach(stored -> records.add(new MetadataRecord.DirectiveGone(stored.key())));
+    return records;
+  }
+}

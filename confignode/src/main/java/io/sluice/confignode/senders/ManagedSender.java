@@ -1,0 +1,148 @@
+package io.sluice.confignode.senders;
+
+import io.sluice.common.rpc.SenderEvent;
+import io.sluice.common.rpc.SenderManagement;
+import io.sluice.common.sync.manage.Directive;
+import io.sluice.common.sync.manage.Outcome;
+import io.sluice.common.sync.manage.SenderStatus;
+import io.sluice.confignode.core.metadata.Sender;
+import io.sluice.confignode.core.metadata.SenderHistory;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * One sender's directives compared with its reports, at one moment.
+ *
+ * @param directives oldest first
+ */
+record ManagedSender(Sender sender, SenderHistory history, List<Directive> directives, long nowMs) {
+  /** A request must not surprise the operator long afterwards. */
+  private static final long REQUEST_DAYS = 30;
+
+  /** Fewer than the outcomes that a sender keeps, and few enough for one frame. */
+  private static final int REQUESTS_SENT_MAX = 5;
+
+  /** Returns the directives that the sender is to be told. */
+  List<Directive> toSend() {
+    List<Directive> open = open().toList();
+    return Stream.concat(
+            open.stream().filter(Directive.Setting.class::isInstance),
+            open.stream().filter(Directive.Request.class::isInstance).limit(REQUESTS_SENT_MAX))
+        .toList();
+  }
+
+  private Stream<Directive> open() {
+    return directives.stream()
+        .filter(directive -> history.outcomes().isOpen(directive) && !isExpired(directive));
+  }
+
+  private boolean isExpired(Directive directive) {
+    return directive instanceof Directive.Request
+        && nowMs - directive.id() > TimeUnit.DAYS.toMillis(REQUEST_DAYS);
+  }
+
+  /** Returns the columns of SHOW SENDERS. */
+  SenderManagement columns() {
+    var columns =
+        new SenderManagement(
+            history.status().map(SenderStatus::managedSelection).orElse(""),
+            history.status().stream()
+                .flatMap(status -> status.settings().entrySet().stream())
+                .map(setting -> Directive.Setting.text(setting.getKey(), setting.getValue()))
+                .collect(Collectors.joining(",")),
+            open()
+                .filter(directive -> problem(directive).isEmpty())
+                .map(Directive::text)
+                .collect(Collectors.joining(",")),
+            failures());
+    history.status().ifPresent(status -> columns.setFreeDiskBytes(status.freeDiskBytes()));
+    history
+        .status()
+        .map(SenderStatus::certificateExpiresAtMs)
+        .filter(atMs -> atMs != 0)
+        .ifPresent(columns::setCertificateExpiresAtMs);
+    return columns;
+  }
+
+  /** Lists the failed settings, and the latest request if it has failed or found differences. */
+  private String failures() {
+    if (!history.isManaged()) {
+      return open().findAny().isPresent() ? whyNotManaged() : "";
+    }
+    Optional<Directive> latestRequest =
+        directives.stream().filter(Directive.Request.class::isInstance).reduce((a, b) -> b);
+    Map<String, List<String>> byCause = new LinkedHashMap<>();
+    for (Directive directive : directives) {
+      if (directive instanceof Directive.Setting || latestRequest.equals(Optional.of(directive))) {
+        problem(directive)
+            .ifPresent(
+                cause ->
+                    byCause
+                        .computeIfAbsent(cause, absent -> new ArrayList<>())
+                        .add(directive.text()));
+      }
+    }
+    return byCause.entrySet().stream()
+        .map(failure -> String.join(",", failure.getValue()) + ": " + failure.getKey())
+        .collect(Collectors.joining("; "));
+  }
+
+  private Optional<String> problem(Directive directive) {
+    return history
+        .outcomes()
+        .of(directive)
+        .filter(
+            outcome ->
+                outcome.state() == Outcome.State.FAILED
+                    || outcome.state() == Outcome.State.DIFFERENT)
+        .map(Outcome::message);
+  }
+
+  private String whyNotManaged() {
+    return history.status().isPresent()
+        ? "The sender has not opted in. Set the attribute managed_selection of its sink."
+        : "The sender has not reported its settings. It needs Sluice 0.4.0 or later.";
+  }
+
+  /** Returns the requests, except those whose outcome has been displaced by later ones. */
+  Stream<SenderEvent> requests() {
+    return directives.stream()
+        .filter(Directive.Request.class::isInstance)
+        .flatMap(request -> event(request).stream());
+  }
+
+  private Optional<SenderEvent> event(Directive request) {
+    Optional<Outcome> outcome = history.outcomes().of(request);
+    SenderEvent event;
+    if (!history.outcomes().isOpen(request) && outcome.isEmpty()) {
+      return Optional.empty();
+    } else if (history.outcomes().isOpen(request) && isExpired(request)) {
+      String cause = "The sender has not completed the request within " + REQUEST_DAYS + " days.";
+      event = event(request.id(), Outcome.State.FAILED.name(), cause);
+    } else if (outcome.isPresent()) {
+      event = event(request.id(), outcome.get().state().name(), outcome.get().message());
+    } else {
+      event = event(request.id(), "PENDING", history.isManaged() ? "" : whyNotManaged());
+    }
+    return Optional.of(event.setRequest(request.text()).setUser(request.user()));
+  }
+
+  private SenderEvent event(long beganMs, String state, String text) {
+    return new SenderEvent(SenderConverter.pipe(sender), beganMs, state, text);
+  }
+
+  Stream<SenderEvent> outages() {
+    return history.outages().stream()
+        .map(
+            outage -> {
+              SenderEvent event = event(outage.beganMs(), outage.state().name(), outage.cause());
+              return outage.endedMs() == 0 ? event : event.setEndedMs(outage.endedMs());
+            });
+  }
+}

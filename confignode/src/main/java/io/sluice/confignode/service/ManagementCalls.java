@@ -1,0 +1,96 @@
+package io.sluice.confignode.service;
+
+import io.sluice.common.node.NodeConfiguration;
+import io.sluice.common.rpc.DirectResp;
+import io.sluice.common.rpc.DirectivesInfo;
+import io.sluice.common.rpc.DirectivesResp;
+import io.sluice.common.rpc.SenderEvent;
+import io.sluice.common.rpc.SenderEventsResp;
+import io.sluice.common.rpc.Status;
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.sync.manage.Directive;
+import io.sluice.common.sync.manage.ManagementBytes;
+import io.sluice.confignode.core.command.ManagementCommand;
+import io.sluice.confignode.core.metadata.SenderScope;
+import io.sluice.confignode.core.metadata.StoredDirective;
+import io.sluice.confignode.raft.MetadataGroup;
+import java.util.List;
+
+/** Calls about the settings and requests for senders. */
+abstract class ManagementCalls extends JoinCalls {
+  private final MetadataGroup metadata;
+
+  ManagementCalls(LeaderCalls leading, NodeConfiguration own, MetadataGroup metadata) {
+    super(leading, own, metadata);
+    this.metadata = metadata;
+  }
+
+  @Override
+  public DirectResp directSenders(DirectivesInfo wanted) {
+    return leading.answer(
+        leader -> {
+          var scope = new SenderScope(wanted.getSenders(), wanted.getPipe());
+          List<Directive> directives =
+              ManagementBytes.decode(wanted.getDirectives(), ManagementBytes::readDirectives);
+          ManagementCommand.Direct command = leader.senders().direct(scope, directives);
+          leader.decide(command);
+          long id = command.directives().get(0).id();
+          return leader.senders().count(scope).setId(id).setStatus(succeeded());
+        },
+        DirectResp::new);
+  }
+
+  @Override
+  public Status resetSenderSettings(String senders, String pipe, List<String> attributes) {
+    return leading.decide(new ManagementCommand.Reset(new SenderScope(senders, pipe), attributes));
+  }
+
+  @Override
+  public Status stopSenderRequest(long id) {
+    return leading.decide(new ManagementCommand.Stop(id));
+  }
+
+  @Override
+  public DirectivesResp getSenderSettings() {
+    return leading.answer(
+        leader ->
+            new DirectivesResp(succeeded())
+                .setDirectives(
+                    metadata.currentImage().management().directives().values().stream()
+                        .filter(stored -> stored.directive() instanceof Directive.Setting)
+                        .map(ManagementCalls::info)
+                        .toList()),
+        DirectivesResp::new);
+  }
+
+  private static DirectivesInfo info(StoredDirective stored) {
+    return new DirectivesInfo(
+        stored.scope().senders(),
+        stored.scope().pipe(),
+        ManagementBytes.encode(out -> ManagementBytes.write(out, List.of(stored.directive()))));
+  }
+
+  @Override
+  public SenderEventsResp getSenderRequests(String senders, long id) {
+    return events(leader -> leader.senders().requests(new SenderScope(senders, ""), id));
+  }
+
+  @Override
+  public SenderEventsResp getSenderOutages(String senders) {
+    return events(leader -> leader.senders().outages(new SenderScope(senders, "")));
+  }
+
+  private SenderEventsResp events(LeaderCalls.Work<List<SenderEvent>> list) {
+    return leading.answer(
+        leader -> {
+          // A deposed leader would still answer with its old table.
+          metadata.currentImage();
+          return new SenderEventsResp(succeeded()).setEvents(list.run(leader));
+        },
+        SenderEventsResp::new);
+  }
+
+  private static Status succeeded() {
+    return new Status(StatusCode.SUCCESS, "");
+  }
+}

@@ -1,0 +1,173 @@
+package io.sluice.confignode.senders;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.sluice.common.rpc.PipeStatus;
+import io.sluice.common.rpc.SenderContact;
+import io.sluice.common.rpc.SenderEvent;
+import io.sluice.common.rpc.SenderPeer;
+import io.sluice.common.rpc.SenderPipe;
+import io.sluice.common.rpc.SenderState;
+import io.sluice.common.rpc.SendersReport;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.PipeSelection;
+import io.sluice.common.sync.manage.Directive;
+import io.sluice.common.sync.manage.ManagementBytes;
+import io.sluice.common.sync.manage.Outcome;
+import io.sluice.common.sync.manage.Outcomes;
+import io.sluice.common.sync.manage.SenderStatus;
+import io.sluice.confignode.core.command.Command;
+import io.sluice.confignode.core.command.ManagementCommand;
+import io.sluice.confignode.core.command.SaveSenders;
+import io.sluice.confignode.core.metadata.ClusterImage;
+import io.sluice.confignode.core.metadata.SenderScope;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class SenderDirectivesTest {
+  private static final long DAY_MS = 86_400_000;
+
+  private long nowMs = 1_000 * DAY_MS;
+  private ClusterImage image = ClusterImage.EMPTY;
+  private final SenderTable table = new SenderTable(List.of(), 100, 0);
+  private final SenderHistories histories = new SenderHistories(Map.of());
+  private final SenderDirectives directives = new SenderDirectives(() -> image, table, histories);
+
+  private static SenderScope scope(String senders) {
+    return new SenderScope(senders, "");
+  }
+
+  private void decide(Command command) throws StatusException {
+    image = image.replay(command.decide(image, nowMs));
+  }
+
+  private Directive direct(String senders, Directive directive) throws StatusException {
+    ManagementCommand.Direct command =
+        directives.command(scope(senders), List.of(directive), nowMs);
+    decide(command);
+    nowMs += 10;
+    return command.directives().get(0);
+  }
+
+  private Directive set(String senders, String linger) throws StatusException {
+    return direct(senders, new Directive.Setting(0, "ann", "linger_ms", linger));
+  }
+
+  private Directive repair(String senders) throws StatusException {
+    return direct(
+        senders, new Directive.Request(0, "ann", Directive.Kind.REPAIR, PipeSelection.ALL));
+  }
+
+  private static UUID clusterOf(String name) {
+    return new UUID(0xAL << 60, name.hashCode());
+  }
+
+  /** Sends a heartbeat, and returns the answer. */
+  private List<Directive> heartbeat(String name, Directive... done) {
+    var outcomes =
+        new Outcomes(Stream.of(done).map(one -> Outcome.of(one, Outcome.State.DONE, "")).toList());
+    var status = new SenderStatus("root.**", Map.of(), outcomes, nowMs, 0);
+    SenderContact contact =
+        new SenderContact(
+                name,
+                new SenderPipe(clusterOf(name).toString(), name, "p", 1, 1, "", 30),
+                new SenderPeer("", name, "", ""),
+                PipeStatus.RUNNING,
+                true)
+            .setHeardAtMs(0)
+            .setState(SenderState.ONLINE)
+            .setCause("")
+            .setReport(ManagementBytes.encode(out -> ManagementBytes.write(out, status)));
+    var report = new SendersReport(0, List.of(contact), List.of(), List.of());
+    table.report(report, new ClockReading(nowMs, nowMs));
+    return ManagementBytes.decode(
+        directives.answer(report, nowMs).get(name).array(), ManagementBytes::readDirectives);
+  }
+
+  @Test
+  void theNewestMatchingSettingWinsAlsoForALaterSender() throws StatusException {
+    Directive forAll = set("site*", "1");
+    Directive forOne = set("site1", "2");
+    assertThat(heartbeat("site1")).containsExactly(forOne);
+    assertThat(heartbeat("site2")).containsExactly(forAll);
+    assertThat(heartbeat("lab")).isEmpty();
+    assertThat(heartbeat("site1", forOne)).isEmpty();
+
+    Directive again = set("s*", "3");
+    assertThat(image.management().directives()).hasSize(1);
+    assertThat(heartbeat("site1", forOne)).containsExactly(again);
+    decide(new ManagementCommand.Reset(scope("*"), List.of("linger_ms")));
+    assertThat(heartbeat("site1", forOne)).isEmpty();
+  }
+
+  @Test
+  void aPatternNeverMatchesAClusterId() throws StatusException {
+    Directive byId = set(clusterOf("site1").toString().toUpperCase(Locale.ROOT), "1");
+    set("a*", "2");
+    assertThat(heartbeat("site1")).containsExactly(byId);
+  }
+
+  @Test
+  void idsAscendWhenTheClockGoesBack() throws StatusException {
+    Directive first = set("*", "1");
+    nowMs -= DAY_MS;
+    Directive second = set("*", "2");
+    assertThat(heartbeat("site1", first)).containsExactly(second);
+  }
+
+  @Test
+  void aRequestIsRepeatedNeitherForARestoredNorForALaterSender() throws StatusException {
+    heartbeat("site1");
+    Directive repair = repair("*");
+    assertThat(heartbeat("site1")).containsExactly(repair);
+    assertThat(heartbeat("site1", repair)).isEmpty();
+    assertThat(heartbeat("site1")).isEmpty();
+    assertThat(heartbeat("site2")).isEmpty();
+  }
+
+  @Test
+  void aRequestEndsWhenItIsStoppedOrExpires() throws StatusException {
+    heartbeat("site1");
+    Directive stopped = repair("site1");
+    Directive expiring = repair("site1");
+    decide(new ManagementCommand.Stop(stopped.id()));
+    assertThat(heartbeat("site1")).containsExactly(expiring);
+    nowMs += 31 * DAY_MS;
+    assertThat(heartbeat("site1")).isEmpty();
+    assertThat(directives.requests(scope("*"), 0, nowMs))
+        .extracting(SenderEvent::getState)
+        .containsExactly("FAILED");
+  }
+
+  @Test
+  void anOutageBeginsWithTheLastContactAndOnlyChangesAreStored() throws StatusException {
+    heartbeat("site1");
+    long lastContactMs = nowMs;
+    nowMs += DAY_MS;
+    table.advance(nowMs);
+    histories.observe(table.snapshot(), nowMs);
+    nowMs += DAY_MS;
+    heartbeat("site1");
+    histories.observe(table.snapshot(), nowMs);
+    assertThat(directives.outages(scope("*"), nowMs))
+        .extracting(SenderEvent::getBeganMs, SenderEvent::getEndedMs)
+        .containsExactly(tuple(lastContactMs, nowMs));
+
+    decide(new SaveSenders(List.copyOf(table.snapshot().values()), List.of()));
+    for (Command command : histories.toSave(image.management().histories())) {
+      decide(command);
+    }
+    assertThat(ClusterImage.EMPTY.replay(image.asRecords())).isEqualTo(image);
+    nowMs++;
+    heartbeat("site1");
+    assertThat(histories.toSave(image.management().histories())).isEmpty();
+
+    decide(new SaveSenders(List.of(), List.copyOf(table.snapshot().keySet())));
+    assertThat(image.management().histories()).isEmpty();
+  }
+}

@@ -1,0 +1,107 @@
+package io.sluice.datanode.statement.management;
+
+import io.sluice.common.rpc.DirectResp;
+import io.sluice.common.rpc.DirectivesInfo;
+import io.sluice.common.rpc.DirectivesResp;
+import io.sluice.common.rpc.SenderEvent;
+import io.sluice.common.rpc.SenderEventsResp;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.manage.Directive;
+import io.sluice.common.sync.manage.ManagementBytes;
+import io.sluice.common.time.ShownTime;
+import io.sluice.datanode.membership.RemoteFailure;
+import io.sluice.datanode.result.ResultTable;
+import io.sluice.datanode.result.StatementResult;
+import java.time.ZoneId;
+import org.apache.tsfile.enums.TSDataType;
+
+/** Builds the results of the statements that manage senders. */
+record ManagementRows(ZoneId zone, long nowMs) {
+  static StatementResult accepted(DirectResp answer, boolean request) {
+    String note;
+    if (answer.getSenders() == 0) {
+      note = "No sender matches. The settings are stored for senders that appear later.";
+    } else if (request) {
+      note = "SHOW SENDER REQUEST " + answer.getId() + " shows the results.";
+    } else {
+      note = "SHOW SENDERS shows the progress in the columns Pending and Failures.";
+    }
+    return new ResultTable()
+        .columns(TSDataType.INT64, "Id", "Senders", "Unreachable", "NotManaged")
+        .text("Note")
+        .row(
+            answer.getId(),
+            answer.getSenders(),
+            answer.getUnreachable(),
+            answer.getNotManaged(),
+            note)
+        .result();
+  }
+
+  StatementResult settings(DirectivesResp answer) throws StatusException {
+    RemoteFailure.check(answer.getStatus());
+    ResultTable table =
+        new ResultTable().text("Senders", "Pipe", "Attribute", "Value", "User", "Time");
+    for (DirectivesInfo stored : answer.getDirectives()) {
+      for (Directive directive :
+          ManagementBytes.decode(stored.getDirectives(), ManagementBytes::readDirectives)) {
+        var setting = (Directive.Setting) directive;
+        table.row(
+            stored.getSenders(),
+            orNull(stored.getPipe()),
+            setting.attribute(),
+            setting.value(),
+            setting.user(),
+            ShownTime.of(setting.id(), zone));
+      }
+    }
+    return table.result();
+  }
+
+  StatementResult requests(SenderEventsResp answer) throws StatusException {
+    RemoteFailure.check(answer.getStatus());
+    ResultTable table =
+        new ResultTable()
+            .columns(TSDataType.INT64, "Id")
+            .text("Name", "Pipe", "Request", "State", "Result", "User", "Time", "ClusterId");
+    for (SenderEvent request : answer.getEvents()) {
+      table.row(
+          request.getBeganMs(),
+          orNull(request.getPipe().getClusterName()),
+          request.getPipe().getName(),
+          request.getRequest(),
+          request.getState(),
+          orNull(request.getText()),
+          request.getUser(),
+          ShownTime.of(request.getBeganMs(), zone),
+          request.getPipe().getClusterId());
+    }
+    return table.result();
+  }
+
+  StatementResult outages(SenderEventsResp answer) throws StatusException {
+    RemoteFailure.check(answer.getStatus());
+    ResultTable table =
+        new ResultTable()
+            .text("Name", "Pipe", "State", "Began", "Ended")
+            .columns(TSDataType.INT64, "Seconds")
+            .text("Cause", "ClusterId");
+    for (SenderEvent outage : answer.getEvents()) {
+      long endMs = outage.isSetEndedMs() ? outage.getEndedMs() : nowMs;
+      table.row(
+          orNull(outage.getPipe().getClusterName()),
+          outage.getPipe().getName(),
+          outage.getState(),
+          ShownTime.of(outage.getBeganMs(), zone),
+          outage.isSetEndedMs() ? ShownTime.of(endMs, zone) : null,
+          Math.max(0, endMs - outage.getBeganMs()) / 1_000,
+          outage.getText(),
+          outage.getPipe().getClusterId());
+    }
+    return table.result();
+  }
+
+  private static String orNull(String text) {
+    return text.isEmpty() ? null : text;
+  }
+}

@@ -1,0 +1,64 @@
+package io.sluice.datanode.statement.pipe;
+
+import io.sluice.common.sync.manage.Directive;
+import io.sluice.common.sync.manage.Outcome;
+import io.sluice.datanode.verify.RegionReport;
+import io.sluice.datanode.verify.RowDifference;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ToLongFunction;
+
+/**
+ * The result of VERIFY SENDERS or REPAIR SENDERS for one pipe, in one line.
+ *
+ * @param repaired the reports of the repair; empty for VERIFY
+ * @param verified the reports of the comparison, which follows the repair
+ */
+record ComparisonSummary(List<RegionReport> repaired, List<RegionReport> verified) {
+  Outcome outcome(Directive request) {
+    boolean equal = verified.stream().allMatch(RegionReport::equal);
+    long resent = sum(repaired, difference -> difference.missing() + difference.changed());
+    String text =
+        (resent == 0 ? "" : resent + " rows sent again; now ")
+            + (equal ? "equal" : differences())
+            + ": %d rows of %d devices compared"
+                .formatted(total(RegionReport::rows), total(RegionReport::devices));
+    return Outcome.of(request, equal ? Outcome.State.DONE : Outcome.State.DIFFERENT, text);
+  }
+
+  private String differences() {
+    List<String> parts = new ArrayList<>();
+    boolean exact = verified.stream().allMatch(RegionReport::exact);
+    verified.stream()
+        .flatMap(report -> report.differences().stream())
+        .findFirst()
+        .ifPresent(
+            first ->
+                parts.add(
+                    "%s%d missing, %d changed and %d extra rows, first in %s"
+                        .formatted(
+                            exact ? "" : "at least ",
+                            sum(verified, RowDifference::missing),
+                            sum(verified, RowDifference::changed),
+                            sum(verified, RowDifference::extra),
+                            first.part().device())));
+    addCount(parts, report -> report.leftOut().size(), " quarantined series");
+    addCount(parts, RegionReport::corruptFiles, " corrupt files at the receiver");
+    addCount(parts, RegionReport::unsettled, " runs of rows that kept changing");
+    return String.join("; ", parts);
+  }
+
+  private void addCount(List<String> parts, ToLongFunction<RegionReport> count, String what) {
+    if (total(count) > 0) {
+      parts.add(total(count) + what);
+    }
+  }
+
+  private long total(ToLongFunction<RegionReport> count) {
+    return verified.stream().mapToLong(count).sum();
+  }
+
+  private static long sum(List<RegionReport> reports, ToLongFunction<RowDifference> count) {
+    return reports.stream().flatMap(report -> report.differences().stream()).mapToLong(count).sum();
+  }
+}

@@ -1,0 +1,139 @@
+package io.sluice.datanode.statement.pipe;
+
+import io.sluice.common.path.PathPattern;
+import io.sluice.common.path.PatternList;
+import io.sluice.common.pipe.PipeScopeConverter;
+import io.sluice.common.rpc.PipeInfo;
+import io.sluice.common.rpc.PipeSinkInfo;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.LinkAttribute;
+import io.sluice.common.sync.LinkAttributes;
+import io.sluice.common.sync.ManagedSelection;
+import io.sluice.common.sync.manage.Directive;
+import io.sluice.sql.expression.Attribute;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The settings of a pipe that its receiver may change (ADR 80). */
+public final class ManagedSettings {
+  private static final List<LinkAttribute> OF_LINK =
+      List.of(
+          LinkAttribute.BACKLOG_ORDER,
+          LinkAttribute.PRIORITY,
+          LinkAttribute.BYTE_BUDGET,
+          LinkAttribute.RATE_SCHEDULE,
+          LinkAttribute.TIME_ZONE);
+  private static final String COMPRESSION = "compression";
+  private static final String RATE_LIMIT = "rate_limit_bytes_per_second";
+  private static final String HEARTBEAT_INTERVAL = "heartbeat_interval_seconds";
+  private static final String LINGER = "linger_ms";
+
+  /** Credentials, TLS, the proxy and the opt-in itself stay under the sender's control. */
+  private static final List<String> NAMES =
+      Stream.concat(
+              Stream.of(
+                  Directive.Setting.SELECTION,
+                  Directive.Setting.HOST,
+                  Directive.Setting.PORT,
+                  COMPRESSION,
+                  RATE_LIMIT,
+                  HEARTBEAT_INTERVAL,
+                  LINGER),
+              OF_LINK.stream().map(LinkAttribute::key))
+          .toList();
+
+  private ManagedSettings() {}
+
+  /** Returns the name of a setting in lower case, or throws if no setting has that name. */
+  public static String name(String given) throws StatusException {
+    String name = given.toLowerCase(Locale.ROOT);
+    if (name.equals("ip")) {
+      return Directive.Setting.HOST;
+    }
+    if (!NAMES.contains(name)) {
+      throw SinkAttributes.refused(
+          "A receiver cannot change the attribute %s of a sender. Valid attributes: %s."
+              .formatted(given, String.join(", ", NAMES)));
+    }
+    return name;
+  }
+
+  /**
+   * Checks the attributes of ALTER SENDERS as far as that is possible without a sender.
+   *
+   * @return the values by their settings' names
+   * @throws StatusException naming an attribute that is unknown, repeated or invalid
+   */
+  public static Map<String, String> validate(List<Attribute> attributes) throws StatusException {
+    Map<String, String> values = new LinkedHashMap<>();
+    List<Attribute> ofSink = new ArrayList<>();
+    for (Attribute attribute : attributes) {
+      String name = name(attribute.name());
+      if (attribute.value().length() > Directive.VALUE_CHARS_MAX) {
+        throw SinkAttributes.refused(
+            "Attribute %s is longer than %d characters."
+                .formatted(name, Directive.VALUE_CHARS_MAX));
+      }
+      if (values.put(name, attribute.value()) != null) {
+        throw SinkAttributes.refused("Attribute " + name + " is given more than once.");
+      }
+      if (name.equals(Directive.Setting.SELECTION)) {
+        patterns(attribute.value());
+      } else {
+        ofSink.add(attribute);
+      }
+    }
+    var blank =
+        new PipeSinkInfo()
+            .setName("")
+            .setHost(PipeSinkStatements.DEFAULT_HOST)
+            .setPort(PipeSinkStatements.DEFAULT_PORT);
+    SinkTargets.after(SinkAttributes.of(ofSink, Optional.empty()), blank);
+    return values;
+  }
+
+  /** Parses a list of patterns. */
+  public static List<PathPattern> patterns(String selection) throws StatusException {
+    try {
+      return ManagedSelection.parsePatterns(selection);
+    } catch (IllegalArgumentException e) {
+      throw SinkAttributes.refused("Attribute selection is invalid: " + e.getMessage() + ".");
+    }
+  }
+
+  /** Returns the settings that a pipe has, without those that have their default. */
+  public static Map<String, String> of(PipeInfo pipe) {
+    PipeSinkInfo sink = pipe.getSink();
+    Map<String, String> values = new LinkedHashMap<>();
+    values.put(
+        Directive.Setting.SELECTION,
+        PatternList.join(PipeScopeConverter.of(pipe).selection().patterns()));
+    values.put(Directive.Setting.HOST, sink.getHost());
+    values.put(Directive.Setting.PORT, String.valueOf(sink.getPort()));
+    if (sink.isSetCompression()) {
+      values.put(COMPRESSION, sink.getCompression());
+    }
+    if (sink.isSetRateLimitBytesPerSecond()) {
+      values.put(RATE_LIMIT, String.valueOf(sink.getRateLimitBytesPerSecond()));
+    }
+    if (sink.isSetHeartbeatIntervalSeconds()) {
+      values.put(HEARTBEAT_INTERVAL, String.valueOf(sink.getHeartbeatIntervalSeconds()));
+    }
+    if (sink.isSetLingerMs()) {
+      values.put(LINGER, String.valueOf(sink.getLingerMs()));
+    }
+    var link = new LinkAttributes(sink.getLinkAttributes());
+    OF_LINK.stream().filter(link::names).forEach(each -> values.put(each.key(), link.get(each)));
+    return values;
+  }
+
+  /** Returns the series that a pipe's receiver may ask for, if it may manage the pipe. */
+  public static Optional<ManagedSelection> allowed(PipeInfo pipe) {
+    return ManagedSelection.of(new LinkAttributes(pipe.getSink().getLinkAttributes()));
+  }
+}

@@ -1,0 +1,66 @@
+package io.sluice.datanode.pipe.fetch;
+
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.StoredSeries;
+import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.sync.frame.Refusal;
+import io.sluice.datanode.pipe.incoming.PointPage;
+import io.sluice.datanode.pipe.incoming.TsFileSplitter;
+import io.sluice.datanode.routing.ClusterRegions;
+import io.sluice.storage.point.PointBatch;
+import io.sluice.storage.tsfile.write.SealedFileWriter;
+import io.sluice.sync.receiver.port.CorruptChangesetException;
+import io.sluice.sync.receiver.port.TargetUnavailableException;
+import io.sluice.sync.receiver.port.TargetUploads;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Stores the points that senders bring for FETCH SENDERS.
+ *
+ * @param scratch the directory for temporary files
+ */
+public record UploadedPoints(ClusterRegions regions, SealedFileWriter writer, Path scratch)
+    implements TargetUploads {
+  @Override
+  public Frame.FromReceiver store(Frame.Upload upload) throws TargetUnavailableException {
+    Map<StoredSeries, Long> lastTimes = new HashMap<>();
+    Map<String, StoredSeries> byPath = new HashMap<>();
+    Map<String, Boolean> alignedByDevice = new HashMap<>();
+    var points = new FetchedPoints(regions, writer, scratch, upload.clusterId());
+    try {
+      for (Frame.SeriesPage page : upload.pages()) {
+        StoredSeries series = page.series();
+        PointBatch batch;
+        try {
+          TsFileSplitter.requireLegal(series, upload.database());
+          batch = PointPage.decode(series.type(), page.points());
+        } catch (IOException | CorruptChangesetException e) {
+          return new Frame.Refused(Refusal.DAMAGED, "cannot read an upload: " + e.getMessage());
+        }
+        Long before = batch.count() == 0 ? null : lastTimes.put(series, batch.range().last());
+        if (batch.count() == 0
+            || (before != null && before >= batch.range().first())
+            || !byPath.computeIfAbsent(series.path(), path -> series).equals(series)
+            || alignedByDevice.computeIfAbsent(series.device(), device -> series.aligned())
+                != series.aligned()) {
+          return new Frame.Refused(
+              Refusal.DAMAGED, "the pages of " + series.path() + " are empty or inconsistent");
+        }
+        points.add(series, batch);
+      }
+      points.flush();
+      return new Frame.Uploaded(points.stored(), points.skipped());
+    } catch (StatusException e) {
+      if (e.code() == StatusCode.METADATA_ERROR) {
+        return new Frame.Refused(Refusal.DAMAGED, e.getMessage());
+      }
+      throw new TargetUnavailableException(e.getMessage(), e);
+    } catch (IOException e) {
+      throw new TargetUnavailableException("cannot write an upload: " + e.getMessage(), e);
+    }
+  }
+}
