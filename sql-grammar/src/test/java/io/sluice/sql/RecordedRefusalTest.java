@@ -162,7 +162,7 @@ class RecordedRefusalTest {
       quoteCharacter = '^',
       textBlock =
           """
-          stop everything    | 1:5 no viable alternative at input 'stop everything' expecting {PIPE, PIPESERVER, TASK, TRIGGER}
+          stop everything    | 1:5 no viable alternative at input 'stop everything' expecting {PIPE, PIPESERVER, SENDER, TASK, TRIGGER}
           show schema things | 1:12 no viable alternative at input 'show schema things' expecting {REGIONS, TEMPLATES}
           """)
   void whatCouldHaveStoodThereIsNamed(String sql, String expected) {
