@@ -6,6 +6,9 @@ import java.util.Set;
 
 /** The rules for the name of a box, which is also its user and the last node of its prefix. */
 public final class BoxName {
+  /** The name of the pipe that a join creates. */
+  public static final String PIPE = "to_cloud";
+
   private static final Set<String> RESERVED = Set.of("root", "time", "timestamp", "defaultcluster");
   private static final String SUBJECT_SUFFIX = ",OU=Sluice box";
 

@@ -3,6 +3,7 @@ package io.sluice.confignode.senders;
 import io.sluice.common.sync.NamePattern;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.confignode.core.metadata.Sender;
+import io.sluice.confignode.core.metadata.SenderScope;
 import io.sluice.confignode.core.metadata.StoredDirective;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,20 +18,31 @@ import java.util.stream.Stream;
 
 /** Finds the directives of a sender without testing every stored one. Immutable. */
 final class DirectiveIndex {
-  /** Those for one name or cluster ID, by that text. */
-  private final Map<String, List<StoredDirective>> exact = new HashMap<>();
+  private final Map<SenderScope, List<Directive>> byScope = new HashMap<>();
 
-  private final List<StoredDirective> patterns = new ArrayList<>();
+  /** The scopes of one name or cluster ID, by that text. */
+  private final Map<String, List<SenderScope>> exact = new HashMap<>();
+
+  private final List<SenderScope> patterns = new ArrayList<>();
+  private final long lastId;
 
   DirectiveIndex(Collection<StoredDirective> directives) {
     for (StoredDirective stored : directives) {
-      String senders = stored.scope().senders();
-      if (new NamePattern(senders).hasWildcard()) {
-        patterns.add(stored);
+      byScope.computeIfAbsent(stored.scope(), absent -> new ArrayList<>()).add(stored.directive());
+    }
+    for (SenderScope scope : byScope.keySet()) {
+      if (new NamePattern(scope.senders()).hasWildcard()) {
+        patterns.add(scope);
       } else {
-        exact.computeIfAbsent(senders, absent -> new ArrayList<>()).add(stored);
+        exact.computeIfAbsent(scope.senders(), absent -> new ArrayList<>()).add(scope);
       }
     }
+    lastId = directives.stream().mapToLong(stored -> stored.directive().id()).max().orElse(0);
+  }
+
+  /** Returns the highest ID, or 0 if there is no directive. */
+  long lastId() {
+    return lastId;
   }
 
   /**
@@ -45,9 +57,9 @@ final class DirectiveIndex {
                 exact.getOrDefault(profile.clusterName(), List.of()),
                 exact.getOrDefault(profile.clusterId().toString(), List.of()))
             .flatMap(List::stream)
-            .filter(stored -> stored.scope().includes(profile))
-            .map(StoredDirective::directive)
             .distinct()
+            .filter(scope -> scope.includes(profile))
+            .flatMap(scope -> byScope.get(scope).stream())
             .sorted(Comparator.comparingLong(Directive::id).reversed())
             .toList();
     Set<String> attributes = new HashSet<>();

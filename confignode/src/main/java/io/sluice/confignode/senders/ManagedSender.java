@@ -25,6 +25,9 @@ record ManagedSender(Sender sender, SenderHistory history, List<Directive> direc
   /** A request must not surprise the operator long afterwards. */
   private static final long REQUEST_DAYS = 30;
 
+  private static final String EXPIRED =
+      "The sender has not completed the request within " + REQUEST_DAYS + " days.";
+
   /** Fewer than the outcomes that a sender keeps, and few enough for one frame. */
   private static final int REQUESTS_SENT_MAX = 5;
 
@@ -94,6 +97,9 @@ record ManagedSender(Sender sender, SenderHistory history, List<Directive> direc
   }
 
   private Optional<String> problem(Directive directive) {
+    if (history.outcomes().isOpen(directive) && isExpired(directive)) {
+      return Optional.of(EXPIRED);
+    }
     return history
         .outcomes()
         .of(directive)
@@ -107,7 +113,7 @@ record ManagedSender(Sender sender, SenderHistory history, List<Directive> direc
   private String whyNotManaged() {
     return history.status().isPresent()
         ? "The sender has not opted in. Set the attribute managed_selection of its sink."
-        : "The sender has not reported its settings. It needs Sluice 0.4.0 or later.";
+        : "The sender has not reported its settings yet, or it is older than Sluice 0.4.0.";
   }
 
   /** Returns the requests, except those whose outcome has been displaced by later ones. */
@@ -123,8 +129,7 @@ record ManagedSender(Sender sender, SenderHistory history, List<Directive> direc
     if (!history.outcomes().isOpen(request) && outcome.isEmpty()) {
       return Optional.empty();
     } else if (history.outcomes().isOpen(request) && isExpired(request)) {
-      String cause = "The sender has not completed the request within " + REQUEST_DAYS + " days.";
-      event = event(request.id(), Outcome.State.FAILED.name(), cause);
+      event = event(request.id(), Outcome.State.FAILED.name(), EXPIRED);
     } else if (outcome.isPresent()) {
       event = event(request.id(), outcome.get().state().name(), outcome.get().message());
     } else {

@@ -59,7 +59,7 @@ final class SenderDirectives {
       if (row.filter(this::isActive).isPresent()) {
         SenderStatus status =
             ManagementBytes.decode(contact.getReport(), ManagementBytes::readStatus);
-        histories.reported(row.get().key(), status);
+        histories.reported(row.get().key(), status, index().lastId());
         if (status.isManaged()) {
           List<Directive> open = managed(row.get(), nowMs).toSend();
           answers.put(
@@ -79,10 +79,7 @@ final class SenderDirectives {
           StatusCode.PIPE_ERROR,
           "No sender matches %s. Use a Name or a ClusterId from SHOW SENDERS.".formatted(scope));
     }
-    for (StoredDirective stored : image.get().management().directives().values()) {
-      lastId = Math.max(lastId, stored.directive().id());
-    }
-    lastId = Math.max(lastId + 1, nowMs);
+    lastId = Math.max(Math.max(lastId, index().lastId()) + 1, nowMs);
     return new ManagementCommand.Direct(
         scope, directives.stream().map(directive -> directive.withId(lastId)).toList());
   }
@@ -150,13 +147,17 @@ final class SenderDirectives {
         && !image.get().revocations().containsKey(row.profile().clusterId());
   }
 
-  @SuppressWarnings("ReferenceEquality") // The map is immutable, and comparing it would be slow.
   private ManagedSender managed(Sender row, long nowMs) {
+    return new ManagedSender(row, histories.of(row.key()), index().of(row), nowMs);
+  }
+
+  @SuppressWarnings("ReferenceEquality") // The map is immutable, and comparing it would be slow.
+  private DirectiveIndex index() {
     Map<String, StoredDirective> stored = image.get().management().directives();
     if (stored != indexed) {
       indexed = stored;
       index = new DirectiveIndex(stored.values());
     }
-    return new ManagedSender(row, histories.of(row.key()), index.of(row), nowMs);
+    return index;
   }
 }

@@ -32,14 +32,15 @@ final class SenderHistories {
     return bySender.getOrDefault(sender, SenderHistory.NONE);
   }
 
-  /** Records a status, unless it would raise the memory above the limit. */
-  void reported(String sender, SenderStatus status) {
-    SenderHistory next = of(sender).with(status);
-    long growth = statusChars(next) - statusChars(of(sender));
-    if (growth <= 0 || chars + growth <= CHARS_MAX) {
-      bySender.put(sender, next);
-      chars += growth;
+  /** Records a status. Its texts are omitted if they would raise the memory above the limit. */
+  void reported(String sender, SenderStatus status, long lastId) {
+    long others = chars - statusChars(of(sender));
+    SenderHistory next = of(sender).with(status, lastId);
+    if (others + statusChars(next) > CHARS_MAX) {
+      next = new SenderHistory(next.status().map(SenderStatus::withoutTexts), next.outages());
     }
+    bySender.put(sender, next);
+    chars = others + statusChars(next);
   }
 
   /** Records the outages of the table's rows, and forgets senders that have no row. */

@@ -77,6 +77,7 @@ public final class SenderMonitor implements AutoCloseable {
     this.arbiter = new ProcessArbiter(new SecureRandom().nextLong(), ROWS_MAX, tickedAtMs);
     this.plan = new SavePlan(tickedAtMs);
     this.meters = new SenderMeters(registry);
+    expectBoxes();
     meters.update(marked(table.unsorted()));
   }
 
@@ -130,7 +131,14 @@ public final class SenderMonitor implements AutoCloseable {
 
   /** Returns the command for REVOKE SENDER. */
   public synchronized RevokeSender revocation(String sender) throws StatusException {
+    expectBoxes();
     return table.revocation(sender);
+  }
+
+  private void expectBoxes() {
+    table.expect(
+        image.get().users().joins().enrolments().values(),
+        new ClockReading(clock.nowMs(), wallClock.nowMs()));
   }
 
   /**
@@ -144,6 +152,7 @@ public final class SenderMonitor implements AutoCloseable {
       table.notListening(nowMs);
     }
     tickedAtMs = nowMs;
+    expectBoxes();
     table.advance(nowMs);
     meters.update(marked(table.unsorted()));
     Map<String, Sender> rows = table.snapshot();

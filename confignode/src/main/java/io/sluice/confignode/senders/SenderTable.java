@@ -11,6 +11,7 @@ import io.sluice.common.rpc.SendersReport;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.confignode.core.command.RevokeSender;
+import io.sluice.confignode.core.metadata.Enrolment;
 import io.sluice.confignode.core.metadata.Pipe;
 import io.sluice.confignode.core.metadata.Sender;
 import java.util.ArrayList;
@@ -174,6 +175,16 @@ final class SenderTable {
       }
     }
     return !full;
+  }
+
+  /** Adds a row for each box that has joined and has never been heard, or not before a restore. */
+  void expect(Collection<Enrolment> boxes, ClockReading now) {
+    for (Enrolment box : boxes) {
+      if (ofCluster(box.clusterId().toString()).isEmpty() && makeRoom()) {
+        Sender expected = box.asSender(now.epochMs());
+        rows.put(expected.key(), new TrackedSender(expected, now.monotonicMs()));
+      }
+    }
   }
 
   /** Restarts all time-outs, because senders could not have been heard until now. */

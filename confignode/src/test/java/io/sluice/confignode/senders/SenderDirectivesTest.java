@@ -3,9 +3,11 @@ package io.sluice.confignode.senders;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.rpc.SenderContact;
 import io.sluice.common.rpc.SenderEvent;
+import io.sluice.common.rpc.SenderInfo;
 import io.sluice.common.rpc.SenderPeer;
 import io.sluice.common.rpc.SenderPipe;
 import io.sluice.common.rpc.SenderState;
@@ -21,11 +23,13 @@ import io.sluice.confignode.core.command.Command;
 import io.sluice.confignode.core.command.ManagementCommand;
 import io.sluice.confignode.core.command.SaveSenders;
 import io.sluice.confignode.core.metadata.ClusterImage;
+import io.sluice.confignode.core.metadata.Enrolment;
 import io.sluice.confignode.core.metadata.SenderScope;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -69,8 +73,12 @@ class SenderDirectivesTest {
 
   /** Sends a heartbeat, and returns the answer. */
   private List<Directive> heartbeat(String name, Directive... done) {
+    return heartbeat(name, Outcome.State.DONE, done);
+  }
+
+  private List<Directive> heartbeat(String name, Outcome.State state, Directive... reported) {
     var outcomes =
-        new Outcomes(Stream.of(done).map(one -> Outcome.of(one, Outcome.State.DONE, "")).toList());
+        new Outcomes(Stream.of(reported).map(one -> Outcome.of(one, state, "")).toList());
     var status = new SenderStatus("root.**", Map.of(), outcomes, nowMs, 0);
     SenderContact contact =
         new SenderContact(
@@ -127,7 +135,39 @@ class SenderDirectivesTest {
     assertThat(heartbeat("site1")).containsExactly(repair);
     assertThat(heartbeat("site1", repair)).isEmpty();
     assertThat(heartbeat("site1")).isEmpty();
+    assertThat(heartbeat("site1", Outcome.State.RUNNING, repair)).isEmpty();
     assertThat(heartbeat("site2")).isEmpty();
+  }
+
+  @Test
+  void outcomesOfRequestsThatWereNeverMadeAreNotRemembered() throws StatusException {
+    heartbeat(
+        "site1",
+        LongStream.rangeClosed(1, Outcomes.REQUESTS_MAX)
+            .mapToObj(
+                day ->
+                    new Directive.Request(
+                        nowMs + day * DAY_MS, "ann", Directive.Kind.VERIFY, PipeSelection.ALL))
+            .toArray(Directive[]::new));
+    Directive repair = repair("site1");
+
+    assertThat(heartbeat("site1")).containsExactly(repair);
+  }
+
+  @Test
+  void aBoxThatHasOnlyJoinedGetsRequestsAndCanBeRevoked() throws StatusException {
+    var box = new Enrolment("site1", clusterOf("site1"), "key", SecretBytes.of(new byte[32]));
+    table.expect(List.of(box), new ClockReading(nowMs, nowMs));
+    repair("*");
+    nowMs += DAY_MS;
+    table.advance(nowMs);
+
+    assertThat(directives.count(scope("*")).getUnreachable()).isOne();
+    assertThat(directives.requests(scope("*"), 0, nowMs))
+        .extracting(SenderEvent::getState)
+        .containsExactly("PENDING");
+    decide(table.revocation("site1"));
+    assertThat(image.revocations()).containsOnlyKeys(box.clusterId());
   }
 
   @Test
@@ -142,6 +182,9 @@ class SenderDirectivesTest {
     assertThat(directives.requests(scope("*"), 0, nowMs))
         .extracting(SenderEvent::getState)
         .containsExactly("FAILED");
+    List<SenderInfo> rows = table.unsorted();
+    directives.addColumns(rows, nowMs);
+    assertThat(rows.get(0).getManagement().getFailures()).contains("REPAIR", "30 days");
   }
 
   @Test

@@ -43,11 +43,15 @@ public record Outcomes(List<Outcome> all) {
   /**
    * Adds the ended requests that a sender had reported before. A sender that was restored has
    * forgotten them, and must not run them again.
+   *
+   * @param lastId the highest ID that the receiver has stored
    */
-  public Outcomes remembering(Outcomes earlier) {
+  public Outcomes remembering(Outcomes earlier, long lastId) {
     Stream<Outcome> ended =
-        earlier.all.stream().filter(one -> one.isRequest() && one.state() != Outcome.State.RUNNING);
-    return new Outcomes(Stream.concat(all.stream(), ended).toList());
+        earlier.all.stream()
+            .filter(one -> one.isRequest() && one.id() <= lastId)
+            .filter(one -> one.state() != Outcome.State.RUNNING);
+    return new Outcomes(Stream.concat(ended, all.stream()).toList());
   }
 
   /** Returns the outcome of exactly this directive. */

@@ -2,6 +2,7 @@ package io.sluice.common.sync.manage;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -20,6 +21,7 @@ public record SenderStatus(
     long certificateExpiresAtMs) {
   static final int SETTINGS_MAX = 20;
   static final int NAME_CHARS_MAX = 64;
+  private static final String OMITTED = "(omitted: memory limit)";
   private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]");
 
   /** Limits the size of the texts and removes their control characters. */
@@ -45,6 +47,20 @@ public record SenderStatus(
   public SenderStatus with(Outcomes other) {
     return new SenderStatus(
         managedSelection, settings, other, freeDiskBytes, certificateExpiresAtMs);
+  }
+
+  /** Returns this status with only what decides which directives are open. */
+  public SenderStatus withoutTexts() {
+    List<Outcome> states =
+        outcomes.all().stream()
+            .map(one -> new Outcome(one.id(), one.attribute(), one.state(), OMITTED))
+            .toList();
+    return new SenderStatus(
+        isManaged() ? OMITTED : "",
+        Map.of(),
+        new Outcomes(states),
+        freeDiskBytes,
+        certificateExpiresAtMs);
   }
 
   /** Returns the total length of the texts, as a measure of memory. */

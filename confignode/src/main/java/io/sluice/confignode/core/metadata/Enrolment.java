@@ -1,6 +1,8 @@
 package io.sluice.confignode.core.metadata;
 
 import io.sluice.common.credential.SecretBytes;
+import io.sluice.common.sync.BoxName;
+import io.sluice.common.sync.HeartbeatInterval;
 import java.util.UUID;
 
 /**
@@ -9,4 +11,23 @@ import java.util.UUID;
  * @param key SHA-256 of the box's public key, in hexadecimal
  * @param tokenHash of the token with which the box may repeat its join
  */
-public record Enrolment(String name, UUID clusterId, String key, SecretBytes tokenHash) {}
+public record Enrolment(String name, UUID clusterId, String key, SecretBytes tokenHash) {
+  /** Returns the row that stands for the box until its pipe connects. */
+  public Sender asSender(long nowMs) {
+    return new Sender(
+        new Sender.Profile(
+            clusterId,
+            name,
+            BoxName.PIPE,
+            0,
+            0,
+            BoxName.prefix(name),
+            HeartbeatInterval.DEFAULT.seconds()),
+        new Sender.Peer("", name, BoxName.subject(name), ""),
+        Pipe.Status.RUNNING,
+        Sender.State.BEHIND,
+        "the box has joined, but its pipe has not connected yet",
+        new Sender.Activity(nowMs, nowMs, 0, null),
+        false);
+  }
+}

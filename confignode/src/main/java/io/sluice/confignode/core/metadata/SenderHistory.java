@@ -37,10 +37,12 @@ public record SenderHistory(Optional<SenderStatus> status, List<Outage> outages)
     return status.filter(SenderStatus::isManaged).isPresent();
   }
 
-  /** Returns the history after the sender has reported a status. */
-  public SenderHistory with(SenderStatus reported) {
+  /**
+   * Returns the history after the sender has reported a status; see {@link Outcomes#remembering}.
+   */
+  public SenderHistory with(SenderStatus reported, long lastId) {
     return new SenderHistory(
-        Optional.of(reported.with(reported.outcomes().remembering(outcomes()))), outages);
+        Optional.of(reported.with(reported.outcomes().remembering(outcomes(), lastId))), outages);
   }
 
   /** Begins or ends an outage if the sender's state has changed. */

@@ -52,7 +52,7 @@ record JoinJob(OwnCluster cluster, ManagedCertificates managed) implements Reque
 
   static final String SENSOR_USER = "sensors";
   private static final String SINK = "cloud";
-  private static final String PIPE = "to_cloud";
+  private static final String PIPE = BoxName.PIPE;
   private static final String START_OVER =
       " To start over, run DROP PIPE to_cloud and DROP PIPESINK cloud at this box.";
 

@@ -135,6 +135,8 @@ public final class ContactRecorder extends ChannelDuplexHandler {
       condition = heartbeat.condition();
     } else if (message instanceof Frame.Status report) {
       status = ManagementBytes.encode(out -> ManagementBytes.write(out, report.status()));
+      // A sender that opts out discards its directives.
+      directed = report.status().isManaged() ? directed : null;
     } else if (message instanceof Frame.Notice told) {
       notice = told;
     } else if (message instanceof Frame.FileBegin file) {

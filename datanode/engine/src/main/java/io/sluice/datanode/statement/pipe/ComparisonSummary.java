@@ -16,6 +16,12 @@ import java.util.function.ToLongFunction;
  */
 record ComparisonSummary(List<RegionReport> repaired, List<RegionReport> verified) {
   Outcome outcome(Directive request) {
+    if (verified.isEmpty()) {
+      return Outcome.of(
+          request,
+          Outcome.State.DIFFERENT,
+          "nothing compared: the sender has no data for this pipe");
+    }
     boolean equal = verified.stream().allMatch(RegionReport::equal);
     long resent = sum(repaired, difference -> difference.missing() + difference.changed());
     String text =
