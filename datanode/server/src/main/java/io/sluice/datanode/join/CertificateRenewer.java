@@ -9,26 +9,25 @@ import io.sluice.common.sync.HttpProxy;
 import io.sluice.common.sync.LinkAttributes;
 import io.sluice.common.sync.LinkPolicy;
 import io.sluice.common.time.MonotonicClock;
-import io.sluice.common.time.WallClock;
 import io.sluice.common.tls.TlsIdentity;
-import io.sluice.datanode.authority.Issuer;
 import java.io.IOException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Renews the certificate of a box at the address of its sink. Used by one thread. */
+/**
+ * Renews the certificate of a box at the address of its sink, after each start and then
+ * periodically. The expiry is not consulted, because the clock of a box can be wrong. Used by one
+ * thread.
+ */
 final class CertificateRenewer {
   private static final Logger LOG = LoggerFactory.getLogger(CertificateRenewer.class);
   private static final long RETRY_MS_MAX = TimeUnit.MINUTES.toMillis(5);
   private static final long FIRST_RETRY_MS = 1_000;
   private static final long REJECTED_PAUSE_MS = TimeUnit.HOURS.toMillis(1);
 
-  /** A box whose clock is wrong finds every certificate due. */
-  private static final long RENEWED_PAUSE_MS = TimeUnit.DAYS.toMillis(1);
+  private static final long RENEWED_PAUSE_MS = TimeUnit.DAYS.toMillis(30);
 
   private final Settings settings;
   private final OwnCluster cluster;
@@ -44,14 +43,7 @@ final class CertificateRenewer {
     this.cluster = cluster;
     this.managed = managed;
     this.clock = clock;
-    this.dueAtMs = clock.nowMs();
-  }
-
-  /** Returns whether half of the validity has passed, or the clock is too far behind to tell. */
-  static boolean isDue(Instant expiry, Instant now) {
-    Duration left = Duration.between(now, expiry);
-    return left.compareTo(Issuer.BOX_VALIDITY.dividedBy(2)) < 0
-        || left.compareTo(Issuer.BOX_VALIDITY.plusDays(1)) > 0;
+    this.dueAtMs = clock.nowMs() + (managed.box().isPresent() ? 0 : RENEWED_PAUSE_MS);
   }
 
   static Optional<HttpProxy> proxyOf(PipeSinkInfo sink) {
@@ -60,9 +52,7 @@ final class CertificateRenewer {
 
   void poll() {
     Optional<TlsIdentity> box = managed.box();
-    if (box.isEmpty()
-        || clock.nowMs() < dueAtMs
-        || !isDue(box.get().expiresAt(), Instant.ofEpochMilli(WallClock.SYSTEM.nowMs()))) {
+    if (box.isEmpty() || clock.nowMs() < dueAtMs) {
       return;
     }
     long pauseMs;

@@ -69,7 +69,10 @@ public record EnrolCommands(
 
   /** Leaves the request in SLUICE_JOIN for the node that is about to start. */
   private int joinAtStart() throws IOException, RejectedException {
-    if (ManagedCertificates.boxKey(settings).exists()) {
+    RequestFile file = RequestFile.of(settings, JoinJob.KIND);
+    boolean commandPending =
+        file.pending().filter(fields -> !fields.containsKey(JoinJob.UNATTENDED)).isPresent();
+    if (commandPending || ManagedCertificates.boxKey(settings).exists()) {
       return 0;
     }
     List<String> words =
@@ -86,7 +89,7 @@ public record EnrolCommands(
     request.put(JoinJob.UNATTENDED, "true");
     // Nobody would see a password that is drawn here.
     request.put(JoinJob.SENSOR_PASSWORD, variable("SLUICE_SENSOR_PASSWORD").orElse(""));
-    RequestFile.of(settings, JoinJob.KIND).submit(request);
+    file.submit(request);
     return 0;
   }
 

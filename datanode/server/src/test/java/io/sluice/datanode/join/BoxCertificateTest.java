@@ -38,7 +38,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -178,16 +177,6 @@ class BoxCertificateTest {
                 .keyManager()
                 .getCertificateChain(second.keyManager().chooseServerAlias("EC", null, null)))
         .allMatch(each -> each.getNotBefore().toInstant().equals(Instant.EPOCH));
-  }
-
-  @Test
-  void aBoxRenewsHalfWayOrWhenItsClockIsBehind() {
-    Instant issued = Instant.ofEpochMilli(nowMs);
-    Instant expiry = issued.plus(Issuer.BOX_VALIDITY);
-    assertThat(
-            Stream.of(-20_000, 0, 182, 183, 999)
-                .map(days -> CertificateRenewer.isDue(expiry, issued.plus(Duration.ofDays(days)))))
-        .containsExactly(true, false, false, true, true);
   }
 
   @Test
