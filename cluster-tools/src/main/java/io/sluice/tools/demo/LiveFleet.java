@@ -9,18 +9,20 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
+import org.apache.iotdb.isession.SessionDataSet;
 import org.apache.iotdb.rpc.IoTDBConnectionException;
 import org.apache.iotdb.rpc.StatementExecutionException;
 import org.apache.iotdb.session.Session;
 
 /**
- * A cloud and edges on this machine, each with its web console. Every edge writes sensor readings
- * once a second and sends them to the cloud under its own prefix. {@link #close} may be called from
- * another thread.
+ * A cloud and edges on this machine, each with its web console. Every edge joins with a token,
+ * writes sensor readings once a second and sends them to the cloud under its own prefix. {@link
+ * #close} may be called from another thread.
  */
 public final class LiveFleet implements AutoCloseable {
   /** Short, so that the cloud reports an unplugged edge after 16 seconds. */
@@ -70,8 +72,27 @@ public final class LiveFleet implements AutoCloseable {
     for (LocalNode node : nodes) {
       node.awaitReady();
     }
+    String token = createToken();
     for (int site = 1; site <= edgeCount; site++) {
-      provision(site);
+      enrol(site, token);
+    }
+  }
+
+  /**
+   * A cloud makes tokens only while root has a password of its own. The default is then set again,
+   * so that all consoles of the demo, which listen only on this machine, have the same login.
+   */
+  private String createToken() throws IoTDBConnectionException, StatementExecutionException {
+    String password = UUID.randomUUID().toString();
+    execute(cloud(), List.of("ALTER USER root SET PASSWORD '" + password + "'"));
+    try (Session session = open(cloud(), password)) {
+      session.executeNonQueryStatement("CREATE AUTHORITY WITH hosts='127.0.0.1'");
+      SessionDataSet.DataIterator row =
+          session.executeQueryStatement("CREATE JOIN TOKEN WITH uses=" + edgeCount).iterator();
+      row.next();
+      String token = row.getString("Token");
+      session.executeNonQueryStatement("ALTER USER root SET PASSWORD 'root'");
+      return token;
     }
   }
 
@@ -86,15 +107,19 @@ public final class LiveFleet implements AutoCloseable {
     node.begin();
   }
 
-  private void provision(int site) throws IoTDBConnectionException, StatementExecutionException {
+  private void enrol(int site, String token)
+      throws IOException,
+          InterruptedException,
+          IoTDBConnectionException,
+          StatementExecutionException {
     SimulatedSensors sensors = new SimulatedSensors(site);
     List<String> statements = new ArrayList<>(readings(sensors, PAST_ROWS));
+    // The join keeps the attributes of an existing sink.
     statements.add(
-        "CREATE PIPESINK cloud AS IoTDB (host='127.0.0.1', port=%d, heartbeat_interval_seconds=%d)"
-            .formatted(cloud().clientAddress().getPort(), HEARTBEAT_SECONDS));
-    statements.add("CREATE PIPE to_cloud TO cloud WITH prefix='root." + name(site) + "'");
-    statements.add("START PIPE to_cloud");
-    execute(site, statements);
+        "CREATE PIPESINK cloud AS IoTDB (heartbeat_interval_seconds=" + HEARTBEAT_SECONDS + ")");
+    execute(edge(site), statements);
+    String address = "127.0.0.1:" + cloud().clientAddress().getPort();
+    edge(site).maintain("join", address, token, "--name", name(site), "--manage", "root.**");
     long intervalMs = SimulatedSensors.INTERVAL_MS;
     var unused =
         writers.scheduleWithFixedDelay(() -> write(site, sensors), 0, intervalMs, MILLISECONDS);
@@ -102,7 +127,7 @@ public final class LiveFleet implements AutoCloseable {
 
   private void write(int site, SimulatedSensors sensors) {
     try {
-      execute(site, readings(sensors, 1));
+      execute(edge(site), readings(sensors, 1));
     } catch (IoTDBConnectionException | StatementExecutionException e) {
       if (!writers.isShutdown()) {
         out.println(name(site) + " did not store a reading: " + e.getMessage());
@@ -115,16 +140,22 @@ public final class LiveFleet implements AutoCloseable {
     return List.of(sensors.oven(nowMs, rows), sensors.pump(nowMs, rows));
   }
 
-  private void execute(int site, List<String> statements)
-      throws IoTDBConnectionException, StatementExecutionException {
-    try (Session session =
+  private static Session open(LocalNode node, String password) throws IoTDBConnectionException {
+    Session session =
         new Session.Builder()
             .host("127.0.0.1")
-            .port(edge(site).clientAddress().getPort())
+            .port(node.clientAddress().getPort())
+            .password(password)
             .enableAutoFetch(false)
             .maxRetryCount(0)
-            .build()) {
-      session.open();
+            .build();
+    session.open();
+    return session;
+  }
+
+  private static void execute(LocalNode node, List<String> statements)
+      throws IoTDBConnectionException, StatementExecutionException {
+    try (Session session = open(node, "root")) {
       for (String statement : statements) {
         session.executeNonQueryStatement(statement);
       }
