@@ -11,8 +11,9 @@
 # docker/cloud-conf/iotdb-common.properties; after a change, LOAD CONFIGURATION on each of its DataNodes re-reads it.
 #
 #   docker compose -f docker/compose-edge-cloud.yml up -d
-#   docker compose -f docker/compose-edge-cloud.yml exec edge sluice cli
-#   docker compose -f docker/compose-edge-cloud.yml exec cloud-data-1 sluice cli -h 172.30.0.31
+#   docker compose -f docker/compose-edge-cloud.yml exec cloud-data-1 entrypoint.sh authority --host 172.30.0.31,172.30.0.32,172.30.0.33
+#   docker compose -f docker/compose-edge-cloud.yml exec cloud-data-1 sluice cli -h 172.30.0.31 -pw PASSWORD -e "CREATE JOIN TOKEN"
+#   docker compose -f docker/compose-edge-cloud.yml exec edge entrypoint.sh join 172.30.0.31:6667 TOKEN --name edge
 #
 # The edge serves MQTT on 127.0.0.1:1883 and HTTP with the console on 127.0.0.1:18080; the cloud's console is on
 # 127.0.0.1:28080. `--profile monitoring` adds Prometheus on 127.0.0.1:9090 and Grafana on 127.0.0.1:3000.

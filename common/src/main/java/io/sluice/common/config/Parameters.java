@@ -339,7 +339,7 @@ public final class Parameters {
           "",
           AT_RESTART,
           "A script that the node runs once, as root, before it first accepts clients. The"
-              + " script can refer to environment variables. See docs/fleet.md.");
+              + " script can refer to environment variables. See docs/provisioning.md.");
   public static final Parameter<Integer> DN_CLIENTS_MAX =
       listed(
           "dn_rpc_max_concurrent_client_num",

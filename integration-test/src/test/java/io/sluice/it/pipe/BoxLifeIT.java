@@ -28,7 +28,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Follows {@code docs/fleet.md} with two boxes and a cloud. Each test continues the one before. */
+/**
+ * Follows {@code docs/provisioning.md} with two boxes and a cloud. Each test continues the one
+ * before.
+ */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BoxLifeIT {
   private static final String SECRET = "s3cr3t-of-a-box";
@@ -48,7 +51,7 @@ class BoxLifeIT {
   static void followTheManual() throws Exception {
     String issue = codeBlocks("tls.md", "## Create certificates", "**4. Distribute", "sh");
     run("bash", "-ec", issue.replace("seq 1 50", "seq 1 2"));
-    String statements = codeBlocks("fleet.md", "**2. Put a script", "**3. Give", "sql");
+    String statements = codeBlocks("provisioning.md", "**2. Put a script", "**3. Give", "sql");
     script =
         Files.writeString(
             CLUSTERS.folder().resolve("provision.sql"),
