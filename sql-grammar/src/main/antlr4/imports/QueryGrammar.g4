@@ -23,6 +23,7 @@ refused : ;
 
 grouping
   : TIME? LPAREN (timeWindow COMMA)? DURATION (COMMA DURATION)? RPAREN                    # byTime
+  | TIME? LPAREN (timeWindow COMMA)? identifier COMMA STRING RPAREN                       # byCalendar
   | identifier EQ INT (COMMA INT)*                                                        # byLevel
   | identifier LPAREN condition (COMMA condition)* RPAREN                                 # byValues
   ;

@@ -8,9 +8,12 @@ import io.sluice.sql.expression.Literal;
 import io.sluice.sql.grammar.SqlGrammar;
 import io.sluice.sql.refusal.ParseRefusal;
 import io.sluice.sql.statement.CalendarDuration;
+import io.sluice.sql.statement.CalendarWindows;
 import io.sluice.sql.statement.GroupBy;
 import io.sluice.sql.time.DurationText;
 import io.sluice.sql.time.TimeContext;
+import java.time.DateTimeException;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -43,6 +46,8 @@ final class GroupByBuilder {
     for (SqlGrammar.GroupingContext grouping : context.grouping()) {
       if (grouping instanceof SqlGrammar.ByTimeContext windows) {
         rows(windows(windows), grouping);
+      } else if (grouping instanceof SqlGrammar.ByCalendarContext byCalendar) {
+        rows(windows(byCalendar), grouping);
       } else if (grouping instanceof SqlGrammar.ByLevelContext byLevel) {
         levels(byLevel);
       } else {
@@ -75,16 +80,53 @@ final class GroupByBuilder {
       throw ParseRefusal.semantic(
           "The third parameter time slidingStep should be a positive integer.");
     }
-    SqlGrammar.TimeWindowContext window = context.timeWindow();
+    return windows(context.timeWindow(), length, step, null);
+  }
+
+  private GroupBy.Windows windows(SqlGrammar.ByCalendarContext context) {
+    CalendarWindows calendar =
+        new CalendarWindows(
+            unit(context.identifier().getText()), zone(Words.unquoted(context.STRING().getText())));
+    CalendarDuration length = calendar.nominalLength();
+    return windows(context.timeWindow(), length, length, calendar);
+  }
+
+  private static CalendarWindows.Unit unit(String name) {
+    for (CalendarWindows.Unit unit : CalendarWindows.Unit.values()) {
+      if (unit.name().equalsIgnoreCase(name)) {
+        return unit;
+      }
+    }
+    throw ParseRefusal.semantic(
+        "GROUP BY with a time zone requires DAY, WEEK or MONTH instead of "
+            + ParseRefusal.shown(name));
+  }
+
+  private static ZoneId zone(String name) {
+    try {
+      return ZoneId.of(name);
+    } catch (DateTimeException unknown) {
+      throw ParseRefusal.semantic(
+          "Unknown time zone "
+              + ParseRefusal.shown(name)
+              + ". Use a name such as 'Europe/Berlin' or an offset such as '+08:00'.");
+    }
+  }
+
+  private GroupBy.Windows windows(
+      SqlGrammar.TimeWindowContext window,
+      CalendarDuration length,
+      CalendarDuration step,
+      CalendarWindows calendar) {
     if (window == null) {
       if (rangeLater) {
-        return new GroupBy.Windows(TimeRange.ALL, length, step, false);
+        return new GroupBy.Windows(TimeRange.ALL, length, step, false, calendar);
       }
       if (whereTimes.first() == Long.MIN_VALUE || whereTimes.last() == Long.MAX_VALUE) {
         throw ParseRefusal.semantic(
             "The query time range should be specified in the GROUP BY TIME clause.");
       }
-      return new GroupBy.Windows(whereTimes, length, step, false);
+      return new GroupBy.Windows(whereTimes, length, step, false, calendar);
     }
     long from = moment(window.condition(0));
     long to = moment(window.condition(1));
@@ -93,7 +135,7 @@ final class GroupByBuilder {
     }
     boolean endsIncluded = window.RBRACKET() != null;
     TimeRange times = endsIncluded ? new TimeRange(from + 1, to) : new TimeRange(from, to - 1);
-    return new GroupBy.Windows(times, length, step, endsIncluded);
+    return new GroupBy.Windows(times, length, step, endsIncluded, calendar);
   }
 
   private long moment(SqlGrammar.ConditionContext context) {

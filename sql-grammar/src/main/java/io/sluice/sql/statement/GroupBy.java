@@ -25,10 +25,21 @@ public record GroupBy(Rows rows, List<Integer> levels, List<String> tags) {
    * @param times what the windows divide, both ends inclusive; the last window may be cut
    * @param endsIncluded the windows are {@code (start, end]} and named by their end, else {@code
    *     [start, end)} and named by their start
+   * @param calendar null if the windows are counted from the start of {@code times}. Otherwise it
+   *     defines the windows, the first one may be cut too, and length and step are only nominal.
    */
   public record Windows(
-      TimeRange times, CalendarDuration length, CalendarDuration step, boolean endsIncluded)
-      implements Rows {}
+      TimeRange times,
+      CalendarDuration length,
+      CalendarDuration step,
+      boolean endsIncluded,
+      CalendarWindows calendar)
+      implements Rows {
+    public Windows(
+        TimeRange times, CalendarDuration length, CalendarDuration step, boolean endsIncluded) {
+      this(times, length, step, endsIncluded, null);
+    }
+  }
 
   /**
    * Rows whose value differs from the group's first by no more than {@code delta}.

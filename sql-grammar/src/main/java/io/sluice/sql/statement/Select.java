@@ -41,7 +41,9 @@ public record Select(
   public Select within(TimeRange range) {
     GroupBy.Rows rows = groupBy.rows();
     if (rows instanceof GroupBy.Windows windows) {
-      rows = new GroupBy.Windows(range, windows.length(), windows.step(), windows.endsIncluded());
+      rows =
+          new GroupBy.Windows(
+              range, windows.length(), windows.step(), windows.endsIncluded(), windows.calendar());
     }
     return new Select(
         last,

@@ -64,8 +64,10 @@ public final class RowsByTime extends RowsOver {
   public static Panes panes(GroupBy.Windows windows, ZoneId zone) {
     long stepMs = windows.step().millis();
     long lengthMs = windows.length().millis();
-    if (windows.step().months() != 0 || windows.length().months() != 0) {
-      return ofMonths(windows, zone);
+    if (windows.calendar() != null
+        || windows.step().months() != 0
+        || windows.length().months() != 0) {
+      return ofCalendar(windows, zone);
     }
     long paneMs = common(stepMs, lengthMs);
     return Math.max(stepMs, lengthMs) / paneMs > PANES_MAX
@@ -74,10 +76,10 @@ public final class RowsByTime extends RowsOver {
   }
 
   /**
-   * Panes of one hour, since months begin at full hours in each zone, also with daylight saving
-   * time.
+   * Panes of one hour, since days and months begin at full hours in each zone, also with daylight
+   * saving time.
    */
-  private static Panes ofMonths(GroupBy.Windows windows, ZoneId zone) {
+  private static Panes ofCalendar(GroupBy.Windows windows, ZoneId zone) {
     TimeWindows all = new TimeWindows(windows, zone);
     long originMs = windows.times().first();
     long longestMs = 1;
@@ -87,6 +89,9 @@ public final class RowsByTime extends RowsOver {
         return null;
       }
       TimeWindow window = all.next();
+      if (i == 0) {
+        originMs = window.firstMs();
+      }
       paneMs = common(paneMs, window.firstMs() - originMs);
       if (window.lastMs() < windows.times().last()) {
         paneMs = common(paneMs, window.lastMs() + 1 - originMs);

@@ -42,7 +42,8 @@ final class TimeWindows implements Iterator<TimeWindow> {
     this.windows = windows;
     this.zone = zone;
     this.originMs = windows.endsIncluded() ? windows.times().first() - 1 : windows.times().first();
-    this.next = windows.times().empty() ? null : at(0);
+    this.next =
+        windows.times().empty() ? null : windows.calendar() == null ? at(0) : around(originMs);
   }
 
   /**
@@ -75,6 +76,29 @@ final class TimeWindows implements Iterator<TimeWindow> {
           : new TimeWindow(startMs + 1, Math.min(endMs, lastMs), Math.min(endMs, lastMs));
     }
     return startMs > lastMs ? null : new TimeWindow(startMs, Math.min(endMs - 1, lastMs), startMs);
+  }
+
+  /**
+   * The calendar window that contains a time. The first window starts at its midnight even if the
+   * time range starts later, because no rows are read outside of the range.
+   */
+  private TimeWindow around(long timeMs) {
+    long startMs = windows.calendar().start(timeMs);
+    long endMs = windows.calendar().nextStart(timeMs);
+    long lastMs = windows.times().last();
+    return windows.endsIncluded()
+        ? new TimeWindow(startMs + 1, Math.min(endMs, lastMs), endMs)
+        : new TimeWindow(
+            startMs, endMs == Long.MAX_VALUE ? lastMs : Math.min(endMs - 1, lastMs), startMs);
+  }
+
+  private TimeWindow after(TimeWindow window) {
+    if (windows.calendar() == null) {
+      return at(++index);
+    }
+    return window.lastMs() == windows.times().last()
+        ? null
+        : around(windows.endsIncluded() ? window.lastMs() : window.lastMs() + 1);
   }
 
   /** Adds steps and lengths to a moment; returns the end of time on overflow. */
@@ -110,7 +134,7 @@ final class TimeWindows implements Iterator<TimeWindow> {
       throw new NoSuchElementException();
     }
     TimeWindow window = next;
-    next = at(++index);
+    next = after(window);
     return window;
   }
 }
