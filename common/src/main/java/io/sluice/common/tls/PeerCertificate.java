@@ -1,5 +1,6 @@
 package io.sluice.common.tls;
 
+import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -17,6 +18,19 @@ public final class PeerCertificate {
           : Optional.empty();
     } catch (SSLPeerUnverifiedException e) {
       return Optional.empty();
+    }
+  }
+
+  /** Returns whether {@code authority} has signed a certificate, which may have expired. */
+  public static boolean hasSigned(X509Certificate authority, X509Certificate issued) {
+    if (!issued.getIssuerX500Principal().equals(authority.getSubjectX500Principal())) {
+      return false;
+    }
+    try {
+      issued.verify(authority.getPublicKey());
+      return true;
+    } catch (GeneralSecurityException e) {
+      return false;
     }
   }
 }

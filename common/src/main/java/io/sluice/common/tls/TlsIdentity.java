@@ -263,7 +263,7 @@ public final class TlsIdentity {
       return Optional.of(top);
     }
     return Arrays.stream(now.trust().getAcceptedIssuers())
-        .filter(each -> each.getSubjectX500Principal().equals(top.getIssuerX500Principal()))
+        .filter(each -> PeerCertificate.hasSigned(each, top))
         .findFirst()
         .or(() -> chain.length > 1 ? Optional.of(top) : Optional.empty());
   }

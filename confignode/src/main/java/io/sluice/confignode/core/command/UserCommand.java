@@ -5,6 +5,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ContinuousQuery;
+import io.sluice.confignode.core.metadata.Enrolment;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.User;
 import io.sluice.confignode.core.metadata.UserRights;
@@ -72,7 +73,12 @@ public sealed interface UserCommand extends Command {
       if (!user.name().equals(User.ROOT)) {
         requireKnown(image, user.name());
       }
-      return List.of(new MetadataRecord.UserSet(user));
+      Enrolment box = image.users().joins().enrolments().get(user.name());
+      return box == null
+          ? List.of(new MetadataRecord.UserSet(user))
+          : List.of(
+              new MetadataRecord.UserSet(user),
+              new MetadataRecord.EnrolmentSet(box.withoutToken()));
     }
   }
 

@@ -12,6 +12,12 @@ import java.util.UUID;
  * @param tokenHash of the token with which the box may repeat its join
  */
 public record Enrolment(String name, UUID clusterId, String key, SecretBytes tokenHash) {
+  /** Returns this enrolment such that the box cannot reset its password by repeating its join. */
+  public Enrolment withoutToken() {
+    return new Enrolment(
+        name, clusterId, key, SecretBytes.of(new byte[tokenHash.toArray().length]));
+  }
+
   /** Returns the row that stands for the box until its pipe connects. */
   public Sender asSender(long nowMs) {
     return new Sender(

@@ -87,6 +87,14 @@ class EnrolBoxTest {
   }
 
   @Test
+  void aRepeatedJoinDoesNotUndoAChangedPassword() {
+    createToken(1, 1, "*", false);
+    apply(join(1, "site1", 1), new UserCommand.SetPassword(Images.user("site1", 9)));
+
+    assertRefused(join(1, "site1", 1), "used up");
+  }
+
+  @Test
   void aWrongSecretAndAnExpiredTokenAreRefused() {
     createToken(1, 1, "site*", false);
     EnrolBox guess = join(2, "site1", 1);

@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Date;
 import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.asn1.DEROctetString;
 import org.bouncycastle.asn1.x509.BasicConstraints;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
@@ -35,8 +36,8 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
- * Signs certificates with the key of an authority. Those of the authority and of servers are valid
- * from 1970, so that a box whose clock was reset still trusts its cloud.
+ * Signs certificates with the key of an authority. All are valid from 1970, so that a clock that is
+ * behind does not reject them.
  */
 public record Issuer(PrivateKey key, X509Certificate certificate) {
   public static final Duration SERVER_VALIDITY = Duration.ofDays(90);
@@ -45,7 +46,6 @@ public record Issuer(PrivateKey key, X509Certificate certificate) {
   /** RFC 5280 reserves this time for a certificate that does not expire. */
   private static final Instant NEVER = Instant.parse("9999-12-31T23:59:59Z");
 
-  private static final Duration CLOCK_TOLERANCE = Duration.ofDays(1);
   private static final SecureRandom RANDOM = new SecureRandom();
 
   /** Creates a key with a self-signed certificate. */
@@ -89,16 +89,7 @@ public record Issuer(PrivateKey key, X509Certificate certificate) {
   /** Certifies a DataNode for the given names and addresses. */
   public X509Certificate server(PublicKey owner, Collection<String> hosts, Instant now)
       throws IOException {
-    GeneralName[] names =
-        hosts.stream()
-            .map(
-                host ->
-                    new GeneralName(
-                        NetUtil.createByteArrayFromIpAddressString(host) == null
-                            ? GeneralName.dNSName
-                            : GeneralName.iPAddress,
-                        host))
-            .toArray(GeneralName[]::new);
+    GeneralName[] names = hosts.stream().map(Issuer::nameOf).toArray(GeneralName[]::new);
     X509v3CertificateBuilder builder =
         leaf(
                 "CN=Sluice DataNode",
@@ -110,31 +101,25 @@ public record Issuer(PrivateKey key, X509Certificate certificate) {
     return sign(builder, owner, key, certificate.getPublicKey());
   }
 
+  private static GeneralName nameOf(String host) {
+    byte[] address = NetUtil.createByteArrayFromIpAddressString(host);
+    return address == null
+        ? new GeneralName(GeneralName.dNSName, host)
+        : new GeneralName(GeneralName.iPAddress, new DEROctetString(address));
+  }
+
   /** Certifies a box. No client accepts this certificate from a server. */
   public X509Certificate box(PublicKey owner, String name, Instant now) throws IOException {
     return sign(
         leaf(
             BoxName.subject(name),
             owner,
-            now.minus(CLOCK_TOLERANCE),
+            Instant.EPOCH,
             now.plus(BOX_VALIDITY),
             KeyPurposeId.id_kp_clientAuth),
         owner,
         key,
         certificate.getPublicKey());
-  }
-
-  /** Returns whether {@code authority} has signed a certificate, which may have expired. */
-  public static boolean hasSigned(X509Certificate authority, X509Certificate issued) {
-    if (!issued.getIssuerX500Principal().equals(authority.getSubjectX500Principal())) {
-      return false;
-    }
-    try {
-      issued.verify(authority.getPublicKey());
-      return true;
-    } catch (GeneralSecurityException e) {
-      return false;
-    }
   }
 
   private X509v3CertificateBuilder leaf(

@@ -8,6 +8,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
+import java.util.List;
 
 /** Converts one certificate to and from its PEM text. */
 public final class Pem {
@@ -15,10 +16,19 @@ public final class Pem {
 
   /** Reads the first certificate of a text. */
   public static X509Certificate parse(String text) throws IOException {
+    return parseAll(text).stream()
+        .findFirst()
+        .orElseThrow(() -> new IOException("cannot read a certificate: the text is empty"));
+  }
+
+  /** Reads all certificates of a text. */
+  public static List<X509Certificate> parseAll(String text) throws IOException {
     try {
-      return (X509Certificate)
-          CertificateFactory.getInstance("X.509")
-              .generateCertificate(new ByteArrayInputStream(text.getBytes(UTF_8)));
+      return CertificateFactory.getInstance("X.509")
+          .generateCertificates(new ByteArrayInputStream(text.getBytes(UTF_8)))
+          .stream()
+          .map(X509Certificate.class::cast)
+          .toList();
     } catch (CertificateException e) {
       throw new IOException("cannot read a certificate: " + e.getMessage(), e);
     }

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Renews the certificate of a box at the address of its sink, after each start and then
- * periodically. The expiry is not consulted, because the clock of a box can be wrong. Used by one
+ * daily. The expiry is not consulted, because the clock of a box can be wrong. Used by one
  * thread.
  */
 final class CertificateRenewer {
@@ -27,7 +27,7 @@ final class CertificateRenewer {
   private static final long FIRST_RETRY_MS = 1_000;
   private static final long REJECTED_PAUSE_MS = TimeUnit.HOURS.toMillis(1);
 
-  private static final long RENEWED_PAUSE_MS = TimeUnit.DAYS.toMillis(30);
+  private static final long RENEWED_PAUSE_MS = TimeUnit.DAYS.toMillis(1);
 
   private final Settings settings;
   private final OwnCluster cluster;

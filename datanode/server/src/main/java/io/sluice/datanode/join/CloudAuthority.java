@@ -7,6 +7,7 @@ import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.JoinCatalog;
 import io.sluice.common.sync.BoxName;
 import io.sluice.common.time.WallClock;
+import io.sluice.common.tls.PeerCertificate;
 import io.sluice.common.tls.TlsIdentity;
 import io.sluice.datanode.authority.Issuer;
 import io.sluice.datanode.authority.Pem;
@@ -124,7 +125,7 @@ public final class CloudAuthority implements EnrolledBoxes, JoinStatements.Serve
     Issuer own = issuer;
     return own != null
         && BoxName.isSubject(certificate.getSubjectX500Principal().getName())
-        && Issuer.hasSigned(own.certificate(), certificate);
+        && PeerCertificate.hasSigned(own.certificate(), certificate);
   }
 
   @Override

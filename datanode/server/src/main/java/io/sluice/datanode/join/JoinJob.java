@@ -71,11 +71,18 @@ record JoinJob(OwnCluster cluster, ManagedCertificates managed) implements Reque
     var call = new CloudCall(cloud, sink.flatMap(CertificateRenewer::proxyOf));
     X509Certificate authority = Pem.parse(call.authority());
     if (!token.pins(authority.getPublicKey())) {
-      throw new RejectedException(
+      String problem =
           "The server at %s is not the cloud that made this token: it has another authority. The token was not sent. Check the address and the token."
-              .formatted(cloud));
+              .formatted(cloud);
+      // Anybody can answer a plain connection, and nobody would repeat an unattended join.
+      if (request.containsKey(UNATTENDED)) {
+        throw new IOException(problem);
+      }
+      throw new RejectedException(problem);
     }
-    DurableFiles.replace(managed.cloudAuthority(), Pem.of(authority).getBytes(UTF_8));
+    if (!trusts(token)) {
+      DurableFiles.replace(managed.cloudAuthority(), Pem.of(authority).getBytes(UTF_8));
+    }
     String clusterId = cluster.catalog().catalog().getClusterId();
     PrivateKey key = keyOf(clusterId);
     Verifier verifier =
@@ -112,11 +119,18 @@ record JoinJob(OwnCluster cluster, ManagedCertificates managed) implements Reque
     }
     if (sink.isPresent()
         && managed.forSink(Objects.requireNonNullElse(sink.get().getTrustStore(), "")).isPresent()
-        && !token.pins(Pem.parse(Files.readString(managed.cloudAuthority())).getPublicKey())) {
+        && !trusts(token)) {
       throw new RejectedException(
           "This box has joined a cloud with another authority than that of the token."
               + START_OVER);
     }
+  }
+
+  /** Returns whether the box trusts the token's authority. The operator may have added some. */
+  private boolean trusts(Token token) throws IOException {
+    return Files.exists(managed.cloudAuthority())
+        && Pem.parseAll(Files.readString(managed.cloudAuthority())).stream()
+            .anyMatch(each -> token.pins(each.getPublicKey()));
   }
 
   /** Keeps the key across attempts. A copy of a box with a new identity gets a key of its own. */

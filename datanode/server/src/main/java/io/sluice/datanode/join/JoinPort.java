@@ -81,7 +81,14 @@ public final class JoinPort implements AutoCloseable {
           PeerCertificate.of(tls == null ? null : tls.engine().getSession());
       String address =
           ((InetSocketAddress) ctx.channel().remoteAddress()).getAddress().getHostAddress();
-      if (!lane.offer(() -> send(ctx, answers.answer(request, peer, address)))) {
+      Runnable task =
+          () -> {
+            // A box that has given up must not delay the others.
+            if (ctx.channel().isActive()) {
+              send(ctx, answers.answer(request, peer, address));
+            }
+          };
+      if (!lane.offer(task)) {
         send(ctx, JoinMessage.of(JoinMessage.Type.RETRY, "The cloud is busy with other joins."));
       }
     }

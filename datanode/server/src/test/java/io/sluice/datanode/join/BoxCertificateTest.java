@@ -105,8 +105,9 @@ class BoxCertificateTest {
     EmbeddedChannel channel = connect(certificate(0));
     channel.writeInbound(identify("site1"));
     channel.writeOutbound(new Frame.Believed(SecretBytes.of(new byte[32])));
+    int before = refusals.size();
     channel.writeInbound(process(BOX));
-    assertThat(refusals).isEmpty();
+    assertThat(refusals).hasSize(before);
     return channel;
   }
 
@@ -122,6 +123,13 @@ class BoxCertificateTest {
   void aBoxCannotSendUnderAnotherIdentity() throws IOException {
     logIn().writeInbound(process(new UUID(0, 2)));
     assertThat(refusals).singleElement().asString().contains("another cluster ID");
+    logIn()
+        .writeInbound(
+            new Frame.Introduction(
+                new UUID(0, 2), "", "", "p", 1, 0, "", HeartbeatInterval.DEFAULT),
+            process(BOX));
+    assertThat(refusals).hasSize(2);
+
     EmbeddedChannel channel = connect(certificate(0));
     channel.writeInbound(
         new Frame.Introduction(BOX, "site2", "", "p", 1, 0, "", new HeartbeatInterval(30)));

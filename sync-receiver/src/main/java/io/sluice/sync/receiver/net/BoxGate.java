@@ -44,8 +44,9 @@ public final class BoxGate extends ChannelDuplexHandler {
     if (message instanceof Frame.FromSender frame) {
       cluster = RevocationGate.clusterOf(frame).orElse(cluster);
       Optional<EnrolledBoxes.Box> box = boxes.ownerOf(certificate.getPublicKey());
-      if (frame instanceof Frame.Introduction sender) {
-        // It is checked with the next frame, so that SHOW SENDERS can list a refusal.
+      if (frame instanceof Frame.Introduction sender
+          && box.stream().allMatch(known -> known.clusterId().equals(cluster))) {
+        // The rest is checked with the next frame, so that SHOW SENDERS can list a refusal.
         passed = box.map(known -> named(sender, known.name())).orElse(sender);
       } else {
         problem(frame, box)
