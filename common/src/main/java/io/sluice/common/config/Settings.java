@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 public final class Settings {
   private static final String OVERRIDE_PREFIX = "SLUICE_";
 
+  private final Path conf;
   private final Path home;
   private final Map<Parameter<?>, String> texts;
   private final Map<Parameter<?>, String> fromSystemFile;
@@ -25,6 +26,7 @@ public final class Settings {
   private final List<String> unsupported;
 
   private Settings(
+      Path conf,
       Path home,
       Map<Parameter<?>, String> texts,
       Map<Parameter<?>, String> fromSystemFile,
@@ -32,6 +34,7 @@ public final class Settings {
       List<String> ignored,
       List<String> unsupported) {
     this.unsupported = List.copyOf(unsupported);
+    this.conf = conf;
     this.home = home;
     this.texts = Map.copyOf(texts);
     this.fromSystemFile = Map.copyOf(fromSystemFile);
@@ -80,7 +83,8 @@ public final class Settings {
     if (!errors.isEmpty()) {
       throw new SettingsException(errors);
     }
-    return new Settings(home, texts, fromSystemFile, warnings, ignored, iotdb.unsupported());
+    return new Settings(
+        folder, home, texts, fromSystemFile, warnings, ignored, iotdb.unsupported());
   }
 
   private static Map<Parameter<?>, String> readEnvironment(
@@ -166,6 +170,11 @@ public final class Settings {
     return belowHome(get(parameter));
   }
 
+  /** Returns a file of the configuration directory. */
+  public Path confFile(String name) {
+    return conf.resolve(name);
+  }
+
   /** A file or folder that something else than a parameter names. */
   public Path belowHome(String path) {
     return home.resolve(path).toAbsolutePath().normalize();
@@ -183,7 +192,7 @@ public final class Settings {
       }
     }
     return new Settings(
-        home, mixed, fromSystemFile, fresh.warnings, fresh.ignored, fresh.unsupported);
+        conf, home, mixed, fromSystemFile, fresh.warnings, fresh.ignored, fresh.unsupported);
   }
 
   /**
@@ -216,7 +225,7 @@ public final class Settings {
     if (!errors.isEmpty()) {
       throw new SettingsException(errors);
     }
-    return new Settings(home, mixed, fromSystemFile, warnings, overridden, unsupported);
+    return new Settings(conf, home, mixed, fromSystemFile, warnings, overridden, unsupported);
   }
 
   /** Returns a line for each setting of IoTDB that a new node must not ignore. */

@@ -14,6 +14,7 @@ public final class NodeProblems {
   /** The component that has a problem. The names appear in messages and in a metric's label. */
   public enum Kind {
     MQTT_BROKER,
+    MQTT_RULES,
     CONTINUOUS_QUERY
   }
 

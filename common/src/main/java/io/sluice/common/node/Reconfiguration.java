@@ -21,6 +21,7 @@ public final class Reconfiguration {
   private final Source source;
   private final StoredSettings stored;
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+  private final List<Listener> fileListeners = new CopyOnWriteArrayList<>();
 
   /** The values in use; parameters that need a restart keep their values of the start. */
   private volatile Settings running;
@@ -77,6 +78,11 @@ public final class Reconfiguration {
     listeners.add(listener);
   }
 
+  /** Adds a listener that reads a file of its own, which SET CONFIGURATION leaves alone. */
+  public void onReloadOfFiles(Listener listener) {
+    fileListeners.add(listener);
+  }
+
   /** The values in use, which may differ from those in the files. */
   public Settings running() {
     return running;
@@ -105,8 +111,14 @@ public final class Reconfiguration {
     } catch (IOException | SettingsException e) {
       throw new SettingsRefusedException(e.getMessage());
     }
+    for (Listener listener : fileListeners) {
+      listener.reload(fresh, true);
+    }
     check(fresh);
     List<String> takeRestart = apply(fresh);
+    for (Listener listener : fileListeners) {
+      listener.reload(fresh, false);
+    }
     fromFiles = files;
     return takeRestart;
   }

@@ -42,12 +42,15 @@ final class MqttStartup {
     if (!settings.get(MqttParameters.ENABLED) && broker.isEmpty()) {
       return;
     }
+    MqttRulesFile rules = new MqttRulesFile(settings, problems);
+    node.reconfiguration.onReloadOfFiles(rules);
     MqttService service =
         resources.add(
             new MqttService(
                 MqttOptions.of(settings),
                 sessions,
                 parser(settings, lines),
+                rules,
                 node.metrics.registry(),
                 node.clock,
                 WallClock.SYSTEM));
@@ -83,7 +86,7 @@ final class MqttStartup {
     }
   }
 
-  private static PayloadParser parser(Settings settings, LineWriter lines) throws IOException {
+  static PayloadParser parser(Settings settings, LineWriter lines) throws IOException {
     try {
       return new PayloadParser(
           PayloadParser.Format.valueOf(

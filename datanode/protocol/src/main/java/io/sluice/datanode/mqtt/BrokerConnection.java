@@ -7,12 +7,12 @@ import io.netty.handler.codec.mqtt.MqttMessage;
 import io.netty.handler.codec.mqtt.MqttMessageBuilders;
 import io.netty.handler.codec.mqtt.MqttMessageType;
 import io.netty.handler.codec.mqtt.MqttProperties;
-import io.netty.handler.codec.mqtt.MqttPublishMessage;
 import io.netty.handler.codec.mqtt.MqttQoS;
 import io.netty.handler.codec.mqtt.MqttSubAckMessage;
 import io.netty.handler.codec.mqtt.MqttVersion;
 import io.sluice.common.tls.TlsFailure;
 import io.sluice.datanode.session.Session;
+import io.sluice.datanode.session.SessionWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.Future;
@@ -107,10 +107,9 @@ final class BrokerConnection extends MqttConnection {
     }
   }
 
-  /** A broker sets the retain flag only on the old messages that it sends after SUBSCRIBE. */
   @Override
-  boolean isStale(MqttPublishMessage packet) {
-    return packet.fixedHeader().isRetain();
+  MessageWriter writer(SessionWriter target) {
+    return new MessageWriter(target, context, true);
   }
 
   /** Also acknowledges a rejected message, which would otherwise block all later ones. */

@@ -3,10 +3,10 @@ package io.sluice.datanode.mqtt;
 import io.sluice.common.config.BrokerUrl;
 import io.sluice.common.config.MqttParameters;
 import io.sluice.common.config.Settings;
+import io.sluice.datanode.mqtt.rule.TopicFilter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * The settings of the subscription to a broker.
@@ -17,9 +17,6 @@ import java.util.regex.Pattern;
  */
 public record BrokerOptions(
     BrokerUrl url, List<String> topics, String clientId, Account atBroker, String writeUser) {
-  /** A wildcard must be a whole level, and only the last level may be {@code #}. */
-  private static final Pattern FILTER = Pattern.compile("((\\+|[^/+#]*)/)*(#|\\+|[^/+#]*)");
-
   /** A user name and its password. */
   public record Account(String user, String password) {
     @Override
@@ -53,10 +50,10 @@ public record BrokerOptions(
   private static List<String> filters(String text) {
     List<String> filters = Arrays.stream(text.split(",", -1)).map(String::strip).toList();
     for (String filter : filters) {
-      if (filter.isEmpty() || !FILTER.matcher(filter).matches()) {
-        throw new IllegalArgumentException(
-            "mqtt_broker_topics: '%s' is not a topic filter such as plant/+/temperature or plant/#"
-                .formatted(filter));
+      try {
+        TopicFilter.parse(filter);
+      } catch (IllegalArgumentException e) {
+        throw new IllegalArgumentException("mqtt_broker_topics: " + e.getMessage(), e);
       }
     }
     return filters;

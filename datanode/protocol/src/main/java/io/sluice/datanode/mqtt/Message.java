@@ -3,6 +3,8 @@ package io.sluice.datanode.mqtt;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.codec.mqtt.MqttPublishMessage;
 import io.netty.handler.codec.mqtt.MqttQoS;
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
 
 /** A received PUBLISH packet that waits to be written. */
 final class Message {
@@ -14,17 +16,11 @@ final class Message {
   final MqttQoS qos;
   final int packetId;
   final boolean duplicate;
+  final boolean retained;
   final ArrivalClock.Arrival arrival;
   final PacketFramer.Frame frame;
 
-  /** Whether the message repeats an old value, which must not be stored as a new one. */
-  final boolean stale;
-
-  Message(
-      MqttPublishMessage packet,
-      ArrivalClock.Arrival arrival,
-      PacketFramer.Frame frame,
-      boolean stale) {
+  Message(MqttPublishMessage packet, ArrivalClock.Arrival arrival, PacketFramer.Frame frame) {
     this.topic = packet.variableHeader().topicName();
     this.payload = ByteBufUtil.getBytes(packet.payload());
     this.qos = packet.fixedHeader().qosLevel();
@@ -32,11 +28,25 @@ final class Message {
     this.duplicate = packet.fixedHeader().isDup();
     this.arrival = arrival;
     this.frame = frame;
-    this.stale = stale;
+    this.retained = packet.fixedHeader().isRetain();
   }
 
   int sizeBytes() {
     return OVERHEAD_BYTES + topic.length() + payload.length;
+  }
+
+  long topicHash() {
+    return hash(topic.getBytes(StandardCharsets.UTF_8));
+  }
+
+  long payloadHash() {
+    return hash(payload);
+  }
+
+  /** A name-based UUID is a digest of its bytes. */
+  private static long hash(byte[] bytes) {
+    UUID digest = UUID.nameUUIDFromBytes(bytes);
+    return digest.getMostSignificantBits() ^ digest.getLeastSignificantBits();
   }
 
   /** Returns the error text for a message that exceeds the size limit. */

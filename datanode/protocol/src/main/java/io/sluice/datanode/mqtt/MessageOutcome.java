@@ -7,11 +7,13 @@ import io.sluice.datanode.write.WriteOutcome;
  *
  * @param warning what its sender should know although it was stored, or null
  * @param repeatable whether a new delivery of the message would store no point twice
+ * @param ignored whether it was skipped on purpose
  */
-record MessageOutcome(WriteOutcome write, String warning, boolean repeatable) {
+record MessageOutcome(WriteOutcome write, String warning, boolean repeatable, boolean ignored) {
+  static final MessageOutcome IGNORED = new MessageOutcome(WriteOutcome.DONE, null, true, true);
 
   /** Returns the outcome of a message that must be written again. */
   static MessageOutcome failed(WriteOutcome cause) {
-    return new MessageOutcome(cause, null, false);
+    return new MessageOutcome(cause, null, false, false);
   }
 }

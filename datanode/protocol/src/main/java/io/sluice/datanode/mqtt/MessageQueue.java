@@ -140,7 +140,9 @@ final class MessageQueue {
       Message message = batch.get(done);
       MessageOutcome outcome = outcomes.get(done++);
       message.frame.release().run();
-      if (!message.stale) {
+      if (outcome.ignored()) {
+        counters.ignored().increment();
+      } else {
         (outcome.write().done() ? counters.stored() : counters.rejected()).increment();
       }
       owner.completed(message, outcome, done == batch.size() && waiting.isEmpty());

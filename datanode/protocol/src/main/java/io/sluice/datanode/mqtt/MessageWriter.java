@@ -5,6 +5,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.mqtt.payload.Payload;
 import io.sluice.datanode.mqtt.payload.PayloadParser;
+import io.sluice.datanode.mqtt.rule.Rule;
 import io.sluice.datanode.session.LogText;
 import io.sluice.datanode.session.SessionWriter;
 import io.sluice.datanode.session.TextRow;
@@ -25,8 +26,13 @@ final class MessageWriter {
 
   private final SessionWriter writer;
   private final MqttContext context;
+  private final boolean fromBroker;
 
-  MessageWriter(SessionWriter writer, MqttContext context) {
+  /** A message with its rows. The rule is null if the message is ignored. */
+  private record Parsed(Message message, Rule rule, Payload payload) {}
+
+  MessageWriter(SessionWriter writer, MqttContext context, boolean fromBroker) {
+    this.fromBroker = fromBroker;
     this.writer = writer;
     this.context = context;
   }
@@ -39,12 +45,12 @@ final class MessageWriter {
   /** Returns the outcomes in order. They end with the first message that must be written again. */
   List<MessageOutcome> write(List<Message> batch) {
     try (HeapBudget.Lease lease = context.sessions().decoding().lease()) {
-      List<Payload> payloads = new ArrayList<>(batch.size());
+      List<Parsed> parsed = new ArrayList<>(batch.size());
       for (Message message : batch) {
-        payloads.add(parse(message, lease));
+        parsed.add(parse(message, lease));
       }
       List<WriteOutcome> written = new ArrayList<>(batch.size());
-      for (List<Payload> run : runs(payloads)) {
+      for (List<Payload> run : runs(parsed.stream().map(Parsed::payload).toList())) {
         written.addAll(writeTogether(run));
       }
       List<MessageOutcome> outcomes = new ArrayList<>(batch.size());
@@ -53,7 +59,7 @@ final class MessageWriter {
           outcomes.add(MessageOutcome.failed(written.get(i)));
           break;
         }
-        outcomes.add(conclude(batch.get(i), payloads.get(i), written.get(i)));
+        outcomes.add(conclude(parsed.get(i), written.get(i)));
       }
       return outcomes;
     } catch (StatusException e) {
@@ -66,7 +72,15 @@ final class MessageWriter {
   }
 
   /** Counts and logs what went wrong with a message that is not written again. */
-  private MessageOutcome conclude(Message message, Payload payload, WriteOutcome written) {
+  private MessageOutcome conclude(Parsed parsed, WriteOutcome written) {
+    if (parsed.rule() == null) {
+      return MessageOutcome.IGNORED;
+    }
+    Message message = parsed.message();
+    Payload payload = parsed.payload();
+    if (written.done() && payload.problem() == null) {
+      context.retained().stored(message, parsed.rule().retained());
+    }
     boolean storedNothing =
         payload.rowCount() == 0
             || written.code() == StatusCode.NO_PERMISSION
@@ -78,14 +92,19 @@ final class MessageWriter {
     return new MessageOutcome(
         payload.problem() == null ? written : reject(message, payload.problem()),
         replaced,
-        storedNothing || !message.arrival.isAssigned());
+        storedNothing || !message.arrival.isAssigned(),
+        false);
   }
 
   /** Throws only if the message may fit into memory later. */
-  private Payload parse(Message message, HeapBudget.Lease lease) throws StatusException {
-    if (message.stale) {
-      return Payload.EMPTY;
-    }
+  private Parsed parse(Message message, HeapBudget.Lease lease) throws StatusException {
+    Rule rule = context.rules().get().match(message.topic);
+    return rule.ignored() || context.retained().skips(message, rule.retained(), fromBroker)
+        ? new Parsed(message, null, Payload.EMPTY)
+        : new Parsed(message, rule, parse(message, rule, lease));
+  }
+
+  private Payload parse(Message message, Rule rule, HeapBudget.Lease lease) throws StatusException {
     if (message.frame.oversizedBytes() > 0) {
       return Payload.malformed(
           Message.tooLarge(message.frame.oversizedBytes(), context.options().messageBytesMax()));
@@ -100,7 +119,11 @@ final class MessageWriter {
     }
     return context
         .parser()
-        .parse(message.topic, message.payload, () -> message.arrival.timeMs(message.topic));
+        .parse(
+            message.topic,
+            message.payload,
+            rule.mapping(),
+            () -> message.arrival.timeMs(message.topic));
   }
 
   private WriteOutcome reject(Message message, String problem) {

@@ -19,6 +19,7 @@ import io.netty.handler.timeout.IdleStateHandler;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.tls.TlsFailure;
 import io.sluice.datanode.session.Session;
+import io.sluice.datanode.session.SessionWriter;
 import io.sluice.datanode.write.WriteOutcome;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -75,7 +76,7 @@ abstract class MqttConnection extends SimpleChannelInboundHandler<MqttMessage>
   final void receive(Session writing, Redeliveries.Scope scope, MqttMetrics.Messages counters) {
     session = writing;
     redeliveries = scope;
-    queue = new MessageQueue(context, new MessageWriter(writing.writer(), context), counters, this);
+    queue = new MessageQueue(context, writer(writing.writer()), counters, this);
     if (inactive) {
       finish();
     } else {
@@ -128,13 +129,13 @@ abstract class MqttConnection extends SimpleChannelInboundHandler<MqttMessage>
     if (header.qosLevel() != MqttQoS.AT_MOST_ONCE) {
       arrival = redeliveries.arrival(packet, arrival);
     }
-    queue.add(new Message(packet, arrival, frame, isStale(packet)));
+    queue.add(new Message(packet, arrival, frame));
     applyBackPressure();
   }
 
-  /** Returns whether a message is to be acknowledged without being stored. */
-  boolean isStale(MqttPublishMessage packet) {
-    return false;
+  /** Returns the writer of this connection's messages. */
+  MessageWriter writer(SessionWriter target) {
+    return new MessageWriter(target, context, false);
   }
 
   /** Sends PUBACK or PUBREC. MQTT 3.1.1 omits the reason code and the properties. */

@@ -2,18 +2,23 @@ package io.sluice.datanode.mqtt;
 
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.mqtt.payload.PayloadParser;
+import io.sluice.datanode.mqtt.rule.Rules;
 import io.sluice.datanode.rpc.InFlightBytes;
 import io.sluice.datanode.session.Sessions;
+import java.util.function.Supplier;
 
 /**
  * What all MQTT connections of a node share.
  *
+ * @param rules asked for each message
  * @param budget the memory for large packets
  */
 record MqttContext(
     MqttOptions options,
     Sessions sessions,
     PayloadParser parser,
+    Supplier<Rules> rules,
+    RetainedMessages retained,
     MqttThreads threads,
     InFlightBytes budget,
     ArrivalClock arrivals,

@@ -9,12 +9,14 @@ import java.util.function.Supplier;
 /** Registers the metrics of the MQTT service. No label contains text from a client. */
 record MqttMetrics(MeterRegistry registry) {
   /** The counters for the messages from one source. */
-  record Messages(Counter stored, Counter rejected, Counter abandoned, Counter retries) {}
+  record Messages(
+      Counter stored, Counter rejected, Counter ignored, Counter abandoned, Counter retries) {}
 
   Messages messages(String source) {
     return new Messages(
         messages(source, "stored"),
         messages(source, "rejected"),
+        messages(source, "ignored"),
         messages(source, "abandoned"),
         Counter.builder("sluice.mqtt.retries")
             .description("Writes of MQTT messages that were repeated after a temporary failure")

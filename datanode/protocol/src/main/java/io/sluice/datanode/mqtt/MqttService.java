@@ -6,6 +6,7 @@ import io.sluice.common.node.NodeProblems;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.mqtt.payload.PayloadParser;
+import io.sluice.datanode.mqtt.rule.Rules;
 import io.sluice.datanode.rpc.InFlightBytes;
 import io.sluice.datanode.rpc.PortSecurity;
 import io.sluice.datanode.rpc.TcpListener;
@@ -23,6 +24,7 @@ public final class MqttService implements AutoCloseable {
       MqttOptions options,
       Sessions sessions,
       PayloadParser parser,
+      Supplier<Rules> rules,
       MeterRegistry registry,
       MonotonicClock clock,
       WallClock wallClock) {
@@ -32,6 +34,8 @@ public final class MqttService implements AutoCloseable {
             options,
             sessions,
             parser,
+            rules,
+            new RetainedMessages(),
             new MqttThreads(options.handlers()),
             new InFlightBytes(options.budgetBytes()),
             new ArrivalClock(wallClock),

@@ -14,6 +14,7 @@ import io.netty.handler.codec.mqtt.MqttQoS;
 import io.sluice.common.config.BrokerUrl;
 import io.sluice.common.node.NodeProblems;
 import io.sluice.common.status.StatusCode;
+import io.sluice.datanode.mqtt.rule.Rules;
 import io.sluice.datanode.routing.FakeRegionAccess;
 import io.sluice.storage.region.ApplyResult;
 import java.net.InetAddress;
@@ -131,5 +132,46 @@ class BrokerSubscriptionTest extends MqttFixture {
     broker.expect(PUBACK, 1);
 
     assertThat(subscribed()).isFalse();
+  }
+
+  @Test
+  void rulesDecideWhichRetainedMessagesCount() throws Exception {
+    rules =
+        Rules.parse(
+            "[plant/all]\nretained = store\n[plant/new]\nretained = changed\n[#]\nignore = true");
+    MqttPeer broker = accept(MqttQoS.AT_LEAST_ONCE);
+    int id = 0;
+
+    for (String topic : List.of("plant/all", "plant/new", "plant/none")) {
+      for (String value : List.of("1", "1", "2", "1")) {
+        broker.send(message(1, ++id, topic, value, false, true));
+        broker.expect(PUBACK, id);
+      }
+    }
+    broker.send(message(1, ++id, "plant/new", "1"));
+    broker.expect(PUBACK, id);
+
+    assertThat(points("root.plant", "`all`")).hasSize(4);
+    assertThat(points("root.plant", "new")).containsExactly("0=1.0", "1=2.0", "2=1.0", "3=1.0");
+    assertThat(messages("ignored")).isEqualTo(5);
+  }
+
+  @Test
+  void aChangedRetainedMessageIsStoredAfterAFailure() throws Exception {
+    rules = Rules.parse("[#]\nretained = changed");
+    FakeRegionAccess region = region("root.plant");
+    region.beforeEach =
+        () -> {
+          if (count("sluice.mqtt.retries") == 0) {
+            region.answerNext(new ApplyResult.Refused(StatusCode.READ_ONLY, "the disk is full"));
+          }
+        };
+    MqttPeer broker = accept(MqttQoS.AT_LEAST_ONCE);
+
+    broker.send(message(1, 1, "plant/t", "1", false, true));
+
+    broker.expect(PUBACK, 1);
+    assertThat(count("sluice.mqtt.retries")).isPositive();
+    assertThat(points("root.plant", "t")).containsExactly("0=1.0");
   }
 }

@@ -8,6 +8,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.datanode.access.Credentials;
 import io.sluice.datanode.lineprotocol.LineWriter;
 import io.sluice.datanode.mqtt.payload.PayloadParser;
+import io.sluice.datanode.mqtt.rule.Rules;
 import io.sluice.datanode.rights.Account;
 import io.sluice.datanode.routing.FakeRegionAccess;
 import io.sluice.datanode.session.Cursor;
@@ -36,6 +37,7 @@ abstract class MqttFixture {
   final AtomicLong elapsedMs = new AtomicLong();
   final Sessions sessions = cluster.sessions(new NameIsPassword());
   final List<AutoCloseable> opened = new ArrayList<>();
+  volatile Rules rules = Rules.NONE;
 
   private final class NameIsPassword implements Credentials {
     @Override
@@ -59,6 +61,7 @@ abstract class MqttFixture {
             new MqttOptions(4, MESSAGE_BYTES_MAX, 2L * MESSAGE_BYTES_MAX, timeoutMs),
             sessions,
             new PayloadParser(PayloadParser.Format.AUTO, "root", false, ZoneOffset.UTC, lines),
+            () -> rules,
             cluster.meters,
             elapsedMs::get,
             nowMs::get));

@@ -54,11 +54,12 @@ final class JsonTimestamps {
   }
 
   /**
-   * Converts a date and time, or a number whose size tells its unit.
+   * Converts a date and time, or a number.
    *
    * @param zone of a text without an offset
    */
-  static long toMillis(JsonNode value, ZoneId zone) throws MalformedPayloadException {
+  static long toMillis(JsonNode value, ZoneId zone, Precision declared)
+      throws MalformedPayloadException {
     String text = value.asText();
     try {
       if (value.isTextual() && !NUMBER.matcher(text).matches()) {
@@ -68,9 +69,9 @@ final class JsonTimestamps {
       }
       BigDecimal number = new BigDecimal(text);
       long whole = number.toBigInteger().longValueExact();
-      Precision unit = Precision.guess(whole);
+      Precision unit = declared == Precision.GUESSED ? Precision.guess(whole) : declared;
       return unit == Precision.SECONDS
-          ? number.movePointRight(3).longValue()
+          ? number.movePointRight(3).toBigInteger().longValueExact()
           : unit.toMillis(whole);
     } catch (DateTimeException | ArithmeticException | NumberFormatException e) {
       throw new MalformedPayloadException(

@@ -1,10 +1,14 @@
 package io.sluice.datanode.mqtt.payload;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.lineprotocol.LineRows;
 import io.sluice.datanode.lineprotocol.LineWriter;
 import io.sluice.datanode.lineprotocol.Precision;
+import io.sluice.datanode.mqtt.rule.Mapping;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.util.List;
@@ -12,6 +16,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.apache.tsfile.enums.TSDataType;
 
 /** Recognizes the format of a message and reads its rows. Thread-safe. */
 public final class PayloadParser {
@@ -54,21 +59,22 @@ public final class PayloadParser {
   /**
    * Reads a message. An empty payload, which clears a retained message, has no rows.
    *
+   * @param mapping of the topic's rule; null to recognize the format
    * @param arrivalMs asked only if a row has no timestamp
    */
-  public Payload parse(String topic, byte[] payload, LongSupplier arrivalMs) {
+  public Payload parse(String topic, byte[] payload, Mapping mapping, LongSupplier arrivalMs) {
     try {
+      if (mapping != null) {
+        return read(readValue(payload, mapping), mapping, topic, arrivalMs);
+      }
       if (format == Format.LINE || (format == Format.AUTO && isLineProtocol(payload))) {
         LineRows rows = lines.parse(paths.linePrefix(topic), Precision.GUESSED, payload, arrivalMs);
         return new Payload(rows.rows(), List.of(), rows.problem());
       }
       JsonNode json = readValue(payload);
-      if (json.isMissingNode()) {
-        return Payload.EMPTY;
-      }
       return IotdbJson.matches(json)
           ? IotdbJson.read(json, paths.confinement(topic), arrivalMs)
-          : PlainJson.read(json, paths.nodes(topic), zone, arrivalMs);
+          : read(json, Mapping.DEFAULT, topic, arrivalMs);
     } catch (MalformedPayloadException e) {
       return Payload.malformed(e.getMessage());
     }
@@ -88,12 +94,43 @@ public final class PayloadParser {
     return bytes;
   }
 
-  private JsonNode readValue(byte[] payload) throws MalformedPayloadException {
-    // C programs often send the terminator of their string.
-    int length =
-        payload.length > 0 && payload[payload.length - 1] == 0
-            ? payload.length - 1
-            : payload.length;
+  private Payload read(JsonNode json, Mapping mapping, String topic, LongSupplier arrivalMs)
+      throws MalformedPayloadException {
+    return json.isMissingNode()
+        ? Payload.EMPTY
+        : new MappedJson(json, mapping, paths, topic, zone, arrivalMs).read();
+  }
+
+  /** C programs often send the terminator of their string. */
+  private static int length(byte[] payload) {
+    return payload.length > 0 && payload[payload.length - 1] == 0
+        ? payload.length - 1
+        : payload.length;
+  }
+
+  /** If a rule declares texts, a payload without JSON's punctuation is one text. */
+  private static JsonNode readValue(byte[] payload, Mapping mapping)
+      throws MalformedPayloadException {
+    if (mapping.type() == TSDataType.TEXT || mapping.type() == TSDataType.STRING) {
+      try {
+        String text =
+            StandardCharsets.UTF_8
+                .newDecoder()
+                .decode(ByteBuffer.wrap(payload, 0, length(payload)))
+                .toString()
+                .strip();
+        if (!text.isEmpty() && "{[\"".indexOf(text.charAt(0)) < 0) {
+          return TextNode.valueOf(text);
+        }
+      } catch (CharacterCodingException e) {
+        throw new MalformedPayloadException("the payload is not valid UTF-8");
+      }
+    }
+    return readValue(payload);
+  }
+
+  private static JsonNode readValue(byte[] payload) throws MalformedPayloadException {
+    int length = length(payload);
     Optional<JsonNode> word = BareText.read(payload, length);
     if (word.isPresent()) {
       return word.get();

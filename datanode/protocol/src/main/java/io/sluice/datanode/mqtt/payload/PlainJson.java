@@ -1,11 +1,10 @@
 package io.sluice.datanode.mqtt.payload;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.sluice.common.value.Conversions;
 import io.sluice.datanode.lineprotocol.LinePaths;
+import io.sluice.datanode.mqtt.rule.Mapping;
 import io.sluice.datanode.session.TypedRow;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -15,62 +14,45 @@ import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.utils.Binary;
 
 /**
- * Reads JSON of any shape. The path of a value consists of the topic's path and the keys and array
- * indexes that lead to the value.
+ * Reads the values of JSON of any shape. The path of a value consists of its reading's path and the
+ * keys and array indexes that lead to the value.
  */
 final class PlainJson {
   /** The measurement of a value that has no name. */
   private static final String UNNAMED = "value";
 
+  private final Mapping mapping;
   private final List<TypedRow> rows = new ArrayList<>();
 
   /** Why a value was left out, or null. */
   private String problem;
 
-  private PlainJson() {}
+  /** Lets the rows of consecutive readings share one string. */
+  private String lastDevice;
 
-  /**
-   * Reads a message.
-   *
-   * @param topic the nodes of the topic's path
-   */
-  static Payload read(JsonNode json, List<String> topic, ZoneId zone, LongSupplier arrivalMs)
+  PlainJson(Mapping mapping) {
+    this.mapping = mapping;
+  }
+
+  /** Reads the values of a container below a path, or a single value as the series at the path. */
+  void readAt(JsonNode json, List<String> path, LongSupplier timeMs)
       throws MalformedPayloadException {
-    PlainJson reader = new PlainJson();
-    String path = String.join(".", topic);
     if (json.isValueNode()) {
       // A series needs a device below root.
-      int last = topic.size() - 1;
-      Row row = reader.new Row();
-      row.add(last > 1 ? topic.get(last) : UNNAMED, json);
-      reader.add(row, last > 1 ? String.join(".", topic.subList(0, last)) : path, arrivalMs);
-    } else if (json.isArray() && allHaveTimestamps(json)) {
-      for (JsonNode element : json) {
-        try {
-          reader.readReading(element, path, zone, arrivalMs);
-        } catch (MalformedPayloadException e) {
-          reader.leaveOut(e);
-        }
-      }
+      int deviceNodes = Math.max(2, path.size() - 1);
+      Row row = new Row();
+      row.add(path.size() > 2 ? path.get(deviceNodes) : UNNAMED, json);
+      add(row, String.join(".", path.subList(0, deviceNodes)), timeMs);
     } else {
-      reader.readReading(json, path, zone, arrivalMs);
+      String device = String.join(".", path);
+      lastDevice = device.equals(lastDevice) ? lastDevice : device;
+      readContainer(json, lastDevice, timeMs);
     }
-    return new Payload(reader.rows, List.of(), reader.problem);
   }
 
-  private static boolean allHaveTimestamps(JsonNode array) {
-    return array.valueStream().allMatch(element -> JsonTimestamps.key(element) != null);
-  }
-
-  private void readReading(JsonNode json, String device, ZoneId zone, LongSupplier arrivalMs)
-      throws MalformedPayloadException {
-    String key = JsonTimestamps.key(json);
-    if (key == null) {
-      readContainer(json, device, arrivalMs);
-    } else {
-      long timeMs = JsonTimestamps.toMillis(((ObjectNode) json).remove(key), zone);
-      readContainer(json, device, () -> timeMs);
-    }
+  /** Returns all that has been read. */
+  Payload payload() {
+    return new Payload(rows, List.of(), problem);
   }
 
   private void readContainer(JsonNode json, String device, LongSupplier timeMs)
@@ -90,7 +72,7 @@ final class PlainJson {
   }
 
   /** Continues after a part that cannot be read, unless the whole message is too large. */
-  private void leaveOut(MalformedPayloadException cause) throws MalformedPayloadException {
+  void leaveOut(MalformedPayloadException cause) throws MalformedPayloadException {
     Limits.checkRows(rows.size());
     problem = cause.getMessage();
   }
@@ -98,6 +80,9 @@ final class PlainJson {
   /** An empty key adds no level, like an empty level of a topic. */
   private void readMember(String key, JsonNode value, Row row, String device, LongSupplier timeMs)
       throws MalformedPayloadException {
+    if (mapping.omitted().contains(key)) {
+      return;
+    }
     String node = key.isEmpty() ? "" : Limits.checkPath(LinePaths.node(key));
     if (value.isContainerNode()) {
       readContainer(value, key.isEmpty() ? device : Limits.checkPath(device + "." + node), timeMs);
@@ -125,7 +110,10 @@ final class PlainJson {
 
     /** Integers are DOUBLE too, because a sensor that sends 21 may send 21.5 next. */
     void add(String name, JsonNode value) {
-      if (value.isBoolean()) {
+      TSDataType declared = mapping.typeOf(name);
+      if (declared != null && !value.isNull()) {
+        addDeclared(name, declared, value);
+      } else if (value.isBoolean()) {
         add(name, TSDataType.BOOLEAN, value.booleanValue());
       } else if (value.isTextual()) {
         addText(name, value.textValue());
@@ -140,6 +128,19 @@ final class PlainJson {
                 + " is outside the range of INT64. Send it as a string, or with a decimal point to have it rounded";
       } else if (value.isNumber()) {
         add(name, TSDataType.DOUBLE, value.doubleValue());
+      }
+    }
+
+    private void addDeclared(String name, TSDataType type, JsonNode value) {
+      try {
+        add(name, type, DeclaredValues.convert(value, type));
+      } catch (IllegalArgumentException e) {
+        problem =
+            new MalformedPayloadException(
+                    value,
+                    "a value of type %s, which the rule sets for %s".formatted(type, name),
+                    e)
+                .getMessage();
       }
     }
 

@@ -3,6 +3,9 @@ package io.sluice.datanode.mqtt.payload;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.lineprotocol.LinePaths;
+import io.sluice.datanode.mqtt.rule.JsonKey;
+import io.sluice.datanode.mqtt.rule.PathTemplate;
+import io.sluice.datanode.mqtt.rule.TopicFilter;
 import io.sluice.datanode.statement.schema.LegalPath;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,6 +17,12 @@ final class TopicPaths {
 
   private final List<String> prefix;
   private final boolean confined;
+
+  /** Supplies the names that a path takes from a payload. */
+  @FunctionalInterface
+  interface KeyValues {
+    String of(JsonKey key) throws MalformedPayloadException;
+  }
 
   /** Throws if {@code prefix} is neither {@code root} nor a path below it. */
   TopicPaths(String prefix, boolean confined) throws StatusException {
@@ -27,6 +36,29 @@ final class TopicPaths {
     if (confined && Collections.indexOfSubList(nodes, prefix) != 0) {
       throw new MalformedPayloadException(
           "the topic is outside mqtt_path_prefix, and mqtt_confine_to_prefix is true");
+    }
+    return nodes;
+  }
+
+  /** Returns the nodes of a rule's path. Empty levels are skipped. */
+  List<String> nodes(PathTemplate template, String topic, KeyValues keys)
+      throws MalformedPayloadException {
+    List<String> levels = TopicFilter.split(Limits.checkPath(topic));
+    List<String> nodes = new ArrayList<>(template.isAbsolute() ? List.of() : prefix);
+    for (PathTemplate.Part part : template.parts()) {
+      if (part instanceof PathTemplate.Name fixed) {
+        nodes.add(LinePaths.node(fixed.name()));
+      } else if (part instanceof PathTemplate.Key key) {
+        nodes.add(LinePaths.node(Limits.checkPath(keys.of(key.key()))));
+      } else if (part instanceof PathTemplate.Levels range) {
+        levels.subList(range.from(), Math.min(range.to(), levels.size())).stream()
+            .filter(level -> !level.isEmpty())
+            .forEach(level -> nodes.add(LinePaths.node(level)));
+      }
+    }
+    Limits.checkPath(String.join(".", nodes));
+    if (nodes.size() < 2) {
+      throw new MalformedPayloadException("the topic has no level from which to make a path");
     }
     return nodes;
   }

@@ -28,7 +28,7 @@ class PayloadParserTest {
 
   private Payload parse(String topic, byte[] payload) throws StatusException {
     return new PayloadParser(format, prefix, confined, ZoneOffset.ofHours(1), lines)
-        .parse(topic, payload, () -> ARRIVAL_MS);
+        .parse(topic, payload, null, () -> ARRIVAL_MS);
   }
 
   private Payload parse(String topic, String payload) throws StatusException {

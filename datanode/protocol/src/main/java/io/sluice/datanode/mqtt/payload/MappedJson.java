@@ -1,0 +1,160 @@
+package io.sluice.datanode.mqtt.payload;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sluice.datanode.lineprotocol.LinePaths;
+import io.sluice.datanode.mqtt.rule.JsonKey;
+import io.sluice.datanode.mqtt.rule.Mapping;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Reads JSON as a rule describes it. It finds the readings of a message and the path, timestamp and
+ * values of each one, and leaves the values to {@link PlainJson}.
+ */
+final class MappedJson {
+  private static final Pattern INDEX = Pattern.compile("\\d{1,9}");
+
+  private final JsonNode message;
+  private final Mapping mapping;
+  private final List<JsonKey> pathKeys;
+  private final TopicPaths paths;
+  private final String topic;
+  private final ZoneId zone;
+  private final LongSupplier arrivalMs;
+  private final PlainJson values;
+
+  MappedJson(
+      JsonNode message,
+      Mapping mapping,
+      TopicPaths paths,
+      String topic,
+      ZoneId nodeZone,
+      LongSupplier arrivalMs) {
+    this.message = message;
+    this.mapping = mapping;
+    this.pathKeys = mapping.path() == null ? List.of() : mapping.path().keys();
+    this.paths = paths;
+    this.topic = topic;
+    this.zone = Objects.requireNonNullElse(mapping.time().zone(), nodeZone);
+    this.arrivalMs = arrivalMs;
+    this.values = new PlainJson(mapping);
+  }
+
+  Payload read() throws MalformedPayloadException {
+    for (JsonNode reading : readings()) {
+      try {
+        read(reading);
+      } catch (MalformedPayloadException e) {
+        values.leaveOut(e);
+      }
+    }
+    return values.payload();
+  }
+
+  private Iterable<JsonNode> readings() throws MalformedPayloadException {
+    if (mapping.arrayKey() != null) {
+      JsonNode array = find(message, mapping.arrayKey());
+      if (!array.isArray()) {
+        throw new MalformedPayloadException(
+            "the message has no array \"%s\", which the rule's array_key names"
+                .formatted(mapping.arrayKey()));
+      }
+      return array;
+    }
+    boolean ofReadings =
+        message.isArray()
+            && (!pathKeys.isEmpty()
+                || !mapping.valueKeys().isEmpty()
+                || message.valueStream().allMatch(element -> timeKey(element) != null));
+    return ofReadings ? message : List.of(message);
+  }
+
+  private void read(JsonNode reading) throws MalformedPayloadException {
+    List<String> path =
+        mapping.path() == null
+            ? paths.nodes(topic)
+            : paths.nodes(mapping.path(), topic, key -> nodeName(reading, key));
+    JsonKey timeKey = timeKey(reading);
+    LongSupplier timeMs =
+        timeKey == null ? timeMs(message, timeKey(message)) : timeMs(reading, timeKey);
+    pathKeys.forEach(key -> remove(reading, key));
+    if (timeKey != null) {
+      remove(reading, timeKey);
+    }
+    List<JsonKey> keys = mapping.valueKeys();
+    if (keys.isEmpty()) {
+      values.readAt(reading, path, timeMs);
+    } else if (keys.stream().allMatch(key -> find(reading, key).isMissingNode())) {
+      throw new MalformedPayloadException(
+          "a reading has none of the keys %s, which the rule's value_keys names".formatted(keys));
+    } else if (keys.size() == 1) {
+      values.readAt(find(reading, keys.get(0)), path, timeMs);
+    } else {
+      for (JsonKey key : keys) {
+        JsonNode value = find(reading, key);
+        values.readAt(value, value.isValueNode() ? below(path, key) : path, timeMs);
+      }
+    }
+  }
+
+  private static List<String> below(List<String> path, JsonKey key) {
+    return Stream.concat(path.stream(), Stream.of(LinePaths.node(key.last()))).toList();
+  }
+
+  private String nodeName(JsonNode reading, JsonKey key) throws MalformedPayloadException {
+    JsonNode name = find(reading, key);
+    if (name.isMissingNode()) {
+      name = find(message, key);
+    }
+    if (!name.isValueNode() || name.isNull() || name.asText().isEmpty()) {
+      throw new MalformedPayloadException(
+          "a reading has no text or number \"%s\", which the rule's path needs".formatted(key));
+    }
+    return name.asText();
+  }
+
+  /** Returns the key that holds the timestamp, or null if there is none. */
+  private JsonKey timeKey(JsonNode json) {
+    JsonKey key = mapping.time().key();
+    if (key != null) {
+      JsonNode time = find(json, key);
+      return time.isMissingNode() || time.isNull() ? null : key;
+    }
+    String customary = mapping.time().none() ? null : JsonTimestamps.key(json);
+    return customary == null ? null : new JsonKey(List.of(customary));
+  }
+
+  private LongSupplier timeMs(JsonNode json, JsonKey key) throws MalformedPayloadException {
+    if (key == null) {
+      return arrivalMs;
+    }
+    long timeMs = JsonTimestamps.toMillis(find(json, key), zone, mapping.time().unit());
+    return timeMs < mapping.time().notBeforeMs() ? arrivalMs : () -> timeMs;
+  }
+
+  private static JsonNode find(JsonNode json, JsonKey key) {
+    return find(json, key.names());
+  }
+
+  private static JsonNode find(JsonNode json, List<String> names) {
+    JsonNode found = json;
+    for (String name : names) {
+      found =
+          found.isArray() && INDEX.matcher(name).matches()
+              ? found.path(Integer.parseInt(name))
+              : found.path(name);
+    }
+    return found;
+  }
+
+  private static void remove(JsonNode json, JsonKey key) {
+    if (find(json, key.names().subList(0, key.names().size() - 1)) instanceof ObjectNode parent) {
+      parent.remove(key.last());
+    }
+  }
+}

@@ -1,0 +1,33 @@
+package io.sluice.datanode.mqtt.rule;
+
+import io.sluice.common.path.PathPattern;
+import java.util.List;
+
+/** The place of a value in JSON: the keys and array indexes that lead to it. */
+public record JsonKey(List<String> names) {
+  /** Reads names that are separated by dots. A name in backquotes may contain dots. */
+  static JsonKey parse(String text) {
+    try {
+      return new JsonKey(PathPattern.split(text).stream().map(JsonKey::unquote).toList());
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(
+          "'%s' is not a key such as ts or params.ts".formatted(text), e);
+    }
+  }
+
+  static String unquote(String name) {
+    return name.length() > 2 && name.startsWith("`") && name.endsWith("`")
+        ? name.substring(1, name.length() - 1).replace("``", "`")
+        : name;
+  }
+
+  /** Returns the name of the innermost key. */
+  public String last() {
+    return names.get(names.size() - 1);
+  }
+
+  @Override
+  public String toString() {
+    return String.join(".", names);
+  }
+}

@@ -1,0 +1,25 @@
+package io.sluice.datanode.mqtt.rule;
+
+/**
+ * What happens to the messages whose topics match a filter.
+ *
+ * @param line where the rule begins in its file; 0 for {@link #DEFAULT}
+ * @param mapping null if the format of each payload is recognized as without a rule
+ */
+public record Rule(
+    TopicFilter filter, int line, boolean ignored, Retained retained, Mapping mapping) {
+
+  /** Applies to the topics that no rule matches. */
+  public static final Rule DEFAULT =
+      new Rule(TopicFilter.parse("#"), 0, false, Retained.DEFAULT, null);
+
+  /** What happens to a message that has the retain flag. */
+  public enum Retained {
+    /** Stored if a client publishes it, and ignored if a broker sends it. */
+    DEFAULT,
+    STORE,
+    IGNORE,
+    /** Stored unless it repeats the last message of its topic. */
+    CHANGED
+  }
+}

@@ -1,0 +1,69 @@
+package io.sluice.datanode.mqtt.rule;
+
+import java.util.List;
+
+/** An MQTT topic filter: {@code +} matches one level, and {@code #} all remaining levels. */
+public record TopicFilter(List<String> levels) {
+  private static final String ONE = "+";
+  private static final String REST = "#";
+
+  /**
+   * Reads a filter.
+   *
+   * @throws IllegalArgumentException if a wildcard is not a whole level, or {@code #} is not last
+   */
+  public static TopicFilter parse(String text) {
+    List<String> levels = split(text);
+    boolean valid = !text.isEmpty();
+    for (int i = 0; i < levels.size(); i++) {
+      String level = levels.get(i);
+      valid &=
+          level.equals(ONE)
+              || (level.equals(REST) && i == levels.size() - 1)
+              || (!level.contains(ONE) && !level.contains(REST));
+    }
+    if (!valid) {
+      throw new IllegalArgumentException(
+          "'%s' is not a topic filter such as plant/+/temperature or plant/#".formatted(text));
+    }
+    return new TopicFilter(levels);
+  }
+
+  /** Returns the levels of a topic, including the empty ones. */
+  public static List<String> split(String topic) {
+    return List.of(topic.split("/", -1));
+  }
+
+  /** Returns the number of levels before {@code #}, which every matching topic has. */
+  int fixedLevels() {
+    return levels.size() - (endsWithRest() ? 1 : 0);
+  }
+
+  boolean endsWithRest() {
+    return levels.get(levels.size() - 1).equals(REST);
+  }
+
+  boolean matches(List<String> topic) {
+    int fixed = fixedLevels();
+    if (endsWithRest() ? topic.size() < fixed : topic.size() != fixed) {
+      return false;
+    }
+    for (int i = 0; i < fixed; i++) {
+      if (!levels.get(i).equals(ONE) && !levels.get(i).equals(topic.get(i))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Returns whether this filter matches every topic that the other one matches. */
+  boolean covers(TopicFilter other) {
+    return (endsWithRest() || !other.endsWithRest())
+        && matches(other.levels.subList(0, other.fixedLevels()));
+  }
+
+  @Override
+  public String toString() {
+    return String.join("/", levels);
+  }
+}

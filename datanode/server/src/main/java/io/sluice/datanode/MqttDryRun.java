@@ -1,0 +1,117 @@
+package io.sluice.datanode;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.common.config.MqttParameters;
+import io.sluice.common.config.Settings;
+import io.sluice.common.config.SettingsException;
+import io.sluice.common.file.FileTrouble;
+import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.WallClock;
+import io.sluice.datanode.lineprotocol.LineWriter;
+import io.sluice.datanode.mqtt.payload.Payload;
+import io.sluice.datanode.mqtt.rule.Rule;
+import io.sluice.datanode.session.TextRow;
+import io.sluice.datanode.session.TypedRow;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * {@code ./sluice mqtt-dry-run}: shows the points that a message would become under the
+ * configuration files. It needs no running node and writes nothing.
+ */
+public final class MqttDryRun {
+  /** Stands for the time of arrival, which only a real message has. */
+  private static final long ARRIVAL = Long.MIN_VALUE;
+
+  private MqttDryRun() {}
+
+  /** Takes a topic and a payload, which is read from standard input if it is {@code -}. */
+  public static void main(String[] arguments) {
+    try {
+      Settings settings =
+          Settings.read(
+              Path.of(System.getProperty("sluice.conf", "conf")),
+              Path.of(System.getProperty("sluice.home", "")),
+              System.getenv());
+      byte[] payload =
+          arguments[1].equals("-")
+              ? System.in.readNBytes(settings.get(MqttParameters.MESSAGE_BYTES_MAX) + 1)
+              : arguments[1].getBytes(StandardCharsets.UTF_8);
+      System.exit(run(settings, arguments[0], payload, System.out::println) ? 0 : 1);
+    } catch (IOException | SettingsException e) {
+      System.err.println("sluice: " + FileTrouble.textOf(e));
+      System.exit(2);
+    }
+  }
+
+  /** Prints the report, and returns false if all or a part of the message would be rejected. */
+  static boolean run(Settings settings, String topic, byte[] message, Consumer<String> out)
+      throws IOException {
+    if (topic.isEmpty() || topic.contains("+") || topic.contains("#")) {
+      throw new IOException("the topic of a message cannot be empty or contain + or #");
+    }
+    Path file = settings.confFile(MqttRulesFile.NAME);
+    Rule rule = MqttRulesFile.read(file).rules().match(topic);
+    if (rule.line() > 0) {
+      out.accept("Rule [%s] in line %d".formatted(rule.filter(), rule.line()));
+    } else {
+      out.accept(Files.exists(file) ? "No rule matches." : "There is no file " + file + ".");
+    }
+    if (rule.ignored()) {
+      out.accept("The message is ignored.");
+      return true;
+    }
+    LineWriter lines =
+        new LineWriter(new SimpleMeterRegistry(), WallClock.SYSTEM, MonotonicClock.SYSTEM);
+    Payload payload =
+        message.length > settings.get(MqttParameters.MESSAGE_BYTES_MAX)
+            ? Payload.malformed("the message exceeds mqtt_max_message_size")
+            : MqttStartup.parser(settings, lines)
+                .parse(topic, message, rule.mapping(), () -> ARRIVAL);
+    print(payload, out);
+    if (payload.problem() != null) {
+      out.accept(
+          (payload.rowCount() == 0 ? "Rejected: " : "Partly rejected: ") + payload.problem());
+    } else if (payload.rowCount() == 0) {
+      out.accept("The message has no values.");
+    }
+    return payload.problem() == null;
+  }
+
+  private static void print(Payload payload, Consumer<String> out) {
+    Set<String> seen = new HashSet<>();
+    BiConsumer<String, String> print =
+        (point, value) ->
+            out.accept(
+                point + "  " + value + (seen.add(point) ? "" : "  (replaces a value above)"));
+    for (TypedRow row : payload.typed()) {
+      for (int i = 0; i < row.values().size(); i++) {
+        if (row.values().get(i) != null) {
+          print.accept(
+              point(row.device(), row.measurements().get(i), row.timeMs()),
+              row.types().get(i) + "  " + row.values().get(i));
+        }
+      }
+    }
+    for (TextRow row : payload.texts()) {
+      for (int i = 0; i < row.values().size(); i++) {
+        print.accept(
+            point(row.device(), row.measurements().get(i), row.timeMs()),
+            "inferred  " + row.values().get(i));
+      }
+    }
+  }
+
+  private static String point(String device, String measurement, long timeMs) {
+    return "%s.%s  %s"
+        .formatted(
+            device, measurement, timeMs == ARRIVAL ? "arrival" : Instant.ofEpochMilli(timeMs));
+  }
+}
