@@ -58,6 +58,9 @@
     <archunit.version>1.5.0</archunit.version>
     <selenium.version>4.53.0</selenium.version>
     <influxdb-client.version>7.1.0</influxdb-client.version>
+    <tahu.version>1.0.7</tahu.version>
+    <protobuf.version>3.25.5</protobuf.version>
+    <paho.version>1.2.5</paho.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <google-java-format.version>1.28.0</google-java-format.version>
 
@@ -150,6 +153,10 @@
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>${selenium.version}</version></dependency>
       <dependency><groupId>com.influxdb</groupId><artifactId>influxdb-client-java</artifactId><version>${influxdb-client.version}</version></dependency>
+      <!-- Tests encode Sparkplug payloads with Tahu, which needs only protobuf-java for that. -->
+      <dependency><groupId>org.eclipse.tahu</groupId><artifactId>tahu-core</artifactId><version>${tahu.version}</version><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+      <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>${protobuf.version}</version></dependency>
+      <dependency><groupId>org.eclipse.paho</groupId><artifactId>org.eclipse.paho.client.mqttv3</artifactId><version>${paho.version}</version></dependency>
       <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-junit-jupiter</artifactId><version>${testcontainers.version}</version></dependency>
     </dependencies>
   </dependencyManagement>

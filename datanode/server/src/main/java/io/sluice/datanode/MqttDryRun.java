@@ -9,10 +9,15 @@ import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.lineprotocol.LineWriter;
 import io.sluice.datanode.mqtt.payload.Payload;
+import io.sluice.datanode.mqtt.payload.PayloadParser;
 import io.sluice.datanode.mqtt.rule.Rule;
+import io.sluice.datanode.mqtt.rule.Rules;
+import io.sluice.datanode.mqtt.sparkplug.SparkplugReader;
+import io.sluice.datanode.mqtt.sparkplug.core.SparkplugTopic;
 import io.sluice.datanode.session.TextRow;
 import io.sluice.datanode.session.TypedRow;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,23 +63,18 @@ public final class MqttDryRun {
       throw new IOException("the topic of a message cannot be empty or contain + or #");
     }
     Path file = settings.confFile(MqttRulesFile.NAME);
-    Rule rule = MqttRulesFile.read(file).rules().match(topic);
+    Rules rules = MqttRulesFile.read(file).rules();
+    Rule rule = rules.match(topic);
     if (rule.line() > 0) {
       out.accept("Rule [%s] in line %d".formatted(rule.filter(), rule.line()));
     } else {
       out.accept(Files.exists(file) ? "No rule matches." : "There is no file " + file + ".");
     }
-    if (rule.ignored()) {
+    Payload payload = rule.ignored() ? null : read(settings, rules, topic, message);
+    if (payload == null) {
       out.accept("The message is ignored.");
       return true;
     }
-    LineWriter lines =
-        new LineWriter(new SimpleMeterRegistry(), WallClock.SYSTEM, MonotonicClock.SYSTEM);
-    Payload payload =
-        message.length > settings.get(MqttParameters.MESSAGE_BYTES_MAX)
-            ? Payload.malformed("the message exceeds mqtt_max_message_size")
-            : MqttStartup.parser(settings, lines)
-                .parse(topic, message, rule.mapping(), () -> ARRIVAL);
     print(payload, out);
     if (payload.problem() != null) {
       out.accept(
@@ -83,6 +83,27 @@ public final class MqttDryRun {
       out.accept("The message has no values.");
     }
     return payload.problem() == null;
+  }
+
+  /** Returns null if the message is ignored. */
+  private static Payload read(Settings settings, Rules rules, String topic, byte[] message)
+      throws IOException {
+    int bytesMax = settings.get(MqttParameters.MESSAGE_BYTES_MAX);
+    if (message.length > bytesMax) {
+      return Payload.malformed("the message exceeds mqtt_max_message_size=" + bytesMax);
+    }
+    PayloadParser parser =
+        MqttStartup.parser(
+            settings,
+            new LineWriter(new SimpleMeterRegistry(), WallClock.SYSTEM, MonotonicClock.SYSTEM));
+    if (!SparkplugTopic.isSparkplug(topic)) {
+      return parser.parse(topic, message, rules.match(topic).mapping(), () -> ARRIVAL);
+    }
+    return new SparkplugReader(parser, bytesMax)
+        .preview(
+            new SparkplugReader.Delivery(
+                topic, ByteBuffer.wrap(message), null, false, node -> ARRIVAL),
+            rules);
   }
 
   private static void print(Payload payload, Consumer<String> out) {

@@ -1,6 +1,7 @@
 package io.sluice.datanode;
 
 import io.sluice.common.config.MqttParameters;
+import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.node.NodeProblems;
 import io.sluice.common.status.StatusException;
@@ -70,9 +71,13 @@ final class MqttStartup {
               + " there can overwrite any series. Set mqtt_confine_to_prefix=true, or set"
               + " mqtt_broker_write_user to a user with fewer privileges.");
     }
-    broker.ifPresent(
-        options ->
-            service.subscribe(options, () -> node.certificates.identity().connecting(), problems));
+    if (broker.isPresent()) {
+      service.subscribe(
+          broker.get(),
+          () -> node.certificates.identity().connecting(),
+          problems,
+          settings.folder(Parameters.DN_SYSTEM_DIR));
+    }
   }
 
   private static Optional<BrokerOptions> broker(Settings settings, ClusterServices cluster)

@@ -1,7 +1,11 @@
 package io.sluice.it.mqtt;
 
+import static io.sluice.datanode.mqtt.sparkplug.TahuPayloads.historical;
+import static io.sluice.datanode.mqtt.sparkplug.TahuPayloads.value;
+import static io.sluice.datanode.mqtt.sparkplug.TahuPayloads.withQuality;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.tls.TestAuthority;
@@ -14,6 +18,7 @@ import io.sluice.tools.mqtt.MqttPublisher;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -69,7 +74,7 @@ class MqttIT {
                     "mqtt_broker_url",
                     "mqtts://127.0.0.1:" + ports.get(2),
                     "mqtt_broker_topics",
-                    "broker/#, $share/sluice/other/+",
+                    "broker/#, spBv1.0/#, $share/sluice/other/+",
                     "enable_thrift_ssl",
                     "true",
                     "thrift_ssl_accept_plain_clients",
@@ -250,6 +255,82 @@ class MqttIT {
     }
     patiently().until(() -> values("v", "root.broker").contains((BROKER_MESSAGES - 1) + ".0"));
     assertThat(values("v", "root.broker")).isEqualTo(counted(BROKER_MESSAGES));
+  }
+
+  @Test
+  void loadConfigurationAppliesRulesAndKeepsThemAfterAMistake() throws Exception {
+    Path file = node.home().resolve("conf/mqtt-rules.conf");
+    try (Sql sql = Sql.at(node)) {
+      Files.writeString(
+          file, "[tags/+]\npath = root.plant.{2}.{tag}\nvalue_keys = value\nretained = changed");
+      sql.run("LOAD CONFIGURATION");
+      Files.writeString(file, "[tags/+]\ntime_unit = days");
+      assertThatThrownBy(() -> sql.run("LOAD CONFIGURATION"))
+          .hasMessageContaining("line 2: time_unit");
+
+      for (int i = 0; i < 2; i++) {
+        publish(
+            port,
+            ROOT + "-q 1 -r -t tags/line1 -s",
+            "[{\"tag\":\"flow\",\"value\":3.5},{\"tag\":\"fill\",\"value\":81.5}]");
+      }
+    } finally {
+      Files.delete(file);
+    }
+
+    assertThat(values("flow", "root.plant.line1")).containsExactly("3.5");
+    assertThat(values("`fill`", "root.plant.line1")).containsExactly("81.5");
+  }
+
+  private static void awaitValues(String measurement, String device, String... expected) {
+    patiently()
+        .untilAsserted(() -> assertThat(values(measurement, device)).containsExactly(expected));
+  }
+
+  @Test
+  void sparkplugSurvivesAKillBetweenABirthAndItsData() throws Exception {
+    try (EdgeNodeClient queued = new EdgeNodeClient(brokerPort, "queued", 1);
+        EdgeNodeClient same = new EdgeNodeClient(brokerPort, "same", 0);
+        EdgeNodeClient moved = new EdgeNodeClient(brokerPort, "moved", 0)) {
+      queued.birth("flow", "bar");
+      same.birth("flow", "bar");
+      moved.birth("flow", "bar");
+      queued.skipMessage();
+      queued.data(5, value(1, 0.5));
+      patiently().until(queued::takeRebirthRequest);
+      queued.birth("flow", "bar");
+      awaitValues("flow", "root.works.queued.pump", "0.5");
+      awaitValues("@online", "root.works.same.pump", "true");
+      awaitValues("@online", "root.works.moved.pump", "true");
+      same.skipMessage();
+      same.data(5, value(1, 0.5));
+      patiently().until(() -> metric("sluice_mqtt_sparkplug_held_values") == 1);
+
+      node.kill9();
+      queued.data(10, value(1, 1), withQuality(0, value(2, 2)));
+      queued.birth("bar", "flow");
+      queued.data(20, value(1, 3), historical(7, value(2, 4)));
+      moved.birth("bar", "flow");
+      moved.flush();
+      node.start();
+      awaitSubscribed(1);
+      same.data(10, value(1, 1));
+      moved.data(10, value(1, 1));
+      patiently().until(same::takeRebirthRequest);
+      patiently().until(moved::takeRebirthRequest);
+      same.birth("flow", "bar");
+      moved.birth("bar", "flow");
+      moved.data(20, value(1, 2));
+
+      awaitValues("flow", "root.works.queued.pump", "0.5", "4.0", "1.0");
+      awaitValues("bar", "root.works.queued.pump", "2.0", "3.0");
+      awaitValues("bar", "root.works.queued.pump WHERE bar@quality = 192", "3.0");
+      awaitValues("flow", "root.works.same.pump", "0.5", "1.0");
+      awaitValues("bar", "root.works.moved.pump", "2.0");
+      awaitValues("`1`", "root.works.moved.pump.@unresolved", "1.0");
+      awaitValues("flow", "root.works.moved.pump");
+    }
+    awaitValues("@online", "root.works.moved.pump", "true", "true", "false");
   }
 
   private static Void publishToBroker(int from, int to) throws Exception {

@@ -157,7 +157,10 @@ final class NodeCopy {
 
   /** Copies the small files of a directory, each of which the node replaces atomically. */
   private void copyStateFiles(Path directory, String name) throws IOException {
-    Predicate<String> durable = file -> !file.endsWith("lock") && !file.endsWith(".new");
+    // Without sparkplug.current, a restored node knows that it may have missed births.
+    Predicate<String> durable =
+        file ->
+            !file.endsWith("lock") && !file.endsWith(".new") && !file.equals("sparkplug.current");
     files.putAll(copier.copyDirectory(directory, name, durable));
   }
 

@@ -23,12 +23,14 @@ import java.util.concurrent.TimeUnit;
 final class BrokerConnection extends MqttConnection {
   private static final int KEEP_ALIVE_SECONDS = 60;
   private static final int PING_SECONDS = 20;
+  private static final long BIRTH_CHECK_MS = 1_000;
 
   private final BrokerSubscription subscription;
   private final BrokerOptions options;
   private final Session session;
   private Future<?> pings;
   private boolean reported;
+  private boolean birthCheckScheduled;
 
   /** The connection closes {@code session} if it has become active. */
   BrokerConnection(
@@ -90,18 +92,34 @@ final class BrokerConnection extends MqttConnection {
               .formatted(code));
       return;
     }
+    boolean sessionPresent = connAck.variableHeader().isSessionPresent();
+    framer.pause(true);
+    context
+        .threads()
+        .call(
+            context.threads().writes(),
+            () -> {
+              subscription.sparkplug().connected(sessionPresent);
+              return sessionPresent;
+            },
+            this::subscribe);
+  }
+
+  private void subscribe(boolean sessionPresent) {
+    Redeliveries.Scope scope = subscription.connected(sessionPresent);
+    if (!isOpen()) {
+      return;
+    }
     MqttMessageBuilders.SubscribeBuilder subscribe = MqttMessageBuilders.subscribe().messageId(1);
     options.topics().forEach(topic -> subscribe.addSubscription(MqttQoS.AT_LEAST_ONCE, topic));
     ctx.write(subscribe.build());
-    receive(
-        session,
-        subscription.connected(connAck.variableHeader().isSessionPresent()),
-        subscription.messages());
+    receive(session, scope, subscription.messages());
   }
 
   private void subscribed(List<Integer> granted) {
     if (granted.size() == options.topics().size()) {
       subscription.subscribed(granted);
+      requestBirths();
     } else {
       fail(Fault.PROTOCOL, "its SUBACK packet does not match the subscription");
     }
@@ -109,13 +127,32 @@ final class BrokerConnection extends MqttConnection {
 
   @Override
   MessageWriter writer(SessionWriter target) {
-    return new MessageWriter(target, context, true);
+    return new MessageWriter(target, context, subscription.sparkplug());
   }
 
   /** Also acknowledges a rejected message, which would otherwise block all later ones. */
   @Override
   public void completed(Message message, MessageOutcome outcome, boolean last) {
     acknowledge(message, SUCCESS, MqttProperties.NO_PROPERTIES);
+    requestBirths();
+  }
+
+  /** Publishes the due rebirth requests, and repeats that for as long as a birth is missing. */
+  private void requestBirths() {
+    if (birthCheckScheduled || !isOpen() || !subscription.sparkplug().needsBirths()) {
+      return;
+    }
+    subscription.takeRebirthRequests().forEach(ctx::write);
+    ctx.flush();
+    birthCheckScheduled = true;
+    ctx.executor()
+        .schedule(
+            () -> {
+              birthCheckScheduled = false;
+              requestBirths();
+            },
+            BIRTH_CHECK_MS,
+            TimeUnit.MILLISECONDS);
   }
 
   @Override

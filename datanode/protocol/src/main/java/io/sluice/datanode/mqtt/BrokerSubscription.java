@@ -1,18 +1,25 @@
 package io.sluice.datanode.mqtt;
 
+import io.micrometer.core.instrument.Counter;
 import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.codec.mqtt.MqttMessageBuilders;
+import io.netty.handler.codec.mqtt.MqttPublishMessage;
 import io.netty.handler.codec.mqtt.MqttQoS;
 import io.netty.handler.ssl.SslContext;
 import io.sluice.common.net.NetworkBuffers;
 import io.sluice.common.net.RefusalLog;
 import io.sluice.common.node.NodeProblems;
+import io.sluice.datanode.mqtt.sparkplug.SparkplugCodec;
+import io.sluice.datanode.mqtt.sparkplug.SparkplugHost;
 import io.sluice.datanode.session.Session;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -35,6 +42,8 @@ final class BrokerSubscription {
   private final MqttMetrics.Messages messages;
   private final RefusalLog logged;
   private final NodeProblems problems;
+  private final SparkplugHost sparkplug;
+  private final Counter rebirthRequests;
 
   /** Null before the first connection. */
   private Redeliveries.Scope scope;
@@ -50,14 +59,22 @@ final class BrokerSubscription {
   private record Preparation(Login login, InetSocketAddress address, SslContext tls) {}
 
   BrokerSubscription(
-      MqttContext context, BrokerOptions options, Supplier<SslContext> tls, NodeProblems problems) {
+      MqttContext context,
+      BrokerOptions options,
+      Supplier<SslContext> tls,
+      NodeProblems problems,
+      SparkplugHost sparkplug) {
+    this.sparkplug = sparkplug;
     this.problems = problems;
     this.context = context;
     this.options = options;
     this.tls = tls;
     this.messages = context.metrics().messages("broker");
     this.logged = new RefusalLog(context.clock());
+    this.rebirthRequests = context.metrics().rebirthRequests();
     context.metrics().subscribed(() -> subscribed ? 1 : 0);
+    context.metrics().heldValues(sparkplug::heldValues);
+    context.metrics().unresolvedValues(); // Registers it before its first increment.
   }
 
   /** Begins a connection attempt. May be called on any thread. */
@@ -122,6 +139,26 @@ final class BrokerSubscription {
 
   MqttMetrics.Messages messages() {
     return messages;
+  }
+
+  SparkplugHost sparkplug() {
+    return sparkplug;
+  }
+
+  /** Returns the rebirth requests that must be published now. */
+  List<MqttPublishMessage> takeRebirthRequests() {
+    List<MqttPublishMessage> requests = new ArrayList<>();
+    for (String topic : sparkplug.takeDueRequests()) {
+      byte[] payload = SparkplugCodec.rebirthRequest(context.wallClock().nowMs());
+      requests.add(
+          MqttMessageBuilders.publish()
+              .topicName(topic)
+              .qos(MqttQoS.AT_MOST_ONCE)
+              .payload(Unpooled.wrappedBuffer(payload))
+              .build());
+    }
+    rebirthRequests.increment(requests.size());
+    return requests;
   }
 
   /** Returns the state of the session that the broker has resumed or created. */

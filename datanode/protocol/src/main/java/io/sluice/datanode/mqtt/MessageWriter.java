@@ -1,16 +1,23 @@
 package io.sluice.datanode.mqtt;
 
+import io.netty.handler.codec.mqtt.MqttQoS;
+import io.sluice.common.file.FileTrouble;
 import io.sluice.common.memory.HeapBudget;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.mqtt.payload.Payload;
 import io.sluice.datanode.mqtt.payload.PayloadParser;
 import io.sluice.datanode.mqtt.rule.Rule;
+import io.sluice.datanode.mqtt.sparkplug.SparkplugHost;
+import io.sluice.datanode.mqtt.sparkplug.SparkplugReader;
+import io.sluice.datanode.mqtt.sparkplug.core.SparkplugTopic;
 import io.sluice.datanode.session.LogText;
 import io.sluice.datanode.session.SessionWriter;
 import io.sluice.datanode.session.TextRow;
 import io.sluice.datanode.session.TypedRow;
 import io.sluice.datanode.write.WriteOutcome;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -26,15 +33,27 @@ final class MessageWriter {
 
   private final SessionWriter writer;
   private final MqttContext context;
-  private final boolean fromBroker;
 
-  /** A message with its rows. The rule is null if the message is ignored. */
-  private record Parsed(Message message, Rule rule, Payload payload) {}
+  /** Null for the connection of a client. */
+  private final SparkplugHost sparkplug;
 
-  MessageWriter(SessionWriter writer, MqttContext context, boolean fromBroker) {
-    this.fromBroker = fromBroker;
+  /**
+   * A message with its rows.
+   *
+   * @param payload null if the message is ignored
+   * @param effect null unless the message is part of a batch of {@link SparkplugHost}
+   */
+  private record Parsed(
+      Message message, Rule.Retained retained, Payload payload, SparkplugReader.Effect effect) {
+    Payload rows() {
+      return payload == null ? Payload.EMPTY : payload;
+    }
+  }
+
+  MessageWriter(SessionWriter writer, MqttContext context, SparkplugHost sparkplug) {
     this.writer = writer;
     this.context = context;
+    this.sparkplug = sparkplug;
   }
 
   /** Returns whether a message is stored or can never be stored. */
@@ -45,23 +64,33 @@ final class MessageWriter {
   /** Returns the outcomes in order. They end with the first message that must be written again. */
   List<MessageOutcome> write(List<Message> batch) {
     try (HeapBudget.Lease lease = context.sessions().decoding().lease()) {
+      SparkplugHost.Batch edgeNodes = sparkplug == null ? null : sparkplug.batch();
       List<Parsed> parsed = new ArrayList<>(batch.size());
       for (Message message : batch) {
-        parsed.add(parse(message, lease));
+        parsed.add(parse(message, edgeNodes, lease));
       }
       List<WriteOutcome> written = new ArrayList<>(batch.size());
-      for (List<Payload> run : runs(parsed.stream().map(Parsed::payload).toList())) {
+      for (List<Payload> run : runs(parsed.stream().map(Parsed::rows).toList())) {
         written.addAll(writeTogether(run));
       }
+      int done = (int) written.stream().takeWhile(MessageWriter::isFinal).count();
+      if (edgeNodes != null) {
+        edgeNodes.commit(
+            (int) parsed.stream().limit(done).filter(one -> one.effect() != null).count());
+      }
       List<MessageOutcome> outcomes = new ArrayList<>(batch.size());
-      for (int i = 0; i < batch.size(); i++) {
-        if (!isFinal(written.get(i))) {
-          outcomes.add(MessageOutcome.failed(written.get(i)));
-          break;
-        }
+      for (int i = 0; i < done; i++) {
         outcomes.add(conclude(parsed.get(i), written.get(i)));
       }
+      if (done < batch.size()) {
+        outcomes.add(MessageOutcome.failed(written.get(done)));
+      }
       return outcomes;
+    } catch (IOException e) {
+      String cause = "the state of Sparkplug cannot be saved: " + FileTrouble.textOf(e);
+      context.log().warn("spBv1.0/#", cause);
+      return List.of(
+          MessageOutcome.failed(new WriteOutcome(StatusCode.INTERNAL_ERROR, cause, true)));
     } catch (StatusException e) {
       return List.of(MessageOutcome.failed(WriteOutcome.refused(e)));
     } catch (RuntimeException e) {
@@ -73,20 +102,24 @@ final class MessageWriter {
 
   /** Counts and logs what went wrong with a message that is not written again. */
   private MessageOutcome conclude(Parsed parsed, WriteOutcome written) {
-    if (parsed.rule() == null) {
+    if (parsed.payload() == null) {
       return MessageOutcome.IGNORED;
     }
     Message message = parsed.message();
     Payload payload = parsed.payload();
     if (written.done() && payload.problem() == null) {
-      context.retained().stored(message, parsed.rule().retained());
+      context.retained().stored(message, parsed.retained());
+    }
+    String notice = parsed.effect() == null ? null : parsed.effect().notice();
+    if (notice != null) {
+      context.metrics().unresolvedValues().increment(parsed.effect().unresolved());
     }
     boolean storedNothing =
         payload.rowCount() == 0
             || written.code() == StatusCode.NO_PERMISSION
             || (!written.done() && payload.valueCount() == 1);
     String replaced = storedNothing ? null : context.replaced().count(payload);
-    Stream.of(payload.problem(), written.done() ? null : written.text(), replaced)
+    Stream.of(payload.problem(), written.done() ? null : written.text(), replaced, notice)
         .filter(Objects::nonNull)
         .forEach(cause -> context.log().warn(message.topic, cause));
     return new MessageOutcome(
@@ -97,25 +130,32 @@ final class MessageWriter {
   }
 
   /** Throws only if the message may fit into memory later. */
-  private Parsed parse(Message message, HeapBudget.Lease lease) throws StatusException {
+  private Parsed parse(Message message, SparkplugHost.Batch edgeNodes, HeapBudget.Lease lease)
+      throws StatusException {
+    boolean fromBroker = edgeNodes != null;
+    if (fromBroker && SparkplugTopic.isSparkplug(message.topic)) {
+      // A retained birth may be older than the one that is in force.
+      SparkplugReader.Effect effect = message.retained ? null : read(message, edgeNodes, lease);
+      return new Parsed(
+          message, Rule.Retained.DEFAULT, effect == null ? null : effect.payload(), effect);
+    }
     Rule rule = context.rules().get().match(message.topic);
-    return rule.ignored() || context.retained().skips(message, rule.retained(), fromBroker)
-        ? new Parsed(message, null, Payload.EMPTY)
-        : new Parsed(message, rule, parse(message, rule, lease));
+    boolean ignored =
+        rule.ignored() || context.retained().skips(message, rule.retained(), fromBroker);
+    return new Parsed(message, rule.retained(), ignored ? null : read(message, rule, lease), null);
   }
 
-  private Payload parse(Message message, Rule rule, HeapBudget.Lease lease) throws StatusException {
-    if (message.frame.oversizedBytes() > 0) {
+  private Payload read(Message message, Rule rule, HeapBudget.Lease lease) throws StatusException {
+    if (SparkplugTopic.isSparkplug(message.topic)) {
       return Payload.malformed(
-          Message.tooLarge(message.frame.oversizedBytes(), context.options().messageBytesMax()));
+          "Sparkplug needs a broker. Publish to one, and subscribe to it with mqtt_broker_url");
     }
-    try {
-      lease.add(PayloadParser.heapBytes(message.payload));
-    } catch (StatusException e) {
-      if (WriteOutcome.refused(e).worthRetrying()) {
-        throw e;
-      }
-      return Payload.malformed(e.getMessage());
+    String unreadable = oversized(message);
+    if (unreadable == null) {
+      unreadable = reserve(lease, PayloadParser.heapBytes(message.payload));
+    }
+    if (unreadable != null) {
+      return Payload.malformed(unreadable);
     }
     return context
         .parser()
@@ -124,6 +164,41 @@ final class MessageWriter {
             message.payload,
             rule.mapping(),
             () -> message.arrival.timeMs(message.topic));
+  }
+
+  private SparkplugReader.Effect read(
+      Message message, SparkplugHost.Batch edgeNodes, HeapBudget.Lease lease)
+      throws StatusException {
+    boolean queued = message.qos != MqttQoS.AT_MOST_ONCE;
+    return edgeNodes.read(
+        new SparkplugReader.Delivery(
+            message.topic,
+            ByteBuffer.wrap(message.payload),
+            oversized(message),
+            queued,
+            message.arrival::timeMs),
+        queued ? message.packetId : 0,
+        queued ? 31 * message.topicHash() + message.payloadHash() : 0,
+        bytes -> reserve(lease, bytes));
+  }
+
+  /** Returns the error for a message that has exceeded the size limit, or else null. */
+  private String oversized(Message message) {
+    int bytes = message.frame.oversizedBytes();
+    return bytes > 0 ? Message.tooLarge(bytes, context.options().messageBytesMax()) : null;
+  }
+
+  /** Returns null, or why the memory can never be reserved. */
+  private static String reserve(HeapBudget.Lease lease, long bytes) throws StatusException {
+    try {
+      lease.add(bytes);
+      return null;
+    } catch (StatusException e) {
+      if (WriteOutcome.refused(e).worthRetrying()) {
+        throw e;
+      }
+      return e.getMessage();
+    }
   }
 
   private WriteOutcome reject(Message message, String problem) {
@@ -158,10 +233,10 @@ final class MessageWriter {
         from += payload.rowCount();
       }
     } catch (StatusException e) {
-      if (e.code() != StatusCode.NO_PERMISSION || payloads.size() == 1) {
+      if (!isFinal(WriteOutcome.refused(e)) || payloads.size() == 1) {
         return Collections.nCopies(payloads.size(), WriteOutcome.refused(e));
       }
-      // One forbidden row fails the whole call, but must not fail the other messages.
+      // A forbidden row or too many rows fail the whole call, but must not fail every message.
       payloads.forEach(payload -> outcomes.addAll(writeTogether(List.of(payload))));
     }
     return outcomes;

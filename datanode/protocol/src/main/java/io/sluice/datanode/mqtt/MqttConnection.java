@@ -135,7 +135,7 @@ abstract class MqttConnection extends SimpleChannelInboundHandler<MqttMessage>
 
   /** Returns the writer of this connection's messages. */
   MessageWriter writer(SessionWriter target) {
-    return new MessageWriter(target, context, false);
+    return new MessageWriter(target, context, null);
   }
 
   /** Sends PUBACK or PUBREC. MQTT 3.1.1 omits the reason code and the properties. */

@@ -1,6 +1,7 @@
 package io.sluice.datanode.mqtt;
 
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.WallClock;
 import io.sluice.datanode.mqtt.payload.PayloadParser;
 import io.sluice.datanode.mqtt.rule.Rules;
 import io.sluice.datanode.rpc.InFlightBytes;
@@ -26,4 +27,5 @@ record MqttContext(
     ReplacedReadings replaced,
     TopicLog log,
     MqttMetrics metrics,
-    MonotonicClock clock) {}
+    MonotonicClock clock,
+    WallClock wallClock) {}

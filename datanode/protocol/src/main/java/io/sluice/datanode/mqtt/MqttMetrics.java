@@ -37,6 +37,24 @@ record MqttMetrics(MeterRegistry registry) {
         .register(registry);
   }
 
+  Counter rebirthRequests() {
+    return Counter.builder("sluice.mqtt.sparkplug.rebirth.requests")
+        .description("Requests to Sparkplug edge nodes to publish their births again")
+        .register(registry);
+  }
+
+  Counter unresolvedValues() {
+    return Counter.builder("sluice.mqtt.sparkplug.unresolved.values")
+        .description("Sparkplug values that were stored under the number of their alias")
+        .register(registry);
+  }
+
+  void heldValues(Supplier<Number> count) {
+    Gauge.builder("sluice.mqtt.sparkplug.held.values", count)
+        .description("Sparkplug values that wait for a birth")
+        .register(registry);
+  }
+
   Counter disconnects(Fault fault) {
     return Counter.builder("sluice.mqtt.disconnects")
         .description("Connections of MQTT clients that this node refused or closed")

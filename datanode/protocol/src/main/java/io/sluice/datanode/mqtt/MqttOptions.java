@@ -7,7 +7,8 @@ import io.sluice.common.config.Settings;
  * The limits of all MQTT connections.
  *
  * @param handlers the number of connections whose messages are written at the same time
- * @param budgetBytes the memory for all large messages that are being received or written
+ * @param budgetBytes the memory for all large messages that are being received or written, and as
+ *     much again for the state of Sparkplug
  * @param timeoutMs the limit for a CONNECT packet, for a stalled packet, and for the retries of a
  *     client's message
  */

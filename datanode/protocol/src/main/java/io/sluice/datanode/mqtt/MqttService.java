@@ -7,12 +7,15 @@ import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.mqtt.payload.PayloadParser;
 import io.sluice.datanode.mqtt.rule.Rules;
+import io.sluice.datanode.mqtt.sparkplug.SparkplugHost;
+import io.sluice.datanode.mqtt.sparkplug.SparkplugReader;
 import io.sluice.datanode.rpc.InFlightBytes;
 import io.sluice.datanode.rpc.PortSecurity;
 import io.sluice.datanode.rpc.TcpListener;
 import io.sluice.datanode.session.Sessions;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.function.Supplier;
 
 /** Stores the messages of MQTT clients and of a broker. */
@@ -43,7 +46,8 @@ public final class MqttService implements AutoCloseable {
             new ReplacedReadings(metrics.replacedPoints()),
             new TopicLog(clock),
             metrics,
-            clock);
+            clock,
+            wallClock);
   }
 
   /**
@@ -66,9 +70,20 @@ public final class MqttService implements AutoCloseable {
    * Subscribes to a broker in the background.
    *
    * @param tls asked for each connection, if the broker's URL requires TLS
+   * @param directory holds the state of Sparkplug's edge nodes
+   * @throws IOException if that state cannot be read
    */
-  public void subscribe(BrokerOptions broker, Supplier<SslContext> tls, NodeProblems problems) {
-    new BrokerSubscription(context, broker, tls, problems).start();
+  public void subscribe(
+      BrokerOptions broker, Supplier<SslContext> tls, NodeProblems problems, Path directory)
+      throws IOException {
+    SparkplugHost sparkplug =
+        new SparkplugHost(
+            new SparkplugReader(context.parser(), context.options().messageBytesMax()),
+            directory,
+            context.rules(),
+            context.clock(),
+            context.options().budgetBytes());
+    new BrokerSubscription(context, broker, tls, problems, sparkplug).start();
   }
 
   @Override

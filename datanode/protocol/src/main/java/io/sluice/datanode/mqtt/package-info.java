@@ -7,7 +7,9 @@
  *
  * <p>{@code PacketFramer} collects a packet, and Netty decodes it. The queue passes a batch of
  * messages to a worker, where {@code MessageWriter} parses the payloads and writes their rows
- * through the session API. The connection then acknowledges the messages.
+ * through the session API. The connection then acknowledges the messages. The package {@code rule}
+ * says how the messages of a topic are stored, and {@code sparkplug} keeps what the births of edge
+ * nodes have defined.
  *
  * <p>Invariants: the messages of a connection are written and acknowledged in order. A message that
  * can be stored is acknowledged only when it is durable. One event loop owns all state of the

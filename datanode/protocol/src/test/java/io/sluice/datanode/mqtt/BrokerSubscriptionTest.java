@@ -19,12 +19,14 @@ import io.sluice.datanode.routing.FakeRegionAccess;
 import io.sluice.storage.region.ApplyResult;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The subscription against a broker that the test plays. */
 @Tag("slow")
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.Timeout;
 class BrokerSubscriptionTest extends MqttFixture {
   private final NodeProblems problems = new NodeProblems();
   private ServerSocket listener;
+  @TempDir Path directory;
 
   @BeforeEach
   void subscribe() throws Exception {
@@ -46,7 +49,8 @@ class BrokerSubscriptionTest extends MqttFixture {
                 new BrokerOptions.Account("reader", "secret"),
                 "root"),
             () -> null,
-            problems);
+            problems,
+            directory);
   }
 
   private MqttPeer answer(MqttConnectReturnCode code) throws Exception {

@@ -3,11 +3,12 @@ package io.sluice.datanode.mqtt.payload;
 import io.sluice.datanode.session.LogText;
 
 /** Signals that a message cannot be read. Its text is meant for the sender. */
-final class MalformedPayloadException extends Exception {
+public final class MalformedPayloadException extends Exception {
   private static final long serialVersionUID = 1L;
   private static final int VALUE_CHARS_SHOWN = 60;
 
-  MalformedPayloadException(String message) {
+  /** Reports a cause. */
+  public MalformedPayloadException(String message) {
     super(message);
   }
 

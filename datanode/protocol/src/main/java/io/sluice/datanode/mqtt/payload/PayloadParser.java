@@ -6,7 +6,9 @@ import io.sluice.common.status.StatusException;
 import io.sluice.datanode.lineprotocol.LineRows;
 import io.sluice.datanode.lineprotocol.LineWriter;
 import io.sluice.datanode.lineprotocol.Precision;
+import io.sluice.datanode.mqtt.rule.JsonKey;
 import io.sluice.datanode.mqtt.rule.Mapping;
+import io.sluice.datanode.mqtt.rule.PathTemplate;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -78,6 +80,11 @@ public final class PayloadParser {
     } catch (MalformedPayloadException e) {
       return Payload.malformed(e.getMessage());
     }
+  }
+
+  /** Returns the path of a template that uses no keys of a payload. */
+  public String path(PathTemplate template, String topic) throws MalformedPayloadException {
+    return String.join(".", paths.nodes(template, topic, JsonKey::toString));
   }
 
   /** Returns an upper estimate of the heap that parsing a payload needs. */

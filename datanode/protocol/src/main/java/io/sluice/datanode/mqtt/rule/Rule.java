@@ -4,14 +4,20 @@ package io.sluice.datanode.mqtt.rule;
  * What happens to the messages whose topics match a filter.
  *
  * @param line where the rule begins in its file; 0 for {@link #DEFAULT}
+ * @param fixedAliases whether the aliases of a Sparkplug edge node never change their meaning
  * @param mapping null if the format of each payload is recognized as without a rule
  */
 public record Rule(
-    TopicFilter filter, int line, boolean ignored, Retained retained, Mapping mapping) {
+    TopicFilter filter,
+    int line,
+    boolean ignored,
+    Retained retained,
+    boolean fixedAliases,
+    Mapping mapping) {
 
   /** Applies to the topics that no rule matches. */
   public static final Rule DEFAULT =
-      new Rule(TopicFilter.parse("#"), 0, false, Retained.DEFAULT, null);
+      new Rule(TopicFilter.parse("#"), 0, false, Retained.DEFAULT, false, null);
 
   /** What happens to a message that has the retain flag. */
   public enum Retained {

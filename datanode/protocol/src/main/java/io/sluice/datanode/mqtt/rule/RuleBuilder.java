@@ -33,6 +33,7 @@ final class RuleBuilder {
   private final Map<String, TSDataType> types = new HashMap<>();
   private boolean ignored;
   private Rule.Retained retained = Rule.Retained.DEFAULT;
+  private boolean fixedAliases;
   private boolean mapped;
   private PathTemplate path;
   private boolean noTime;
@@ -58,7 +59,9 @@ final class RuleBuilder {
       if (!given.add(name)) {
         throw new IllegalArgumentException("the rule already has this setting");
       }
+      checkSparkplug(name);
       switch (name) {
+        case "aliases" -> fixedAliases = oneOf(value, "fixed", "confirmed").equals("fixed");
         case "ignore" -> ignored = Parameter.flag().parse(value);
         case "retained" ->
             retained =
@@ -71,10 +74,22 @@ final class RuleBuilder {
     }
   }
 
+  private void checkSparkplug(String name) {
+    if (name.equals("aliases") || (filter.isSparkplug() && name.equals("path"))) {
+      if (!filter.namesEdgeNodes()) {
+        throw new IllegalArgumentException(
+            "the topic filter must be spBv1.0/GROUP/+/NODE/#, where GROUP and NODE may be +");
+      }
+    } else if (filter.isSparkplug() && !name.equals("ignore")) {
+      throw new IllegalArgumentException(
+          "a rule for Sparkplug can have only path, aliases and ignore");
+    }
+  }
+
   private void setMapping(String name, String value) {
     mapped = true;
     switch (name) {
-      case "path" -> path = PathTemplate.parse(value, filter);
+      case "path" -> path = path(value);
       case "time_key" -> {
         noTime = value.equalsIgnoreCase("none");
         timeKey = noTime ? null : JsonKey.parse(value);
@@ -92,7 +107,7 @@ final class RuleBuilder {
         if (!name.startsWith(TYPE_OF)) {
           throw new IllegalArgumentException(
               "there is no such setting. Use path, time_key, time_unit, time_zone, time_not_before,"
-                  + " array_key, value_keys, omit, type, type.NAME, retained or ignore");
+                  + " array_key, value_keys, omit, type, type.NAME, retained, ignore or aliases");
         }
         types.put(
             LinePaths.node(name(JsonKey.parse(name.substring(TYPE_OF.length())))), type(value));
@@ -110,7 +125,16 @@ final class RuleBuilder {
             omitted,
             type,
             Map.copyOf(types));
-    return new Rule(filter, line, ignored, retained, mapped ? mapping : null);
+    return new Rule(filter, line, ignored, retained, fixedAliases, mapped ? mapping : null);
+  }
+
+  private PathTemplate path(String value) {
+    PathTemplate template = PathTemplate.parse(value, filter);
+    if (filter.isSparkplug() && !template.keys().isEmpty()) {
+      throw new IllegalArgumentException(
+          "the path of an edge node can use only {2}, the group, and {4}, the node");
+    }
+    return template;
   }
 
   private static String oneOf(String value, String... words) {

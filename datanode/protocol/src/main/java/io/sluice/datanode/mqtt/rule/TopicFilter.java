@@ -39,6 +39,16 @@ public record TopicFilter(List<String> levels) {
     return levels.size() - (endsWithRest() ? 1 : 0);
   }
 
+  /** Returns whether the filter names the namespace of Sparkplug B. */
+  public boolean isSparkplug() {
+    return levels.get(0).equals("spBv1.0");
+  }
+
+  /** Returns whether the filter has the form {@code spBv1.0/GROUP/+/NODE/#}. */
+  boolean namesEdgeNodes() {
+    return isSparkplug() && levels.size() == 5 && levels.get(2).equals(ONE) && endsWithRest();
+  }
+
   boolean endsWithRest() {
     return levels.get(levels.size() - 1).equals(REST);
   }

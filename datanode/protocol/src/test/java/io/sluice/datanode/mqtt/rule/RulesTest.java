@@ -47,6 +47,10 @@ class RulesTest {
           [a];value_keys = a,,b       | line 2: value_keys: '' is not a key
           [a];omit = a.b              | line 2: omit: write only the last name of a.b
           [a];type.x = int            | line 2: type.x: 'int' is not one of BOOLEAN
+          [a];aliases = fixed         | line 2: aliases: the topic filter must be spBv1.0/GROUP
+          [spBv1.0/#];path = a        | line 2: path: the topic filter must be spBv1.0/GROUP
+          [spBv1.0/#];type = TEXT     | line 2: type: a rule for Sparkplug can have only
+          [spBv1.0/+/+/+/#];path={k}  | line 2: path: the path of an edge node can use only
           [a];retained = no;ignore=1  | line 3: ignore: '1' is neither true nor false
           """)
   void aMistakeIsNamedWithItsLine(String lines, String error) {

@@ -1,0 +1,173 @@
+package io.sluice.datanode.mqtt.sparkplug;
+
+import io.sluice.common.status.StatusException;
+import io.sluice.datanode.mqtt.payload.Limits;
+import io.sluice.datanode.mqtt.payload.MalformedPayloadException;
+import io.sluice.datanode.mqtt.payload.Payload;
+import io.sluice.datanode.mqtt.payload.PayloadParser;
+import io.sluice.datanode.mqtt.rule.PathTemplate;
+import io.sluice.datanode.mqtt.rule.Rule;
+import io.sluice.datanode.mqtt.rule.Rules;
+import io.sluice.datanode.mqtt.sparkplug.core.EdgeNode;
+import io.sluice.datanode.mqtt.sparkplug.core.Metric;
+import io.sluice.datanode.mqtt.sparkplug.core.SparkplugPayload;
+import io.sluice.datanode.mqtt.sparkplug.core.SparkplugTopic;
+import io.sluice.datanode.mqtt.sparkplug.core.Transition;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+
+/** Turns a Sparkplug message into rows and the next state of its edge node. Changes nothing. */
+public final class SparkplugReader {
+  /** The group and the node, below the prefix. */
+  private static final PathTemplate DEFAULT_PATH =
+      new PathTemplate(List.of(new PathTemplate.Levels(1, 2), new PathTemplate.Levels(3, 4)));
+
+  /** The points and the row of a metric take this many times its own heap. */
+  private static final int HEAP_FACTOR = 3;
+
+  private final PayloadParser paths;
+  private final int messageBytesMax;
+
+  /**
+   * A received message.
+   *
+   * @param unreadable why the payload is not available, or null
+   * @param queued whether it has QoS 1
+   * @param arrivalMs returns a timestamp that increases for each edge node
+   */
+  public record Delivery(
+      String topic,
+      ByteBuffer payload,
+      String unreadable,
+      boolean queued,
+      ToLongFunction<String> arrivalMs) {}
+
+  /**
+   * What a message leads to.
+   *
+   * @param edgeNode null, like {@code next}, if it concerns no edge node
+   * @param payload null if the message is ignored
+   * @param notice what the operator should know although nothing was rejected; or null
+   */
+  public record Effect(
+      String edgeNode, EdgeNode next, Payload payload, String notice, int unresolved) {
+    static final Effect IGNORED = of(null);
+
+    static Effect of(Payload payload) {
+      return new Effect(null, null, payload, null, 0);
+    }
+  }
+
+  /** Reserves heap for a message. */
+  @FunctionalInterface
+  public interface Memory {
+    /**
+     * Returns null, or why the message can never get the memory.
+     *
+     * @throws StatusException if it may get the memory later
+     */
+    String reserve(long bytes) throws StatusException;
+  }
+
+  /** The state in which a message is read. */
+  record Known(Function<String, EdgeNode> nodes, boolean full, long nowMs) {}
+
+  /** Creates a reader that takes the prefix of its paths from a parser. */
+  public SparkplugReader(PayloadParser paths, int messageBytesMax) {
+    this.paths = paths;
+    this.messageBytesMax = messageBytesMax;
+  }
+
+  /**
+   * Returns the rows of a message without any earlier one; null if it is ignored. A value that has
+   * only an alias appears as unresolved.
+   */
+  public Payload preview(Delivery delivery, Rules rules) {
+    boolean holdNothing =
+        SparkplugTopic.parse(delivery.topic())
+            .filter(topic -> topic.kind() == SparkplugTopic.Kind.DATA)
+            .isPresent();
+    try {
+      return read(delivery, rules, new Known(id -> EdgeNode.UNKNOWN, holdNothing, 0), bytes -> null)
+          .payload();
+    } catch (StatusException e) {
+      throw new IllegalStateException("a preview reserves no memory", e);
+    }
+  }
+
+  /** Returns the rule for an edge node as a whole. */
+  static Rule ruleOf(String edgeNode, Rules rules) {
+    return rules.match(birthTopic(edgeNode));
+  }
+
+  private static String birthTopic(String edgeNode) {
+    return SparkplugTopic.of(edgeNode, "NBIRTH");
+  }
+
+  Effect read(Delivery delivery, Rules rules, Known known, Memory memory) throws StatusException {
+    boolean ignored = rules.match(delivery.topic()).ignored();
+    SparkplugTopic topic = SparkplugTopic.parse(delivery.topic()).orElse(null);
+    if (topic == null || delivery.topic().length() > Limits.PATH_CHARS_MAX) {
+      return ignored || SparkplugTopic.isFromHost(delivery.topic())
+          ? Effect.IGNORED
+          : Effect.of(
+              Payload.malformed(
+                  "the topic is not spBv1.0/GROUP/TYPE/NODE, with /DEVICE for DBIRTH, DDATA and"
+                      + " DDEATH, in at most 512 characters"));
+    }
+    String id = topic.edgeNode();
+    EdgeNode node = known.nodes().apply(id);
+    Rule rule = ruleOf(id, rules);
+    if (ignored && rule.ignored()) {
+      EdgeNode next = node.unconfirmed();
+      return next.equals(node) ? Effect.IGNORED : new Effect(id, next, null, null, 0);
+    }
+    Transition.Circumstances circumstances =
+        new Transition.Circumstances(
+            delivery.queued(),
+            rule.fixedAliases(),
+            known.full(),
+            known.nowMs(),
+            () -> delivery.arrivalMs().applyAsLong(id));
+    Transition.Result result;
+    try {
+      SparkplugPayload payload = decode(delivery, memory);
+      // An ignored message still has a sequence number.
+      if (ignored) {
+        payload = new SparkplugPayload(payload.timeMs(), payload.seq(), List.of(), null);
+      }
+      result = Transition.of(node, topic, payload, circumstances);
+    } catch (MalformedPayloadException e) {
+      result = Transition.ofUnreadable(node, topic, e.getMessage(), circumstances);
+    }
+    Payload rows = ignored && result.unresolved() == 0 ? null : rows(id, rule, result);
+    return new Effect(id, result.node(), rows, result.notice(), result.unresolved());
+  }
+
+  private SparkplugPayload decode(Delivery delivery, Memory memory)
+      throws MalformedPayloadException, StatusException {
+    if (delivery.unreadable() != null) {
+      throw new MalformedPayloadException(delivery.unreadable());
+    }
+    SparkplugPayload payload = SparkplugCodec.decode(delivery.payload(), messageBytesMax);
+    String refusal =
+        memory.reserve(HEAP_FACTOR * payload.metrics().stream().mapToLong(Metric::heapBytes).sum());
+    if (refusal != null) {
+      throw new MalformedPayloadException(refusal);
+    }
+    return payload;
+  }
+
+  private Payload rows(String edgeNode, Rule rule, Transition.Result result) {
+    boolean ownPath = rule.filter().isSparkplug() && rule.mapping() != null;
+    try {
+      String path =
+          paths.path(ownPath ? rule.mapping().path() : DEFAULT_PATH, birthTopic(edgeNode));
+      return SparkplugRows.of(path, result.points(), result.problem());
+    } catch (MalformedPayloadException e) {
+      return Payload.malformed(e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,76 @@
+package io.sluice.datanode.mqtt.sparkplug;
+
+import io.sluice.datanode.lineprotocol.LinePaths;
+import io.sluice.datanode.mqtt.payload.Limits;
+import io.sluice.datanode.mqtt.payload.MalformedPayloadException;
+import io.sluice.datanode.mqtt.payload.Payload;
+import io.sluice.datanode.mqtt.sparkplug.core.Point;
+import io.sluice.datanode.session.TypedRow;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Groups the points of an edge node into rows. */
+final class SparkplugRows {
+  private final List<TypedRow> rows = new ArrayList<>();
+  private final Map<Key, Open> open = new HashMap<>();
+  private final Map<String, String> devices = new HashMap<>();
+
+  private record Key(String device, long timeMs) {}
+
+  private record Open(TypedRow row, Set<String> names) {}
+
+  private SparkplugRows() {}
+
+  /** Returns the rows below the path of the edge node. */
+  static Payload of(String nodePath, List<Point> points, String problem) {
+    SparkplugRows rows = new SparkplugRows();
+    String cause = problem;
+    for (Point point : points) {
+      try {
+        rows.add(nodePath, point);
+      } catch (MalformedPayloadException e) {
+        cause = e.getMessage();
+      }
+    }
+    return new Payload(rows.rows, List.of(), cause);
+  }
+
+  private void add(String nodePath, Point point) throws MalformedPayloadException {
+    StringBuilder path = new StringBuilder(nodePath);
+    String measurement = null;
+    for (String level : (point.device() + "/" + point.name()).split("/", -1)) {
+      if (!level.isEmpty()) {
+        if (measurement != null) {
+          path.append('.').append(measurement);
+        }
+        measurement = LinePaths.node(level);
+      }
+    }
+    String device = devices.computeIfAbsent(Limits.checkPath(path.toString()), first -> first);
+    Key key = new Key(device, point.timeMs());
+    Open row = open.get(key);
+    // A row cannot have two values of one series.
+    if (row == null || row.names().contains(measurement)) {
+      row =
+          new Open(
+              new TypedRow(
+                  device,
+                  false,
+                  point.timeMs(),
+                  new ArrayList<>(2),
+                  new ArrayList<>(2),
+                  new ArrayList<>(2)),
+              new HashSet<>(4));
+      open.put(key, row);
+      rows.add(row.row());
+    }
+    row.names().add(measurement);
+    row.row().measurements().add(measurement);
+    row.row().types().add(point.type());
+    row.row().values().add(point.value());
+  }
+}

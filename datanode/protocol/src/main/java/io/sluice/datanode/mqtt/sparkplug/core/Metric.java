@@ -1,0 +1,43 @@
+package io.sluice.datanode.mqtt.sparkplug.core;
+
+import org.apache.tsfile.utils.Binary;
+
+/**
+ * One value of a message. Each member of a template instance is a metric of its own.
+ *
+ * @param alias null if it has none
+ * @param name null if it has none
+ * @param member the path within the named template instance, beginning with a slash; or empty
+ * @param datatype Sparkplug's number; 0 if the message omits it
+ * @param timeMs {@link #NO_TIME} if the message has none
+ * @param value Integer, Long, Float, Double, Boolean, String or Binary, as on the wire; or null
+ * @param stored false if the metric only defines an alias
+ */
+public record Metric(
+    Long alias,
+    String name,
+    String member,
+    int datatype,
+    long timeMs,
+    int quality,
+    Object value,
+    boolean stored) {
+  public static final long NO_TIME = Long.MIN_VALUE;
+  public static final int GOOD = 192;
+  public static final int BAD = 0;
+
+  private static final int OVERHEAD_BYTES = 250;
+
+  Metric at(long otherMs) {
+    return new Metric(alias, name, member, datatype, otherMs, quality, value, stored);
+  }
+
+  /** Returns an estimate of the heap that the metric occupies. */
+  public long heapBytes() {
+    long valueBytes =
+        value instanceof Binary bytes
+            ? bytes.getLength()
+            : value instanceof String text ? text.length() : 0;
+    return OVERHEAD_BYTES + (name == null ? 0 : name.length()) + member.length() + valueBytes;
+  }
+}

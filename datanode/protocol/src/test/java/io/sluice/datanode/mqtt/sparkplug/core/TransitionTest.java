@@ -1,0 +1,234 @@
+package io.sluice.datanode.mqtt.sparkplug.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.datanode.mqtt.sparkplug.core.EdgeNode.Status;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class TransitionTest {
+  private static final int DOUBLE = 10;
+
+  private final List<String> stored = new ArrayList<>();
+  private final List<String> online = new ArrayList<>();
+  private EdgeNode node = EdgeNode.UNKNOWN;
+  private Transition.Result last;
+  private boolean queued;
+  private boolean fixed;
+  private boolean full;
+  private long nowMs;
+  private long sentMs = 1;
+
+  private Transition.Circumstances circumstances() {
+    return new Transition.Circumstances(queued, fixed, full, nowMs, () -> 99);
+  }
+
+  /** Returns the topic of a message such as NDATA or DDATA/pump. */
+  private static SparkplugTopic topic(String type) {
+    return SparkplugTopic.parse(type.replaceFirst("\\w+", "spBv1.0/g/$0/n")).orElseThrow();
+  }
+
+  private void receive(String type, int seq, Metric... metrics) {
+    SparkplugPayload payload = new SparkplugPayload(sentMs, seq, List.of(metrics), null);
+    apply(Transition.of(node, topic(type), payload, circumstances()));
+  }
+
+  private void apply(Transition.Result result) {
+    last = result;
+    node = result.node();
+    for (Point point : result.points()) {
+      String name = point.device().isEmpty() ? point.name() : point.device() + "/" + point.name();
+      if (!name.endsWith("@quality")) {
+        (name.endsWith("@online") ? online : stored).add(name + "=" + point.value());
+      }
+    }
+  }
+
+  /** Defines the aliases 1, 2 and so on. */
+  private static Metric[] aliases(String... names) {
+    return IntStream.range(0, names.length)
+        .mapToObj(i -> new Metric(i + 1L, names[i], "", DOUBLE, 1, Metric.BAD, null, true))
+        .toArray(Metric[]::new);
+  }
+
+  private static Metric value(long alias, double value) {
+    return new Metric(alias, null, "", 0, 1, Metric.GOOD, value, true);
+  }
+
+  private static Metric bdSeq(long number) {
+    return new Metric(null, "bdSeq", "", 4, 1, Metric.GOOD, number, true);
+  }
+
+  private Status status() {
+    return node.position().status();
+  }
+
+  @Test
+  void aliasesAreResolvedAcrossTheWrapOfTheSequence() {
+    receive("NBIRTH", 254, aliases("a"));
+    receive("DBIRTH/d", 255, aliases("b"));
+    receive("NDATA", 0, value(1, 1));
+    receive("DDATA/d", 1, value(1, 2));
+
+    assertThat(stored).containsExactly("a=1.0", "d/b=2.0");
+    assertThat(status()).isEqualTo(Status.SYNCHRONIZED);
+  }
+
+  @Test
+  void afterAGapValuesWaitForABirthThatAgrees() {
+    receive("NBIRTH", 0, aliases("a"));
+    receive("DBIRTH/d", 1, aliases("b"));
+    receive("DDATA/d", 5, value(1, 1), new Metric(null, "c", "", 0, 1, Metric.GOOD, true, true));
+
+    assertThat(stored).containsExactly("d/c=true");
+    assertThat(status()).isEqualTo(Status.NEEDS_BIRTH);
+    assertThat(last.notice()).contains("5 follows 1");
+
+    receive("NBIRTH", 0, aliases("a"));
+    assertThat(node.held()).hasSize(1);
+    receive("DBIRTH/d", 1, aliases("b", "added"));
+
+    assertThat(stored).containsExactly("d/c=true", "d/b=1.0");
+    assertThat(node.held()).isEmpty();
+    assertThat(status()).isEqualTo(Status.SYNCHRONIZED);
+  }
+
+  @Test
+  void ifAnyAliasHasMovedNoHeldValueGetsAName() {
+    receive("NBIRTH", 0, aliases("a", "b", "c"));
+    node = node.reconnected(true);
+    receive("NDATA", 1, value(1, 1), value(3, 3));
+    receive("NBIRTH", 0, aliases("b", "a", "c"));
+
+    assertThat(stored).containsExactly("@unresolved/1=1.0", "@unresolved/3=3.0");
+    assertThat(last.unresolved()).isEqualTo(2);
+  }
+
+  @Test
+  void onlyAResumedSessionWithQos1KeepsTheAliases() {
+    queued = true;
+    receive("NBIRTH", 0, aliases("a"));
+
+    assertThat(node.reconnected(true).confirmed()).isNotEmpty();
+    assertThat(node.reconnected(false).confirmed()).isEmpty();
+    queued = false;
+    receive("NDATA", 1);
+    assertThat(node.reconnected(true).confirmed()).isEmpty();
+  }
+
+  @Test
+  void aFirstBirthNamesOnlyRecentValuesOfItsSession() {
+    receive("NDATA", 7, value(1, 1));
+    sentMs += Transition.BIRTH_DISTANCE_MS_MAX + 1;
+    receive("NDATA", 8, value(1, 2));
+    receive("NDEATH", -1);
+    receive("NDATA", 9, value(1, 3));
+    receive("NBIRTH", 0, aliases("a"));
+    receive("DDATA/d", 1, value(1, 4));
+    sentMs += Transition.BIRTH_DISTANCE_MS_MAX + 1;
+    receive("DBIRTH/d", 2, aliases("b"));
+
+    assertThat(stored)
+        .containsExactly("@unresolved/1=1.0", "@unresolved/1=2.0", "a=3.0", "d/@unresolved/1=4.0");
+  }
+
+  @Test
+  void anUnknownAliasDelaysNoOtherValue() {
+    receive("NBIRTH", 0, aliases("a"));
+    receive("NDATA", 1, value(9, 1), value(1, 2));
+    receive("NDATA", 2, value(1, 3));
+
+    assertThat(stored).containsExactly("a=2.0", "a=3.0");
+    assertThat(status()).isEqualTo(Status.NEEDS_BIRTH);
+  }
+
+  @Test
+  void valuesThatCannotWaitAreStoredByAlias() {
+    receive("NDATA", 1, value(1, 1));
+    nowMs += Transition.HOLD_MS_MAX + 1;
+    receive(
+        "NDATA",
+        2,
+        Collections.nCopies(Transition.HELD_VALUES_MAX, value(2, 2)).toArray(Metric[]::new));
+    receive("NDATA", 3, value(3, 3));
+
+    assertThat(stored).containsExactly("@unresolved/1=1.0", "@unresolved/3=3.0");
+    assertThat(node.held()).hasSize(Transition.HELD_VALUES_MAX);
+  }
+
+  @Test
+  void aBirthThatDoesNotFitEndsThePreviousOne() {
+    receive("NBIRTH", 0);
+    receive("DBIRTH/d", 1, aliases("a"));
+    full = true;
+    receive("DBIRTH/d", 2, aliases("b", "a"));
+    assertThat(last.problem()).contains("SLUICE_HEAP");
+    receive("DDATA/d", 3, value(1, 1));
+
+    assertThat(stored).containsExactly("d/@unresolved/1=1.0");
+  }
+
+  @Test
+  void fixedAliasesNeedNoConfirmation() {
+    fixed = true;
+    receive("NBIRTH", 0, aliases("a"));
+    node = node.reconnected(false);
+    receive("NDATA", 9, value(1, 1));
+
+    assertThat(stored).containsExactly("a=1.0");
+  }
+
+  @Test
+  void unreadableDataLosesNothingElseButAnUnreadableBirthEndsTheAliases() {
+    receive("NBIRTH", 0, aliases("a"));
+    apply(Transition.ofUnreadable(node, topic("NDATA"), "bad", circumstances()));
+    receive("NDATA", 2, value(1, 1));
+    apply(Transition.ofUnreadable(node, topic("NBIRTH"), "bad", circumstances()));
+    receive("NDATA", 3, value(1, 2));
+
+    assertThat(stored).containsExactly("a=1.0");
+    assertThat(node.held()).hasSize(1);
+  }
+
+  @Test
+  void aDeathCountsOnlyForItsOwnBirth() {
+    receive("NBIRTH", 0, bdSeq(5));
+    receive("DBIRTH/d", 1, aliases("a"));
+    receive("NDEATH", -1, bdSeq(4));
+    receive("DDEATH/d", 2);
+    receive("DDATA/d", 3, value(1, 1));
+    receive("NDEATH", -1, bdSeq(5));
+
+    assertThat(online)
+        .containsExactly(
+            "@online=true",
+            "d/@online=true",
+            "d/@online=false",
+            "@online=false",
+            "d/@online=false");
+    assertThat(stored).isEmpty();
+    assertThat(status()).isEqualTo(Status.DEAD);
+  }
+
+  @Test
+  void anAliasWithTwoNamesIsUndefined() {
+    receive("NBIRTH", 0, aliases("a")[0], aliases("b")[0]);
+    assertThat(last.problem()).isEqualTo("the metrics a and b have the same alias");
+    receive("NDATA", 1, value(1, 1));
+
+    assertThat(stored).isEmpty();
+  }
+
+  @Test
+  void repeatedRebirthRequestsBecomeRarer() {
+    RebirthSchedule schedule = new RebirthSchedule();
+
+    assertThat(IntStream.range(0, 1_200).filter(s -> schedule.tryRequest("n", s * 1_000L)))
+        .containsExactly(0, 2, 6, 14, 30, 62, 126, 254, 510, 810, 1_110);
+    assertThat(IntStream.range(2_000, 2_003).filter(s -> schedule.tryRequest("n", s * 1_000L)))
+        .containsExactly(2_000, 2_002);
+  }
+}
