@@ -51,11 +51,14 @@
     <logback.version>1.5.38</logback.version>
     <picocli.version>4.7.7</picocli.version>
     <jline.version>4.5.0</jline.version>
+    <parquet.version>1.15.2</parquet.version>
+    <hadoop.version>3.4.2</hadoop.version>
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
     <jmh.version>1.37</jmh.version>
     <archunit.version>1.5.0</archunit.version>
+    <duckdb.version>1.5.6.0</duckdb.version>
     <selenium.version>4.53.0</selenium.version>
     <influxdb-client.version>7.1.0</influxdb-client.version>
     <tahu.version>1.0.7</tahu.version>
@@ -146,12 +149,24 @@
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId><version>${jline.version}</version></dependency>
+      <!-- Without the codecs, which the export does not use. Zstandard comes with TsFile. -->
+      <dependency>
+        <groupId>org.apache.parquet</groupId><artifactId>parquet-hadoop</artifactId><version>${parquet.version}</version>
+        <exclusions>
+          <exclusion><groupId>com.github.luben</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>commons-pool</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>io.airlift</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>javax.annotation</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>org.xerial.snappy</groupId><artifactId>*</artifactId></exclusion>
+        </exclusions>
+      </dependency>
       <dependency><groupId>org.apache.iotdb</groupId><artifactId>iotdb-session</artifactId><version>${iotdb-client.version}</version></dependency>
 
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><version>${selenium.version}</version></dependency>
+      <dependency><groupId>org.duckdb</groupId><artifactId>duckdb_jdbc</artifactId><version>${duckdb.version}</version></dependency>
       <dependency><groupId>com.influxdb</groupId><artifactId>influxdb-client-java</artifactId><version>${influxdb-client.version}</version></dependency>
       <!-- Tests encode Sparkplug payloads with Tahu, which needs only protobuf-java for that. -->
       <dependency><groupId>org.eclipse.tahu</groupId><artifactId>tahu-core</artifactId><version>${tahu.version}</version><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>

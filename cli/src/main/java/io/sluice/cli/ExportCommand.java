@@ -5,6 +5,7 @@ import io.sluice.cli.dump.CsvExport;
 import io.sluice.cli.dump.ExportFormat;
 import io.sluice.cli.dump.ExportLayout;
 import io.sluice.cli.dump.ExportTarget;
+import io.sluice.cli.dump.ParquetExport;
 import io.sluice.cli.dump.TsFileExport;
 import io.sluice.cli.server.Answer;
 import io.sluice.cli.server.RefusedException;
@@ -14,11 +15,14 @@ import io.sluice.cli.server.ServerConnection;
 import io.sluice.cli.server.UnreachableException;
 import io.sluice.cli.statement.StatementSplitter;
 import io.sluice.cli.statement.StatementText;
+import io.sluice.cli.time.ElapsedClock;
+import io.sluice.cli.value.TimePrecision;
 import io.sluice.cli.value.TimeText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -29,7 +33,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** {@code export}: a query's rows as a CSV file or a TsFile. */
+/** {@code export}: a query's rows as a CSV file, a Parquet file or a TsFile. */
 @Command(
     name = "export",
     separator = " ",
@@ -37,6 +41,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Write the rows of a query as CSV, with the types in the header.",
       "The import command reads the file without further options.",
+      "With --format parquet, write a file for DuckDB, pandas or Spark.",
       "With --format tsfile, write a file that LOAD reads in IoTDB and in Sluice."
     })
 final class ExportCommand implements Callable<Integer> {
@@ -62,7 +67,7 @@ final class ExportCommand implements Callable<Integer> {
       names = "--format",
       paramLabel = "FORMAT",
       defaultValue = "csv",
-      description = "csv (default) or tsfile.")
+      description = "csv (default), parquet or tsfile.")
   private ExportFormat format;
 
   @Option(
@@ -98,6 +103,8 @@ final class ExportCommand implements Callable<Integer> {
           ExportTarget to = toStandardOutput() ? standardOutput() : ExportTarget.file(target)) {
         if (format == ExportFormat.TSFILE) {
           exportTsFile(rows, to, address);
+        } else if (format == ExportFormat.PARQUET) {
+          exportParquet(rows, to, connection.precision());
         } else {
           exportCsv(rows, to, new TimeText(address.zone(), connection.precision()));
         }
@@ -111,19 +118,22 @@ final class ExportCommand implements Callable<Integer> {
   }
 
   private void checkOptions() {
-    boolean tsFile = format == ExportFormat.TSFILE;
-    for (String option :
-        tsFile ? List.of("--layout", "--spreadsheet") : List.of("--tsfile-version")) {
-      if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
-        throw new ParameterException(
-            spec.commandLine(), option + " requires --format " + (tsFile ? "csv" : "tsfile"));
-      }
-    }
-    if (tsFile && target == null) {
-      throw new ParameterException(spec.commandLine(), "--format tsfile requires --to FILE.tsfile");
+    requireFormat("--layout", format != ExportFormat.TSFILE, "csv or parquet");
+    requireFormat("--spreadsheet", format == ExportFormat.CSV, "csv");
+    requireFormat("--tsfile-version", format == ExportFormat.TSFILE, "tsfile");
+    if (format != ExportFormat.CSV && target == null) {
+      String name = format.name().toLowerCase(Locale.ROOT);
+      throw new ParameterException(
+          spec.commandLine(), "--format " + name + " requires --to FILE." + name);
     }
     if (tsFileVersion != TsFileExport.VERSION_3 && tsFileVersion != TsFileExport.VERSION_4) {
       throw new ParameterException(spec.commandLine(), "--tsfile-version must be 3 or 4");
+    }
+  }
+
+  private void requireFormat(String option, boolean applies, String formats) {
+    if (!applies && spec.commandLine().getParseResult().hasMatchedOption(option)) {
+      throw new ParameterException(spec.commandLine(), option + " requires --format " + formats);
     }
   }
 
@@ -133,6 +143,33 @@ final class ExportCommand implements Callable<Integer> {
     long lines = export.run(rows, to);
     report("Exported " + lines + " lines to " + targetName() + ".");
     warnOfFormulas(export.formulas());
+  }
+
+  private void exportParquet(ResultRows rows, ExportTarget to, TimePrecision precision)
+      throws IOException, BadColumnsException, RefusedException, UnreachableException {
+    ParquetExport export = new ParquetExport(layout, precision, Runtime.getRuntime().maxMemory());
+    long written;
+    try (ProgressLine line =
+        new ProgressLine(cli.console().err(), cli.console().liveErrors(), ElapsedClock.SYSTEM)) {
+      written =
+          export.run(
+              rows,
+              to,
+              count ->
+                  line.show(
+                      () ->
+                          String.format(
+                              Locale.ROOT, "exporting %s  %,d rows", targetName(), count)));
+    }
+    report("Exported " + written + " rows to " + targetName() + ".");
+    if (export.invalidTexts() > 0) {
+      cli.console()
+          .err()
+          .println(
+              "WARN: texts that are not valid UTF-8: "
+                  + export.invalidTexts()
+                  + ". The file contains U+FFFD in place of the invalid bytes. To keep them, select CAST(... AS BLOB).");
+    }
   }
 
   private void exportTsFile(ResultRows rows, ExportTarget to, ServerAddress address)

@@ -43,7 +43,7 @@ public final class CsvExport {
    */
   public long run(ResultRows rows, ExportTarget target)
       throws IOException, BadColumnsException, RefusedException, UnreachableException {
-    DeviceColumns devices = layout == ExportLayout.DEVICE ? devices(rows) : null;
+    DeviceColumns devices = layout == ExportLayout.DEVICE ? DeviceColumns.of(rows) : null;
     Writer text =
         new BufferedWriter(new OutputStreamWriter(target.bytes(), StandardCharsets.UTF_8));
     if (forSpreadsheets) {
@@ -54,13 +54,6 @@ public final class CsvExport {
     out.flush();
     target.finish();
     return lines;
-  }
-
-  private static DeviceColumns devices(ResultRows rows) throws BadColumnsException {
-    if (!rows.hasTime()) {
-      throw new BadColumnsException("the rows have no time: use --layout time");
-    }
-    return DeviceColumns.of(rows.names(), rows.types());
   }
 
   private long write(ResultRows rows, DeviceColumns devices, CsvWriter out)
@@ -106,7 +99,7 @@ public final class CsvExport {
       throws IOException {
     int lines = 0;
     for (String device : devices.fields().keySet()) {
-      List<String> line = devices.line(device, row);
+      List<String> line = devices.line(device, name -> name, row);
       if (line != null) {
         out.write(line);
         lines++;
@@ -125,7 +118,8 @@ public final class CsvExport {
   }
 
   private List<String> header(DeviceColumns devices) {
-    List<String> header = new ArrayList<>(List.of(ResultRows.TIME_COLUMN, "Device"));
+    List<String> header =
+        new ArrayList<>(List.of(ResultRows.TIME_COLUMN, DeviceColumns.DEVICE_COLUMN));
     for (int i = 0; i < devices.measurements().size(); i++) {
       header.add(title(devices.measurements().get(i), devices.types().get(i)));
     }

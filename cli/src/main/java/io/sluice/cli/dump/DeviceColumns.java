@@ -1,11 +1,13 @@
 package io.sluice.cli.dump;
 
+import io.sluice.cli.server.ResultRows;
 import io.sluice.cli.value.SeriesPath;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.apache.tsfile.enums.TSDataType;
 
 /**
@@ -16,15 +18,22 @@ import org.apache.tsfile.enums.TSDataType;
  * @param fields per device: for each measurement the index of the query's column, or -1
  */
 record DeviceColumns(List<String> measurements, List<TSDataType> types, Map<String, int[]> fields) {
+  static final String DEVICE_COLUMN = "Device";
+
   private static final int NONE = -1;
 
   /**
    * Sorts them.
    *
-   * @param names the query's columns, the time first
-   * @throws BadColumnsException if one is no series, or devices differ in the type of a measurement
+   * @throws BadColumnsException if there is no time, a column is no series, or devices differ in
+   *     the type of a measurement
    */
-  static DeviceColumns of(List<String> names, List<TSDataType> types) throws BadColumnsException {
+  static DeviceColumns of(ResultRows rows) throws BadColumnsException {
+    if (!rows.hasTime()) {
+      throw new BadColumnsException("the rows have no time: use --layout time");
+    }
+    List<String> names = rows.names();
+    List<TSDataType> types = rows.types();
     Map<String, TSDataType> typeOf = new LinkedHashMap<>();
     List<SeriesPath> series = new ArrayList<>();
     for (int i = 1; i < names.size(); i++) {
@@ -46,13 +55,13 @@ record DeviceColumns(List<String> measurements, List<TSDataType> types, Map<Stri
   }
 
   /** The fields of one device, or null if this row has no value of it. */
-  List<String> line(String device, List<String> row) {
-    List<String> line = new ArrayList<>(measurements.size() + 2);
+  <T> List<T> line(String device, Function<String, T> deviceField, List<T> row) {
+    List<T> line = new ArrayList<>(measurements.size() + 2);
     line.add(row.get(0));
-    line.add(device);
+    line.add(deviceField.apply(device));
     boolean any = false;
     for (int field : fields.get(device)) {
-      String value = field == NONE ? null : row.get(field);
+      T value = field == NONE ? null : row.get(field);
       any |= value != null;
       line.add(value);
     }

@@ -3,5 +3,6 @@ package io.sluice.cli.dump;
 /** The format of an exported file. */
 public enum ExportFormat {
   CSV,
+  PARQUET,
   TSFILE
 }

@@ -1,6 +1,7 @@
 /**
- * Export: the rows of a query as a CSV file that an import takes back, or as a TsFile ({@link
- * io.sluice.cli.dump.TsFileExport}).
+ * Export: the rows of a query as a CSV file that an import takes back, as a TsFile ({@link
+ * io.sluice.cli.dump.TsFileExport}), or as a Parquet file ({@link
+ * io.sluice.cli.dump.ParquetExport}).
  *
  * <p>Nouns: {@link io.sluice.cli.dump.ExportLayout} (one column per series, or one line per
  * device), {@link io.sluice.cli.dump.ExportTarget} (a file, pipe or stream), {@link

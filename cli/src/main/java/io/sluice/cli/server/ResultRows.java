@@ -95,7 +95,7 @@ public final class ResultRows implements AutoCloseable {
     return switch (types.get(column)) {
       case TIMESTAMP -> times.write(rows.getLong(at));
       case BLOB -> ValueText.ofBlob(rows.getBinary(at).getValues());
-      case DATE -> dateText(rows.getInt(at));
+      case DATE -> date(rows.getInt(at)).toString();
       default -> rows.getString(at);
     };
   }
@@ -130,8 +130,8 @@ public final class ResultRows implements AutoCloseable {
   }
 
   /** A date is the whole number yyyymmdd. */
-  private static String dateText(int date) {
-    return LocalDate.of(date / 10_000, date / 100 % 100, date % 100).toString();
+  public static LocalDate date(int date) {
+    return LocalDate.of(date / 10_000, date / 100 % 100, date % 100);
   }
 
   /** Lets the server forget the query; closing twice is closing once. */
