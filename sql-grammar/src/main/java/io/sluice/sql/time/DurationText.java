@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Locale;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -47,6 +48,18 @@ public final class DurationText {
     }
     throw ParseRefusal.semantic(
         ParseRefusal.shown(duration) + " is not a valid duration, such as 1h30m");
+  }
+
+  /** The milliseconds of a positive duration without months or years; empty for any other text. */
+  public static OptionalLong fixedMillis(String duration) {
+    try {
+      CalendarDuration span = span(duration);
+      return span.months() == 0 && span.positive()
+          ? OptionalLong.of(span.millis())
+          : OptionalLong.empty();
+    } catch (ParseRefusal invalid) {
+      return OptionalLong.empty();
+    }
   }
 
   /** {@code timeMs} plus the duration, or minus it when {@code back}; refuses an overflow. */

@@ -1,6 +1,7 @@
 package io.sluice.datanode.query.aggregate;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.block.column.ColumnBuilder;
 
@@ -23,6 +24,16 @@ public interface Accumulator {
   default void join(Accumulator other) throws StatusException {
     merge(other);
   }
+
+  /**
+   * Announces the time range of a complete group, before series are joined. Windows are announced
+   * in ascending order. Groups of consecutive rows have no such range.
+   *
+   * @param window the timestamps that the group's rows can have; not empty
+   * @param endIncluded whether the window was given as {@code (start, end]} instead of {@code
+   *     [start, end)}
+   */
+  default void bound(TimeRange window, boolean endIncluded) throws StatusException {}
 
   /** Appends the result for the rows so far, or null. */
   void write(ColumnBuilder results) throws StatusException;

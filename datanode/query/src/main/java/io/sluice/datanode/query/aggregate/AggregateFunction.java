@@ -12,4 +12,14 @@ public interface AggregateFunction {
    * @throws StatusException when it takes no such arguments
    */
   Aggregation of(List<TSDataType> types, Attributes attributes) throws StatusException;
+
+  /**
+   * The same for one series of a query.
+   *
+   * @param lookup reads the first argument outside of a group; null if that is impossible
+   */
+  default Aggregation of(List<TSDataType> types, Attributes attributes, PointLookup lookup)
+      throws StatusException {
+    return of(types, attributes);
+  }
 }

@@ -19,6 +19,8 @@ public final class AggregateFunctions {
     BY_NAME.put("min_time", TimeSpanOfValues::first);
     BY_NAME.put("max_time", TimeSpanOfValues::last);
     BY_NAME.put("time_duration", TimeSpanOfValues::length);
+    BY_NAME.put("time_integral", TimeWeighted.INTEGRAL);
+    BY_NAME.put("time_weighted_avg", TimeWeighted.AVERAGE);
     BY_NAME.put("min_value", GreatestValue::least);
     BY_NAME.put("max_value", GreatestValue::greatest);
     BY_NAME.put("extreme", GreatestValue::extreme);

@@ -1,6 +1,7 @@
 package io.sluice.datanode.query.operator;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.aggregate.Accumulator;
 import io.sluice.datanode.query.aggregate.Aggregation;
 import io.sluice.datanode.query.expression.Builders;
@@ -79,6 +80,16 @@ public final class Groups {
       for (int j = 0; j < arguments[i].length; j++) {
         int place = places[i] + (eachAlone(i) ? j : 0);
         group[place].add(block.getTimeColumn(), arguments[i][j], from, to);
+      }
+    }
+  }
+
+  /** Tells a complete group its time range, see {@link Accumulator#bound}. */
+  static void bound(Accumulator[] group, TimeRange window, boolean endIncluded)
+      throws StatusException {
+    if (!window.empty()) {
+      for (Accumulator accumulator : group) {
+        accumulator.bound(window, endIncluded);
       }
     }
   }

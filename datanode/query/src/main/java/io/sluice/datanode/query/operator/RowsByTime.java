@@ -1,6 +1,7 @@
 package io.sluice.datanode.query.operator;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.aggregate.Accumulator;
 import io.sluice.sql.statement.GroupBy;
 import io.sluice.storage.read.RowBlocks;
@@ -28,6 +29,8 @@ public final class RowsByTime extends RowsOver {
 
   private final Groups groups;
   private final TimeWindows windows;
+  private final TimeRange times;
+  private final boolean endsIncluded;
   private final Borders borders;
   private final Deque<Pane> panes = new ArrayDeque<>();
   private TsBlock block;
@@ -39,11 +42,15 @@ public final class RowsByTime extends RowsOver {
 
   /**
    * @param rows in ascending order of time
+   * @param times the range that is read, which can be narrower than the windows
    * @param zone whose months are meant
    */
-  public RowsByTime(RowBlocks rows, Groups groups, GroupBy.Windows windows, ZoneId zone) {
+  public RowsByTime(
+      RowBlocks rows, Groups groups, GroupBy.Windows windows, TimeRange times, ZoneId zone) {
     super(rows);
     this.groups = groups;
+    this.times = times;
+    this.endsIncluded = windows.endsIncluded();
     this.windows = new TimeWindows(windows, zone);
     this.borders = new Borders(new TimeWindows(windows, zone), new TimeWindows(windows, zone));
   }
@@ -126,6 +133,8 @@ public final class RowsByTime extends RowsOver {
           group[i].merge(pane.group()[i]);
         }
       }
+      Groups.bound(
+          group, times.intersect(new TimeRange(window.firstMs(), window.lastMs())), endsIncluded);
       groups.write(group, window.labelMs(), window.lastMs(), answer);
     }
     return answer.build();

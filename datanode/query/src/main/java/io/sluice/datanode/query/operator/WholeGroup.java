@@ -1,6 +1,7 @@
 package io.sluice.datanode.query.operator;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.aggregate.Accumulator;
 import io.sluice.datanode.query.expression.Builders;
 import io.sluice.storage.read.RowBlocks;
@@ -15,6 +16,7 @@ import org.apache.tsfile.read.common.block.TsBlockBuilder;
  */
 public final class WholeGroup implements RowBlocks {
   private final List<TSDataType> types;
+  private final TimeRange times;
   private final List<Part> parts;
   private boolean ended;
 
@@ -33,9 +35,11 @@ public final class WholeGroup implements RowBlocks {
 
   /**
    * @param types of the answer's columns
+   * @param times the range that is read
    */
-  public WholeGroup(List<TSDataType> types, List<Part> parts) {
+  public WholeGroup(List<TSDataType> types, TimeRange times, List<Part> parts) {
     this.types = types;
+    this.times = times;
     this.parts = parts;
   }
 
@@ -68,7 +72,7 @@ public final class WholeGroup implements RowBlocks {
   }
 
   /** One for each of the part's columns. */
-  private static Accumulator[] read(Input input) throws StatusException {
+  private Accumulator[] read(Input input) throws StatusException {
     Accumulator[] group = input.groups().open();
     try (RowBlocks rows = input.rows()) {
       for (TsBlock block = rows.next(); block != null; block = rows.next()) {
@@ -76,6 +80,7 @@ public final class WholeGroup implements RowBlocks {
         input.groups().add(group, 0, block.getPositionCount());
       }
     }
+    Groups.bound(group, times, false);
     return input.groups().joined(group);
   }
 

@@ -116,7 +116,10 @@ final class AggregatePlan implements RowSource {
     AggregateFunction builtIn = AggregateFunctions.named(call.name());
     return builtIn == null
         ? scans.userCalls().aggregation(call, types)
-        : builtIn.of(types, Constants.attributes(call, wanted.zone()));
+        : builtIn.of(
+            types,
+            Constants.attributes(call, wanted.zone()),
+            ArgumentLookup.of(scans, call.arguments().get(0), wanted.where()));
   }
 
   /** The rows from which the arguments of these aggregates are computed. */
@@ -176,14 +179,14 @@ final class AggregatePlan implements RowSource {
       }
     }
     RowBlocks rows = plan.open(wanted.times(), panes);
-    return new RowsByTime(rows, plan.groups(), windows, wanted.zone());
+    return new RowsByTime(rows, plan.groups(), windows, wanted.times(), wanted.zone());
   }
 
   private RowBlocks grouped() throws StatusException {
     RowSource scan = source(inputs.stream().map(Input::call));
     Groups groups = groups(inputs, scan.compiler());
     if (wanted.groups() instanceof GroupBy.Windows windows) {
-      return new RowsByTime(scan.open(false, 0), groups, windows, wanted.zone());
+      return new RowsByTime(scan.open(false, 0), groups, windows, wanted.times(), wanted.zone());
     }
     Grouping grouping = Groupings.of(wanted.groups(), wanted.groupedBy(), scan.compiler());
     return new RowsByNeighbours(scan.open(false, 0), groups, grouping);
@@ -209,7 +212,7 @@ final class AggregatePlan implements RowSource {
    */
   private RowBlocks whole(boolean summarized) throws StatusException {
     if (inputs.stream().anyMatch(input -> !Scans.reads(input.call()))) {
-      return new WholeGroup(types, List.of(() -> part(inputs, false, 0)));
+      return new WholeGroup(types, wanted.times(), List.of(() -> part(inputs, false, 0)));
     }
     List<WholeGroup.Part> parts = new ArrayList<>();
     List<Input> others = new ArrayList<>();
@@ -242,7 +245,7 @@ final class AggregatePlan implements RowSource {
       List<Input> some = others.subList(from, Math.min(others.size(), from + TOGETHER));
       parts.add(() -> part(some, false, 0));
     }
-    return new WholeGroup(types, parts);
+    return new WholeGroup(types, wanted.times(), parts);
   }
 
   private WholeGroup.Input part(List<Input> some, boolean descending, long limitRows)

@@ -1,6 +1,7 @@
 package io.sluice.datanode.query.plan;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.expression.Constant;
 import io.sluice.datanode.query.expression.InputColumn;
@@ -90,16 +91,18 @@ final class Scans {
     /** The rows for which the WHERE holds. */
     @Override
     public RowBlocks open(boolean descending, long limitRows) throws StatusException {
-      if (wanted.where() == null) {
-        return points(descending, limitRows);
-      }
-      ColumnExpression condition = compiler.clause("WHERE", wanted.where());
-      return profile()
-          .measure("Filter (WHERE)", new FilteredRows(points(descending, 0), condition));
+      return open(wanted.times(), descending, limitRows, profile());
     }
 
-    private RowBlocks points(boolean descending, long limitRows) throws StatusException {
-      return profile().measure("Scan points", plan.open(wanted.times(), descending, limitRows));
+    /** The same in another time range than the query's. */
+    RowBlocks open(TimeRange times, boolean descending, long limitRows, Profile profile)
+        throws StatusException {
+      if (wanted.where() == null) {
+        return profile.measure("Scan points", plan.open(times, descending, limitRows));
+      }
+      ColumnExpression condition = compiler.clause("WHERE", wanted.where());
+      RowBlocks points = profile.measure("Scan points", plan.open(times, descending, 0));
+      return profile.measure("Filter (WHERE)", new FilteredRows(points, condition));
     }
   }
 }

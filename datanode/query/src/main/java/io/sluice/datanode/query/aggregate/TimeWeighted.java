@@ -1,0 +1,87 @@
+package io.sluice.datanode.query.aggregate;
+
+import io.sluice.common.status.StatusException;
+import io.sluice.sql.time.DurationText;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.apache.tsfile.enums.TSDataType;
+
+/** {@code time_integral} and {@code time_weighted_avg}: checks their arguments and attributes. */
+final class TimeWeighted implements AggregateFunction {
+  static final TimeWeighted INTEGRAL =
+      new TimeWeighted(false, List.of("method", "edges", "maxGap", "unit"));
+  static final TimeWeighted AVERAGE = new TimeWeighted(true, List.of("method", "edges", "maxGap"));
+
+  private final boolean average;
+  private final List<String> keys;
+
+  private TimeWeighted(boolean average, List<String> keys) {
+    this.average = average;
+    this.keys = keys;
+  }
+
+  @Override
+  public Aggregation of(List<TSDataType> types, Attributes attributes) throws StatusException {
+    return of(types, attributes, null);
+  }
+
+  @Override
+  public Aggregation of(List<TSDataType> types, Attributes attributes, PointLookup lookup)
+      throws StatusException {
+    Arguments.require(1, types, attributes);
+    boolean state = types.get(0) == TSDataType.BOOLEAN;
+    if (!state) {
+      Arguments.requireNumber(types.get(0), attributes);
+    }
+    for (String key : attributes.byKey().keySet()) {
+      if (keys.stream().noneMatch(key::equalsIgnoreCase)) {
+        throw attributes.refusal(
+            "has no attribute '" + key + "'. Its attributes are " + String.join(", ", keys) + ".");
+      }
+    }
+    boolean linear =
+        state
+            ? chosen(attributes, "method", "step", "linear")
+            : !chosen(attributes, "method", "linear", "step");
+    boolean extend = chosen(attributes, "edges", "interpolate", "extend");
+    if (!extend && lookup == null) {
+      throw attributes.refusal(
+          "requires 'edges'='extend' if its argument or the WHERE clause contains a function of several rows or a user-defined function");
+    }
+    long gapMsMax = millis(attributes, "maxGap", Long.MAX_VALUE);
+    AreaUnderCurve.Options options =
+        new AreaUnderCurve.Options(
+            average,
+            linear,
+            extend,
+            (double) gapMsMax,
+            millis(attributes, "unit", TimeUnit.SECONDS.toMillis(1)));
+    AdjacentPoints adjacent = new AdjacentPoints(lookup, gapMsMax);
+    return new Aggregation(TSDataType.DOUBLE, () -> new AreaUnderCurve(options, adjacent), true);
+  }
+
+  /** Whether an attribute has its other value instead of its default. */
+  private static boolean chosen(Attributes attributes, String key, String byDefault, String other)
+      throws StatusException {
+    String value = attributes.get(key);
+    if (value != null && !value.equalsIgnoreCase(byDefault) && !value.equalsIgnoreCase(other)) {
+      throw attributes.refusal(
+          "takes '%s' or '%s' as '%s', not %s".formatted(byDefault, other, key, value));
+    }
+    return other.equalsIgnoreCase(value);
+  }
+
+  private static long millis(Attributes attributes, String key, long byDefault)
+      throws StatusException {
+    String value = attributes.get(key);
+    if (value == null) {
+      return byDefault;
+    }
+    return DurationText.fixedMillis(value)
+        .orElseThrow(
+            () ->
+                attributes.refusal(
+                    "takes a duration of fixed length, such as '1h', as '%s', not %s"
+                        .formatted(key, value)));
+  }
+}
