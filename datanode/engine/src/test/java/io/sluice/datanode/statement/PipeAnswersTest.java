@@ -35,7 +35,7 @@ class PipeAnswersTest extends ExecutedStatements {
       " Valid attributes: host, ip, port, user, password, ssl, trust_store_path,"
           + " compression, rate_limit_bytes_per_second, heartbeat_interval_seconds, linger_ms,"
           + " keep_password, backlog_order, priority, byte_budget, rate_schedule, time_zone, proxy,"
-          + " proxy_user, proxy_password.";
+          + " proxy_user, proxy_password, managed_selection.";
 
   @Test
   void tlsIsRejectedBeforeAConfigNodeOf010CanDropIt() throws StatusException {
@@ -121,7 +121,7 @@ class PipeAnswersTest extends ExecutedStatements {
             + "|701: Not support for this sql in pipe. The condition s1>=3 filters by value. Use only"
             + " a start time and an end time, joined by AND.",
         "STOP|700: Error occurred while parsing SQL to physical plan: line 1:4 no viable"
-            + " alternative at input 'STOP' expecting {PIPE, PIPESERVER, TASK, TRIGGER}",
+            + " alternative at input 'STOP' expecting {PIPE, PIPESERVER, SENDER, TASK, TRIGGER}",
       })
   void pipesAndSinksAreRefusedWithTheirTexts(String sql, String codeAndText) throws Exception {
     run("CREATE PIPESINK demo AS IoTDB");
