@@ -815,6 +815,8 @@ struct ContinuousQueryInfo {
   8: required bool discards
   /** In answers only: why the latest run has failed. */
   9: optional string lastError
+  /** In answers only: the bytes of QueryProgress. */
+  10: optional binary progress
 }
 struct JoinTokenInfo {
   1: required string id
@@ -1406,6 +1408,48 @@ struct ContinuousQueryRun {
   5: required string user
   6: required i64 fromMs
   7: required i64 toMs
+  /** The bytes of QueryProgress. Set if the cluster has the feature CONTINUOUS_PROGRESS. */
+  8: optional binary progress
+}
+
+struct ContinuousQueryRunResp {
+  1: required Status status
+  /** The bytes of QueryProgress after the run. */
+  2: optional binary progress
+  /** The path patterns that the query reads and writes. */
+  3: optional list<string> sources
+  4: optional list<string> targets
+}
+
+/** See ChangedTimes.Query. Each series has a device, a measurement and the time at which its scan starts. */
+struct ChangedTimesReq {
+  1: required string region
+  2: required list<string> devices
+  3: required list<string> measurements
+  4: required list<i64> fromMs
+  5: required i64 afterIndex
+  6: required i64 afterEpoch
+  7: required i64 allFromMs
+  8: required i64 lastMs
+  9: required i64 gapMs
+  10: required i64 windowMs
+}
+
+/** See ChangedTimes.OfSeries. A list of ranges has the first and the last time of each. */
+struct SeriesChangedTimes {
+  1: required list<i64> written
+  2: required list<i64> deleted
+  3: required list<i64> gone
+  4: required bool local
+  5: required i64 resumeMs
+}
+
+struct ChangedTimesResp {
+  1: required Status status
+  2: optional i64 index
+  3: optional i64 epoch
+  4: optional i64 expiredBeforeMs
+  5: optional list<SeriesChangedTimes> series
 }
 
 service DataNodeService {
@@ -1481,6 +1525,10 @@ service DataNodeService {
    * any more end.
    */
   Status runContinuousQuery(1: ContinuousQueryRun run)
+  /** The same for a run with progress. Since 0.4.0. */
+  ContinuousQueryRunResp advanceContinuousQuery(1: ContinuousQueryRun run)
+  /** Answered by the region's leader. Since 0.4.0. */
+  ChangedTimesResp changedTimes(1: ChangedTimesReq req)
 
   BackgroundTasksResp backgroundTasks()
   /** What a task found, a block of rows at a time. */

@@ -7,11 +7,13 @@ import io.sluice.common.metrics.MetricsEndpoint;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.net.PortCheck;
 import io.sluice.common.node.ClusterCertificates;
+import io.sluice.common.node.LastStop;
 import io.sluice.common.node.NodeConfiguration;
 import io.sluice.common.node.NodeFault;
 import io.sluice.common.node.NodeRole;
 import io.sluice.common.node.NodeStartException;
 import io.sluice.common.node.Reconfiguration;
+import io.sluice.common.time.WallClock;
 import io.sluice.confignode.ConfigNodeOptions.Tuning;
 import java.io.IOException;
 import java.util.List;
@@ -42,12 +44,14 @@ public final class ConfigNodeRole implements NodeRole {
               settings.get(Parameters.CN_INTERNAL_ADDRESS),
               settings.get(Parameters.CN_METRICS_PORT));
       certificates.countDownIn(metrics.registry());
+      var lastStop = new LastStop(settings.belowHome(""));
+      lastStop.delete();
       ConfigNode node = new ConfigNode(options(settings, certificates.tls()), metrics.registry());
       node.whenRefused(fault::end);
       node.configuredBy(NodeConfiguration.of(reconfiguration));
       node.start();
       started = true;
-      return new Running(node, metrics, certificates);
+      return new Running(node, metrics, certificates, lastStop);
     } catch (IOException e) {
       throw new NodeStartException(FileTrouble.textOf(e), e);
     } catch (InterruptedException e) {
@@ -80,13 +84,18 @@ public final class ConfigNodeRole implements NodeRole {
         tls);
   }
 
-  private record Running(ConfigNode node, MetricsEndpoint metrics, ClusterCertificates certificates)
+  private record Running(
+      ConfigNode node, MetricsEndpoint metrics, ClusterCertificates certificates, LastStop lastStop)
       implements AutoCloseable {
     @Override
-    public void close() {
+    public void close() throws IOException {
+      boolean summarizes = !node.image().continuousQueries().isEmpty();
       node.close();
       metrics.close();
       certificates.close();
+      if (summarizes) {
+        lastStop.write(node.clusterId(), WallClock.SYSTEM.nowMs());
+      }
     }
   }
 }

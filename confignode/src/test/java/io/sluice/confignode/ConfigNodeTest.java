@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.common.continuous.QueryProgress;
 import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.rpc.Catalog;
@@ -287,7 +288,9 @@ class ConfigNodeTest {
         client.register(two, "edge");
         awaitRunning(client, 2);
         assertThat(client.call(c -> c.createContinuousQuery(query, 0)).getCode()).isEqualTo(200);
-        assertThat(client.call(c -> c.getContinuousQueries()).getQueries()).containsExactly(query);
+        assertThat(client.call(c -> c.getContinuousQueries()).getQueries())
+            .extracting(info -> info.setProgress((byte[]) null))
+            .containsExactly(query);
         await().until(() -> one.runs.size() + two.runs.size() > 2);
         (one.runs.isEmpty() ? two : one).kill();
         await().until(() -> !one.runs.isEmpty() && !two.runs.isEmpty());
@@ -298,15 +301,18 @@ class ConfigNodeTest {
         await().until(() -> one.runs.size() + two.runs.size() > before + 2);
         assertThat(client.call(c -> c.dropContinuousQuery("q")).getCode()).isEqualTo(200);
       }
-      List<Long> starts =
-          Stream.concat(one.runs.stream(), two.runs.stream())
-              .map(ContinuousQueryRun::getFromMs)
+      List<ContinuousQueryRun> runs = Stream.concat(one.runs.stream(), two.runs.stream()).toList();
+      List<Long> ends = runs.stream().map(ContinuousQueryRun::getToMs).toList();
+      List<Long> continuedFrom =
+          runs.stream()
+              .map(run -> QueryProgress.of(run.getProgress()).finishedToMs())
               .distinct()
               .sorted()
               .toList();
-      for (int i = 1; i < starts.size(); i++) {
-        assertThat(starts.get(i) - starts.get(i - 1)).as("%s", starts).isEqualTo(100);
-      }
+      assertThat(ends)
+          .allMatch(endMs -> endMs % 100 == 0)
+          .containsAll(continuedFrom.subList(1, continuedFrom.size()));
+      assertThat(continuedFrom).hasSizeGreaterThan(3);
     }
   }
 

@@ -1,10 +1,12 @@
 package io.sluice.confignode;
 
+import io.sluice.common.continuous.QueryProgress;
 import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.net.InternalServer;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.rpc.ChangeRegionMembersReq;
 import io.sluice.common.rpc.ContinuousQueryRun;
+import io.sluice.common.rpc.ContinuousQueryRunResp;
 import io.sluice.common.rpc.CreateRegionReq;
 import io.sluice.common.rpc.DataNodeLocation;
 import io.sluice.common.rpc.DataNodeService;
@@ -200,10 +202,12 @@ final class FakeDataNode implements AutoCloseable {
         told.add("transfer leader");
         return groups.transfer(id, (String) arguments[0], (Integer) arguments[1]);
       }
-      case "runContinuousQuery" -> {
+      case "advanceContinuousQuery" -> {
         ContinuousQueryRun run = (ContinuousQueryRun) arguments[0];
         told.add("run " + run.getName());
         runs.add(run);
+        return new ContinuousQueryRunResp(OK)
+            .setProgress(QueryProgress.from(run.getToMs()).toBytes());
       }
       case "endRegion" -> told.add("end region");
       case "takeCatalog" -> told.add("take catalog");

@@ -39,6 +39,7 @@ public enum Feature {
   RECEIVER_EDITS(4, "the protection of a receiver's edits from resends"),
   LINK_POLICIES(4, "the sink attributes for a byte budget, a rate schedule and a proxy"),
   DEFERRED_BACKLOGS(4, "the sink attributes backlog_order and priority"),
+  CONTINUOUS_PROGRESS(4, "continuous queries that follow the changes of their rows"),
   SENDER_MANAGEMENT(4, "the management of senders from their receiver");
 
   private final int level;

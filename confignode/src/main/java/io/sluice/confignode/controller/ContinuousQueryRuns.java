@@ -1,6 +1,10 @@
 package io.sluice.confignode.controller;
 
+import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.common.continuous.QueryProgress;
+import io.sluice.common.feature.Feature;
 import io.sluice.common.rpc.ContinuousQueryRun;
+import io.sluice.common.rpc.ContinuousQueryRunResp;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
@@ -21,6 +25,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.thrift.TException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +46,9 @@ final class ContinuousQueryRuns implements AutoCloseable {
   /** A run mostly waits for a DataNode, possibly for minutes. */
   private static final int RUNS_MAX = 1_024;
 
+  /** A query waits at most this long for those whose results it reads, which may form a cycle. */
+  private static final long INPUT_WAIT_MS_MAX = 60_000;
+
   private final Supplier<ClusterImage> image;
   private final DataNodeCalls calls;
   private final NodeHealth health;
@@ -50,6 +58,9 @@ final class ContinuousQueryRuns implements AutoCloseable {
   private final WallClock wallClock;
   private final Set<String> running = ConcurrentHashMap.newKeySet();
   private final Map<String, Trouble> troubled = new ConcurrentHashMap<>();
+  private final ContinuousQueryOrder order = new ContinuousQueryOrder();
+  private final ContinuousQueryMeters meters;
+  private Set<String> metered = Set.of();
   private volatile boolean closed;
 
   /**
@@ -63,6 +74,7 @@ final class ContinuousQueryRuns implements AutoCloseable {
       DataNodeCalls calls,
       NodeHealth health,
       Decisions decisions,
+      MeterRegistry registry,
       MonotonicClock clock,
       WallClock wallClock) {
     this.image = image;
@@ -70,6 +82,7 @@ final class ContinuousQueryRuns implements AutoCloseable {
     this.health = health;
     this.decisions = decisions;
 
+    this.meters = new ContinuousQueryMeters(registry);
     this.clock = clock;
     this.wallClock = wallClock;
   }
@@ -102,15 +115,31 @@ final class ContinuousQueryRuns implements AutoCloseable {
   /** Begins what is due. Does not wait. */
   synchronized void tick() {
     ClusterImage now = image.get();
-    if (closed || now.continuousQueries().isEmpty()) {
+    if (closed) {
       return;
     }
-    troubled.keySet().retainAll(now.continuousQueries().keySet());
-    List<ContinuousQuery> due =
+    Set<String> names = now.continuousQueries().keySet();
+    troubled.keySet().retainAll(names);
+    if (!metered.equals(names)) {
+      metered = Set.copyOf(names);
+      order.retain(names);
+      meters.list(metered, this::lagMs, troubled::containsKey, this::leftOut);
+    }
+    long nowMs = wallClock.nowMs();
+    List<ContinuousQuery> ready =
         now.continuousQueries().values().stream()
-            .filter(ContinuousQuery::active)
-            .filter(query -> query.dueAtMs() <= wallClock.nowMs() && !waits(query))
+            .filter(query -> query.active() && query.isDue(nowMs) && !waits(query))
+            // Only a run with progress spares the results that a restore has lost.
+            .filter(query -> hasProgress(now) || query.progress().isEmpty())
+            .toList();
+    Set<String> unfinished = ready.stream().map(ContinuousQuery::name).collect(Collectors.toSet());
+    List<ContinuousQuery> due =
+        ready.stream()
             .filter(query -> !running.contains(query.name()))
+            .filter(
+                query ->
+                    !order.readsAny(query.name(), unfinished)
+                        || Math.abs(nowMs - query.dueAtMs()) > INPUT_WAIT_MS_MAX)
             .sorted(Comparator.comparingLong(ContinuousQuery::dueAtMs))
             .limit(Math.max(0, RUNNING_MAX - running.size()))
             .toList();
@@ -118,6 +147,20 @@ final class ContinuousQueryRuns implements AutoCloseable {
       running.add(query.name());
       begin(query);
     }
+  }
+
+  private static boolean hasProgress(ClusterImage image) {
+    return image.featureLevel() >= Feature.CONTINUOUS_PROGRESS.level();
+  }
+
+  private long lagMs(String name) {
+    ContinuousQuery query = image.get().continuousQueries().get(name);
+    return query == null ? 0 : Math.max(0, wallClock.nowMs() - query.dueAtMs());
+  }
+
+  private long leftOut(String name) {
+    ContinuousQuery query = image.get().continuousQueries().get(name);
+    return query == null ? 0 : query.progressOrStart().leftOut();
   }
 
   private void begin(ContinuousQuery query) {
@@ -136,11 +179,11 @@ final class ContinuousQueryRuns implements AutoCloseable {
   private void run(ContinuousQuery query) {
     boolean ran = false;
     try {
-      ran = ranAtANode(query);
-      if (ran) {
-        decisions.decide(
-            new ContinuousQueryCommand.PassRun(query.name(), query.generation(), query.dueAtMs()));
+      Optional<ContinuousQueryCommand.PassRun> passed = runAtANode(query);
+      if (passed.isPresent()) {
+        decisions.decide(passed.get());
         troubled.remove(query.name());
+        ran = true;
       }
     } catch (StatusException e) {
       failed(query, Math.min(RETRY_MS, query.everyMs()), e.getMessage());
@@ -159,40 +202,59 @@ final class ContinuousQueryRuns implements AutoCloseable {
   /**
    * @throws StatusException what the DataNode refused it for
    */
-  private boolean ranAtANode(ContinuousQuery query) throws StatusException {
+  private Optional<ContinuousQueryCommand.PassRun> runAtANode(ContinuousQuery query)
+      throws StatusException {
     ClusterImage now = image.get();
     List<Integer> nodes = health.running(now.nodes().stayingDataNodes());
     if (nodes.isEmpty()) {
       failed(query, 0, "no DataNode is running");
-      return false;
+      return Optional.empty();
     }
     Trouble trouble = troubled.get(query.name());
     int turn = query.name().hashCode() + (trouble == null ? 0 : trouble.failures());
     DataNodeMember node = now.nodes().dataNodes().get(nodes.get(Math.floorMod(turn, nodes.size())));
+    // With the progress, a DataNode makes up for missed runs itself.
+    long atMs =
+        hasProgress(now) || query.discards()
+            ? query.latestRunMs(wallClock.nowMs())
+            : query.dueAtMs();
     ContinuousQueryRun run =
         new ContinuousQueryRun(
-            query.name(),
-            query.generation(),
-            query.statement(),
-            query.zone(),
-            query.user(),
-            query.dueAtMs() - query.startOffsetMs(),
-            query.dueAtMs() - query.endOffsetMs());
+                query.name(),
+                query.generation(),
+                query.statement(),
+                query.zone(),
+                query.user(),
+                atMs - query.startOffsetMs(),
+                atMs - query.endOffsetMs())
+            .setProgress(hasProgress(now) ? query.progressOrStart().toBytes() : null);
     try {
-      Status answer;
+      ContinuousQueryRunResp answer;
       do {
-        answer = calls.operate(node, client -> client.runContinuousQuery(run));
-      } while (answer.getCode() == StatusCode.STILL_WORKING && !closed);
-      if (answer.getCode() == StatusCode.STILL_WORKING) {
-        return false;
+        answer =
+            calls.operate(
+                node,
+                client ->
+                    run.isSetProgress()
+                        ? client.advanceContinuousQuery(run)
+                        : new ContinuousQueryRunResp(client.runContinuousQuery(run)));
+      } while (answer.getStatus().getCode() == StatusCode.STILL_WORKING && !closed);
+      Status status = answer.getStatus();
+      if (status.getCode() == StatusCode.STILL_WORKING) {
+        return Optional.empty();
       }
-      if (answer.getCode() != StatusCode.SUCCESS) {
-        throw new StatusException(answer.getCode(), answer.getMessage());
+      if (status.getCode() != StatusCode.SUCCESS) {
+        throw new StatusException(status.getCode(), status.getMessage());
       }
-      return true;
+      if (answer.isSetSources()) {
+        order.learn(query.name(), answer.getSources(), answer.getTargets());
+      }
+      return Optional.of(
+          new ContinuousQueryCommand.PassRun(
+              query, atMs, Optional.ofNullable(answer.getProgress()).map(QueryProgress::of)));
     } catch (TException e) {
       failed(query, 0, CallFailure.of(node, e).text());
-      return false;
+      return Optional.empty();
     }
   }
 
@@ -208,8 +270,9 @@ final class ContinuousQueryRuns implements AutoCloseable {
   }
 
   @Override
-  public void close() {
+  public synchronized void close() {
     closed = true;
+    meters.close();
     executor.shutdown();
   }
 }

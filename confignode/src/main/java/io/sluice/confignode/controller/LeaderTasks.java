@@ -157,7 +157,8 @@ public final class LeaderTasks implements AutoCloseable {
         new FeatureLevelTracker(
             group::image, self, decider::submit, workers, options.tls(), PROBE_MS_MAX);
     this.continuousQueries =
-        new ContinuousQueryRuns(group::image, calls, health, this::decide, clock, wallClock);
+        new ContinuousQueryRuns(
+            group::image, calls, health, this::decide, registry, clock, wallClock);
     this.heartbeats =
         new Heartbeats(
             group::image,

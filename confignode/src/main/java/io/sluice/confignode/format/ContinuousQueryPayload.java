@@ -1,16 +1,18 @@
 package io.sluice.confignode.format;
 
+import io.sluice.common.continuous.QueryProgress;
 import io.sluice.confignode.core.metadata.ContinuousQuery;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 
-/** The fields of the records about continuous queries: types 44 to 46. */
+/** The fields of the records about continuous queries: types 44 to 46, and 120. */
 final class ContinuousQueryPayload {
   static final int CONTINUOUS_QUERY_SET = 44;
   static final int CONTINUOUS_QUERY_GONE = 45;
   static final int CONTINUOUS_QUERY_DUE = 46;
+  static final int CONTINUOUS_QUERY_PROGRESS_SET = 120;
 
   private ContinuousQueryPayload() {}
 
@@ -46,6 +48,9 @@ final class ContinuousQueryPayload {
       case CONTINUOUS_QUERY_GONE -> new MetadataRecord.ContinuousQueryGone(FieldBytes.readText(in));
       case CONTINUOUS_QUERY_DUE ->
           new MetadataRecord.ContinuousQueryDue(FieldBytes.readText(in), in.readLong());
+      case CONTINUOUS_QUERY_PROGRESS_SET ->
+          new MetadataRecord.ContinuousQueryProgressSet(
+              FieldBytes.readText(in), QueryProgress.read(in));
       default -> null;
     };
   }

@@ -116,6 +116,8 @@ final class RecordPayload {
       return ContinuousQueryPayload.CONTINUOUS_QUERY_GONE;
     } else if (record instanceof MetadataRecord.ContinuousQueryDue) {
       return ContinuousQueryPayload.CONTINUOUS_QUERY_DUE;
+    } else if (record instanceof MetadataRecord.ContinuousQueryProgressSet) {
+      return ContinuousQueryPayload.CONTINUOUS_QUERY_PROGRESS_SET;
     } else if (record instanceof MetadataRecord.FunctionSet) {
       return FUNCTION_SET;
     } else if (record instanceof MetadataRecord.FunctionGone) {
@@ -227,6 +229,9 @@ final class RecordPayload {
     } else if (record instanceof MetadataRecord.ContinuousQueryDue due) {
       FieldBytes.writeText(out, due.name());
       out.writeLong(due.atMs());
+    } else if (record instanceof MetadataRecord.ContinuousQueryProgressSet set) {
+      FieldBytes.writeText(out, set.name());
+      out.write(set.progress().toBytes());
     } else if (record instanceof MetadataRecord.FunctionSet set) {
       FieldBytes.writeText(out, set.name());
       FieldBytes.writeText(out, set.className());

@@ -1,5 +1,6 @@
 package io.sluice.confignode.thrift;
 
+import io.sluice.common.continuous.QueryProgress;
 import io.sluice.common.rpc.ContinuousQueryInfo;
 import io.sluice.confignode.core.metadata.ContinuousQuery;
 
@@ -24,13 +25,14 @@ public final class ContinuousQueryConverter {
 
   public static ContinuousQueryInfo info(ContinuousQuery query) {
     return new ContinuousQueryInfo(
-        query.name(),
-        query.statement(),
-        query.zone(),
-        query.user(),
-        query.everyMs(),
-        query.startOffsetMs(),
-        query.endOffsetMs(),
-        query.discards());
+            query.name(),
+            query.statement(),
+            query.zone(),
+            query.user(),
+            query.everyMs(),
+            query.startOffsetMs(),
+            query.endOffsetMs(),
+            query.discards())
+        .setProgress(query.progress().map(QueryProgress::toBytes).orElse(null));
   }
 }

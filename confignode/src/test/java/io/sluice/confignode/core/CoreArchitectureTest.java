@@ -28,6 +28,7 @@ class CoreArchitectureTest {
             resideInAnyPackage(
                     "io.sluice.confignode.core..",
                     "io.sluice.common.collect",
+                    "io.sluice.common.continuous",
                     "io.sluice.common.status..",
                     "io.sluice.common.credential..",
                     "io.sluice.common.feature",

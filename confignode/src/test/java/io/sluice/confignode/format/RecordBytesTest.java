@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.continuous.LogPosition;
+import io.sluice.common.continuous.QueryProgress;
 import io.sluice.common.credential.PasswordKey;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.credential.Verifier;
@@ -20,6 +22,7 @@ import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.Outcomes;
 import io.sluice.common.sync.manage.SenderStatus;
+import io.sluice.common.time.TimeRange;
 import io.sluice.confignode.core.command.Images;
 import io.sluice.confignode.core.metadata.Authority;
 import io.sluice.confignode.core.metadata.ClusterImage;
@@ -296,6 +299,17 @@ class RecordBytesTest {
           new MetadataRecord.ContinuousQueryDue("stündlich", 1_700_003_600_013L),
           new MetadataRecord.ContinuousQueryGone("old"));
 
+  private static final List<MetadataRecord> QUERY_PROGRESS =
+      List.of(
+          new MetadataRecord.ContinuousQueryProgressSet(
+              "stündlich",
+              new QueryProgress(
+                  1_700_000_000_000L,
+                  Map.of(new UUID(1, 2), new LogPosition(3, -4)),
+                  List.of(new TimeRange(5, Long.MAX_VALUE)),
+                  6,
+                  "root.温.s")));
+
   private static final List<MetadataRecord> FUNCTIONS =
       List.of(
           new MetadataRecord.FunctionSet("SUMME", "org.example.Sum"),
@@ -399,6 +413,7 @@ class RecordBytesTest {
                 REVOCATIONS,
                 JOINS,
                 MANAGEMENT,
+                QUERY_PROGRESS,
                 List.of(new MetadataRecord.FeatureLevelSet(3)))
             .flatMap(List::stream)
             .map(MetadataRecord::getClass)
@@ -549,6 +564,16 @@ class RecordBytesTest {
     assertThat(Proposal.fromBytes(ByteBuffer.wrap(stored), "entry")).isEqualTo(proposal);
     ClusterImage image = ClusterImage.EMPTY.replay(RECORDS).replay(CONTINUOUS_QUERIES);
     assertThat(image.continuousQueries().get("stündlich").dueAtMs()).isEqualTo(1_700_003_600_013L);
+    assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
+  }
+
+  @Test
+  void theProgressOfAQueryIsTheGoldenBytesAndSurvivesSnapshots() throws IOException {
+    Proposal proposal = new Proposal(ID, 5, 40, QUERY_PROGRESS);
+    assertThat(hex(proposal.toBytes())).isEqualTo(golden("query-progress-v1.hex"));
+    ClusterImage image =
+        ClusterImage.EMPTY.replay(RECORDS).replay(CONTINUOUS_QUERIES).replay(QUERY_PROGRESS);
+    assertThat(image.continuousQueries().get("stündlich").progress()).isPresent();
     assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
   }
 

@@ -99,6 +99,15 @@ class StormIT {
         .containsSubsequence("SET TTL TO root.db0.plain1 ", "with LOAD", "back up the edge");
   }
 
+  @Test
+  void summariesEqualTheirQueryAfterLateRowsAndKills() throws Exception {
+    String history =
+        storm("--standalone --points=0 --writers=0 --seed=213 --steps=6 --kills=0 --mix=summarize");
+
+    assertThat(history)
+        .containsSubsequence("CREATE CQ", "kill -9 [edge standalone]", "equals its query");
+  }
+
   /** Runs a storm that must find nothing, and returns its output. */
   private static String storm(String options) throws Exception {
     Path said = Files.createTempFile(folder, "storm", ".txt");

@@ -1,5 +1,8 @@
 package io.sluice.maintenance.restore;
 
+import io.sluice.common.node.LastStop;
+import io.sluice.common.time.WallClock;
+import io.sluice.confignode.core.command.ContinuousQueryCommand;
 import io.sluice.confignode.core.command.KeepAccess;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.MetadataRecord;
@@ -15,6 +18,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -38,11 +42,13 @@ final class LaterAccess {
   }
 
   /**
-   * Leaves the later changes in the restored ConfigNode's directory, and reports them.
+   * Leaves the later changes in the restored ConfigNode's directory, and reports them. The same
+   * file tells the continuous queries of the restore.
    *
    * @param previous directories that the ConfigNode may have had before the restore
    */
-  void keep(Path directory, List<Path> previous, BackupDirectory backups) throws IOException {
+  void keep(Path directory, List<Path> previous, BackupDirectory backups, LastStop lastStop)
+      throws IOException {
     List<State> found = previous.stream().flatMap(place -> read(place).stream()).toList();
     Optional<State> live =
         found.stream().filter(this::followsBackup).max(Comparator.comparingLong(State::atMs));
@@ -55,22 +61,29 @@ final class LaterAccess {
                             && !state.image().equals(live.get().image())));
     Optional<State> newest = saved.or(() -> live);
     ClusterImage newer = withRevocations(newest.map(State::image).orElse(backup), found);
-    if (backup.senders().isEmpty()
-        && newer.senders().isEmpty()
-        && newer.users().joins().authority().isEmpty()) {
-      return;
+    boolean receives =
+        !backup.senders().isEmpty()
+            || !newer.senders().isEmpty()
+            || newer.users().joins().authority().isPresent();
+    KeepAccess changes = KeepAccess.between(backup, receives ? newer : backup);
+    List<MetadataRecord> records = new ArrayList<>(changes.records());
+    records.addAll(
+        ContinuousQueryCommand.afterRestore(
+            backup,
+            startedAtMs(index),
+            lastStop.read(index.clusterId()),
+            WallClock.SYSTEM.nowMs()));
+    if (!records.isEmpty()) {
+      new KeptAccessFile(directory).write(new KeepAccess(changes.revision(), records));
     }
-
-    KeepAccess changes = KeepAccess.between(backup, newer);
     if (!changes.records().isEmpty()) {
-      new KeptAccessFile(directory).write(changes);
       out.println("Kept these later changes:");
       changes.records().stream()
           .flatMap(record -> describe(record).stream())
           .distinct()
           .forEach(line -> out.println("  " + line));
     }
-    if (live.isEmpty() || saved.isPresent()) {
+    if (receives && (live.isEmpty() || saved.isPresent())) {
       out.printf(
           Locale.ROOT,
           """

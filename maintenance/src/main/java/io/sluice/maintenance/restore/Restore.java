@@ -3,6 +3,7 @@ package io.sluice.maintenance.restore;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.node.DroppedRegionsFile;
+import io.sluice.common.node.LastStop;
 import io.sluice.common.node.UnfinishedCommand;
 import io.sluice.maintenance.home.StoppedNode;
 import io.sluice.maintenance.store.BackupDirectory;
@@ -152,7 +153,7 @@ public final class Restore {
       if (node.hasConfigNode()) {
         Path directory = roots.get(Parameters.CN_SYSTEM_DIR.key());
         new LaterAccess(cluster.metadata(), index, out)
-            .keep(directory, previous.of(directory), source);
+            .keep(directory, previous.of(directory), source, new LastStop(request.home()));
       }
       lists.keep(formerLists, out);
       if (node.hasDataNode()) {

@@ -14,6 +14,9 @@ import org.antlr.v4.runtime.Token;
 
 /** CREATE CONTINUOUS QUERY from its tree; refusals have IoTDB's codes and words. */
 final class ContinuousQueryBuilder {
+  /** Midnight is at a full quarter of an hour in every time zone. */
+  private static final long CALENDAR_EVERY_MS = 15 * 60_000;
+
   private final TimeContext moment;
 
   ContinuousQueryBuilder(TimeContext moment) {
@@ -72,7 +75,7 @@ final class ContinuousQueryBuilder {
       return millis(resample.every);
     }
     if (query.groupBy().rows() instanceof GroupBy.Windows windows) {
-      return millis(windows.length());
+      return windows.calendar() == null ? millis(windows.length()) : CALENDAR_EVERY_MS;
     }
     throw ParseRefusal.semantic(
         "CQ: At least one of the parameters `every_interval` and `group_by_interval` needs to be"

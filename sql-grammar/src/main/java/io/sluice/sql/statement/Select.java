@@ -37,6 +37,13 @@ public record Select(
    */
   public record Column(Expression value, String alias) {}
 
+  /** Returns this query with other columns. */
+  public Select with(List<Column> others) {
+    return new Select(
+        last, byDevice, others, prefixes, times, where, groupBy, having, fill, orderBy, rows,
+        series);
+  }
+
   /** The same of these times alone, which windows of time divide. */
   public Select within(TimeRange range) {
     GroupBy.Rows rows = groupBy.rows();

@@ -100,6 +100,11 @@ public interface RegionView extends AutoCloseable {
     /** Sorted points of one series without duplicates, null when it has none here. */
     PointBatch points(SeriesKey key);
 
+    /** Like {@link #points}, but may omit the points of the entries up to a log index. */
+    default PointBatch pointsAfter(SeriesKey key, long index) {
+      return points(key);
+    }
+
     /** Returns the points of the entries after a log index. */
     default List<SeriesPoints> writtenAfter(long index) {
       return List.of();

@@ -34,6 +34,7 @@ public enum Activity {
   DEVICE_TTL(Scope.ANY_FAULT, 1),
   LOAD(Scope.ANY_FAULT, 2),
   RESTORE(Scope.NO_FAULT, 1),
+  SUMMARIZE(Scope.NO_FAULT, 1),
   /** Only if the command line asks for it, because it needs root. */
   FULL_DISK(Scope.NO_FAULT, 3);
 
@@ -71,6 +72,7 @@ public enum Activity {
       case TTL -> ChangeTtl.draw(mix, Mix::databaseOf);
       case DEVICE_TTL -> ChangeTtl.draw(mix, device -> device);
       case LOAD -> List.of(LoadPoints.draw(mix));
+      case SUMMARIZE -> CompareSummary.draw(mix);
       case RESTORE -> RestoreBackup.draw(mix);
       case FLUSH -> List.of(new FlushMemtables(mix.edgeNode()));
       case STOP_PIPE -> ChangePipe.drawStop(mix);

@@ -56,6 +56,7 @@ record CompareSides(AwaitPipe await) implements Operation {
     for (Map<String, String> row : driver.ask(via, client -> client.rows("SHOW TIMESERIES"))) {
       tagsByPath.put(row.get("Timeseries"), Objects.requireNonNullElse(row.get("Tags"), ""));
     }
+    tagsByPath.keySet().removeIf(CompareSummary::isResult);
     driver.model().compareSchema(via.side(), tagsByPath);
   }
 

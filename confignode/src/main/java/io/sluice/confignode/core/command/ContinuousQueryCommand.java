@@ -1,13 +1,16 @@
 package io.sluice.confignode.core.command;
 
+import io.sluice.common.continuous.QueryProgress;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ContinuousQuery;
 import io.sluice.confignode.core.metadata.MetadataRecord;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Wishes about continuous queries. Whether one can be meant is the DataNode's to check. */
 public sealed interface ContinuousQueryCommand extends Command {
@@ -72,15 +75,53 @@ public sealed interface ContinuousQueryCommand extends Command {
     }
   }
 
-  /** The run that was due at {@code ranAtMs} has written all its rows. */
-  record PassRun(String name, long generation, long ranAtMs) implements ContinuousQueryCommand {
+  /**
+   * A run has written all its rows.
+   *
+   * @param before the query as it was when the run began
+   * @param ranAtMs the moment that the run stood for
+   * @param progress empty below feature level 4
+   */
+  record PassRun(ContinuousQuery before, long ranAtMs, Optional<QueryProgress> progress)
+      implements ContinuousQueryCommand {
     @Override
     public List<MetadataRecord> decide(ClusterImage image, long nowMs) {
-      ContinuousQuery query = image.continuousQueries().get(name);
-      if (query == null || query.generation() != generation || query.dueAtMs() != ranAtMs) {
+      if (!before.equals(image.continuousQueries().get(before.name()))) {
         return List.of(); // dropped, or another leader had it run too
       }
-      return List.of(new MetadataRecord.ContinuousQueryDue(name, query.nextDueMs(nowMs)));
+      var due = new MetadataRecord.ContinuousQueryDue(before.name(), ranAtMs + before.everyMs());
+      return progress.isEmpty()
+          ? List.of(due)
+          : List.of(
+              due, new MetadataRecord.ContinuousQueryProgressSet(before.name(), progress.get()));
     }
+  }
+
+  /**
+   * Returns the records that tell the queries of a restored cluster what they have lost (ADR 82).
+   *
+   * @param backupMs when the backup began
+   * @param stoppedMs when the restored ConfigNode was last stopped, if that is known
+   */
+  static List<MetadataRecord> afterRestore(
+      ClusterImage backup, long backupMs, OptionalLong stoppedMs, long nowMs) {
+    // Another ConfigNode could have continued the queries.
+    boolean endIsKnown =
+        backup.nodes().configNodes().size() == 1 && stoppedMs.orElse(Long.MIN_VALUE) >= backupMs;
+    long ranToMs = endIsKnown ? stoppedMs.getAsLong() : Long.MAX_VALUE;
+    long sentToMs = backup.pipes().sinks().isEmpty() ? Long.MIN_VALUE : ranToMs;
+    List<MetadataRecord> records = new ArrayList<>();
+    for (ContinuousQuery query : backup.continuousQueries().values()) {
+      if (query.progress().isPresent()
+          || query.dueAtMs() - query.everyMs() <= Math.max(backupMs, nowMs)) {
+        // The query runs at once, because its first run ends the lost period.
+        records.add(
+            new MetadataRecord.ContinuousQueryDue(query.name(), query.dueAtMs() - query.everyMs()));
+        records.add(
+            new MetadataRecord.ContinuousQueryProgressSet(
+                query.name(), query.progressOrStart().restored(backupMs, sentToMs)));
+      }
+    }
+    return records;
   }
 }

@@ -118,7 +118,7 @@ public record ClusterImage(
     templates.templates().values().forEach(t -> records.add(new MetadataRecord.TemplateSet(t)));
     templates.paths().values().forEach(p -> records.add(new MetadataRecord.TemplatePathSet(p)));
     functions.forEach((name, type) -> records.add(new MetadataRecord.FunctionSet(name, type)));
-    continuousQueries.values().forEach(q -> records.add(new MetadataRecord.ContinuousQuerySet(q)));
+    continuousQueries.values().forEach(q -> records.addAll(q.asRecords()));
     quotas.forEach((name, quota) -> records.add(new MetadataRecord.SpaceQuotaSet(name, quota)));
     senders.values().forEach(s -> records.add(new MetadataRecord.SenderSet(s)));
     receipts.forEach(

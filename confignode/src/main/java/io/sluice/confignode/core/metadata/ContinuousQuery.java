@@ -1,5 +1,9 @@
 package io.sluice.confignode.core.metadata;
 
+import io.sluice.common.continuous.QueryProgress;
+import java.util.List;
+import java.util.Optional;
+
 /**
  * A SELECT INTO that runs again and again. A run due at T reads from {@code T - startOffsetMs} to
  * right before {@code T - endOffsetMs}.
@@ -11,6 +15,7 @@ package io.sluice.confignode.core.metadata;
  * @param discards runs that are late are left out, else made up for
  * @param generation tells it from a dropped one of the same name
  * @param dueAtMs when the next run is; it moves on once that one has succeeded
+ * @param progress empty before the first run at feature level 4
  */
 public record ContinuousQuery(
     String name,
@@ -22,7 +27,33 @@ public record ContinuousQuery(
     long endOffsetMs,
     boolean discards,
     long generation,
-    long dueAtMs) {
+    long dueAtMs,
+    Optional<QueryProgress> progress) {
+  /** Describes a query that has not run. */
+  public ContinuousQuery(
+      String name,
+      String statement,
+      String zone,
+      String user,
+      long everyMs,
+      long startOffsetMs,
+      long endOffsetMs,
+      boolean discards,
+      long generation,
+      long dueAtMs) {
+    this(
+        name,
+        statement,
+        zone,
+        user,
+        everyMs,
+        startOffsetMs,
+        endOffsetMs,
+        discards,
+        generation,
+        dueAtMs,
+        Optional.empty());
+  }
 
   /** The first moment that is whole intervals away from {@code boundaryMs}, and not yet over. */
   public static long firstDueMs(long boundaryMs, long everyMs, long nowMs) {
@@ -33,10 +64,21 @@ public record ContinuousQuery(
     return sinceMs == 0 ? nowMs : nowMs - sinceMs + everyMs;
   }
 
-  /** When the run after the present one is due, given when that one ended. */
-  public long nextDueMs(long nowMs) {
-    long nextMs = dueAtMs + everyMs;
-    return discards ? Math.max(nextMs, firstDueMs(nextMs, everyMs, nowMs)) : nextMs;
+  /**
+   * Returns whether a run is due. A query that has run does not wait for a clock that was set back.
+   */
+  public boolean isDue(long nowMs) {
+    return nowMs >= dueAtMs || (progress.isPresent() && dueAtMs - nowMs > everyMs);
+  }
+
+  /** Returns the latest moment that is whole intervals away from the due time. */
+  public long latestRunMs(long nowMs) {
+    return nowMs - Math.floorMod(nowMs - dueAtMs, everyMs);
+  }
+
+  /** Returns the progress from which the next run continues. */
+  public QueryProgress progressOrStart() {
+    return progress.orElseGet(() -> QueryProgress.from(dueAtMs - startOffsetMs));
   }
 
   /** Returns whether the query runs, which it does until its user is dropped. */
@@ -46,30 +88,29 @@ public record ContinuousQuery(
 
   /** Returns this query detached from its user. No user can have the empty name. */
   public ContinuousQuery withoutUser() {
-    return new ContinuousQuery(
-        name,
-        statement,
-        zone,
-        "",
-        everyMs,
-        startOffsetMs,
-        endOffsetMs,
-        discards,
-        generation,
-        dueAtMs);
+    return with("", dueAtMs, Optional.empty());
   }
 
-  ContinuousQuery due(long atMs) {
+  ContinuousQuery with(String owner, long nextAtMs, Optional<QueryProgress> reached) {
     return new ContinuousQuery(
         name,
         statement,
         zone,
-        user,
+        owner,
         everyMs,
         startOffsetMs,
         endOffsetMs,
         discards,
         generation,
-        atMs);
+        nextAtMs,
+        reached);
+  }
+
+  /** Returns the records that restore this query. */
+  List<MetadataRecord> asRecords() {
+    var definition = new MetadataRecord.ContinuousQuerySet(with(user, dueAtMs, Optional.empty()));
+    return progress.isEmpty()
+        ? List.of(definition)
+        : List.of(definition, new MetadataRecord.ContinuousQueryProgressSet(name, progress.get()));
   }
 }

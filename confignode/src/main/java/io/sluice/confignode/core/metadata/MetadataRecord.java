@@ -1,8 +1,10 @@
 package io.sluice.confignode.core.metadata;
 
+import io.sluice.common.continuous.QueryProgress;
 import io.sluice.common.rights.Grants;
 import io.sluice.common.sync.DeliveredDrop;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One decided fact. Replaying it is the only way an image changes; it cannot fail, and replaying
@@ -348,7 +350,22 @@ public sealed interface MetadataRecord {
     @Override
     public ClusterImage replayOn(ClusterImage image) {
       ContinuousQuery query = image.continuousQueries().get(name);
-      return query == null ? image : new ContinuousQuerySet(query.due(atMs)).replayOn(image);
+      return query == null
+          ? image
+          : new ContinuousQuerySet(query.with(query.user(), atMs, query.progress()))
+              .replayOn(image);
+    }
+  }
+
+  /** A run has advanced a continuous query, or a restore has set it back. */
+  record ContinuousQueryProgressSet(String name, QueryProgress progress) implements MetadataRecord {
+    @Override
+    public ClusterImage replayOn(ClusterImage image) {
+      ContinuousQuery query = image.continuousQueries().get(name);
+      return query == null
+          ? image
+          : new ContinuousQuerySet(query.with(query.user(), query.dueAtMs(), Optional.of(progress)))
+              .replayOn(image);
     }
   }
 

@@ -4,6 +4,7 @@ import static io.sluice.confignode.core.command.Images.after;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.sluice.common.continuous.QueryProgress;
 import io.sluice.common.status.StatusException;
 import io.sluice.confignode.core.command.ContinuousQueryCommand.CreateContinuousQuery;
 import io.sluice.confignode.core.command.ContinuousQueryCommand.DropContinuousQuery;
@@ -12,6 +13,8 @@ import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ContinuousQuery;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,33 +47,58 @@ class ContinuousQueryCommandTest {
     assertThat(ContinuousQuery.firstDueMs(250, 1_000, nowMs)).isEqualTo(dueMs);
   }
 
-  /** How long after it was due a run ended, and when the next one is due then. */
+  private static ContinuousQuery hourly(ClusterImage image) {
+    return image.continuousQueries().get("hourly");
+  }
+
+  private static PassRun run(ClusterImage image, long nowMs) {
+    long atMs = hourly(image).latestRunMs(nowMs);
+    return new PassRun(hourly(image), atMs, Optional.of(QueryProgress.from(atMs)));
+  }
+
   @ParameterizedTest
-  @CsvSource({
-    "false, 10, 1000",
-    "false, 3500, 1000",
-    "true, 10, 1000",
-    "true, 1000, 1000",
-    "true, 3500, 4000"
-  })
-  void lateRunsAreMadeUpForOrDiscarded(boolean discards, long lateMs, long nextInMs)
-      throws StatusException {
-    ClusterImage image = after(Images.cluster(1), create("q", discards));
-    ContinuousQuery query = image.continuousQueries().get("q");
-    PassRun passed = new PassRun("q", query.generation(), query.dueAtMs());
-    ClusterImage next = image.replay(passed.decide(image, query.dueAtMs() + lateMs));
-    assertThat(next.continuousQueries().get("q").dueAtMs()).isEqualTo(query.dueAtMs() + nextInMs);
-    assertThat(passed.decide(next, query.dueAtMs() + lateMs)).as("told twice").isEmpty();
+  @CsvSource({"10, 1000", "1000, 2000", "3500, 4000", "-3500, -3000"})
+  void theNextRunFollowsTheClockInWholeIntervals(long lateMs, long nextInMs) {
+    long dueAtMs = hourly(CREATED).dueAtMs();
+    PassRun passed = run(CREATED, dueAtMs + lateMs);
+
+    ClusterImage next = after(CREATED, passed);
+
+    assertThat(hourly(next).dueAtMs()).isEqualTo(dueAtMs + nextInMs);
+    assertThat(passed.decide(next, 0)).as("told twice").isEmpty();
+    assertThat(hourly(ClusterImage.EMPTY.replay(next.asRecords()))).isEqualTo(hourly(next));
   }
 
   @Test
-  void aRunOfADroppedQueryIsNoneOfTheNextOne() throws StatusException {
-    ContinuousQuery dropped = CREATED.continuousQueries().get("hourly");
+  void onlyAQueryThatHasRunFollowsAClockThatWasSetBack() {
+    long dueAtMs = hourly(CREATED).dueAtMs();
+    ContinuousQuery started = hourly(after(CREATED, run(CREATED, dueAtMs)));
+
+    assertThat(hourly(CREATED).isDue(dueAtMs - 5_000)).isFalse();
+    assertThat(started.isDue(dueAtMs)).isFalse();
+    assertThat(started.isDue(dueAtMs - 5_000)).isTrue();
+  }
+
+  @Test
+  void aRestoreOfAClusterWithoutSinksLosesNoPeriod() {
+    long dueAtMs = hourly(CREATED).dueAtMs();
+    ClusterImage backup = after(CREATED, run(CREATED, dueAtMs));
+
+    ContinuousQuery restored =
+        hourly(
+            backup.replay(
+                ContinuousQueryCommand.afterRestore(
+                    backup, dueAtMs - 10, OptionalLong.empty(), 0)));
+
+    assertThat(restored.isDue(dueAtMs)).isTrue();
+    assertThat(restored.progress()).contains(QueryProgress.from(dueAtMs - 10));
+  }
+
+  @Test
+  void aRunOfADroppedQueryIsNoneOfTheNextOne() {
     ClusterImage anew = after(CREATED, new DropContinuousQuery("hourly"), create("hourly", false));
-    assertThat(
-            new PassRun("hourly", dropped.generation(), dropped.dueAtMs())
-                .decide(anew, Images.NOW_MS))
-        .isEqualTo(List.of());
+
+    assertThat(run(CREATED, Images.NOW_MS).decide(anew, Images.NOW_MS)).isEmpty();
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.sluice.confignode.core.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.continuous.QueryProgress;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.LinkAttributes;
@@ -286,10 +287,13 @@ class ImageSimulationTest {
               random.nextInt(5_000));
       default -> {
         ContinuousQuery query = image.continuousQueries().get(name);
-        yield new ContinuousQueryCommand.PassRun(
-            name,
-            query == null ? 0 : query.generation() - random.nextInt(2),
-            query == null ? 0 : query.dueAtMs());
+        yield query == null
+            ? new ContinuousQueryCommand.DropContinuousQuery(name)
+            : new ContinuousQueryCommand.PassRun(
+                query,
+                query.dueAtMs(),
+                Optional.of(QueryProgress.from(query.dueAtMs()))
+                    .filter(progress -> random.nextBoolean()));
       }
     };
   }

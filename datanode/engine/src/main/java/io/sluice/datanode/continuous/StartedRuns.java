@@ -1,28 +1,34 @@
 package io.sluice.datanode.continuous;
 
+import io.sluice.common.continuous.QueryProgress;
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.ContinuousQueryRun;
+import io.sluice.common.rpc.ContinuousQueryRunResp;
+import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.internal.server.ContinuousRuns;
+import io.sluice.datanode.query.Paths;
+import io.sluice.datanode.query.into.IntoQueries;
 import io.sluice.datanode.rights.Account;
 import io.sluice.datanode.rights.StatementNeeds;
+import io.sluice.datanode.routing.ClusterRegions;
+import io.sluice.datanode.statement.UserView;
 import io.sluice.datanode.statement.UserViews;
 import io.sluice.datanode.statement.running.QueryLimit;
 import io.sluice.datanode.statement.running.RunningQueries;
 import io.sluice.datanode.statement.running.RunningQuery;
-import io.sluice.sql.SqlParser;
-import io.sluice.sql.refusal.SqlException;
 import io.sluice.sql.statement.ContinuousQueryStatement;
 import io.sluice.sql.statement.SelectInto;
 import io.sluice.storage.read.QueryMemory;
-import io.sluice.storage.read.RowBlocks;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -42,6 +48,7 @@ public final class StartedRuns implements ContinuousRuns, AutoCloseable {
   private static final long WAIT_MS = 1_000;
   private static final long UNASKED_MS_MAX = 20_000;
 
+  private final ClusterRegions regions;
   private final UserViews views;
   private final RunningQueries running;
   private final QueryLimit limit;
@@ -55,7 +62,7 @@ public final class StartedRuns implements ContinuousRuns, AutoCloseable {
   private static final class Started {
     private final ContinuousQueryRun run;
     private final RunningQuery query;
-    private final CompletableFuture<Void> done = new CompletableFuture<>();
+    private final CompletableFuture<ContinuousQueryRunResp> done = new CompletableFuture<>();
     private long askedAtMs;
 
     private Started(ContinuousQueryRun run, RunningQuery query) {
@@ -65,11 +72,13 @@ public final class StartedRuns implements ContinuousRuns, AutoCloseable {
   }
 
   public StartedRuns(
+      ClusterRegions regions,
       UserViews views,
       RunningQueries running,
       QueryLimit limit,
       QueryMemory memory,
       MonotonicClock clock) {
+    this.regions = regions;
     this.views = views;
     this.running = running;
     this.limit = limit;
@@ -78,7 +87,7 @@ public final class StartedRuns implements ContinuousRuns, AutoCloseable {
   }
 
   @Override
-  public void run(ContinuousQueryRun wanted) throws StatusException {
+  public ContinuousQueryRunResp run(ContinuousQueryRun wanted) throws StatusException {
     Started started = started(wanted);
     try {
       started.done.get(WAIT_MS, TimeUnit.MILLISECONDS);
@@ -95,6 +104,7 @@ public final class StartedRuns implements ContinuousRuns, AutoCloseable {
       throw new IllegalStateException(e.getCause());
     }
     forget(started);
+    return started.done.join();
   }
 
   private synchronized Started started(ContinuousQueryRun wanted) {
@@ -118,15 +128,8 @@ public final class StartedRuns implements ContinuousRuns, AutoCloseable {
 
   private void run(Started started) {
     try {
-      limit.within(
-          started.query,
-          Long.MAX_VALUE,
-          clock,
-          () -> {
-            copy(started.run);
-            return null;
-          });
-      started.done.complete(null);
+      started.done.complete(
+          limit.within(started.query, Long.MAX_VALUE, clock, () -> execute(started.run)));
     } catch (StatusException e) {
       started.done.completeExceptionally(e);
     } catch (RuntimeException | Error e) {
@@ -137,32 +140,30 @@ public final class StartedRuns implements ContinuousRuns, AutoCloseable {
     }
   }
 
-  private void copy(ContinuousQueryRun run) throws StatusException {
-    ZoneId zone = ZoneId.of(run.getZone());
-    SelectInto copied = query(run, zone);
-    try (QueryMemory.Share share = memory.share();
-        RowBlocks answer =
-            views
-                .allowed(Account.named(run.getUser()), StatementNeeds.of(copied, run.getUser()))
-                .copies()
-                .rows(copied, zone, share)
-                .blocks()) {
-      answer.next(); // Asking for the first block copies all rows.
+  private ContinuousQueryRunResp execute(ContinuousQueryRun run) throws StatusException {
+    ContinuousQueryStatement.Create definition = TimedRun.parse(run, run.getToMs());
+    SelectInto query = definition.query();
+    UserView user =
+        views.allowed(Account.named(run.getUser()), StatementNeeds.of(query, run.getUser()));
+    var context =
+        new RunContext(regions, user, views.everything(), ZoneId.of(run.getZone()), memory);
+    var answer = new ContinuousQueryRunResp(new Status(StatusCode.SUCCESS, ""));
+    if (!run.isSetProgress()) {
+      new TimedRun(run, context).copy(new TimeRange(run.getFromMs(), run.getToMs() - 1));
+      return answer;
     }
-  }
-
-  /** The query of one run. In it, {@code now()} is the time at which the run was due. */
-  private static SelectInto query(ContinuousQueryRun run, ZoneId zone) throws StatusException {
-    try {
-      SelectInto query =
-          ((ContinuousQueryStatement.Create)
-                  SqlParser.parse(run.getStatement(), zone, run.getToMs()))
-              .query();
-      TimeRange times = new TimeRange(run.getFromMs(), run.getToMs() - 1);
-      return new SelectInto(query.query().within(times), query.targets());
-    } catch (SqlException e) {
-      throw new StatusException(e.code(), e.getMessage(), e);
-    }
+    QueryProgress before = QueryProgress.of(run.getProgress());
+    // A BOUNDARY that contains now() must give the same windows in every run.
+    Optional<WindowGrid> grid =
+        WindowGrid.of(TimedRun.parse(run, 0), run.getFromMs(), context.zone());
+    QueryProgress after =
+        grid.isPresent()
+            ? new WindowRun(definition, grid.get(), context, before, run.getToMs()).execute()
+            : new TimedRun(run, context).execute(definition, before);
+    return answer
+        .setProgress(after.toBytes())
+        .setSources(Paths.of(query.query()).stream().map(PathPattern::toString).toList())
+        .setTargets(IntoQueries.targets(query).stream().map(PathPattern::toString).toList());
   }
 
   @Override

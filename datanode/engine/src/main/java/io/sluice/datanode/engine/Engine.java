@@ -26,6 +26,7 @@ import io.sluice.storage.read.QueryMemory;
 /** Creates the long-lived objects that execute statements and writes on one DataNode. */
 public final class Engine {
   private final QueryLimit limit = new QueryLimit();
+  private final ClusterRegions regions;
   private final RunningQueries running;
   private final DefaultStorage storage;
   private final UserViews views;
@@ -34,7 +35,7 @@ public final class Engine {
 
   /** Creates an engine on top of the node's services. It starts no threads. */
   public Engine(StatementExecutor.Ports ports, StatementExecutor.Options options, WallClock clock) {
-    ClusterRegions regions = ports.regions();
+    this.regions = ports.regions();
     this.running = ports.running();
     this.storage = options.storage();
     SeriesDefinitions definitions = new SeriesDefinitions(storage);
@@ -85,6 +86,6 @@ public final class Engine {
 
   /** Creates the runner of continuous queries, which the caller must close. */
   public StartedRuns continuousRuns(QueryMemory memory, MonotonicClock clock) {
-    return new StartedRuns(views, running, limit, memory, clock);
+    return new StartedRuns(regions, views, running, limit, memory, clock);
   }
 }

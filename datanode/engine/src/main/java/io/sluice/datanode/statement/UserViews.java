@@ -93,6 +93,11 @@ public final class UserViews {
         seen, shared.writer().restrictedBy(changed, check), shared.templates().listing(lists));
   }
 
+  /** Returns the view without restrictions, for work that the node does on its own account. */
+  public UserView everything() {
+    return everything;
+  }
+
   private UserView view(ClusterRegions seen, PointWriter writer, TemplateStatements templates) {
     ClusterRegions timed = new TimedRegions(new MeteredListings(seen, limit, true), limit);
     Queries queries = new Queries(timed, shared.functions(), shared.columnOrder());

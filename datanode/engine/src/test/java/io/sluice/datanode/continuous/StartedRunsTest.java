@@ -97,12 +97,14 @@ class StartedRunsTest {
                 3_600_000,
                 0,
                 false));
-    assertThat(ask("show cqs")).startsWith("|CQId|Query|State|LastError|;|hourly|createcqhourly");
-    assertThat(ask("show cqs")).endsWith("|ACTIVE|null|");
+    assertThat(ask("show cqs"))
+        .startsWith("|CQId|Query|State|LastError|ComputedUntil|Skipped|;|hourly|createcqhourly");
+    assertThat(ask("show cqs")).endsWith("|ACTIVE|null|null|null|");
     cluster.configNode.continuousQueries.get("hourly").setUser("");
-    assertThat(ask("show cqs")).endsWith("|INACTIVE|null|");
+    assertThat(ask("show cqs")).endsWith("|INACTIVE|null|null|null|");
     execute("drop cq hourly");
-    assertThat(ask("show continuous queries")).isEqualTo("|CQId|Query|State|LastError|");
+    assertThat(ask("show continuous queries"))
+        .isEqualTo("|CQId|Query|State|LastError|ComputedUntil|Skipped|");
   }
 
   @Test

@@ -19,6 +19,7 @@ import io.sluice.datanode.catalog.Expiry;
 import io.sluice.datanode.engine.Engine;
 import io.sluice.datanode.internal.client.ScrubbedCluster;
 import io.sluice.datanode.membership.ConfigNodeClient;
+import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.FakeDatabases;
 import io.sluice.datanode.session.Sessions;
 import io.sluice.datanode.statement.running.RunningQueries;
@@ -94,9 +95,14 @@ public final class FakeCluster extends FakeDatabases {
   }
 
   public Engine engine(StatementExecutor.Options options) {
+    return engine(options, this);
+  }
+
+  /** Returns an engine that keeps its data in other regions. */
+  public Engine engine(StatementExecutor.Options options, ClusterRegions data) {
     return new Engine(
         new StatementExecutor.Ports(
-            this,
+            data,
             new Client(),
             () -> List.copyOf(received),
             this::reload,

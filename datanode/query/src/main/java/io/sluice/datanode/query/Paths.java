@@ -37,7 +37,7 @@ public final class Paths {
   }
 
   /** The same for every path of an expression. */
-  static List<PathPattern> patterns(List<List<String>> prefixes, Expression expression) {
+  public static List<PathPattern> patterns(List<List<String>> prefixes, Expression expression) {
     List<Expression.Path> paths = new ArrayList<>();
     collect(expression, paths);
     return paths.stream().flatMap(path -> patterns(prefixes, path.nodes()).stream()).toList();

@@ -86,9 +86,20 @@ public final class Queries {
   }
 
   /** The rows of a SELECT without LAST, with their devices and series. */
-  public SelectedRows selected(Select given, ZoneId zone, QueryMemory.Share memory)
+  public SelectedRows selected(Select select, ZoneId zone, QueryMemory.Share memory)
       throws StatusException {
-    SelectedSeries series = SelectedSeries.of(regions, Paths.of(given), columnOrder);
+    return selected(select, seriesOf(select), zone, memory);
+  }
+
+  /** Finds the series that a SELECT reads. */
+  public SelectedSeries seriesOf(Select select) throws StatusException {
+    return SelectedSeries.of(regions, Paths.of(select), columnOrder);
+  }
+
+  /** Returns the rows of a SELECT as if only the given series existed. */
+  public SelectedRows selected(
+      Select given, SelectedSeries series, ZoneId zone, QueryMemory.Share memory)
+      throws StatusException {
     // Finding the series has refreshed the catalog, which names the functions too.
     Select select = UserAggregates.marked(given, functions);
     Clauses.check(select);

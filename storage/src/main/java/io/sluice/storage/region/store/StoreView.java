@@ -51,6 +51,11 @@ final class StoreView implements RegionView {
     }
 
     @Override
+    public PointBatch pointsAfter(SeriesKey key, long index) {
+      return table.points(key, Math.max(start, index), appliedIndex);
+    }
+
+    @Override
     public List<SeriesPoints> writtenAfter(long index) {
       return table.points(index, appliedIndex);
     }

@@ -1,6 +1,7 @@
 package io.sluice.datanode.internal.server;
 
 import io.sluice.common.rpc.ContinuousQueryRun;
+import io.sluice.common.rpc.ContinuousQueryRunResp;
 import io.sluice.common.status.StatusException;
 
 /** What the leading ConfigNode has run of continuous queries here. Thread-safe. */
@@ -10,7 +11,7 @@ public interface ContinuousRuns {
    *
    * @throws StatusException 1193 when it goes on; else why it failed
    */
-  void run(ContinuousQueryRun run) throws StatusException;
+  ContinuousQueryRunResp run(ContinuousQueryRun run) throws StatusException;
 
   /** Ends runs that nobody has asked for in a while: another node does them. */
   void endAbandoned();

@@ -7,6 +7,7 @@ import io.sluice.common.node.NodeConfiguration;
 import io.sluice.common.rpc.BackgroundTasksResp;
 import io.sluice.common.rpc.ChangeRegionMembersReq;
 import io.sluice.common.rpc.ContinuousQueryRun;
+import io.sluice.common.rpc.ContinuousQueryRunResp;
 import io.sluice.common.rpc.CreateRegionReq;
 import io.sluice.common.rpc.FeedDetailsResp;
 import io.sluice.common.rpc.HeartbeatReq;
@@ -315,6 +316,12 @@ public final class InternalService extends RegionCalls {
             ScrubMessages.toWire(
                 ports.local().regions().scrubs().await(scrubId, ScrubMessages.WAIT_MS)),
         ScrubResp::new);
+  }
+
+  @Override
+  public ContinuousQueryRunResp advanceContinuousQuery(ContinuousQueryRun run) {
+    return answer(
+        "Run continuous query", () -> ports.continuous().run(run), ContinuousQueryRunResp::new);
   }
 
   @Override

@@ -3,6 +3,8 @@ package io.sluice.datanode.internal.server;
 import static io.sluice.datanode.internal.server.StatusAnswers.answer;
 import static io.sluice.datanode.internal.server.StatusAnswers.done;
 
+import io.sluice.common.rpc.ChangedTimesReq;
+import io.sluice.common.rpc.ChangedTimesResp;
 import io.sluice.common.rpc.CountResp;
 import io.sluice.common.rpc.DataNodeLocation;
 import io.sluice.common.rpc.DataNodeService;
@@ -34,6 +36,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.request.BroughtSeriesRequest;
+import io.sluice.datanode.request.ChangedTimesRequest;
 import io.sluice.datanode.request.CorruptFilesRequest;
 import io.sluice.datanode.request.DeletedSeriesRequest;
 import io.sluice.datanode.request.DigestRequest;
@@ -218,6 +221,14 @@ abstract class RegionCalls implements DataNodeService.Iface, AutoCloseable {
         "Digest",
         () -> DigestRequest.toWire(ask(req.getRegion(), DigestRequest.of(req))),
         RegionDigestResp::new);
+  }
+
+  @Override
+  public ChangedTimesResp changedTimes(ChangedTimesReq request) {
+    return answer(
+        "Changed times",
+        () -> ChangedTimesRequest.toWire(ask(request.getRegion(), ChangedTimesRequest.of(request))),
+        ChangedTimesResp::new);
   }
 
   @Override

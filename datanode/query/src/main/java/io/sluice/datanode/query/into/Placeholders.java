@@ -15,14 +15,15 @@ import java.util.regex.Pattern;
  * measurement, or for the rest of its device, and {@code ${i}} for its node number i, the root
  * being 0.
  */
-final class Placeholders {
+public final class Placeholders {
   private static final String SAME = "::";
   private static final String LEVEL_BEGINS = "${";
   private static final Pattern LEVEL = Pattern.compile("\\$\\{([^}]*)}?");
 
   private Placeholders() {}
 
-  static boolean in(List<String> nodes) {
+  /** Returns whether any of the nodes has a placeholder. */
+  public static boolean in(List<String> nodes) {
     return nodes.stream().anyMatch(node -> node.equals(SAME) || node.contains(LEVEL_BEGINS));
   }
 

@@ -82,6 +82,11 @@ public final class SelectedSeries {
     return found;
   }
 
+  /** Returns a part of these series, which must be in the order of {@link #all}. */
+  public SelectedSeries only(List<Found> part) {
+    return new SelectedSeries(regions, asked, part);
+  }
+
   /** Where they are. */
   public ClusterRegions regions() {
     return regions;

@@ -1,0 +1,2 @@
+/** The state of a continuous query, which ConfigNodes store and DataNodes advance. */
+package io.sluice.common.continuous;
