@@ -17,9 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Renews the certificate of a box at the address of its sink, after each start and then
- * daily. The expiry is not consulted, because the clock of a box can be wrong. Used by one
- * thread.
+ * Renews the certificate of a box at the address of its sink, after each start and then daily. The
+ * expiry is not consulted, because the clock of a box can be wrong. Used by one thread.
  */
 final class CertificateRenewer {
   private static final Logger LOG = LoggerFactory.getLogger(CertificateRenewer.class);
