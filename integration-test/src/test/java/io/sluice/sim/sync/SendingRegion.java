@@ -8,6 +8,7 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.pipe.plan.Planner;
 import io.sluice.datanode.pipe.plan.RegionFacts;
 import io.sluice.sim.sync.Point.Place;
+import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.MemoryRows;
 import io.sluice.storage.region.QuarantinedSeries;
@@ -38,6 +39,7 @@ import java.util.TreeSet;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.apache.tsfile.enums.TSDataType;
 
 /**
  * A sender's region: a log of writes and deletions, sealed into ranges. Schema, deletions and epoch
@@ -171,7 +173,11 @@ final class SendingRegion {
     PathPattern series = PathPattern.parse(Point.device(what.series()) + ".s");
     if (what.whole()) {
       apply(new LogEntry.DeleteSeries(List.of(series)), Entry.of(what));
-      apply(new LogEntry.CreateSeries(List.of(Point.info(what.series())), true), Entry.OTHER);
+      // The schema's type must not affect which of the earlier points are sent.
+      SeriesInfo again =
+          Point.info(what.series())
+              .withType(log.size() % 2 == 0 ? TSDataType.INT64 : TSDataType.DOUBLE);
+      apply(new LogEntry.CreateSeries(List.of(again), true), Entry.OTHER);
     } else {
       apply(new LogEntry.DeleteData(List.of(series), what.range()), Entry.of(what));
     }

@@ -2,6 +2,7 @@ package io.sluice.storage.point;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.StoredSeries;
+import org.apache.tsfile.enums.TSDataType;
 
 /** A series as the schema has it. */
 public record SeriesInfo(
@@ -27,6 +28,11 @@ public record SeriesInfo(
 
   public SeriesInfo with(SeriesProperties now) {
     return new SeriesInfo(device, aligned, spec, now);
+  }
+
+  /** Returns this series with another type. */
+  public SeriesInfo withType(TSDataType other) {
+    return new SeriesInfo(device, aligned, spec.withType(other), properties);
   }
 
   public SeriesKey key() {

@@ -13,4 +13,9 @@ public record SeriesSpec(
     String shared = measurement.intern();
     return shared == measurement ? this : new SeriesSpec(shared, type, encoding, compression);
   }
+
+  /** Returns this spec with another type. */
+  public SeriesSpec withType(TSDataType other) {
+    return new SeriesSpec(measurement, other, encoding, compression);
+  }
 }

@@ -7,9 +7,13 @@ import io.sluice.storage.read.series.ScanSources;
 import io.sluice.storage.read.series.Stretches;
 import io.sluice.storage.read.series.SummarizedSeries;
 import io.sluice.storage.region.RegionView;
+import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.tsfile.read.ChunkSpan;
+import io.sluice.storage.tsfile.read.FileKey;
 import io.sluice.storage.tsfile.read.SealedFileReader;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
 
@@ -80,6 +84,14 @@ public final class MergingRegionReader implements RegionReader {
                   request.statistics());
             })
         .read();
+  }
+
+  @Override
+  public Optional<TSDataType> storedType(SealedFile file, SeriesKey series) throws StatusException {
+    FileKey key = new FileKey(file.path(), file.lengthBytes(), file.crc32c());
+    return files.mayHold(series.device()).test(key)
+        ? files.chunks(key, series).stream().map(ChunkSpan::type).findFirst()
+        : Optional.empty();
   }
 
   private static final class ScannedRows implements RowBlocks {

@@ -1,7 +1,11 @@
 package io.sluice.storage.read;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.RegionView;
+import io.sluice.storage.region.SealedFile;
+import java.util.Optional;
+import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
 
 /**
@@ -17,4 +21,7 @@ public interface RegionReader {
    * overlaps. Does not close the view.
    */
   TsBlock summarize(RegionView view, SummaryScan request) throws StatusException;
+
+  /** Returns the type in which a file stores a series, or nothing if it has no point of it. */
+  Optional<TSDataType> storedType(SealedFile file, SeriesKey series) throws StatusException;
 }

@@ -130,7 +130,7 @@ public final class StormModel {
   public synchronized void changeType(String path, TSDataType type) {
     series(path).changeType(type);
     if (!syncDeletions()) {
-      // The pipe skips unsent values of the old type, since the cloud would reject the new ones.
+      // If the series is quarantined, its release sends only the values of the new type.
       update(path, Interval.ALL, PointState::abandonTransfer);
     }
   }

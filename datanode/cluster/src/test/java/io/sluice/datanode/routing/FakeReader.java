@@ -2,11 +2,14 @@ package io.sluice.datanode.routing;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.RegionReader;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.ScanRequest;
 import io.sluice.storage.read.SummaryScan;
 import io.sluice.storage.region.RegionView;
+import io.sluice.storage.region.SealedFile;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
@@ -59,6 +62,11 @@ public final class FakeReader implements RegionReader {
     last = request.scan();
     lastSummaries = request;
     return block(0, request.scan());
+  }
+
+  @Override
+  public Optional<TSDataType> storedType(SealedFile file, SeriesKey series) {
+    return Optional.of(TSDataType.INT64);
   }
 
   private TsBlock block(int number, ScanRequest request) {

@@ -67,6 +67,9 @@ public final class CompactionPlan {
   /** Log indexes of the region's deletions, null until they are needed. */
   private NavigableSet<Long> deletions;
 
+  /** Log index of the newest deletion of a series, or 0. */
+  private final long lastSeriesDeletion;
+
   private CompactionPlan(
       RegionImage image,
       List<PipeFloor> floors,
@@ -79,6 +82,8 @@ public final class CompactionPlan {
     this.floors = floors;
     this.settledIndex = settledIndex;
     this.leftAlone = leftAlone;
+    this.lastSeriesDeletion =
+        floors.stream().allMatch(PipeFloor::deletions) ? 0 : lastSeriesDeletion(image);
   }
 
   /** Whether there are enough files for any plan. */
@@ -190,6 +195,11 @@ public final class CompactionPlan {
         || floors.stream().anyMatch(floor -> floor.unmerged().contains(file.end()))) {
       return false;
     }
+    // A merge keeps one type of each series. The deletion between two types is no longer known if
+    // the series has been deleted again.
+    if (!applies(file) && file.end() < lastSeriesDeletion) {
+      return false;
+    }
     if (many) {
       return floors.stream().noneMatch(floor -> zone(floor, file) == Zone.BEGUN);
     }
@@ -239,5 +249,15 @@ public final class CompactionPlan {
       image.hidden().forEach((key, all) -> all.forEach(one -> deletions.add(one.atIndex())));
     }
     return deletions;
+  }
+
+  private static long lastSeriesDeletion(RegionImage image) {
+    long[] last = {0};
+    image
+        .hidden()
+        .forEach(
+            (key, all) ->
+                all.forEach(one -> last[0] = Math.max(last[0], one.series() ? one.atIndex() : 0)));
+    return last[0];
   }
 }

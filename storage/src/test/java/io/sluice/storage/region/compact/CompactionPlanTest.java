@@ -117,6 +117,17 @@ class CompactionPlanTest {
   }
 
   @Test
+  void unsentFilesOfADeletedSeriesStayApartBecauseTheirTypesMayDiffer() {
+    var deletion = new Hidden(TimeRange.ALL, MANY * 10 - 35, Route.HERE, true);
+    RegionImage deleted =
+        equalFiles(MANY).replay(new Change.PointsHidden("root.x.d", List.of("s"), deletion));
+    assertThat(plan(deleted, new PipeFloor(0, 0, false)))
+        .contains(new Compact(MANY * 10 - 40, MANY * 10, false));
+    assertThat(plan(deleted, new PipeFloor(0, 0, true)))
+        .contains(new Compact(RegionImage.NOTHING, MANY * 10 - 40, true));
+  }
+
+  @Test
   void filesOfManyRoutesAreNotOrderedAgainAndAgain() {
     RegionImage image = RegionImage.EMPTY;
     for (int i = 1; i < MANY; i++) {

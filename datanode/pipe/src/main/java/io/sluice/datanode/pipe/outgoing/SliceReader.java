@@ -127,7 +127,7 @@ final class SliceReader {
           List<RegionView.Hidden> deletions = content.omissions().deletions(series);
           unreplaced(
                   part.view(deletions),
-                  new PartsView(laterFiles, ofType(laterRows, series), key -> deletions),
+                  new PartsView(laterFiles, laterRows, key -> deletions),
                   series,
                   times)
               .ifPresent(column -> columns.merge(series.key(), column, SliceReader::join));
@@ -148,27 +148,15 @@ final class SliceReader {
         : later;
   }
 
-  /** A series may have been deleted and written again with another type. */
-  private static List<RegionView.Memory> ofType(
-      List<RegionView.Memory> memtables, SeriesInfo series) {
-    return memtables.stream()
-        .filter(
-            memory -> {
-              PointBatch points = memory.points(series.key());
-              return points != null && points.type() == series.spec().type();
-            })
-        .toList();
-  }
-
   private Optional<SeriesPoints> unreplaced(
       RegionView part, RegionView later, SeriesInfo series, TimeRange times)
       throws StatusException {
     LongStream.Builder timestamps = LongStream.builder();
     List<Object> values = new ArrayList<>();
     try (var points = new SeriesWalk(reader, part, series, times);
-        var replacements = new SeriesWalk(reader, later, series, times)) {
+        var replaced = new StoredTimes(reader, later, series, times)) {
       while (points.next()) {
-        if (replacements.valueAt(points.time()) == null) {
+        if (!replaced.contains(points.time())) {
           timestamps.add(points.time());
           values.add(points.value());
         }

@@ -12,8 +12,7 @@ import java.util.List;
 /**
  * The points that a changeset leaves out of a file or of rows.
  *
- * @param deletedUpTo deletions up to this log index apply. Later ones apply only to a series that
- *     exists again with another type, because a receiver with the old values would refuse the new.
+ * @param deletedUpTo deletions up to this log index apply
  */
 public record Omissions(PointFilter filter, long deletedUpTo, RegionImage image) {
 
@@ -35,25 +34,12 @@ public record Omissions(PointFilter filter, long deletedUpTo, RegionImage image)
     return omitted;
   }
 
-  /** Returns the deletions of a series. Those that do not apply have an empty range. */
+  /** Returns the deletions of a series that apply. */
   public List<Hidden> deletions(SeriesInfo series) {
     List<Hidden> all = image.hidden().get(series.key());
-    if (all == null) {
-      return List.of();
-    }
-    boolean retyped =
-        image
-            .series(series.key())
-            .filter(now -> now.spec().type() != series.spec().type())
-            .isPresent();
-    // A reader must know that a series was deleted, to skip chunks of another type.
-    return all.stream()
-        .map(
-            one ->
-                retyped || one.atIndex() <= deletedUpTo
-                    ? one
-                    : new Hidden(TimeRange.NONE, one.atIndex(), one.route(), one.series()))
-        .toList();
+    return all == null
+        ? List.of()
+        : all.stream().filter(one -> one.atIndex() <= deletedUpTo).toList();
   }
 
   /** Returns whether all of a file is sent, as far as that is known without reading it. */
@@ -69,10 +55,9 @@ public record Omissions(PointFilter filter, long deletedUpTo, RegionImage image)
         .forEach(
             (key, all) -> {
               for (Hidden one : all) {
-                boolean applies =
-                    one.atIndex() <= deletedUpTo || (one.series() && image.series(key).isPresent());
-                last[0] =
-                    applies && one.atIndex() > end ? Math.max(last[0], one.atIndex()) : last[0];
+                if (end < one.atIndex() && one.atIndex() <= deletedUpTo) {
+                  last[0] = Math.max(last[0], one.atIndex());
+                }
               }
             });
     return last[0];

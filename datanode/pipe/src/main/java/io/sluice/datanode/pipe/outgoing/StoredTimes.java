@@ -1,0 +1,63 @@
+package io.sluice.datanode.pipe.outgoing;
+
+import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
+import io.sluice.storage.point.PointBatch;
+import io.sluice.storage.point.SeriesInfo;
+import io.sluice.storage.read.PartsView;
+import io.sluice.storage.read.RegionReader;
+import io.sluice.storage.read.SeriesWalk;
+import io.sluice.storage.region.RegionView;
+import io.sluice.storage.region.SealedFile;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.apache.tsfile.enums.TSDataType;
+
+/**
+ * The timestamps at which a view has points of a series, whatever their type. The types differ if
+ * the series was deleted and created again. Not thread-safe.
+ */
+final class StoredTimes implements AutoCloseable {
+  private final List<SeriesWalk> walks = new ArrayList<>();
+
+  StoredTimes(RegionReader reader, RegionView view, SeriesInfo series, TimeRange times)
+      throws StatusException {
+    Map<TSDataType, PartsView> byType = new EnumMap<>(TSDataType.class);
+    Function<TSDataType, PartsView> empty =
+        type -> new PartsView(new ArrayList<>(), new ArrayList<>(), view::hidden);
+    for (SealedFile file : view.files()) {
+      if (file.times().overlaps(times)) {
+        reader
+            .storedType(file, series.key())
+            .ifPresent(type -> byType.computeIfAbsent(type, empty).files().add(file));
+      }
+    }
+    for (RegionView.Memory memory : view.memory()) {
+      PointBatch points = memory.points(series.key());
+      if (points != null) {
+        byType.computeIfAbsent(points.type(), empty).memory().add(memory);
+      }
+    }
+    for (Map.Entry<TSDataType, PartsView> parts : byType.entrySet()) {
+      walks.add(new SeriesWalk(reader, parts.getValue(), series.withType(parts.getKey()), times));
+    }
+  }
+
+  /** Returns whether there is a point at a time. The times of the calls must ascend. */
+  boolean contains(long time) throws StatusException {
+    for (SeriesWalk walk : walks) {
+      if (walk.valueAt(time) != null) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public void close() {
+    walks.forEach(SeriesWalk::close);
+  }
+}
