@@ -1225,6 +1225,8 @@ struct RegionDigestReq {
   7: optional string withoutOrigin
   /** Cluster of whose rows those are left out that stand in corrupt files; absent: of none. */
   8: optional string withoutRottenOf
+  /** The TsFile code of the type as which each measurement is hashed; absent: the stored types. */
+  9: optional list<i8> types
 }
 struct RegionDigestResp {
   1: required Status status

@@ -2,6 +2,7 @@ package io.sluice.storage.digest;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.digest.DigestLimits;
+import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.RangeHash;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesKey;
@@ -13,6 +14,7 @@ import io.sluice.storage.region.RegionView;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
 
@@ -40,16 +42,19 @@ public final class RegionDigests {
             : ViewPart.without(view, query.withoutOrigin());
     this.reader = reader;
     this.query = query;
-    for (String measurement : query.part().measurements()) {
-      SeriesKey key = new SeriesKey(query.part().device(), measurement);
-      view.series(key)
-          .ifPresent(
-              info -> {
-                keys.add(key);
-                types.add(info.spec().type());
-              });
+    DigestPart part = query.part();
+    List<TSDataType> hashedTypes = new ArrayList<>();
+    for (int i = 0; i < part.measurements().size(); i++) {
+      SeriesKey key = new SeriesKey(part.device(), part.measurements().get(i));
+      Optional<TSDataType> type = view.series(key).map(info -> info.spec().type());
+      if (type.isPresent()) {
+        keys.add(key);
+        types.add(type.get());
+        hashedTypes.add(part.types().isEmpty() ? type.get() : part.types().get(i));
+      }
     }
-    this.rowBytes = new RowBytes(keys.stream().map(SeriesKey::measurement).toList(), types, hash);
+    this.rowBytes =
+        new RowBytes(keys.stream().map(SeriesKey::measurement).toList(), types, hashedTypes, hash);
   }
 
   /**

@@ -1,10 +1,13 @@
 package io.sluice.storage.digest;
 
+import io.sluice.storage.point.ExactConversion;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
+import org.apache.tsfile.utils.Binary;
 
 /**
  * The bytes of a row that are hashed: time, number of points, and of each point in the order of the
@@ -14,13 +17,21 @@ import org.apache.tsfile.read.common.block.TsBlock;
 final class RowBytes {
   private final List<byte[]> names;
   private final List<TSDataType> types;
+  private final List<TSDataType> hashedTypes = new ArrayList<>();
   private final HashInput out;
 
   /**
    * @param names of the columns
    * @param types of the columns
+   * @param wanted for each column, the type as which a value is hashed if that does not change it
    */
-  RowBytes(List<String> names, List<TSDataType> types, HashInput out) {
+  RowBytes(List<String> names, List<TSDataType> types, List<TSDataType> wanted, HashInput out) {
+    for (int i = 0; i < types.size(); i++) {
+      boolean comparable =
+          ExactConversion.convertible(types.get(i), wanted.get(i))
+              || ExactConversion.convertible(wanted.get(i), types.get(i));
+      hashedTypes.add(comparable ? wanted.get(i) : types.get(i));
+    }
     this.names = names.stream().map(name -> name.getBytes(StandardCharsets.UTF_8)).toList();
     this.types = List.copyOf(types);
     this.out = out;
@@ -38,22 +49,25 @@ final class RowBytes {
       Column column = block.getColumn(i);
       if (!column.isNull(row)) {
         out.putBytes(names.get(i));
-        out.putByte(types.get(i).serialize());
-        value(types.get(i), column, row);
+        Object stored = column.getObject(row);
+        TSDataType type = hashedTypes.get(i);
+        Object value = type == types.get(i) ? stored : ExactConversion.value(type, stored);
+        value(value == null ? types.get(i) : type, value == null ? stored : value);
       }
     }
     return points;
   }
 
-  private void value(TSDataType type, Column column, int row) {
+  private void value(TSDataType type, Object value) {
+    out.putByte(type.serialize());
     switch (type) {
-      case BOOLEAN -> out.putByte((byte) (column.getBoolean(row) ? 1 : 0));
-      case INT32, DATE -> out.putInt(column.getInt(row));
-      case INT64, TIMESTAMP -> out.putLong(column.getLong(row));
+      case BOOLEAN -> out.putByte((byte) ((Boolean) value ? 1 : 0));
+      case INT32, DATE -> out.putInt((Integer) value);
+      case INT64, TIMESTAMP -> out.putLong((Long) value);
       // All NaNs have the same bytes.
-      case FLOAT -> out.putInt(Float.floatToIntBits(column.getFloat(row)));
-      case DOUBLE -> out.putLong(Double.doubleToLongBits(column.getDouble(row)));
-      case TEXT, STRING, BLOB -> out.putBytes(column.getBinary(row).getValues());
+      case FLOAT -> out.putInt(Float.floatToIntBits((Float) value));
+      case DOUBLE -> out.putLong(Double.doubleToLongBits((Double) value));
+      case TEXT, STRING, BLOB -> out.putBytes(((Binary) value).getValues());
       default -> throw new IllegalArgumentException("no points of type " + type);
     }
   }

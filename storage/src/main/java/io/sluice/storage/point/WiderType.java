@@ -40,7 +40,7 @@ public final class WiderType {
           value instanceof Float same ? same : Conversions.toFloat(((Number) value).longValue());
       case DOUBLE ->
           value instanceof Float number
-              ? (Object) Double.parseDouble(number.toString())
+              ? (Object) ExactConversion.toDouble(number)
               : value instanceof Double
                   ? value
                   : (Object) Conversions.toDouble(((Number) value).longValue());

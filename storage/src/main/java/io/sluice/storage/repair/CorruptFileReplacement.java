@@ -3,6 +3,7 @@ package io.sluice.storage.repair;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.time.TimeRange;
+import io.sluice.storage.point.ExactConversion;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.RegionReader;
@@ -14,6 +15,7 @@ import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
 import io.sluice.storage.tsfile.merge.SealedFileMerger;
+import io.sluice.storage.tsfile.merge.TsFileConverter;
 import io.sluice.storage.tsfile.read.FileKey;
 import io.sluice.storage.tsfile.write.SealedFileWriter.Facts;
 import java.io.IOException;
@@ -68,7 +70,8 @@ public final class CorruptFileReplacement {
             Path part = fresh(folder, temporary);
             Optional<Facts> facts = cut(view, corrupt, folder.resolve(rows.stagedName()), part);
             if (facts.isPresent()) {
-              parts.add(new FileKey(part, facts.get().lengthBytes(), facts.get().crc32c()));
+              converted(view, keyOf(part, facts.get()), fresh(folder, temporary))
+                  .ifPresent(parts::add);
             }
           }
         }
@@ -96,6 +99,17 @@ public final class CorruptFileReplacement {
     Path path = folder.resolve("mend-" + UUID.randomUUID() + ".tsfile");
     temporary.add(path);
     return path;
+  }
+
+  /** A value that its series cannot represent was never stored here, so it is not restored. */
+  private static Optional<FileKey> converted(RegionView view, FileKey part, Path target)
+      throws IOException {
+    return TsFileConverter.convert(part, target, view::series, (series, point) -> {})
+        .map(facts -> keyOf(target, facts));
+  }
+
+  private static FileKey keyOf(Path path, Facts facts) {
+    return new FileKey(path, facts.lengthBytes(), facts.crc32c());
   }
 
   private static SealedFile inPlaceOf(SealedFile corrupt, Path path, Facts facts) {
@@ -149,8 +163,7 @@ public final class CorruptFileReplacement {
     boolean here =
         brought != null
             && known.isPresent()
-            && known.get().aligned() == brought.aligned()
-            && known.get().spec().type() == brought.spec().type();
+            && ExactConversion.convertible(brought.spec().type(), known.get().spec().type());
     if (!here) {
       // It belongs to another region, was deleted here, or is another series by now.
       return List.of(TimeRange.ALL);

@@ -3,6 +3,7 @@ package io.sluice.storage.repeat;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.Overlap;
+import io.sluice.storage.convert.ChangesetConversion;
 import io.sluice.storage.read.RegionReader;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.Deletion;
@@ -40,16 +41,15 @@ public final class ReceivedChangesets {
     }
     Overlap overlap = received.overlap();
     SourceProgress progress = region.image().sourceProgress().get(load.source());
-    if (progress != null && progress.deliveredTo() <= overlap.deliveredTo() && !overlap.repeats()) {
-      return region.propose(load, write);
-    }
+    boolean isNew =
+        progress != null && progress.deliveredTo() <= overlap.deliveredTo() && !overlap.repeats();
     try {
-      return proposeChecked(load, overlap, write);
+      return isNew ? proposeWhole(load, write) : proposeChecked(load, overlap, write);
     } catch (IOException | StatusException e) {
       return CompletableFuture.completedFuture(
           new ApplyResult.Unavailable(
               StatusCode.INTERNAL_ERROR,
-              "Cannot compare a repeated changeset with region "
+              "Cannot compare or convert a changeset for region "
                   + region.id()
                   + ": "
                   + e.getMessage()));
@@ -81,6 +81,13 @@ public final class ReceivedChangesets {
     }
     return overlap.repeats() && rules.mayHavePoints()
         ? proposeRepeat(load, rules, write)
+        : proposeWhole(load, write);
+  }
+
+  private CompletableFuture<ApplyResult> proposeWhole(LogEntry.LoadChangeset load, WriteId write)
+      throws IOException {
+    return load instanceof LogEntry.LoadPoints points
+        ? new ChangesetConversion(region).propose(points, entry -> region.propose(entry, write))
         : region.propose(load, write);
   }
 
@@ -115,13 +122,19 @@ public final class ReceivedChangesets {
     if (rest.isEmpty()) {
       return region.propose(deleting(load, Deletion.NONE), write);
     }
+    return new ChangesetConversion(region)
+        .propose(rest.get(), entry -> proposeUnlessEdited(entry, readIndex, write));
+  }
+
+  private CompletableFuture<ApplyResult> proposeUnlessEdited(
+      LogEntry.LoadPoints load, long readIndex, WriteId write) {
     return region
-        .proposeUnlessEdited(rest.get(), readIndex, write)
+        .proposeUnlessEdited(load, readIndex, write)
         .thenApply(
             result -> {
               if (!(result instanceof ApplyResult.Applied
                   || result instanceof ApplyResult.Unavailable)) {
-                discard(rest.get());
+                discard(load);
               }
               return result;
             });

@@ -6,6 +6,7 @@ import io.sluice.common.sync.Route;
 import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.DeletedRanges;
+import io.sluice.storage.point.ExactConversion;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
@@ -30,11 +31,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.apache.tsfile.enums.TSDataType;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -160,7 +163,7 @@ final class RepeatFilter {
         long time = points.time();
         RepeatRules.Verdict verdict =
             RepeatRules.verdict(
-                points.value(),
+                asStored(points.value(), series, here),
                 visible.valueAt(time),
                 own.valueAt(time),
                 deleted.touch(new TimeRange(time, time)));
@@ -169,5 +172,13 @@ final class RepeatFilter {
       }
     }
     return omitted.finish();
+  }
+
+  /** Returns a value as this region would store it, or unchanged if it cannot. */
+  private static Object asStored(Object value, SeriesInfo sent, SeriesInfo here) {
+    TSDataType type = here.spec().type();
+    return ExactConversion.convertible(sent.spec().type(), type)
+        ? Objects.requireNonNullElse(ExactConversion.value(type, value), value)
+        : value;
   }
 }

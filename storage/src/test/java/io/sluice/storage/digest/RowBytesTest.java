@@ -70,7 +70,7 @@ class RowBytesTest {
   void whatIsHashedIsAsTheFormatPageSays() throws Exception {
     byte[] golden = HexFormat.of().parseHex(GOLDEN);
     HashInput input = new HashInput();
-    RowBytes rows = new RowBytes(NAMES, TYPES, input);
+    RowBytes rows = new RowBytes(NAMES, TYPES, TYPES, input);
     assertThat(rows.write(block(), 0)).isEqualTo(6);
     ByteBuffer hash = input.hash();
     MessageDigest sha = MessageDigest.getInstance("SHA-256");

@@ -57,7 +57,7 @@ public final class SeriesComparison {
         candidatesEndMs = series.endOfStateAt(nextMs);
       }
       List<WriteVersion> matching = new ArrayList<>(candidates);
-      matching.removeIf(version -> !Objects.equals(value, version.valueAt(nextMs)));
+      matching.removeIf(version -> !matches(value, version.valueAt(nextMs)));
       if (matching.isEmpty()) {
         throw violation(value);
       }
@@ -67,6 +67,20 @@ public final class SeriesComparison {
       }
       nextMs = untilMs;
     }
+  }
+
+  /** The cloud can store a number with another type than the edge. */
+  private boolean matches(Object found, Object written) {
+    if (side == Side.CLOUD
+        && found instanceof Number number
+        && written instanceof Number other
+        && number.getClass() != other.getClass()) {
+      // A FLOAT and a DOUBLE are equal if they have the same digits.
+      return number instanceof Float || other instanceof Float
+          ? number.floatValue() == other.floatValue()
+          : number.doubleValue() == other.doubleValue() && number.longValue() == other.longValue();
+    }
+    return Objects.equals(found, written);
   }
 
   private void observe(long untilMs, List<WriteVersion> matching) {

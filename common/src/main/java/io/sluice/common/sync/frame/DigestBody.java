@@ -19,11 +19,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.apache.tsfile.enums.TSDataType;
 
 /** Types and bodies of the frames by which two clusters compare what they hold. */
 final class DigestBody {
   private static final int DIGESTS_WANTED = 0x0B;
   private static final int ROWS_WANTED = 0x0C;
+  private static final int TYPED_DIGESTS_WANTED = 0x75;
+  private static final int TYPED_ROWS_WANTED = 0x76;
   private static final int DIGESTS = 0x1C;
   private static final int ROWS = 0x1D;
   static final int TTLS_WANTED = 0x70;
@@ -37,9 +40,9 @@ final class DigestBody {
   /** 0 for a frame of another kind. */
   static int type(Frame frame) {
     if (frame instanceof Frame.DigestsWanted) {
-      return DIGESTS_WANTED;
+      return isTyped(frame) ? TYPED_DIGESTS_WANTED : DIGESTS_WANTED;
     } else if (frame instanceof Frame.RowsWanted) {
-      return ROWS_WANTED;
+      return isTyped(frame) ? TYPED_ROWS_WANTED : ROWS_WANTED;
     } else if (frame instanceof Frame.Digests) {
       return DIGESTS;
     } else if (frame instanceof Frame.Rows) {
@@ -52,13 +55,20 @@ final class DigestBody {
     return 0;
   }
 
+  private static boolean isTyped(Frame frame) {
+    return frame instanceof Frame.DigestsWanted wanted
+        ? wanted.parts().stream().anyMatch(spans -> !spans.part().types().isEmpty())
+        : frame instanceof Frame.RowsWanted rows && !rows.part().types().isEmpty();
+  }
+
   /** Writes nothing of a frame of another kind. */
   static void write(Frame frame, DataOutput out) throws IOException {
+    boolean typed = isTyped(frame);
     if (frame instanceof Frame.DigestsWanted wanted) {
       write(wanted.asker(), out);
       out.writeInt(wanted.parts().size());
       for (DigestSpans part : wanted.parts()) {
-        write(part.part(), out);
+        write(part.part(), typed, out);
         out.writeInt(part.spans().size());
         for (TimeRange span : part.spans()) {
           write(span, out);
@@ -66,7 +76,7 @@ final class DigestBody {
       }
     } else if (frame instanceof Frame.RowsWanted wanted) {
       write(wanted.asker(), out);
-      write(wanted.part(), out);
+      write(wanted.part(), typed, out);
       write(wanted.span(), out);
     } else if (frame instanceof Frame.TtlsWanted wanted) {
       write(wanted.asker(), out);
@@ -95,11 +105,17 @@ final class DigestBody {
     out.writeUTF(asker.database());
   }
 
-  private static void write(DigestPart part, DataOutput out) throws IOException {
+  private static void write(DigestPart part, boolean typed, DataOutput out) throws IOException {
     out.writeUTF(part.device());
     out.writeInt(part.measurements().size());
     for (String measurement : part.measurements()) {
       out.writeUTF(measurement);
+    }
+    if (typed) {
+      out.writeBoolean(!part.types().isEmpty());
+      for (TSDataType type : part.types()) {
+        out.writeByte(type.serialize());
+      }
     }
   }
 
@@ -124,10 +140,11 @@ final class DigestBody {
    */
   static Frame read(int type, DataInput in) throws IOException {
     return switch (type) {
-      case DIGESTS_WANTED -> readDigestsWanted(in);
-      case ROWS_WANTED -> {
+      case DIGESTS_WANTED, TYPED_DIGESTS_WANTED ->
+          readDigestsWanted(in, type == TYPED_DIGESTS_WANTED);
+      case ROWS_WANTED, TYPED_ROWS_WANTED -> {
         Frame.Asker asker = readAsker(in);
-        DigestPart part = readPart(in);
+        DigestPart part = readPart(in, type == TYPED_ROWS_WANTED);
         yield new Frame.RowsWanted(asker, part, readSpan(in));
       }
       case TTLS_WANTED -> new Frame.TtlsWanted(readAsker(in));
@@ -156,13 +173,13 @@ final class DigestBody {
     };
   }
 
-  private static Frame readDigestsWanted(DataInput in) throws IOException {
+  private static Frame readDigestsWanted(DataInput in, boolean typed) throws IOException {
     Frame.Asker asker = readAsker(in);
     List<DigestSpans> parts = new ArrayList<>();
     int left = DigestLimits.SPANS_MAX;
     int count = readCount(in, left);
     for (int i = 0; i < count; i++) {
-      DigestPart part = readPart(in);
+      DigestPart part = readPart(in, typed);
       List<TimeRange> spans = new ArrayList<>();
       int wanted = readCount(in, left);
       left -= wanted;
@@ -180,14 +197,22 @@ final class DigestBody {
     return new Frame.Asker(source, pipeNumber, in.readUTF());
   }
 
-  private static DigestPart readPart(DataInput in) throws IOException {
+  private static DigestPart readPart(DataInput in, boolean typed) throws IOException {
     String device = in.readUTF();
     int count = readCount(in, NAMES_MAX);
     List<String> measurements = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       measurements.add(in.readUTF());
     }
-    return new DigestPart(device, measurements);
+    List<TSDataType> types = new ArrayList<>();
+    try {
+      for (int left = typed && in.readBoolean() ? count : 0; left > 0; left--) {
+        types.add(TSDataType.deserialize(in.readByte()));
+      }
+    } catch (IllegalArgumentException e) {
+      throw new IOException("unknown data type", e);
+    }
+    return new DigestPart(device, measurements, types);
   }
 
   static TimeRange readSpan(DataInput in) throws IOException {

@@ -101,6 +101,14 @@ class FrameBytesTest {
                 new DigestSpans(part, List.of(span, new TimeRange(1_001, Long.MAX_VALUE))),
                 new DigestSpans(new DigestPart("root.a.e", List.of()), List.of(span)))));
     frames.put("rows_wanted", new Frame.RowsWanted(asker, part, span));
+    var typed =
+        new DigestPart("root.a.d", part.measurements(), List.of(TSDataType.INT32, TSDataType.TEXT));
+    frames.put(
+        "typed_digests_wanted",
+        new Frame.DigestsWanted(
+            asker,
+            List.of(new DigestSpans(typed, List.of(span)), new DigestSpans(part, List.of(span)))));
+    frames.put("typed_rows_wanted", new Frame.RowsWanted(asker, typed, span));
     var drop = new Frame.DropId(REGION, "root.a", 9);
     frames.put("drops", new Frame.Drops(CLUSTER, 3, List.of(drop)));
     frames.put("drops_missing", new Frame.DropsMissing(List.of(REGION), "x"));

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.apache.thrift.TException;
+import org.apache.tsfile.enums.TSDataType;
 
 /**
  * Asks for hashes of the region's rows. Expired rows are included, unless the query's times exclude
@@ -59,6 +60,9 @@ public record DigestRequest(DigestQuery query) implements RegionRequest<DigestAn
             spans,
             query.cut().id(),
             query.rowsPerCut());
+    if (!query.part().types().isEmpty()) {
+      req.setTypes(query.part().types().stream().map(TSDataType::serialize).toList());
+    }
     if (query.withoutOrigin() != null) {
       req.setWithoutOrigin(query.withoutOrigin().toString());
     }
@@ -80,9 +84,13 @@ public record DigestRequest(DigestQuery query) implements RegionRequest<DigestAn
       }
       spans.add(span);
     }
+    List<TSDataType> types =
+        req.isSetTypes()
+            ? req.getTypes().stream().map(TSDataType::deserialize).toList()
+            : List.of();
     return new DigestRequest(
         new DigestQuery(
-            new DigestPart(req.getDevice(), req.getMeasurements()),
+            new DigestPart(req.getDevice(), req.getMeasurements(), types),
             spans,
             DigestQuery.Cut.ofId(req.getCut()),
             req.getRowsPerCut(),

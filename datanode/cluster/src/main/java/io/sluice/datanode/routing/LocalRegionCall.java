@@ -5,6 +5,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.NodeRuntime;
 import io.sluice.datanode.request.LedRegion;
 import io.sluice.datanode.request.RegionRequest;
+import io.sluice.storage.convert.ReceivedSeries;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.ScanRequest;
 import io.sluice.storage.region.ApplyResult;
@@ -59,13 +60,18 @@ public final class LocalRegionCall implements RegionCall {
           new Unavailable(StatusCode.READ_ONLY, refusal.get()));
     }
     return led()
-        .map(
-            region ->
-                bounded(
-                    entry instanceof LogEntry.Received received
-                        ? new ReceivedChangesets(region, local.reader()).propose(received, write)
-                        : region.propose(entry, write)))
+        .map(region -> bounded(proposeAt(region, entry, write)))
         .orElseGet(() -> CompletableFuture.completedFuture(notHere()));
+  }
+
+  private CompletableFuture<ApplyResult> proposeAt(
+      LocalRegion region, LogEntry entry, WriteId write) {
+    if (entry instanceof LogEntry.Received received) {
+      return new ReceivedChangesets(region, local.reader()).propose(received, write);
+    } else if (entry instanceof LogEntry.LoadProperties load) {
+      return region.propose(ReceivedSeries.convert(region.image(), load), write);
+    }
+    return region.propose(entry, write);
   }
 
   CompletableFuture<ApplyResult> flushLater() {

@@ -57,7 +57,7 @@ record PrefixedReceiver(Receiver receiver, PathPrefix prefix) implements Receive
   }
 
   private DigestPart atReceiver(DigestPart part) {
-    return new DigestPart(prefix.map(part.device()), part.measurements());
+    return new DigestPart(prefix.map(part.device()), part.measurements(), part.types());
   }
 
   @Override

@@ -112,12 +112,11 @@ public final class PipeVerifier {
     List<SeriesKey> leftOut =
         leftOut(pipe.number(), region, progress).stream().filter(selected).toList();
     Set<SeriesKey> without = new HashSet<>(leftOut);
-    List<SeriesKey> series =
+    List<SeriesInfo> series =
         region.ask(new SeriesRequest(ALL)).stream()
-            .map(SeriesInfo::key)
-            .filter(key -> selected.test(key) && !without.contains(key))
+            .filter(one -> selected.test(one.key()) && !without.contains(one.key()))
             .toList();
-    List<DigestPart> parts = new ArrayList<>(RegionParts.of(series));
+    List<DigestPart> parts = new ArrayList<>(RegionParts.withTypes(series));
     // Deleted series get separate parts, so that their points at the receiver count as extra rows.
     parts.addAll(
         RegionParts.of(region.ask(new DeletedSeriesRequest()).stream().filter(selected).toList()));
@@ -166,7 +165,7 @@ public final class PipeVerifier {
       }
       return new RegionReport(
           differences,
-          series.stream().map(SeriesKey::device).distinct().count(),
+          series.stream().map(SeriesInfo::device).distinct().count(),
           rows,
           receiver.exchangedBytes(),
           receiver.named(),

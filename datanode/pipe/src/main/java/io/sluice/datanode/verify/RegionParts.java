@@ -2,9 +2,11 @@ package io.sluice.datanode.verify;
 
 import io.sluice.common.sync.digest.DigestLimits;
 import io.sluice.common.sync.digest.DigestPart;
+import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.tsfile.enums.TSDataType;
 
 /** Divides a region's series, grouped by device, into parts small enough for one request. */
 final class RegionParts {
@@ -36,6 +38,19 @@ final class RegionParts {
       chars += measurement.length();
     }
     add(parts, device, measurements);
+    return parts;
+  }
+
+  /** Like {@link #of}, for parts that both ends hash with the types of these series. */
+  static List<DigestPart> withTypes(List<SeriesInfo> series) {
+    List<TSDataType> types = series.stream().map(one -> one.spec().type()).toList();
+    List<DigestPart> parts = new ArrayList<>();
+    int from = 0;
+    for (DigestPart part : of(series.stream().map(SeriesInfo::key).toList())) {
+      int to = from + part.measurements().size();
+      parts.add(new DigestPart(part.device(), part.measurements(), types.subList(from, to)));
+      from = to;
+    }
     return parts;
   }
 

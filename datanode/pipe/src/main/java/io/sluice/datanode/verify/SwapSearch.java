@@ -24,6 +24,7 @@ import java.util.UUID;
  * value. Not thread-safe.
  */
 public final class SwapSearch {
+  private final RegionView view;
   private final Here here;
   private final UUID receiverId;
 
@@ -44,6 +45,7 @@ public final class SwapSearch {
   /** Creates a search in a view that the caller closes afterwards. */
   public SwapSearch(RegionView view, RegionReader reader, UUID receiverId) {
     this.here = query -> RegionDigests.of(view, reader, query);
+    this.view = view;
     this.receiverId = receiverId;
   }
 
@@ -134,7 +136,10 @@ public final class SwapSearch {
     return Optional.empty();
   }
 
-  private static DigestPart part(SeriesKey series) {
-    return new DigestPart(series.device(), List.of(series.measurement()));
+  private DigestPart part(SeriesKey series) {
+    return new DigestPart(
+        series.device(),
+        List.of(series.measurement()),
+        view.series(series).map(info -> info.spec().type()).stream().toList());
   }
 }

@@ -103,10 +103,10 @@ class ExpiryThroughPipeTest extends ConnectedClusters {
   @Test
   void quarantinedPointsOutliveTheTtlAndAreSentByRetry() throws Exception {
     String other = "root.vehicle.other";
-    List<SeriesSpec> anotherType = List.of(spec("s", TSDataType.INT32));
+    List<SeriesSpec> anotherType = List.of(spec("s", TSDataType.BOOLEAN));
     cloud.write(
         new LogEntry.InsertRows(
-            List.of(new LogEntry.Row(DEVICE, false, 1, anotherType, List.of(7)))),
+            List.of(new LogEntry.Row(DEVICE, false, 1, anotherType, List.of(true)))),
         DEVICE);
     write(3 * HOUR_MS);
     edge.flush();

@@ -120,6 +120,24 @@ class LiveFirstTest extends SelectingClusters {
   }
 
   @Test
+  void theBacklogOfADeletedSeriesReplacesNoLaterValueOfAnotherType() throws Exception {
+    syncDeletions = false;
+    run(1);
+    operate(PipeOperation.STOP, 1);
+    writeBacklog();
+    write(edge, "temp", 1L, 1, 2);
+    operate(PipeOperation.START, 1);
+    awaitGap();
+    deleteSeries(edge, "temp");
+    write(edge, "temp", 0.5, 2);
+    edge.flush();
+    finish();
+    assertThat(cloud.points())
+        .containsEntry(DEVICE + ".temp 1", "1.0")
+        .containsEntry(DEVICE + ".temp 2", "0.5");
+  }
+
+  @Test
   void streamedRowsAreNotSentAgainAndTheirRestReplacesAnEdit() throws Exception {
     run(1);
     write(edge, "temp", 1L, 1, 2);

@@ -271,12 +271,12 @@ class PipeServiceTest extends ConnectedClusters {
     edge.flush(); // The reported times cover whole ranges.
     // The cloud recreates it with another type.
     delete(cloud, odd);
-    cloud.write(typed("root.vehicle.d3", "s1", TSDataType.INT32, 1, 7), "root.vehicle.d3");
+    cloud.write(typed("root.vehicle.d3", "s1", TSDataType.BOOLEAN, 1, true), "root.vehicle.d3");
     writeSome(2_000);
     awaitHeld(1);
     QuarantinedRange held = edge.held(1).get(0);
     assertThat(held.series().key().path()).isEqualTo(odd);
-    assertThat(held.series().reason()).contains("registered type INT32");
+    assertThat(held.series().reason()).contains("registered type BOOLEAN");
     assertThat(held.times()).isEqualTo(new TimeRange(2_000, 2_499));
     awaitRest(odd);
     edge.stop();
@@ -298,23 +298,9 @@ class PipeServiceTest extends ConnectedClusters {
   }
 
   @Test
-  void aDeviceThatIsAlignedAtOneEndIsHeldBackWhole() throws Exception {
-    String device = "root.ship.x1";
-    cloud.write(aligned(tablet(device, 1, 1, 1)), device);
-    writeSome(1_000);
-    run(1);
-    awaitHeld(1);
-    awaitRest(device);
-    delete(cloud, device + ".**");
-    edge.retry(1);
-    awaitEqual();
-    awaitHeld(0);
-  }
-
-  @Test
   void whatADroppedPipeHeldBackIsForgotten() throws Exception {
     String device = "root.ship.x1";
-    cloud.write(aligned(tablet(device, 1, 1, 1)), device);
+    cloud.write(typed(device, "s0", TSDataType.BOOLEAN, 1, true), device);
     edge.write(row(device, "s0", 5, 5), device);
     run(1);
     awaitHeld(1);
@@ -328,17 +314,6 @@ class PipeServiceTest extends ConnectedClusters {
         List.of(
             new LogEntry.Row(
                 device, false, time, List.of(spec(measurement, type)), List.of(value))));
-  }
-
-  private static LogEntry aligned(LogEntry.InsertTablet tablet) {
-    return new LogEntry.InsertTablet(
-        tablet.device(),
-        true,
-        tablet.columns(),
-        tablet.rows(),
-        tablet.layout(),
-        tablet.times(),
-        tablet.values());
   }
 
   private static void delete(PipeNode node, String pattern) throws Exception {

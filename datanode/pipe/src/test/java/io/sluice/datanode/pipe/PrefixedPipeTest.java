@@ -149,7 +149,7 @@ class PrefixedPipeTest extends ConnectedClusters {
   void aConflictQuarantinesTheEdgesSeriesUntilItIsRetried() throws Exception {
     String ovenAtCloud = "root.site17.line.oven";
     cloud.write(doubleRow(ovenAtCloud, false, 9, "t"), ovenAtCloud);
-    edge.write(row(OVEN, "t", 1, 180), OVEN);
+    edge.write(row(OVEN, "t", 1, Long.MAX_VALUE), OVEN);
     edge.write(row(OVEN, "rpm", 1, 3), OVEN);
     startPipe(edge, cloud, prefix);
 

@@ -28,6 +28,7 @@ import io.sluice.datanode.verify.RowsFiles;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.Writes;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.replica.LocalRegion;
 import java.util.List;
@@ -38,6 +39,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.ToLongFunction;
+import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -349,7 +351,8 @@ class VerifiedPipeTest extends ConnectedClusters {
 
   @Test
   void regionWithQuarantinedSeriesIsNotEqual() throws Exception {
-    cloud.write(row("root.v.d", "s0", 1, 1), "root.v.d");
+    var text = Writes.series("root.v.d", "s0", TSDataType.TEXT);
+    cloud.write(new LogEntry.CreateSeries(List.of(text), false), "root.v.d");
     edge.write(tablet("root.v.d", 0, 5, 2), "root.v.d");
     run(1);
 

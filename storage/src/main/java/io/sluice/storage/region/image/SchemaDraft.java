@@ -134,7 +134,8 @@ public final class SchemaDraft {
                 : " are not aligned, please use the non-aligned interface"));
   }
 
-  private static Refused mistyped(String device, SeriesSpec registered, SeriesSpec inserting) {
+  /** Returns the refusal of points whose type is not that of their series. */
+  public static Refused mistyped(String device, SeriesSpec registered, SeriesSpec inserting) {
     return new Refused(
         StatusCode.METADATA_ERROR,
         "data type of "

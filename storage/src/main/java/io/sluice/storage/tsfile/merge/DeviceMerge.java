@@ -2,6 +2,7 @@ package io.sluice.storage.tsfile.merge;
 
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.DeletedRanges;
+import io.sluice.storage.point.ExactConversion;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.apache.tsfile.file.metadata.IChunkMetadata;
 import org.apache.tsfile.file.metadata.IDeviceID;
@@ -96,7 +98,8 @@ final class DeviceMerge {
           continue;
         }
         aligned = index.aligned();
-        SeriesCursor cursor = new SeriesCursor(rank, source.file(), rows, visible, hidden);
+        SeriesCursor cursor =
+            new SeriesCursor(rank, source.file(), rows, visible, hidden, page -> page);
         SeriesSpec own = series.spec(source.file());
         SeriesSpec spec = newest.computeIfAbsent(series.measurement(), first -> own);
         if (cursor.type() == spec.type()) {
@@ -108,7 +111,44 @@ final class DeviceMerge {
     for (Map.Entry<String, List<SeriesCursor>> series : cursors.entrySet()) {
       columns.add(column(newest.get(series.getKey()), series.getValue()));
     }
-    if (Boolean.TRUE.equals(aligned)) {
+    write(columns, Boolean.TRUE.equals(aligned));
+  }
+
+  /**
+   * Writes the device of the only source with the types and the alignment of the schema.
+   *
+   * @param omitted receives the points whose values would change, which are not written
+   */
+  void convert(BiConsumer<SeriesKey, ExactConversion.Misfit> omitted) throws IOException {
+    OpenTsFile file = sources.get(0).file();
+    DeviceIndex index = DeviceIndex.read(file, id);
+    RowTimes rows = index.aligned() ? new RowTimes(file, index) : null;
+    Map<String, Column> columns = new TreeMap<>();
+    boolean aligned = index.aligned();
+    for (DeviceIndex.Series series : index.series()) {
+      if (series.chunks().isEmpty()) {
+        continue;
+      }
+      SeriesKey key = new SeriesKey(device, series.measurement());
+      Optional<SeriesInfo> wanted = schema.apply(key);
+      SeriesSpec spec = wanted.isPresent() ? wanted.get().spec() : series.spec(file);
+      aligned = wanted.map(SeriesInfo::aligned).orElse(aligned);
+      var cursor =
+          new SeriesCursor(
+              0,
+              file,
+              rows,
+              series.chunks(),
+              DeletedRanges.NONE,
+              page ->
+                  ExactConversion.points(page, spec.type(), point -> omitted.accept(key, point)));
+      columns.put(series.measurement(), column(spec, List.of(cursor)));
+    }
+    write(List.copyOf(columns.values()), aligned && !columns.isEmpty());
+  }
+
+  private void write(List<Column> columns, boolean aligned) throws IOException {
+    if (aligned) {
       mergeAligned(columns);
     } else {
       for (Column column : columns) {

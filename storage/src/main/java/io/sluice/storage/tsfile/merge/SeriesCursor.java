@@ -9,6 +9,7 @@ import io.sluice.storage.tsfile.read.OpenTsFile;
 import io.sluice.storage.tsfile.read.PageDecoder;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.file.metadata.IChunkMetadata;
 
@@ -23,6 +24,7 @@ final class SeriesCursor {
   private final RowTimes rows;
   private final List<IChunkMetadata> chunks;
   private final DeletedRanges hidden;
+  private final UnaryOperator<PointBatch> conversion;
   private int nextChunk;
 
   /** Of the chunk being read, null between chunks. */
@@ -41,14 +43,21 @@ final class SeriesCursor {
    * @param rank of two points at one time the one of the higher rank wins
    * @param rows null unless the device is aligned
    * @param chunks by ascending time, at least one, none hidden whole
+   * @param conversion gives a page the type that is written; it may omit points
    */
   SeriesCursor(
-      int rank, OpenTsFile file, RowTimes rows, List<IChunkMetadata> chunks, DeletedRanges hidden) {
+      int rank,
+      OpenTsFile file,
+      RowTimes rows,
+      List<IChunkMetadata> chunks,
+      DeletedRanges hidden,
+      UnaryOperator<PointBatch> conversion) {
     this.rank = rank;
     this.file = file;
     this.rows = rows;
     this.chunks = chunks;
     this.hidden = hidden;
+    this.conversion = conversion;
     this.bound = chunks.get(0).getStartTime();
   }
 
@@ -87,7 +96,7 @@ final class SeriesCursor {
       round = rows == null ? 0 : rows.roundOf(chunk);
       nextPage = 0;
     } else {
-      PointBatch left = hidden.leaveOut(decode(nextPage++));
+      PointBatch left = conversion.apply(hidden.leaveOut(decode(nextPage++)));
       if (left.count() > 0) {
         points = left;
         at = 0;

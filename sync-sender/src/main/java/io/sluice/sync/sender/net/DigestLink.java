@@ -3,6 +3,7 @@ package io.sluice.sync.sender.net;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.sluice.common.config.HostPort;
+import io.sluice.common.sync.digest.DigestSpans;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.FrameEncoder;
 import io.sluice.common.sync.frame.Opening;
@@ -196,7 +197,9 @@ public final class DigestLink implements AutoCloseable {
    * @throws LinkLostException when none comes for a minute, or the connection is lost
    * @throws IOException when another one comes
    */
-  <T extends Frame> T ask(Frame.FromSender question, Class<T> answer) throws IOException {
+  <T extends Frame> T ask(Frame.FromSender asked, Class<T> answer) throws IOException {
+    Frame.FromSender question =
+        connection.version() < Opening.VERSION_5 ? withoutTypes(asked) : asked;
     if (question instanceof Frame.History && connection.version() < Opening.VERSION_4) {
       throw new IOException(named() + " is older than version 0.3.0. Upgrade the receiver.");
     }
@@ -224,6 +227,19 @@ public final class DigestLink implements AutoCloseable {
       }
       busy.pause(e -> new IOException("this node is closing", e));
     }
+  }
+
+  private static Frame.FromSender withoutTypes(Frame.FromSender question) {
+    if (question instanceof Frame.DigestsWanted wanted) {
+      return new Frame.DigestsWanted(
+          wanted.asker(),
+          wanted.parts().stream()
+              .map(spans -> new DigestSpans(spans.part().withoutTypes(), spans.spans()))
+              .toList());
+    }
+    return question instanceof Frame.RowsWanted wanted
+        ? new Frame.RowsWanted(wanted.asker(), wanted.part().withoutTypes(), wanted.span())
+        : question;
   }
 
   /** Uploads share the pipe's rate limit with its feeds. */

@@ -1,5 +1,6 @@
 package io.sluice.datanode.pipe.fetch;
 
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.AppliedPosition;
@@ -8,9 +9,11 @@ import io.sluice.common.sync.Source;
 import io.sluice.common.sync.StoredSeries;
 import io.sluice.datanode.pipe.incoming.CatalogHistory;
 import io.sluice.datanode.pipe.incoming.TsFilePart;
+import io.sluice.datanode.request.SeriesRequest;
 import io.sluice.datanode.request.SyncStateRequest;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
+import io.sluice.storage.point.ExactConversion;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesSpec;
@@ -32,6 +35,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
 
 /** Collects the pages of one fetch and loads them into this cluster's regions. Not thread-safe. */
@@ -108,7 +112,8 @@ final class FetchedPoints {
       RegionAccess region, StoredSeries series, List<PointBatch> from) throws StatusException {
     int capacity = from.stream().mapToInt(PointBatch::count).sum();
     long[] times = new long[capacity];
-    Object values = PointBatch.newValues(series.type(), capacity);
+    TSDataType type = from.get(0).type();
+    Object values = PointBatch.newValues(type, capacity);
     int count = 0;
     for (PointBatch page : from) {
       BitSet present = presentHere(region, series, page);
@@ -121,7 +126,24 @@ final class FetchedPoints {
         start = present.nextClearBit(start + length);
       }
     }
-    return new PointBatch(series.type(), times, values, count);
+    return new PointBatch(type, times, values, count);
+  }
+
+  private static PointBatch converted(PointBatch points, StoredSeries here) throws StatusException {
+    List<ExactConversion.Misfit> misfits = new ArrayList<>();
+    PointBatch converted = ExactConversion.points(points, here.type(), misfits::add);
+    if (!misfits.isEmpty()) {
+      ExactConversion.Misfit first = misfits.get(0);
+      throw misfit(here, "the value %s at time %d".formatted(first.value(), first.time()));
+    }
+    return converted;
+  }
+
+  private static StatusException misfit(StoredSeries here, String what) {
+    return new StatusException(
+        StatusCode.METADATA_ERROR,
+        "Cannot store the fetched points of %s, because its type %s cannot represent %s."
+            .formatted(here.path(), here.type(), what));
   }
 
   private static BitSet presentHere(RegionAccess region, StoredSeries series, PointBatch page)
@@ -147,6 +169,9 @@ final class FetchedPoints {
     private final SortedMap<String, DevicePoints> devices = new TreeMap<>();
     private final List<SeriesInfo> schema = new ArrayList<>();
 
+    /** The series that the region has, by device and measurement. */
+    private final Map<String, Map<String, StoredSeries>> localSeries = new HashMap<>();
+
     RegionFile(RegionAccess region) {
       this.region = region;
     }
@@ -168,17 +193,41 @@ final class FetchedPoints {
       long comparedIndex = flushedIndex();
       devices.clear();
       schema.clear();
+      localSeries.clear();
       long present = 0;
       for (StoredSeries series : fetched) {
-        PointBatch points = missingPoints(region, series, pages.get(series));
+        StoredSeries here = definitionHere(series);
+        PointBatch points = missingPoints(region, here, pages.get(series));
         present += pages.get(series).stream().mapToInt(PointBatch::count).sum() - points.count();
         if (points.count() > 0) {
-          add(series, points);
+          add(here, converted(points, here));
         }
       }
       boolean done = schema.isEmpty() || tryLoadFile(comparedIndex);
       skipped += done ? present : 0;
       return done;
+    }
+
+    /** Returns the type and the alignment with which the region stores a fetched series. */
+    private StoredSeries definitionHere(StoredSeries series) throws StatusException {
+      Map<String, StoredSeries> device = localSeries.get(series.device());
+      if (device == null) {
+        device = new HashMap<>();
+        var all = new SeriesRequest(List.of(PathPattern.parse(series.device()).child("*")));
+        for (SeriesInfo one : region.ask(all)) {
+          device.put(one.spec().measurement(), one.stored());
+        }
+        localSeries.put(series.device(), device);
+      }
+      StoredSeries here = device.get(series.measurement());
+      if (here == null) {
+        boolean aligned = device.values().stream().findAny().orElse(series).aligned();
+        return new SeriesInfo(series.device(), aligned, SeriesInfo.of(series).spec()).stored();
+      }
+      if (!ExactConversion.convertible(series.type(), here.type())) {
+        throw misfit(here, "values of type " + series.type());
+      }
+      return here;
     }
 
     private long flushedIndex() throws StatusException {

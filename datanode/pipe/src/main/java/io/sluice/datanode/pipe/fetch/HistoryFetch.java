@@ -11,6 +11,7 @@ import io.sluice.datanode.pipe.incoming.CatalogHistory;
 import io.sluice.datanode.pipe.incoming.PointPage;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.task.TaskProgress;
+import io.sluice.storage.point.ExactConversion;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.tsfile.write.SealedFileWriter;
 import io.sluice.sync.receiver.port.TargetUnavailableException;
@@ -93,20 +94,15 @@ public final class HistoryFetch implements ReceiverHistory {
   private void requireCompatible(Map<StoredSeries, StoredSeries> remoteByLocal)
       throws StatusException, TargetUnavailableException {
     Map<String, StoredSeries> byPath = new HashMap<>();
-    Map<String, Boolean> alignedByDevice = new HashMap<>();
     for (StoredSeries existing : new CatalogHistory(regions).seriesBelow("root")) {
       byPath.put(existing.path(), existing);
-      alignedByDevice.put(existing.device(), existing.aligned());
     }
     for (StoredSeries series : remoteByLocal.keySet()) {
       StoredSeries existing = byPath.getOrDefault(series.path(), series);
-      if (existing.type() != series.type()) {
+      if (!ExactConversion.convertible(series.type(), existing.type())) {
         throw conflict(
             series,
             "it is %s here but %s at the receiver".formatted(existing.type(), series.type()));
-      }
-      if (alignedByDevice.getOrDefault(series.device(), series.aligned()) != series.aligned()) {
-        throw conflict(series, "its device is aligned at only one end");
       }
     }
   }

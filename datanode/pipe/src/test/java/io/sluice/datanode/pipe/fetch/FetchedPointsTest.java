@@ -2,6 +2,7 @@ package io.sluice.datanode.pipe.fetch;
 
 import static io.sluice.storage.region.Writes.row;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.sync.StoredSeries;
 import io.sluice.datanode.loopback.InProcessCluster;
@@ -77,6 +78,31 @@ class FetchedPointsTest {
 
       String at = DEVICE + ".s ";
       assertThat(node.points()).isEqualTo(Map.of(at + 1, "7", at + 2, "-1", at + 3, "7"));
+    }
+  }
+
+  @Test
+  void pointsGetTheLocalTypeAndAlignmentUnlessAValueWouldChange() throws Exception {
+    try (InProcessCluster<PipeNode> cluster =
+        InProcessCluster.start(folder.resolve("box"), 1, PipeNode.factory(1))) {
+      PipeNode node = cluster.node(1);
+      node.write(row(DEVICE, "s", 2, -1), DEVICE);
+      var points =
+          new FetchedPoints(
+              node.clusterRegions,
+              new TsFileSealer(SealOptions.DEFAULT),
+              folder,
+              UUID.randomUUID());
+      var remote =
+          new StoredSeries(
+              DEVICE, "s", true, TSDataType.DOUBLE, TSEncoding.GORILLA, CompressionType.LZ4);
+      points.add(
+          remote, new PointBatch(TSDataType.DOUBLE, new long[] {1, 2}, new double[] {7, 0.5}, 2));
+      points.flush();
+      points.add(remote, new PointBatch(TSDataType.DOUBLE, new long[] {3}, new double[] {21.5}, 1));
+
+      assertThatThrownBy(points::flush).hasMessageContaining("the value 21.5 at time 3");
+      assertThat(node.points()).isEqualTo(Map.of(DEVICE + ".s 1", "7", DEVICE + ".s 2", "-1"));
     }
   }
 
