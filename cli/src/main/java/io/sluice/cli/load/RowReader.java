@@ -13,9 +13,11 @@ import io.sluice.cli.server.SeriesCatalog;
 import io.sluice.cli.server.UnreachableException;
 import io.sluice.cli.value.BadValueException;
 import io.sluice.cli.value.DecimalMark;
+import io.sluice.cli.value.SeriesPath;
 import io.sluice.cli.value.TimeReading;
 import io.sluice.cli.value.TimeText;
 import io.sluice.cli.value.ValueText;
+import io.sluice.common.value.Conversions;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -174,7 +176,13 @@ final class RowReader {
           if (ValueText.isPlaceholder(field.text())) {
             missing.add(value.title());
           } else {
-            String reason = "column " + value.title() + ": " + e.getMessage();
+            String path = new SeriesPath(plan.device(), value.measurement()).path();
+            String reason =
+                "column "
+                    + value.title()
+                    + ": "
+                    + e.getMessage()
+                    + Conversions.advice(path, value.type(), plain(field.text(), value.mark()));
             leftOut.add(new LeftOut(value.title(), reason));
           }
         }

@@ -36,6 +36,7 @@ public enum Feature {
   DELIVERED_DROPS(4, "the repetition of database drops for a restored receiver"),
   SENDER_PROCESSES(4, "the detection of two running copies of a sender"),
   JOINS(4, "the authority and join tokens"),
+  TYPE_CHANGES(4, "ALTER TIMESERIES ... SET DATA TYPE"),
   RECEIVER_EDITS(4, "the protection of a receiver's edits from resends"),
   LINK_POLICIES(4, "the sink attributes for a byte budget, a rate schedule and a proxy"),
   DEFERRED_BACKLOGS(4, "the sink attributes backlog_order and priority"),

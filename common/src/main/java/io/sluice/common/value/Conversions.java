@@ -2,6 +2,7 @@ package io.sluice.common.value;
 
 import java.nio.charset.StandardCharsets;
 import java.util.OptionalLong;
+import org.apache.tsfile.enums.TSDataType;
 
 /**
  * Converts texts and integers to the type of a series, as docs/reference/conversions.md describes.
@@ -110,6 +111,35 @@ public final class Conversions {
     } catch (NumberFormatException e) {
       return OptionalLong.empty();
     }
+  }
+
+  /**
+   * Returns the sentence to append to the error for a value that its series has rejected. It is
+   * empty unless the series can get a type that stores the value.
+   */
+  public static String advice(String path, TSDataType type, String value) {
+    String number = value.strip();
+    TSDataType wider;
+    if (type == TSDataType.FLOAT) {
+      wider = TSDataType.DOUBLE;
+    } else if (isInteger(number)) {
+      wider = type == TSDataType.INT32 && exactLong(number).isPresent() ? TSDataType.INT64 : null;
+    } else {
+      wider = type == TSDataType.INT32 || type == TSDataType.INT64 ? TSDataType.DOUBLE : null;
+    }
+    return wider != null && isNumber(number) && Double.isFinite(Double.parseDouble(number))
+        ? advice(path, wider)
+        : "";
+  }
+
+  /** Returns the sentence that recommends a wider type for a series. */
+  public static String advice(String path, TSDataType wider) {
+    return ". To store such values, run " + alterStatement(path, wider);
+  }
+
+  /** Returns the statement that changes the type of a series. */
+  public static String alterStatement(String path, TSDataType type) {
+    return "ALTER TIMESERIES " + path + " SET DATA TYPE " + type;
   }
 
   private static void require(boolean representable) {

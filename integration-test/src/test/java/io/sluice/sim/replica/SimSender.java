@@ -203,7 +203,8 @@ final class SimSender implements PipeFloors {
           0,
           wanted.rows(),
           position,
-          new Pace(cluster.backlogOrder, false, notes.lag(world.nowMs())));
+          new Pace(cluster.backlogOrder, false, notes.lag(world.nowMs())),
+          true);
     }
 
     private boolean connect() {

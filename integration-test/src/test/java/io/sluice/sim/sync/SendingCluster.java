@@ -177,6 +177,15 @@ final class SendingCluster {
     onceSynced(() -> region.delete(what));
   }
 
+  void changeType() {
+    if (up) {
+      world.count(SyncFault.TYPE_CHANGED);
+      int series = world.random.nextInt(Point.SERIES);
+      unsynced++;
+      onceSynced(() -> region.changeType(series));
+    }
+  }
+
   private void onceSynced(Runnable apply) {
     long then = life;
     world.after(

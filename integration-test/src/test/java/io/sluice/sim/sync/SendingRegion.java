@@ -9,11 +9,13 @@ import io.sluice.datanode.pipe.plan.Planner;
 import io.sluice.datanode.pipe.plan.RegionFacts;
 import io.sluice.sim.sync.Point.Place;
 import io.sluice.storage.point.SeriesInfo;
+import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.MemoryRows;
 import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.RegionView.Hidden;
 import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.TypeChange;
 import io.sluice.storage.region.defer.Deferral;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.Change;
@@ -182,6 +184,18 @@ final class SendingRegion {
       apply(new LogEntry.DeleteData(List.of(series), what.range()), Entry.of(what));
     }
     lastDataIndex = log.size();
+  }
+
+  /** Changes the type of a series, if it can. The modelled points keep theirs. */
+  void changeType(int series) {
+    SeriesSpec spec = image.series(Point.key(series)).orElseThrow().spec();
+    if (spec.type() != TSDataType.DOUBLE) {
+      TSDataType next = spec.type() == TSDataType.INT64 ? TSDataType.TIMESTAMP : TSDataType.INT64;
+      var change = new TypeChange(Point.device(series), spec.withType(next), Route.HERE);
+      seal();
+      apply(new LogEntry.SetDataType(change), new Entry(List.of(), null, true));
+      lastDataIndex = log.size();
+    }
   }
 
   /**

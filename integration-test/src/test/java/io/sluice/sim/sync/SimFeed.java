@@ -248,7 +248,8 @@ final class SimFeed {
             lostAfter,
             bounds,
             deliveredTo,
-            new Pace(edge.order, edge.bulkPaused, session.lag(world.nowMs())));
+            new Pace(edge.order, edge.bulkPaused, session.lag(world.nowMs())),
+            true);
     Linger linger = new Linger(world.random.nextInt(4) == 0 ? world.random.nextInt(3_000) : 0);
     try {
       Optional<Ready> next =

@@ -141,6 +141,8 @@ final class SyncHistory {
       edge.compact();
     } else if (what == 18) {
       edge.delete();
+    } else if (what == 19 && world.random.nextBoolean()) {
+      edge.changeType();
     }
     world.after(world.between(10, 700), this::rows);
   }

@@ -157,6 +157,7 @@ tagging       : (TAGS | ATTRIBUTES) LPAREN attribute (COMMA attribute)* RPAREN ;
 alteration
   : RENAME from=attributeKey TO to=attributeKey                               # renameProperty
   | SET attribute (COMMA attribute)*                                          # setProperties
+  | SET DATA TYPE typeName                                                    # setDataType
   | DROP attributeKey (COMMA attributeKey)*                                   # dropProperties
   | ADD TAGS attribute (COMMA attribute)*                                     # addTags
   | ADD ATTRIBUTES attribute (COMMA attribute)*                               # addAttributes
@@ -270,6 +271,6 @@ keyword
   | SOFFSET | START | STATEFUL | STATELESS | STOP | STORAGE | SYSTEM | TAGS | TASK | TASKS | TEMPLATE | TEMPLATES
   | THEN | TIMEOUT | TIMESERIES | TIME_ZONE | TO | TRIGGER | TRIGGERS | TRUE | TTL | UNSET | UPSERT | URLS | USER
   | AUTHORITY | JOIN | TOKEN | TOKENS | OUTAGES | REQUEST | REQUESTS | RESET | SETTINGS
-  | ANALYZE | ESCAPE | VERBOSE
+  | ANALYZE | ESCAPE | VERBOSE | TYPE
   | USING | VALUES | VARIABLES | VERIFY | VERSION | WHEN | WHERE | WITH
   ;

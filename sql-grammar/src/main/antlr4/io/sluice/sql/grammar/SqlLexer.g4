@@ -166,6 +166,7 @@ TRIGGER       : 'TRIGGER' ;
 TRIGGERS      : 'TRIGGERS' ;
 TRUE          : 'TRUE' ;
 TTL           : 'TTL' ;
+TYPE          : 'TYPE' ;
 UNSET         : 'UNSET' ;
 UPSERT        : 'UPSERT' ;
 URLS          : 'URLS' ;

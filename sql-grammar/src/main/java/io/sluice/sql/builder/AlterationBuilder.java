@@ -5,6 +5,7 @@ import io.sluice.sql.refusal.ParseRefusal;
 import io.sluice.sql.statement.SeriesStatement;
 import io.sluice.sql.statement.SeriesStatement.Alteration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** ALTER TIMESERIES from its tree. */
@@ -21,6 +22,8 @@ final class AlterationBuilder {
       return new Alteration.Rename(Words.word(rename.from), Words.word(rename.to));
     } else if (context instanceof SqlGrammar.SetPropertiesContext set) {
       return new Alteration.SetValues(PropertyWords.pairs(set.attribute()));
+    } else if (context instanceof SqlGrammar.SetDataTypeContext set) {
+      return new Alteration.SetDataType(set.typeName().getText().toUpperCase(Locale.ROOT));
     } else if (context instanceof SqlGrammar.DropPropertiesContext drop) {
       return new Alteration.Drop(drop.attributeKey().stream().map(Words::word).toList());
     } else if (context instanceof SqlGrammar.AddTagsContext add) {

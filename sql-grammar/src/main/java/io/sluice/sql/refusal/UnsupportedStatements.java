@@ -62,8 +62,8 @@ public final class UnsupportedStatements {
               "files cannot be detached. Use DELETE FROM or ./sluice export"),
           missing("DEBUG", "use EXPLAIN"),
           clause(
-              "ALTER TIMESERIES .* (SET DATA TYPE|SET STORAGE_PROPERTIES)",
-              "the type, encoding and compression of a series are fixed. Copy its points to a new"
+              "ALTER TIMESERIES .* (SET STORAGE_PROPERTIES)",
+              "the encoding and compression of a series are fixed. Copy its points to a new"
                   + " series with SELECT INTO"),
           clause(
               "ALTER USER \\S+ (RENAME TO|ACCOUNT UNLOCK)",

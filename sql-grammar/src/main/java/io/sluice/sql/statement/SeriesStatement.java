@@ -43,13 +43,16 @@ public sealed interface SeriesStatement extends Statement {
   /** ALTER TIMESERIES path ...; the path has no wildcards and ends in a measurement or an alias. */
   record Alter(List<String> path, Alteration alteration) implements SeriesStatement {}
 
-  /** What ALTER TIMESERIES does to alias, tags and attributes. */
+  /** What ALTER TIMESERIES does to a series. */
   sealed interface Alteration {
     /** RENAME a tag or an attribute. */
     record Rename(String from, String to) implements Alteration {}
 
     /** SET values of existing tags and attributes. */
     record SetValues(Map<String, String> values) implements Alteration {}
+
+    /** SET DATA TYPE, with the upper-case name of the type. */
+    record SetDataType(String dataType) implements Alteration {}
 
     /** DROP tags and attributes. */
     record Drop(List<String> keys) implements Alteration {}

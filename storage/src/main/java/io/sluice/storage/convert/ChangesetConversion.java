@@ -5,12 +5,16 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.StoredSeries;
 import io.sluice.common.sync.rows.SeriesPoints;
+import io.sluice.common.value.Conversions;
 import io.sluice.storage.point.ExactConversion;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.ApplyResult;
+import io.sluice.storage.region.TypeChange;
 import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.region.image.DeviceSchema;
 import io.sluice.storage.region.image.EntryRules;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.image.SchemaDraft;
@@ -61,11 +65,45 @@ public final class ChangesetConversion {
     if (EntryRules.unlessExpected(image, image.index(), load).isEmpty()) {
       wanted = ReceivedSeries.differing(image, load.series());
     }
+    if (!wanted.isEmpty()) {
+      Optional<ApplyResult> failure = widenOwnSeries(load);
+      if (failure.isPresent()) {
+        return CompletableFuture.completedFuture(failure.get());
+      }
+      wanted = ReceivedSeries.differing(region.image(), load.series());
+    }
     LogEntry.LoadPoints entry = wanted.isEmpty() ? load : convert(load);
     return log.apply(entry)
         .thenApply(
             result ->
                 result instanceof ApplyResult.Conflicts refused ? explain(entry, refused) : result);
+  }
+
+  /**
+   * Gives series the wider types of the changeset if no other cluster has written their devices.
+   *
+   * @return why the sender must try again
+   */
+  private Optional<ApplyResult> widenOwnSeries(LogEntry.LoadPoints load) {
+    for (SeriesInfo sent : load.series()) {
+      DeviceSchema device = region.image().schema().get(sent.device());
+      SeriesSpec here = device == null ? null : device.spec(sent.spec().measurement());
+      if (here != null
+          && needsWiderType(here, sent)
+          && device.onlyFrom(load.source().clusterId())) {
+        var change = new TypeChange(sent.device(), sent.spec(), load.route());
+        ApplyResult result = region.propose(new LogEntry.SetDataType(change)).join();
+        if (result instanceof ApplyResult.Unavailable) {
+          return Optional.of(result);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean needsWiderType(SeriesSpec here, SeriesInfo sent) {
+    return ExactConversion.widens(here.type(), sent.spec().type())
+        && !ExactConversion.widens(sent.spec().type(), here.type());
   }
 
   /** Returns the changeset unchanged if it cannot be converted, so that the region rejects it. */
@@ -142,8 +180,15 @@ public final class ChangesetConversion {
     reasons.computeIfAbsent(
         sent.key(),
         key ->
-            "%s, and the value %s at time %d would change"
-                .formatted(mismatch(sent), point.value(), point.time()));
+            "%s, and the value %s at time %d would change%s"
+                .formatted(mismatch(sent), point.value(), point.time(), advice(sent)));
+  }
+
+  private String advice(SeriesInfo sent) {
+    return needsWiderType(definition(sent).spec(), sent)
+        ? ". At the receiver, run "
+            + Conversions.alterStatement(sent.key().path(), sent.spec().type())
+        : "";
   }
 
   private String mismatch(SeriesInfo sent) {

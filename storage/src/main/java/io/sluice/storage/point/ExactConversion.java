@@ -1,12 +1,15 @@
 package io.sluice.storage.point;
 
+import io.sluice.common.value.Conversions;
 import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import org.apache.tsfile.enums.TSDataType;
 
 /**
@@ -39,6 +42,46 @@ public final class ExactConversion {
   /** Returns whether the type {@code to} represents any values of the type {@code from}. */
   public static boolean convertible(TSDataType from, TSDataType to) {
     return WiderType.takes(to, from) || (NUMBERS.contains(from) && NUMBERS.contains(to));
+  }
+
+  /** Returns whether a series can change from one type to another. This relation is transitive. */
+  public static boolean widens(TSDataType from, TSDataType to) {
+    return from != to
+        && (WiderType.takes(to, from) || (from == TSDataType.TIMESTAMP && to == TSDataType.DOUBLE));
+  }
+
+  /** Returns the magnitude up to which a type represents every integer of a narrower type. */
+  public static long integerMax(TSDataType type) {
+    return switch (type) {
+      case FLOAT -> 1 << 24;
+      case DOUBLE -> Conversions.DOUBLE_EXACT_MAX;
+      default -> Long.MAX_VALUE;
+    };
+  }
+
+  /**
+   * Converts points that were stored before their series got a type that {@link #widens} theirs.
+   * Only a value that had been overwritten by then can exceed {@link #integerMax} and be rounded.
+   */
+  public static PointBatch widen(PointBatch points, TSDataType to) {
+    int count = points.count();
+    Object values = points.values();
+    if (values instanceof float[] floats && to == TSDataType.DOUBLE) {
+      values = IntStream.range(0, count).mapToDouble(i -> toDouble(floats[i])).toArray();
+    } else if (values instanceof long[] longs && to == TSDataType.DOUBLE) {
+      values = Arrays.stream(longs, 0, count).asDoubleStream().toArray();
+    } else if (values instanceof int[] ints && to == TSDataType.DOUBLE) {
+      values = Arrays.stream(ints, 0, count).asDoubleStream().toArray();
+    } else if (values instanceof int[] ints && to == TSDataType.FLOAT) {
+      float[] floats = new float[count];
+      for (int i = 0; i < count; i++) {
+        floats[i] = (float) ints[i];
+      }
+      values = floats;
+    } else if (values instanceof int[] ints && widens(points.type(), to)) {
+      values = Arrays.stream(ints, 0, count).asLongStream().toArray();
+    }
+    return new PointBatch(to, points.times(), values, count);
   }
 
   /**

@@ -70,6 +70,20 @@ public interface RegionView extends AutoCloseable {
       this(range, atIndex, Route.HERE, false);
     }
 
+    /**
+     * Returns whether the last deletion of the series had a limited range. It can have left points
+     * of another type, which do not belong to the present series.
+     *
+     * @param deletions those of one series, oldest first
+     */
+    public static boolean leaveRemnants(List<Hidden> deletions) {
+      boolean limited = false;
+      for (Hidden deletion : deletions) {
+        limited = deletion.series ? !deletion.range.equals(TimeRange.ALL) : limited;
+      }
+      return limited;
+    }
+
     /** Whether it hides points of a range with this end that came by this route. */
     public boolean hides(long end, Route from) {
       return end < atIndex && ((series && range.equals(TimeRange.ALL)) || from.endsWith(route));

@@ -21,7 +21,8 @@ class ExactConversionTest {
     assertThat(ExactConversion.value(TSDataType.FLOAT, 1 << 24)).isEqualTo(16_777_216f);
     assertThat(ExactConversion.value(TSDataType.INT32, -21.0)).isEqualTo(-21);
     assertThat(ExactConversion.value(TSDataType.INT32, 7L)).isEqualTo(7);
-    assertThat(ExactConversion.value(TSDataType.INT64, 1.1e10f)).isEqualTo(11_000_000_000L);
+    assertThat(ExactConversion.value(TSDataType.INT64, Float.valueOf("1.1e10")))
+        .isEqualTo(11_000_000_000L);
     assertThat(ExactConversion.value(TSDataType.DOUBLE, Long.MIN_VALUE)).isEqualTo(-0x1p63);
   }
 

@@ -76,9 +76,10 @@ public final class SeriesComparison {
         && written instanceof Number other
         && number.getClass() != other.getClass()) {
       // A FLOAT and a DOUBLE are equal if they have the same digits.
-      return number instanceof Float || other instanceof Float
-          ? number.floatValue() == other.floatValue()
-          : number.doubleValue() == other.doubleValue() && number.longValue() == other.longValue();
+      if (number instanceof Float || other instanceof Float) {
+        return number.floatValue() == other.floatValue();
+      }
+      return number.doubleValue() == other.doubleValue() && number.longValue() == other.longValue();
     }
     return Objects.equals(found, written);
   }

@@ -126,7 +126,9 @@ public sealed interface Frame {
     /** A TsFile. */
     POINTS,
     /** A deletion, as {@code docs/formats/deletion-changeset.md} has it. */
-    DELETION
+    DELETION,
+    /** A change of a data type, as {@code docs/formats/type-changeset.md} has it. */
+    TYPE_CHANGE
   }
 
   /**

@@ -24,6 +24,7 @@ final class FrameBody {
   private static final int PROOF = 0x08;
   private static final int PACKED = 0x09;
   private static final int DELETION_BEGIN = 0x0A;
+  private static final int TYPE_CHANGE_BEGIN = 0x77;
   private static final int CUT_BY = 0x0D;
   private static final int VIA = 0x0E;
   private static final int GREETING = 0x11;
@@ -53,7 +54,11 @@ final class FrameBody {
     if (frame instanceof Frame.Hello) {
       return HELLO;
     } else if (frame instanceof Frame.FileBegin file) {
-      return file.content() == Frame.Content.POINTS ? FILE_BEGIN : DELETION_BEGIN;
+      return switch (file.content()) {
+        case POINTS -> FILE_BEGIN;
+        case DELETION -> DELETION_BEGIN;
+        case TYPE_CHANGE -> TYPE_CHANGE_BEGIN;
+      };
     } else if (frame instanceof Frame.Chunk) {
       return CHUNK;
     } else if (frame instanceof Frame.Passed) {
@@ -291,6 +296,7 @@ final class FrameBody {
       case HELLO -> readHello(in);
       case FILE_BEGIN -> readFileBegin(in, Frame.Content.POINTS);
       case DELETION_BEGIN -> readFileBegin(in, Frame.Content.DELETION);
+      case TYPE_CHANGE_BEGIN -> readFileBegin(in, Frame.Content.TYPE_CHANGE);
       case CHUNK -> readChunk(in);
       case PACKED -> readPacked(in);
       case PASSED -> {

@@ -65,6 +65,7 @@ class FrameBytesTest {
     frames.put("hello", new Frame.Hello(SOURCE, "p", 3, 1_700, "root.a", -1, true, 1, epochs, 99));
     frames.put("file_begin", new Frame.FileBegin(5, 9, 77, 1L << 33, 0xCAFEBABE));
     frames.put("deletion_begin", new Frame.FileBegin(5, 9, 7, 40, 3, Frame.Content.DELETION));
+    frames.put("type_change_begin", new Frame.FileBegin(5, 9, 7, 40, 3, Frame.Content.TYPE_CHANGE));
     frames.put("chunk", new Frame.Chunk(9, 4096, 5, 0x01020304));
     frames.put("passed", new Frame.Passed(9, 12, 77));
     frames.put("cut_by", new Frame.CutBy(41));

@@ -58,7 +58,7 @@ public record RestrictedRegions(ClusterRegions regions, Rights rights)
     } else if (entry instanceof LogEntry.DeleteSeries) {
       return Optional.of(Operation.DROP_SERIES);
     }
-    return entry instanceof LogEntry.AlterSeries
+    return entry instanceof LogEntry.AlterSeries || entry instanceof LogEntry.SetDataType
         ? Optional.of(Privilege.ALTER_TIMESERIES)
         : Optional.empty();
   }

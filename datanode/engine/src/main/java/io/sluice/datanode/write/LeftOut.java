@@ -1,6 +1,7 @@
 package io.sluice.datanode.write;
 
 import io.sluice.common.status.StatusCode;
+import io.sluice.common.value.Conversions;
 import io.sluice.storage.point.SeriesKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +44,8 @@ final class LeftOut {
   /** Describes a value that its series cannot represent. */
   static String inconvertible(SeriesKey series, TSDataType type, Object value) {
     return "data type is not consistent, input %s, registered %s of %s"
-        .formatted(shorten(value.toString(), VALUE_CHARS_MAX), type, name(series));
+            .formatted(shorten(value.toString(), VALUE_CHARS_MAX), type, name(series))
+        + Conversions.advice(name(series), type, value.toString());
   }
 
   /** Returns the path of a series for a message. */

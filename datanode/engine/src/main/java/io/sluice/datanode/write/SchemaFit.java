@@ -2,6 +2,8 @@ package io.sluice.datanode.write;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.value.Conversions;
+import io.sluice.storage.point.ExactConversion;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.point.WiderType;
@@ -13,6 +15,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
+import org.apache.tsfile.enums.TSDataType;
 
 /**
  * Adapts writes that a region has refused to its schema: takes over the device's alignment, widens
@@ -118,11 +122,19 @@ final class SchemaFit {
     if (series == null || WiderType.takes(series.type(), sent.type())) {
       return series == null ? sent : series;
     }
+    String path = LeftOut.name(new SeriesKey(name, sent.measurement()));
     leftOut.add(
         sent.measurement(),
-        "data type of %s is not consistent, registered type %s, inserting type %s"
-            .formatted(
-                LeftOut.name(new SeriesKey(name, sent.measurement())), series.type(), sent.type()));
+        "data type of %s is not consistent, registered type %s, inserting type %s%s"
+            .formatted(path, series.type(), sent.type(), advice(path, series.type(), sent.type())));
     return null;
+  }
+
+  private static String advice(String path, TSDataType registered, TSDataType sent) {
+    return Stream.of(sent, TSDataType.DOUBLE)
+        .filter(wider -> ExactConversion.widens(registered, wider) && WiderType.takes(wider, sent))
+        .findFirst()
+        .map(wider -> Conversions.advice(path, wider))
+        .orElse("");
   }
 }

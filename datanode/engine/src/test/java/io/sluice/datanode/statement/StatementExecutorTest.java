@@ -126,7 +126,8 @@ class StatementExecutorTest extends ExecutedStatements {
     refused(
         "insert into root.vehicle.d0(time,s0) values(9,2147483648)",
         "507: Fail to insert measurements [s0] caused by [data type is not consistent,"
-            + " input 2147483648, registered INT32 of root.vehicle.d0.s0]");
+            + " input 2147483648, registered INT32 of root.vehicle.d0.s0. To store such values,"
+            + " run ALTER TIMESERIES root.vehicle.d0.s0 SET DATA TYPE INT64]");
     refused(
         "insert into root.vehicle.d0(time,s0,s0) values(9,1,1)",
         "701: Insertion contains duplicated measurement: s0");

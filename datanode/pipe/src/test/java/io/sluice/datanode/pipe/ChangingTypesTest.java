@@ -1,19 +1,24 @@
 package io.sluice.datanode.pipe;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.rpc.PipeOperation;
+import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.request.QuarantinedRange;
 import io.sluice.datanode.verify.RowDifference;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.TypeChange;
 import io.sluice.storage.region.Writes;
 import io.sluice.storage.region.entry.LogEntry;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.utils.Binary;
 import org.junit.jupiter.api.Tag;
@@ -124,6 +129,77 @@ class ChangingTypesTest extends SelectingClusters {
     awaitCaughtUp();
     corruptAndRestore();
     assertValuesAtCloud("v 2=2.0");
+  }
+
+  @Test
+  void aChangeIsReplicatedInOrderAndSurvivesMergesAndRestarts() throws Exception {
+    put(cloud, "own", TSDataType.BOOLEAN, 1, true);
+    run(1);
+    put(edge, "v", TSDataType.INT32, 1, 1);
+    assertValuesAtCloud("own 1=true", "v 1=1");
+    setType(edge, "v", TSDataType.FLOAT);
+    assertValuesAtCloud("own 1=true", "v 1=1.0");
+
+    operate(PipeOperation.STOP, 1);
+    put(edge, "v", TSDataType.FLOAT, 2, 21.3f);
+    setType(edge, "v", TSDataType.DOUBLE);
+    List<String> values = new ArrayList<>(List.of("own 1=true", "v 1=1.0", "v 2=21.3"));
+    for (int time = 3; time < 12; time++) {
+      put(edge, "v", TSDataType.DOUBLE, time, Math.PI);
+      edge.flush();
+      values.add("v " + time + "=" + Math.PI);
+    }
+    edge.stop();
+    edge.start();
+    operate(PipeOperation.START, 1);
+    assertValuesAtCloud(values.toArray(String[]::new));
+    assertThat(verify().differences()).isEmpty();
+
+    Map<String, String> before = edge.points();
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () -> {
+              edge.confirmPipes();
+              return line(edge).image().files().size() == 1;
+            });
+    assertThat(edge.points()).isEqualTo(before).containsEntry(DEVICE + ".v 2", "21.3");
+  }
+
+  @Test
+  void aChangeIsRefusedWhileAStoredValueWouldBeRounded() throws Exception {
+    put(edge, "v", TSDataType.INT64, 1, BEYOND_DOUBLE);
+    put(edge, "v", TSDataType.INT64, 2, 2L);
+    edge.flush();
+    assertThatThrownBy(() -> setType(edge, "v", TSDataType.DOUBLE))
+        .hasMessageContaining("it has the value 9007199254740993");
+    delete(edge, "v", 1, 1);
+    setType(edge, "v", TSDataType.DOUBLE);
+    assertThat(edge.points()).isEqualTo(Map.of(DEVICE + ".v 2", "2.0"));
+  }
+
+  @Test
+  void aReceiverWidensASeriesUnaskedOnlyIfNobodyElseWritesItsDevice() throws Exception {
+    run(1);
+    put(edge, "v", TSDataType.INT64, 1, 1L);
+    put(edge, "w", TSDataType.INT64, 1, 1L);
+    deleteSeries(edge, "*");
+    put(edge, "v", TSDataType.DOUBLE, 2, 2.5);
+    assertValuesAtCloud("v 1=1.0", "v 2=2.5", "w 1=1");
+
+    put(cloud, "w", TSDataType.INT64, 1, 7L);
+    put(edge, "w", TSDataType.DOUBLE, 2, 2.5);
+    assertValuesAtCloud("v 1=1.0", "v 2=2.5", "w 1=7");
+    assertThat(edge.held(1).get(0).series().reason())
+        .endsWith("run ALTER TIMESERIES root.line.d.w SET DATA TYPE DOUBLE");
+    setType(cloud, "w", TSDataType.DOUBLE);
+    edge.retry(1);
+    assertValuesAtCloud("v 1=1.0", "v 2=2.5", "w 1=7.0", "w 2=2.5");
+  }
+
+  private static void setType(PipeNode node, String name, TSDataType type) throws Exception {
+    var change = new TypeChange(DEVICE, Writes.spec(name, type), Route.HERE);
+    node.write(new LogEntry.SetDataType(change), DEVICE);
   }
 
   private static Binary text(String text) {

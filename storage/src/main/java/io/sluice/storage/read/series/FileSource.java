@@ -3,6 +3,7 @@ package io.sluice.storage.read.series;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.DeletedRanges;
+import io.sluice.storage.point.ExactConversion;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.tsfile.read.ChunkPages;
@@ -73,7 +74,7 @@ final class FileSource extends SeriesSource {
     } else {
       PointBatch left = hidden.leaveOut(pages.read(page(takenPages++)));
       if (left.count() > 0) {
-        provide(order.keyed(new PointBatch(type, left.times(), left.values(), left.count())));
+        provide(order.keyed(ExactConversion.widen(left, type)));
         return true;
       }
     }

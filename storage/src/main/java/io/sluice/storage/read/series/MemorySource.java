@@ -2,6 +2,7 @@ package io.sluice.storage.read.series;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.storage.point.DeletedRanges;
+import io.sluice.storage.point.ExactConversion;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.RegionView;
@@ -48,7 +49,7 @@ final class MemorySource extends SeriesSource {
     }
     // Checked for visible points only: a dropped series may exist again with another type.
     PointTypes.check(key, type, left.type(), () -> "memory");
-    provide(order.keyed(left));
+    provide(order.keyed(ExactConversion.widen(left, type)));
     return true;
   }
 

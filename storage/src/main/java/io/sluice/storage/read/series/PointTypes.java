@@ -2,12 +2,13 @@ package io.sluice.storage.read.series;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.storage.point.ExactConversion;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesKey;
 import java.util.function.Supplier;
 import org.apache.tsfile.enums.TSDataType;
 
-/** Which types can be read as each other: those whose points are arrays of the same class. */
+/** Points can be read as a wider type, and as any type whose values have the same class. */
 final class PointTypes {
   private PointTypes() {}
 
@@ -18,6 +19,7 @@ final class PointTypes {
   static void check(SeriesKey series, TSDataType wanted, TSDataType found, Supplier<String> place)
       throws StatusException {
     if (wanted != found
+        && !ExactConversion.widens(found, wanted)
         && PointBatch.newValues(wanted, 0).getClass()
             != PointBatch.newValues(found, 0).getClass()) {
       throw new StatusException(

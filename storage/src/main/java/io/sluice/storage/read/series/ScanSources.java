@@ -99,8 +99,8 @@ public final class ScanSources {
    * stored with a limited range can leave chunks of an earlier series with another type.
    */
   Predicate<ChunkSpan> current(SeriesKey series, TSDataType type) {
-    boolean recreated = view.hidden(series).stream().anyMatch(RegionView.Hidden::series);
-    return chunk -> !recreated || chunk.type() == type;
+    boolean remnants = RegionView.Hidden.leaveRemnants(view.hidden(series));
+    return chunk -> !remnants || chunk.type() == type;
   }
 
   /** A series' points of all parts within {@code times}, merged. */

@@ -3,6 +3,7 @@ package io.sluice.storage.read.series;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.DeletedRanges;
+import io.sluice.storage.point.ExactConversion;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.tsfile.read.ChunkPages;
@@ -16,9 +17,9 @@ import org.apache.tsfile.enums.TSDataType;
 
 /**
  * Divides a series' points into stretches by ascending time, reading as little as possible. A chunk
- * is a stretch of its own when all its points are wanted, no deletion touches it and no other
- * source overlaps it, so that its statistics are valid. Overlapping sources form one stretch, which
- * has to be merged. Not thread-safe.
+ * is a stretch of its own when all its points are wanted and have the type of the series, no
+ * deletion touches it and no other source overlaps it, so that its statistics are valid.
+ * Overlapping sources form one stretch, which has to be merged. Not thread-safe.
  */
 public final class Stretches {
   private final ScanSources sources;
@@ -83,13 +84,17 @@ public final class Stretches {
         PointBatch left = points == null || points.count() == 0 ? null : out.leaveOut(points);
         if (left != null && left.count() > 0) {
           PointTypes.check(series, type, left.type(), () -> "memory");
-          all.add(new Stretch(left.range(), null, ScanOrder.ASCENDING.keyed(left)));
+          all.add(
+              new Stretch(
+                  left.range(),
+                  null,
+                  ScanOrder.ASCENDING.keyed(ExactConversion.widen(left, type))));
         }
       } else if (!out.cover(part.file().times())) {
         for (ChunkSpan chunk :
             FileSource.visibleChunks(reader, part.fileKey(), series, out, current)) {
           TimeRange own = chunk.values().times();
-          all.add(new Stretch(own, out.touch(own) ? null : chunk, null));
+          all.add(new Stretch(own, out.touch(own) || chunk.type() != type ? null : chunk, null));
         }
       }
     }
@@ -117,8 +122,6 @@ public final class Stretches {
 
   /** The pages of a stretch that is one chunk, all of whose points count. */
   ChunkPages pages(Stretch stretch) throws StatusException {
-    ChunkSpan chunk = stretch.chunk();
-    PointTypes.check(series, type, chunk.type(), () -> "file " + chunk.file().path());
-    return reader.pages(chunk);
+    return reader.pages(stretch.chunk());
   }
 }

@@ -64,7 +64,7 @@ public final class CompactionPlan {
   private final long settledIndex;
   private final Predicate<SealedFile> leftAlone;
 
-  /** Log indexes of the region's deletions, null until they are needed. */
+  /** Log indexes of the region's deletions and type changes, null until they are needed. */
   private NavigableSet<Long> deletions;
 
   /** Log index of the newest deletion of a series, or 0. */
@@ -247,6 +247,7 @@ public final class CompactionPlan {
     if (deletions == null) {
       deletions = new TreeSet<>();
       image.hidden().forEach((key, all) -> all.forEach(one -> deletions.add(one.atIndex())));
+      deletions.addAll(image.typeChanges().keySet());
     }
     return deletions;
   }

@@ -56,6 +56,7 @@ final class EntryBodyReader {
   static final int TRACK_SOURCE = 70;
   static final int RECEIVED = 71;
   static final int CHANGE_DEFERRALS = 72;
+  static final int SET_DATA_TYPE = 85;
 
   private EntryBodyReader() {}
 
@@ -76,6 +77,8 @@ final class EntryBodyReader {
         String device = EntryFields.readText(in);
         SeriesKey altered = new SeriesKey(device, EntryFields.readText(in));
         return new LogEntry.AlterSeries(altered, PropertyFields.readChange(in));
+      case SET_DATA_TYPE:
+        return new LogEntry.SetDataType(TypeChangeFields.read(in));
       case START_PROPERTY_JOURNAL:
         return new LogEntry.StartPropertyJournal();
       case LOAD_PROPERTIES:

@@ -21,6 +21,7 @@ import io.sluice.storage.region.Delivery;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SelectionStep;
 import io.sluice.storage.region.SourceProgress;
+import io.sluice.storage.region.TypeChange;
 import io.sluice.storage.region.UnsentDrop;
 import io.sluice.storage.region.defer.Deferral;
 import java.nio.ByteBuffer;
@@ -95,6 +96,14 @@ public sealed interface LogEntry {
    * @param series its measurement or its alias
    */
   record AlterSeries(SeriesKey series, PropertyChange change) implements LogEntry {}
+
+  /**
+   * Gives a series a wider type. Its stored points keep theirs, and are converted when they are
+   * read. The leader logs this only if that changes no value.
+   *
+   * @param change a client's may name the series by its alias
+   */
+  record SetDataType(TypeChange change) implements LogEntry {}
 
   /** Starts to record changes of properties for pipes. Without effect the second time. */
   record StartPropertyJournal() implements LogEntry {}

@@ -234,6 +234,8 @@ public final class LogEntryBytes {
           : EntryBodyReader.CREATE_SERIES;
     } else if (entry instanceof AlterSeries) {
       return EntryBodyReader.ALTER_SERIES;
+    } else if (entry instanceof LogEntry.SetDataType) {
+      return EntryBodyReader.SET_DATA_TYPE;
     } else if (entry instanceof LogEntry.StartPropertyJournal) {
       return EntryBodyReader.START_PROPERTY_JOURNAL;
     } else if (entry instanceof LogEntry.LoadProperties) {
@@ -317,6 +319,8 @@ public final class LogEntryBytes {
       EntryFields.writeText(out, alter.series().device());
       EntryFields.writeText(out, alter.series().measurement());
       PropertyFields.write(out, alter.change());
+    } else if (entry instanceof LogEntry.SetDataType set) {
+      TypeChangeFields.write(out, set.change());
     } else if (entry instanceof LogEntry.LoadProperties load) {
       SyncBytes.write(out, load.source());
       load.expect().write(out);

@@ -16,6 +16,7 @@ import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.SelectionStep;
 import io.sluice.storage.region.SourceProgress;
+import io.sluice.storage.region.TypeChange;
 import io.sluice.storage.region.UnsentDrop;
 import io.sluice.storage.region.defer.Deferrals;
 import java.util.List;
@@ -26,10 +27,13 @@ import java.util.UUID;
  * only {@link RegionImage#replay} carries them out.
  */
 public sealed interface Change {
-  /** New series of a device; {@code aligned} is the device's, when it exists already. */
+  /** New series of a device, or new specs of existing ones; {@code aligned} is the device's. */
   record SeriesAdded(String device, boolean aligned, List<SeriesSpec> specs) implements Change {}
 
   record SeriesRemoved(String device, List<String> measurements) implements Change {}
+
+  /** Keeps a change of type for pipes; {@link SeriesAdded} has the new spec. */
+  record TypeChanged(long index, TypeChange change) implements Change {}
 
   /** Sets alias, tags and attributes of a series. */
   record PropertiesSet(String device, String measurement, SeriesProperties properties)

@@ -68,7 +68,7 @@ public record DeviceSchema(
   }
 
   /** Whether no other cluster has written the device. */
-  boolean onlyFrom(UUID origin) {
+  public boolean onlyFrom(UUID origin) {
     return origins.equals(Set.of(origin));
   }
 }

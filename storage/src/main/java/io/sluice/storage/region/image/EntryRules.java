@@ -80,6 +80,8 @@ public final class EntryRules {
       return create(image, index, create);
     } else if (entry instanceof LogEntry.AlterSeries alter) {
       return PropertyRules.alter(image, index, alter);
+    } else if (entry instanceof LogEntry.SetDataType set) {
+      return TypeRules.decide(image, index, set.change());
     } else if (entry instanceof DropDatabase) {
       return drop(image, index);
     } else if (entry instanceof DeleteSeries delete) {

@@ -17,6 +17,7 @@ import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.Delivery;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.SourceProgress;
+import io.sluice.storage.region.TypeChange;
 import io.sluice.storage.region.UnsentDrop;
 import io.sluice.storage.region.defer.Deferrals;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ import java.util.function.Consumer;
  * @param propertyJournal the order in which properties changed, for pipes that send them
  * @param receivedProperties the properties that pipes have brought
  * @param hidden deletions by series
+ * @param typeChanges those of the existing series, by log index
  * @param appliedPositions last applied changeset by source
  * @param sourceProgress what each tracked source has delivered
  * @param quarantine series that pipes have quarantined, and rows that they send again
@@ -68,6 +70,7 @@ public record RegionImage(
     PropertyJournal propertyJournal,
     ReceivedProperties receivedProperties,
     Tombstones hidden,
+    PersistentMap<Long, TypeChange> typeChanges,
     Map<Source, AppliedPosition> appliedPositions,
     Map<Source, SourceCheckpoint> checkpoints,
     Map<Source, SourceHistory> sourceHistories,
@@ -85,6 +88,9 @@ public record RegionImage(
     FileOrders orders) {
 
   private static final int UNSENT_DROPS_MAX = 64;
+
+  /** The heap of a map entry and a change with short names. */
+  private static final int TYPE_CHANGE_BYTES = 256;
 
   /** Index of the image before the first entry: the log begins at 0. */
   public static final long NOTHING = -1;
@@ -106,6 +112,7 @@ public record RegionImage(
           PropertyJournal.NOT_STARTED,
           ReceivedProperties.NONE,
           Tombstones.NONE,
+          PersistentMap.empty(),
           Map.of(),
           Map.of(),
           Map.of(),
@@ -148,7 +155,12 @@ public record RegionImage(
       DeviceSchema rest = schema.get(removed.device()).without(removed.measurements());
       ReceivedProperties received =
           receivedProperties.without(removed.device(), removed.measurements());
-      return withTagsOf(rest, removed.measurements()).withDevice(rest).withReceived(received);
+      return withTagsOf(rest, removed.measurements())
+          .withDevice(rest)
+          .withReceived(received)
+          .withoutTypeChanges(removed);
+    } else if (change instanceof Change.TypeChanged changed) {
+      return with(copy -> copy.typeChanges = typeChanges.with(changed.index(), changed.change()));
     } else if (change instanceof Change.PropertiesSet set) {
       DeviceSchema device = schema.get(set.device()).with(set.measurement(), set.properties());
       return withTagsOf(device, List.of(set.measurement())).withDevice(device);
@@ -221,6 +233,7 @@ public record RegionImage(
   public long schemaHeapBytes() {
     return schemaBytes
         + hidden.heapBytes()
+        + (long) TYPE_CHANGE_BYTES * typeChanges.size()
         + propertyJournal.heapBytes()
         + receivedProperties.heapBytes();
   }
@@ -360,6 +373,18 @@ public record RegionImage(
     return all == tags ? this : with(copy -> copy.tags = all);
   }
 
+  private RegionImage withoutTypeChanges(Change.SeriesRemoved removed) {
+    return with(
+        copy ->
+            typeChanges.forEach(
+                (at, change) -> {
+                  if (change.device().equals(removed.device())
+                      && removed.measurements().contains(change.spec().measurement())) {
+                    copy.typeChanges = copy.typeChanges.without(at);
+                  }
+                }));
+  }
+
   private RegionImage withReceived(ReceivedProperties now) {
     return with(copy -> copy.receivedProperties = now);
   }
@@ -463,6 +488,7 @@ public record RegionImage(
     private PropertyJournal propertyJournal;
     private ReceivedProperties receivedProperties;
     private Tombstones hidden;
+    private PersistentMap<Long, TypeChange> typeChanges;
     private Map<Source, AppliedPosition> appliedPositions;
     private Map<Source, SourceCheckpoint> checkpoints;
     private Map<Source, SourceHistory> sourceHistories;
@@ -489,6 +515,7 @@ public record RegionImage(
       propertyJournal = image.propertyJournal;
       receivedProperties = image.receivedProperties;
       hidden = image.hidden;
+      typeChanges = image.typeChanges;
       appliedPositions = image.appliedPositions;
       checkpoints = image.checkpoints;
       sourceHistories = image.sourceHistories;
@@ -517,6 +544,7 @@ public record RegionImage(
           propertyJournal,
           receivedProperties,
           hidden,
+          typeChanges,
           appliedPositions,
           checkpoints,
           sourceHistories,

@@ -36,6 +36,9 @@ final class ManifestBase {
                   .sorted()
                   .forEach(origin -> changes.add(new Change.DeviceWritten(name, origin)));
             });
+    image
+        .typeChanges()
+        .forEach((index, change) -> changes.add(new Change.TypeChanged(index, change)));
     changes.addAll(image.propertyJournal().asChanges());
     changes.addAll(image.receivedProperties().asChanges());
     new TreeMap<>(image.baselines())

@@ -19,6 +19,7 @@ import io.sluice.storage.region.entry.EntryFields;
 import io.sluice.storage.region.entry.PropertyFields;
 import io.sluice.storage.region.entry.ResendFields;
 import io.sluice.storage.region.entry.SelectionStepFields;
+import io.sluice.storage.region.entry.TypeChangeFields;
 import io.sluice.storage.region.entry.UnsentDropFields;
 import io.sluice.storage.region.image.Change;
 import java.io.DataInputStream;
@@ -63,6 +64,7 @@ final class ManifestRecords {
   private static final int DEFERRALS_SET = 72;
   private static final int SOURCE_PROGRESS_SET = 70;
   private static final int MARKED_DELETION = 71;
+  private static final int TYPE_CHANGED = 85;
 
   private ManifestRecords() {}
 
@@ -93,6 +95,10 @@ final class ManifestRecords {
       out.writeByte(SERIES_REMOVED);
       EntryFields.writeText(out, removed.device());
       writeTexts(out, removed.measurements());
+    } else if (change instanceof Change.TypeChanged changed) {
+      out.writeByte(TYPE_CHANGED);
+      out.writeLong(changed.index());
+      TypeChangeFields.write(out, changed.change());
     } else if (change instanceof Change.PropertiesSet set) {
       out.writeByte(SERIES_DESCRIBED);
       EntryFields.writeText(out, set.device());
@@ -207,6 +213,8 @@ final class ManifestRecords {
       case SERIES_REMOVED:
         String shrunk = EntryFields.readText(in);
         return new Change.SeriesRemoved(shrunk, readTexts(in));
+      case TYPE_CHANGED:
+        return new Change.TypeChanged(in.getLong(), TypeChangeFields.read(in));
       case SERIES_DESCRIBED:
         String describedDevice = EntryFields.readText(in);
         String described = EntryFields.readText(in);

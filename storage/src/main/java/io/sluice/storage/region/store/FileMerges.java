@@ -2,6 +2,8 @@ package io.sluice.storage.region.store;
 
 import io.sluice.common.file.FileTrouble;
 import io.sluice.common.sync.Route;
+import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.compact.FileMerge;
 import io.sluice.storage.region.core.FileLayout;
@@ -168,7 +170,8 @@ final class FileMerges {
           new SealedFileMerger.Input(
               new FileKey(input.path(), input.lengthBytes(), input.crc32c()),
               series -> merge.hidden(image, input, series),
-              merge.outputOf(input)));
+              merge.outputOf(input),
+              series -> hasRemnants(image, series)));
     }
     List<Path> targets = new ArrayList<>();
     for (FileMerge.Output output : merge.outputs()) {
@@ -187,6 +190,11 @@ final class FileMerges {
       Files.setLastModifiedTime(file.path(), oldest(merge, file.route()));
     }
     return made;
+  }
+
+  private static boolean hasRemnants(RegionImage image, SeriesKey series) {
+    List<RegionView.Hidden> deletions = image.hidden().get(series);
+    return deletions != null && RegionView.Hidden.leaveRemnants(deletions);
   }
 
   private static SealedFile listed(

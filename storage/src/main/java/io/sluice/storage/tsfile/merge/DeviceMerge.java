@@ -23,6 +23,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.file.metadata.IChunkMetadata;
 import org.apache.tsfile.file.metadata.IDeviceID;
 
@@ -30,9 +33,10 @@ import org.apache.tsfile.file.metadata.IDeviceID;
  * Merges one device of several files into others. A plain device goes series by series; an aligned
  * one in stretches of time over all its columns, since its rounds hold every column. Used once.
  *
- * <p>A series changes its type, and a device its alignment, only by being deleted and created
- * again. What the newest file with visible points does not agree with was deleted before it, and is
- * left out; the deletion itself may be unknown by now, if a later one hides the same and more.
+ * <p>A series gets the widest of its types. Otherwise it changes its type, and a device its
+ * alignment, only by being deleted and created again. What the newest file with visible points does
+ * not agree with was deleted before it, and is left out; the deletion itself may be unknown by now,
+ * if a later one hides the same and more.
  */
 final class DeviceMerge {
   /** Limit of points in one stretch over all columns, since they are in memory together. */
@@ -54,7 +58,11 @@ final class DeviceMerge {
    *
    * @param target number of the output file for this file's points
    */
-  record Source(OpenTsFile file, Function<SeriesKey, List<TimeRange>> hidden, int target) {}
+  record Source(
+      OpenTsFile file,
+      Function<SeriesKey, List<TimeRange>> hidden,
+      int target,
+      Predicate<SeriesKey> remnants) {}
 
   /** Throws when the merge is cancelled. */
   interface Check {
@@ -83,7 +91,7 @@ final class DeviceMerge {
 
   void run() throws IOException {
     Map<String, List<SeriesCursor>> cursors = new TreeMap<>();
-    Map<String, SeriesSpec> newest = new TreeMap<>();
+    Map<String, SeriesSpec> specs = new TreeMap<>();
     Boolean aligned = null;
     for (int rank = sources.size() - 1; rank >= 0; rank--) {
       Source source = sources.get(rank);
@@ -98,18 +106,29 @@ final class DeviceMerge {
           continue;
         }
         aligned = index.aligned();
-        SeriesCursor cursor =
-            new SeriesCursor(rank, source.file(), rows, visible, hidden, page -> page);
+        String name = series.measurement();
         SeriesSpec own = series.spec(source.file());
-        SeriesSpec spec = newest.computeIfAbsent(series.measurement(), first -> own);
-        if (cursor.type() == spec.type()) {
-          cursors.computeIfAbsent(series.measurement(), first -> new ArrayList<>()).add(cursor);
+        TSDataType type = specs.computeIfAbsent(name, first -> own).type();
+        if (own.type() != type && source.remnants().test(key)) {
+          continue;
         }
+        if (own.type() != type && !ExactConversion.widens(own.type(), type)) {
+          if (!ExactConversion.widens(type, own.type())) {
+            continue;
+          }
+          // The replacement of a corrupt file has the type that the series had at the repair.
+          specs.put(name, own);
+        }
+        UnaryOperator<PointBatch> widening =
+            page -> ExactConversion.widen(page, specs.get(name).type());
+        cursors
+            .computeIfAbsent(name, first -> new ArrayList<>())
+            .add(new SeriesCursor(rank, source.file(), rows, visible, hidden, widening));
       }
     }
     List<Column> columns = new ArrayList<>();
     for (Map.Entry<String, List<SeriesCursor>> series : cursors.entrySet()) {
-      columns.add(column(newest.get(series.getKey()), series.getValue()));
+      columns.add(column(specs.get(series.getKey()), series.getValue()));
     }
     write(columns, Boolean.TRUE.equals(aligned));
   }

@@ -48,7 +48,11 @@ record MergeGroup(List<Integer> targets, List<Input> inputs) {
     for (Input input : inputs) {
       MergeGroup group = groups.get(groupOfTarget[input.target()]);
       group.inputs.add(
-          new Input(input.file(), input.hidden(), group.targets.indexOf(input.target())));
+          new Input(
+              input.file(),
+              input.hidden(),
+              group.targets.indexOf(input.target()),
+              input.remnants()));
     }
     return List.copyOf(groups.values());
   }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Merges files into fewer ones with the same points. */
 public interface SealedFileMerger {
@@ -19,8 +20,18 @@ public interface SealedFileMerger {
    *
    * @param hidden ranges to leave out of a series of this file; empty for none
    * @param target number of the output file for this file's points
+   * @param remnants accepts the series whose points of a narrower type belong to a deleted series
    */
-  record Input(FileKey file, Function<SeriesKey, List<TimeRange>> hidden, int target) {}
+  record Input(
+      FileKey file,
+      Function<SeriesKey, List<TimeRange>> hidden,
+      int target,
+      Predicate<SeriesKey> remnants) {
+    /** Creates an input without remnants. */
+    public Input(FileKey file, Function<SeriesKey, List<TimeRange>> hidden, int target) {
+      this(file, hidden, target, series -> false);
+    }
+  }
 
   /** The merge was cancelled; it leaves no files. */
   final class CalledOffException extends IOException {

@@ -10,7 +10,6 @@ import io.sluice.storage.tsfile.read.PageDecoder;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.file.metadata.IChunkMetadata;
 
 /**
@@ -63,10 +62,6 @@ final class SeriesCursor {
 
   int rank() {
     return rank;
-  }
-
-  TSDataType type() {
-    return chunks.get(0).getDataType();
   }
 
   /** A lower bound for the next point's time; exactly that time once {@link #ready}. */

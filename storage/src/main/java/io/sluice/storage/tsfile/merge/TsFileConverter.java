@@ -39,7 +39,7 @@ public final class TsFileConverter {
     try (OpenTsFile in = OpenTsFile.open(source.path());
         NewTsFile out = new NewTsFile(target)) {
       in.check(source);
-      var sources = List.of(new DeviceMerge.Source(in, series -> List.of(), 0));
+      var sources = List.of(new DeviceMerge.Source(in, series -> List.of(), 0, series -> false));
       for (IDeviceID device : new TreeSet<>(in.devices())) {
         new DeviceMerge(device, sources, List.of(out), wanted, SealOptions.DEFAULT, () -> {})
             .convert(omitted);

@@ -83,7 +83,9 @@ public final class TsFileMerger implements SealedFileMerger {
         List<DeviceMerge.Source> sources = new ArrayList<>();
         for (int number : device.getValue()) {
           Input input = inputs.get(number);
-          sources.add(new DeviceMerge.Source(open.get(number), input.hidden(), input.target()));
+          sources.add(
+              new DeviceMerge.Source(
+                  open.get(number), input.hidden(), input.target(), input.remnants()));
         }
         new DeviceMerge(device.getKey(), sources, made, schema, options, () -> check(goOn)).run();
         for (NewTsFile file : made) {

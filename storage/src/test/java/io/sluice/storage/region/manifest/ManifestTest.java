@@ -22,6 +22,7 @@ import io.sluice.storage.region.RegionView.Hidden;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.SelectionStep;
+import io.sluice.storage.region.TypeChange;
 import io.sluice.storage.region.UnsentDrop;
 import io.sluice.storage.region.Writes;
 import io.sluice.storage.region.image.AppliedWrites;
@@ -382,6 +383,8 @@ class ManifestTest {
                 checkpoint(9).source(),
                 new SourceHistory("edge", "root.x", List.of(Claimant.of(checkpoint(9))), 9, 8)),
             new Change.TimesReached(77),
+            new Change.TypeChanged(
+                7, new TypeChange("root.x.d1", Writes.spec("a", TSDataType.DOUBLE), way)),
             new Change.DatabaseDropped(9),
             new Change.UnsentDropped(
                 new UnsentDrop(List.of(3L, 4L), 1, 2, 3, 4, 5, new TimeRange(6, 7))),

@@ -9,6 +9,7 @@ import io.sluice.sync.receiver.core.SessionEffect;
 import io.sluice.sync.receiver.core.SessionEvent;
 import io.sluice.sync.receiver.core.SessionPositions.Step;
 import io.sluice.sync.receiver.port.ChangesetPart;
+import io.sluice.sync.receiver.port.ChangesetSplitter;
 import io.sluice.sync.receiver.port.CorruptChangesetException;
 import io.sluice.sync.receiver.port.LoadOutcome;
 import io.sluice.sync.receiver.port.SenderUsers.Act;
@@ -128,10 +129,12 @@ final class ChangesetParts {
 
   private List<ChangesetPart> partsOf(Frame.FileBegin begin, Path file, Predicate<UUID> wanted)
       throws CorruptChangesetException, TargetUnavailableException, IOException {
-    if (begin.content() == Frame.Content.DELETION) {
-      return host.splitter().splitDeletion(file, begin.crc32c(), database, wanted);
-    }
-    return host.splitter().split(file, begin.lengthBytes(), begin.crc32c(), database, wanted);
+    ChangesetSplitter splitter = host.splitter();
+    return switch (begin.content()) {
+      case POINTS -> splitter.split(file, begin.lengthBytes(), begin.crc32c(), database, wanted);
+      case DELETION -> splitter.splitDeletion(file, begin.crc32c(), database, wanted);
+      case TYPE_CHANGE -> splitter.splitTypeChange(file, begin.crc32c(), database, wanted);
+    };
   }
 
   private void failed(long end, Refusal why, String text) {

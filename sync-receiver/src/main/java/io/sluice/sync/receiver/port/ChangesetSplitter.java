@@ -30,6 +30,13 @@ public interface ChangesetSplitter {
   List<ChangesetPart> splitDeletion(Path file, int crc32c, String database, Predicate<UUID> wanted)
       throws CorruptChangesetException, TargetUnavailableException, IOException;
 
+  /** Returns the part of a change of a data type, if it is wanted, under the same rules. */
+  default List<ChangesetPart> splitTypeChange(
+      Path file, int crc32c, String database, Predicate<UUID> wanted)
+      throws CorruptChangesetException, TargetUnavailableException, IOException {
+    throw new TargetUnavailableException("this cluster does not accept changes of data types");
+  }
+
   /**
    * Returns the parts of streamed rows by target, under the same rules. It is called only if {@link
    * TargetCluster#acceptsRows}.

@@ -3,6 +3,7 @@ package io.sluice.sync.sender.net;
 import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslHandler;
 import io.sluice.common.sync.PathPrefix;
+import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.sender.config.PipeSpec;
 import io.sluice.sync.sender.core.FeedEffect;
@@ -94,9 +95,14 @@ final class OpenChangesets {
    *
    * @param receiver the cluster it is for
    * @param rows empty unless the receiver accepts rows
+   * @param version of the protocol
    */
   void openNext(
-      FeedEffect.OpenNext wanted, UUID receiver, Optional<RowStream> rows, SessionNotes session) {
+      FeedEffect.OpenNext wanted,
+      UUID receiver,
+      Optional<RowStream> rows,
+      SessionNotes session,
+      int version) {
     long token = wanted.token();
     try {
       // Read before asking for a range: what is sealed meanwhile brings an Advanced of its own.
@@ -115,7 +121,8 @@ final class OpenChangesets {
                   handshake.map(HandshakeRecovery::lostAfter).orElse(0L),
                   rows.map(stream -> stream.bounds(wanted, terms.burstBytes())),
                   handshake.map(HandshakeRecovery::deliveredTo).orElse(0L),
-                  pace));
+                  pace,
+                  version >= Opening.VERSION_5));
       session.opened(next, terms.now().linger(), clock.nowMs());
       if (next.isEmpty()) {
         post.accept(new FeedEvent.NoRange(token, lastDataIndex));

@@ -329,7 +329,8 @@ public final class RegionFeed implements Feed {
       UUID receivedBy = receiver;
       Optional<RowStream> stream = rows;
       SessionNotes session = notes;
-      onOpener(() -> changesets.openNext(open, receivedBy, stream, session));
+      int version = connection.version();
+      onOpener(() -> changesets.openNext(open, receivedBy, stream, session, version));
     } else if (effect instanceof FeedEffect.Linger linger) {
       advances.linger(linger);
     } else if (effect instanceof FeedEffect.ReadProperties read) {

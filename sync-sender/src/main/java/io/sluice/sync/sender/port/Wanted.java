@@ -16,6 +16,7 @@ import java.util.UUID;
  *     points that the region has lost; 0 for none
  * @param rows empty if the receiver accepts only files
  * @param deliveredTo the receiver had data up to this log index when the session began
+ * @param typeChanges whether the receiver accepts changes of data types
  */
 public record Wanted(
     long pipeNumber,
@@ -25,7 +26,8 @@ public record Wanted(
     long lostAfter,
     Optional<RowBounds> rows,
     long deliveredTo,
-    Pace pace) {
+    Pace pace,
+    boolean typeChanges) {
   /** Asks for everything in the order of the log. */
   public Wanted(
       long pipeNumber,
@@ -34,7 +36,16 @@ public record Wanted(
       UUID receiver,
       long lostAfter,
       Optional<RowBounds> rows) {
-    this(pipeNumber, scope, deletions, receiver, lostAfter, rows, Long.MAX_VALUE, Pace.IN_ORDER);
+    this(
+        pipeNumber,
+        scope,
+        deletions,
+        receiver,
+        lostAfter,
+        rows,
+        Long.MAX_VALUE,
+        Pace.IN_ORDER,
+        false);
   }
 
   /** Asks for the files of a region that has lost nothing. */
@@ -52,6 +63,7 @@ public record Wanted(
         lostAfter,
         rows,
         deliveredTo,
-        new Pace(pace.order(), pace.bulkPaused(), Pace.Lag.NONE));
+        new Pace(pace.order(), pace.bulkPaused(), Pace.Lag.NONE),
+        typeChanges);
   }
 }

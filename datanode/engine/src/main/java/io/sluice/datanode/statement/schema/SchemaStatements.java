@@ -3,6 +3,7 @@ package io.sluice.datanode.statement.schema;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.plan.SelectedSeries;
 import io.sluice.datanode.result.ResultTable;
@@ -18,6 +19,8 @@ import io.sluice.sql.statement.SeriesStatement.Alteration;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesProperties;
+import io.sluice.storage.point.SeriesSpec;
+import io.sluice.storage.region.TypeChange;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.entry.PropertyChange;
 import java.util.ArrayList;
@@ -116,13 +119,23 @@ public final class SchemaStatements {
       regions.refresh();
     }
     templated.refuseAltering(series);
-    LogEntry entry = new LogEntry.AlterSeries(series, change(alter.alteration()));
+    LogEntry entry =
+        alter.alteration() instanceof Alteration.SetDataType set
+            ? setDataType(series, set.dataType())
+            : new LogEntry.AlterSeries(series, change(alter.alteration()));
     try {
       WriteOutcome.of(regions.regionOf(device).propose(entry).join()).orThrow();
     } finally {
       types.forget(device);
     }
     return new StatementResult.Done();
+  }
+
+  private LogEntry setDataType(SeriesKey series, String type) throws StatusException {
+    SeriesSpec spec =
+        definitions.spec(
+            new SeriesStatement.Definition(series.measurement(), type, null, null, null));
+    return new LogEntry.SetDataType(new TypeChange(series.device(), spec, Route.HERE));
   }
 
   private static PropertyChange change(Alteration alteration) {

@@ -7,6 +7,7 @@ import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.StoredSeries;
+import io.sluice.common.value.Conversions;
 import io.sluice.datanode.pipe.incoming.CatalogHistory;
 import io.sluice.datanode.pipe.incoming.TsFilePart;
 import io.sluice.datanode.request.SeriesRequest;
@@ -134,7 +135,9 @@ final class FetchedPoints {
     PointBatch converted = ExactConversion.points(points, here.type(), misfits::add);
     if (!misfits.isEmpty()) {
       ExactConversion.Misfit first = misfits.get(0);
-      throw misfit(here, "the value %s at time %d".formatted(first.value(), first.time()));
+      String advice = Conversions.advice(here.path(), here.type(), first.value().toString());
+      throw misfit(
+          here, "the value %s at time %d%s".formatted(first.value(), first.time(), advice));
     }
     return converted;
   }

@@ -7,10 +7,12 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.StoredSeries;
 import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.datanode.pipe.outgoing.DeletionChangeset;
+import io.sluice.datanode.pipe.outgoing.TypeChangeset;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.region.Deletion;
+import io.sluice.storage.region.TypeChange;
 import io.sluice.storage.region.entry.EntryParts;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
 import io.sluice.storage.tsfile.read.CorruptFileException;
@@ -39,6 +41,8 @@ import java.util.function.Predicate;
  * one region stays as it is. Thread-safe.
  */
 public final class TsFileSplitter implements ChangesetSplitter {
+  private static final int TYPE_CHANGE_BYTES_MAX = 1 << 20;
+
   private final ClusterRegions regions;
   private final TsFileCutter cutter;
   private final Path parts;
@@ -139,6 +143,30 @@ public final class TsFileSplitter implements ChangesetSplitter {
                 new DeletionPart(
                     targets.get(id), new Deletion(all.range(), all.series(), part), loaders)));
     return List.copyOf(parts);
+  }
+
+  @Override
+  public List<ChangesetPart> splitTypeChange(
+      Path file, int crc32c, String database, Predicate<UUID> wanted)
+      throws CorruptChangesetException, TargetUnavailableException, IOException {
+    if (Files.size(file) > TYPE_CHANGE_BYTES_MAX) {
+      throw new CorruptChangesetException("a type change of " + Files.size(file) + " bytes", null);
+    }
+    if (DurableFiles.crc32c(file) != crc32c) {
+      throw changed("its checksum is another one", null);
+    }
+    byte[] bytes = Files.readAllBytes(file);
+    TypeChange change;
+    try {
+      change = TypeChangeset.read(bytes);
+    } catch (IOException e) {
+      throw new CorruptChangesetException(e.getMessage(), e);
+    }
+    requireLegal(new SeriesInfo(change.device(), false, change.spec()).stored(), database);
+    RegionAccess region = dealing(database).regionOf(change.device());
+    return wanted.test(region.id())
+        ? List.of(new TypeChangePart(region, change.device(), change.spec(), loaders))
+        : List.of();
   }
 
   @Override

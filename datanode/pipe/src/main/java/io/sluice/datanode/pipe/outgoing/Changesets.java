@@ -100,6 +100,11 @@ final class Changesets {
     } else if (content instanceof Plan.DeletedPoints deleted) {
       return ofFile(
           plan, deletion(plan, view, deleted, baseline), OptionalLong.of(deleted.at().index() - 1));
+    } else if (content instanceof Plan.ChangedType changed) {
+      return ofFile(
+          plan,
+          Optional.of(TypeChangeset.write(fresh(plan), changed.change())),
+          OptionalLong.empty());
     } else if (content instanceof Plan.History history) {
       return ofFile(
           plan,

@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.zip.CRC32C;
 
 /** A file with a deletion to be sent. */
 record OutgoingDeletion(OutgoingFile file) implements ChangesetFile {
@@ -19,15 +18,7 @@ record OutgoingDeletion(OutgoingFile file) implements ChangesetFile {
    * @param target does not exist
    */
   static OutgoingDeletion write(Path target, byte[] bytes) throws IOException {
-    try {
-      Files.write(target, bytes);
-    } catch (IOException e) {
-      Files.deleteIfExists(target);
-      throw e;
-    }
-    CRC32C crc = new CRC32C();
-    crc.update(bytes);
-    return new OutgoingDeletion(new OutgoingFile(target, bytes.length, (int) crc.getValue()));
+    return new OutgoingDeletion(OutgoingFile.write(target, bytes));
   }
 
   @Override

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.zip.CRC32C;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,5 +60,18 @@ public record OutgoingFile(Path path, long lengthBytes, int crc32c) implements C
       // It is deleted at the next start.
       LOG.warn("{} stays until the next start", path, e);
     }
+  }
+
+  /** Writes a small changeset to a file that does not exist. */
+  static OutgoingFile write(Path target, byte[] bytes) throws IOException {
+    try {
+      Files.write(target, bytes);
+    } catch (IOException e) {
+      Files.deleteIfExists(target);
+      throw e;
+    }
+    CRC32C crc = new CRC32C();
+    crc.update(bytes);
+    return new OutgoingFile(target, bytes.length, (int) crc.getValue());
   }
 }

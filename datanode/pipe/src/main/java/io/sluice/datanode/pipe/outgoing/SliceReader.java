@@ -5,6 +5,7 @@ import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.pipe.plan.Omissions;
 import io.sluice.datanode.pipe.plan.Plan;
+import io.sluice.storage.point.ExactConversion;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.utils.Binary;
 
 /** Reads the slices of a region's gaps (ADR 75). Thread-safe. */
@@ -141,8 +143,10 @@ final class SliceReader {
 
   /** A slice has several files if it was cut from a merged file that this replica does not have. */
   private static SeriesPoints join(SeriesPoints earlier, SeriesPoints later) {
-    return earlier.series().type() == later.series().type()
-        ? TimeOrder.sorted(PointBatch.of(earlier), PointBatch.of(later))
+    TSDataType type = later.series().type();
+    return earlier.series().type() == type || ExactConversion.widens(earlier.series().type(), type)
+        ? TimeOrder.sorted(
+                ExactConversion.widen(PointBatch.of(earlier), type), PointBatch.of(later))
             .as(later.series())
             .orElseThrow()
         : later;

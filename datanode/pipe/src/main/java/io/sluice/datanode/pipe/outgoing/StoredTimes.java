@@ -18,7 +18,7 @@ import org.apache.tsfile.enums.TSDataType;
 
 /**
  * The timestamps at which a view has points of a series, whatever their type. The types differ if
- * the series was deleted and created again. Not thread-safe.
+ * the series was altered, or deleted and created again. Not thread-safe.
  */
 final class StoredTimes implements AutoCloseable {
   private final List<SeriesWalk> walks = new ArrayList<>();

@@ -5,6 +5,7 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.DeletionAt;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.TypeChange;
 import io.sluice.storage.region.defer.Deferral;
 import io.sluice.storage.region.defer.Gap;
 import io.sluice.storage.region.defer.Slice;
@@ -56,6 +57,9 @@ public sealed interface Plan {
    */
   record DeletedPoints(DeletionAt at, PointFilter filter, boolean repeated, long alteredAt)
       implements Content {}
+
+  /** A change of the data type of a series. */
+  record ChangedType(TypeChange change) implements Content {}
 
   /**
    * The points that are visible at the changeset's end: a backfill, a rejoin, a resend or a sequel.

@@ -4,6 +4,7 @@ import io.sluice.common.sync.Route;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.DeletionAt;
 import io.sluice.storage.region.SelectionStep;
+import io.sluice.storage.region.TypeChange;
 import io.sluice.storage.region.defer.Deferral;
 import io.sluice.storage.region.defer.Gap;
 import io.sluice.storage.region.defer.Sequel;
@@ -17,8 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Plans the steps: log entries that are changesets of their own. They are deletions, the slices of
- * gaps, and history, which backfills, rejoins, resends and their sequels send.
+ * Plans the steps: log entries that are changesets of their own. They are deletions, type changes,
+ * the slices of gaps, and history, which backfills, rejoins, resends and their sequels send.
  */
 final class StepRules {
   private final Outlook outlook;
@@ -36,6 +37,7 @@ final class StepRules {
             Stream.ofNullable(
                 outlook.image.quarantine().stepIndexes(wanted.pipeNumber()).higher(position)),
             deletionAfter(position).map(DeletionAt::index).stream(),
+            typeChangeAfter(position).stream(),
             outlook.deferrals.sequels().stream().map(Sequel::index),
             Stream.of(outlook.deferrals.sliceIndexAfter(position), outlook.deferrals.boundary()))
         .flatMap(indexes -> indexes)
@@ -55,6 +57,10 @@ final class StepRules {
               outlook.selections.filterAt(index),
               false,
               outlook.selections.alteredAt()));
+    }
+    TypeChange change = outlook.image.typeChanges().get(index);
+    if (change != null) {
+      return typeChange(index, change);
     }
     for (Gap gap : outlook.deferrals.gaps()) {
       Optional<Slice> slice = gap.sliceAfter(index - 1).filter(next -> next.index() == index);
@@ -76,6 +82,20 @@ final class StepRules {
       return new Plan.Wait();
     }
     return sequel.isPresent() ? sequel(sequel.get(), history.get()) : history(index, history.get());
+  }
+
+  private Optional<Long> typeChangeAfter(long index) {
+    var later = outlook.image.typeChanges().from(index + 1).iterator();
+    return later.hasNext() ? Optional.of(later.next().getKey()) : Optional.empty();
+  }
+
+  /** A quarantined series gets its type too, because that may resolve its conflict. */
+  private Plan typeChange(long index, TypeChange change) {
+    boolean sent =
+        wanted.typeChanges()
+            && !change.route().passes(wanted.receiver())
+            && outlook.selections.filterAt(index).includes(change.series());
+    return send(index, change.route(), sent ? new Plan.ChangedType(change) : new Plan.Nothing());
   }
 
   private Optional<DeletionAt> deletionAfter(long index) {

@@ -124,6 +124,8 @@ final class AliasGuard {
       return insert.rows().stream().flatMap(row -> ofColumns(image, row.device(), row.columns()));
     } else if (entry instanceof LogEntry.AlterSeries alter) {
       return ofNames(image, alter.series().device(), Stream.of(alter.series().measurement()));
+    } else if (entry instanceof LogEntry.SetDataType set) {
+      return ofColumns(image, set.change().device(), List.of(set.change().spec()));
     } else if (entry instanceof LogEntry.DeleteSeries delete) {
       return ofPatterns(image, delete.patterns());
     } else if (entry instanceof LogEntry.DeleteData delete) {

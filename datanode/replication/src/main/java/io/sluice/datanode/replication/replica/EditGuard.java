@@ -5,6 +5,7 @@ import io.sluice.common.sync.Route;
 import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.common.thread.NodeRuntime;
 import io.sluice.common.time.TimeRange;
+import io.sluice.storage.convert.StoredValueCheck;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.ViewPart;
@@ -31,7 +32,8 @@ import java.util.stream.Collectors;
 
 /**
  * Keeps points that were compared with a region from replacing a change that was made since. This
- * concerns FETCH PIPE (ADR 54) and repeated changesets (ADR 74). The leader holds back other
+ * concerns FETCH PIPE (ADR 54) and repeated changesets (ADR 74). It also keeps a value that does
+ * not fit from entering a series just before its type changes (ADR 85). The leader holds back other
  * entries during the check. Thread-safe.
  */
 final class EditGuard {
@@ -68,27 +70,44 @@ final class EditGuard {
    */
   CompletableFuture<ApplyResult> append(
       LogEntry entry, OptionalLong readIndex, Supplier<CompletableFuture<ApplyResult>> log) {
-    Lock lock = readIndex.isEmpty() ? order.readLock() : order.writeLock();
+    if (entry instanceof LogEntry.SetDataType set) {
+      var values = new StoredValueCheck(store, set.change());
+      return values
+          .run()
+          .map(CompletableFuture::completedFuture)
+          .orElseGet(() -> appendUnless(values::run, log));
+    }
+    if (readIndex.isPresent()) {
+      return appendUnless(() -> check((LogEntry.LoadPoints) entry, readIndex.getAsLong()), log);
+    }
+    Lock lock = order.readLock();
     lock.lock();
     try {
-      Optional<ApplyResult> objection =
-          readIndex.isEmpty()
-              ? Optional.empty()
-              : check((LogEntry.LoadPoints) entry, readIndex.getAsLong());
-      return objection.map(CompletableFuture::completedFuture).orElseGet(log);
+      return log.get();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Asks for an objection when all earlier entries are applied and no other can be appended. */
+  private CompletableFuture<ApplyResult> appendUnless(
+      Supplier<Optional<ApplyResult>> objection, Supplier<CompletableFuture<ApplyResult>> log) {
+    ApplyResult tooSlow =
+        new ApplyResult.Unavailable(
+            StatusCode.WRITE_REJECTED, "Earlier writes have not finished in time. Try again.");
+    Lock lock = order.writeLock();
+    lock.lock();
+    try {
+      ApplyResult passed = NodeRuntime.orAfter(waitMs, tooSlow, barrier.get()).join();
+      Optional<ApplyResult> answer =
+          passed instanceof ApplyResult.Applied ? objection.get() : Optional.of(passed);
+      return answer.map(CompletableFuture::completedFuture).orElseGet(log);
     } finally {
       lock.unlock();
     }
   }
 
   private Optional<ApplyResult> check(LogEntry.LoadPoints load, long readIndex) {
-    ApplyResult tooSlow =
-        new ApplyResult.Unavailable(
-            StatusCode.WRITE_REJECTED, "Earlier writes have not finished in time. Try again.");
-    ApplyResult passed = NodeRuntime.orAfter(waitMs, tooSlow, barrier.get()).join();
-    if (!(passed instanceof ApplyResult.Applied)) {
-      return Optional.of(passed);
-    }
     if (store.image().lastDataIndex() <= readIndex) {
       // The last file may end after that index, but only because of the entry that has sealed it.
       return Optional.empty();

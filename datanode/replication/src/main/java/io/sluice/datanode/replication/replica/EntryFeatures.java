@@ -49,6 +49,9 @@ public final class EntryFeatures {
     if (entry instanceof LogEntry.WriteSourceHistory) {
       return unless(Feature.SOURCE_HISTORIES, cluster);
     }
+    if (entry instanceof LogEntry.SetDataType) {
+      return unless(Feature.TYPE_CHANGES, cluster);
+    }
     if (entry instanceof LogEntry.TrackSource) {
       return unless(Feature.RECEIVER_EDITS, cluster);
     }
