@@ -116,9 +116,8 @@ class RegionSourceTest extends SourceRegionContract {
         .hasMessageContaining(file.path().toString());
   }
 
-  /** The receiver would keep the old type and refuse what the series holds now. */
   @Test
-  void valuesOfASeriesThatIsThereAgainWithAnotherTypeStayHere() throws Exception {
+  void valuesOfASeriesThatIsThereAgainWithAnotherTypeAreSent() throws Exception {
     node.write(row(DEVICE, "s0", 10, 1), DEVICE);
     write(10);
     seal();
@@ -132,7 +131,7 @@ class RegionSourceTest extends SourceRegionContract {
 
     node.write(Writes.tablet(DEVICE, 20, 1, 1), DEVICE);
     write(20);
-    assertThat(sent(withoutDeletions)).containsExactly("s");
+    assertThat(sent(withoutDeletions)).containsExactly("s", "s0");
   }
 
   private List<String> sent(Wanted wanted) throws Exception {
