@@ -1,6 +1,7 @@
 package io.sluice.maintenance.backup;
 
 import io.sluice.common.file.FileTrouble;
+import io.sluice.common.node.LastBackup;
 import io.sluice.common.node.UnfinishedCommand;
 import io.sluice.common.raft.log.CorruptLogException;
 import io.sluice.common.time.WallClock;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -72,7 +74,9 @@ public final class Backup {
     long startedAtMs = clock.nowMs();
     for (int attempt = 1; ; attempt++) {
       try {
-        return add(new NodeCopy(home, copier).take(startedAtMs), pending);
+        boolean complete = add(new NodeCopy(home, copier).take(startedAtMs), pending);
+        noteTime(startedAtMs);
+        return complete;
       } catch (NodeChangedException | NoSuchFileException | CorruptLogException e) {
         if (attempt == ATTEMPTS_MAX) {
           throw new IOException(
@@ -83,6 +87,15 @@ public final class Backup {
               e);
         }
       }
+    }
+  }
+
+  /** The home directory may be mounted read-only, which must not fail the backup. */
+  private void noteTime(long startedAtMs) {
+    try {
+      new LastBackup(home.settings()).write(Instant.ofEpochMilli(startedAtMs));
+    } catch (IOException e) {
+      out.println("The web console will not show this backup: " + FileTrouble.textOf(e));
     }
   }
 
