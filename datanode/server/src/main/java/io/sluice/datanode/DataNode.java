@@ -143,7 +143,7 @@ public final class DataNode implements AutoCloseable {
         serveClients(sessions, pipes, serveBoxes(engine.statements(), pipes, senders));
     LineWriter lines = new LineWriter(node.metrics.registry(), WallClock.SYSTEM, node.clock);
     HistorySampler sampler = new HistorySampler(cluster.nodeId(), regions.host, pipes, node.clock);
-    HttpService.start(node, sessions, lines, sampler, resources);
+    HttpService.start(node, cluster, problems, sessions, lines, sampler, resources);
     MqttStartup.start(node, cluster, sessions, lines, problems, resources);
     publishMetrics(pipes, clients, unknown);
     LOG.info(

@@ -3,7 +3,10 @@ package io.sluice.datanode;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.RestParameters;
 import io.sluice.common.config.Settings;
+import io.sluice.common.node.LastBackup;
+import io.sluice.common.node.NodeProblems;
 import io.sluice.common.time.WallClock;
+import io.sluice.datanode.access.DefaultRootPassword;
 import io.sluice.datanode.http.HttpOptions;
 import io.sluice.datanode.http.HttpServer;
 import io.sluice.datanode.http.OpenApi;
@@ -11,6 +14,8 @@ import io.sluice.datanode.http.Route;
 import io.sluice.datanode.http.console.ConsoleFiles;
 import io.sluice.datanode.http.console.CookieLogins;
 import io.sluice.datanode.http.console.MetricHistory;
+import io.sluice.datanode.http.console.NodeStatus;
+import io.sluice.datanode.http.console.UserAccess;
 import io.sluice.datanode.http.influx.InfluxApi;
 import io.sluice.datanode.http.rest.RestApi;
 import io.sluice.datanode.http.rest.SqlApi;
@@ -30,6 +35,8 @@ final class HttpService {
 
   static void start(
       NodeEnvironment node,
+      ClusterServices cluster,
+      NodeProblems problems,
       Sessions sessions,
       LineWriter lines,
       HistorySampler sampler,
@@ -41,6 +48,14 @@ final class HttpService {
     }
     CookieLogins logins = new CookieLogins(sessions, node.clock);
     MetricHistory history = sampler.start(resources);
+    UserAccess access = new UserAccess(new DefaultRootPassword(cluster.catalog)::inUse);
+    NodeStatus status =
+        new NodeStatus(
+            cluster.nodeId(),
+            node.metrics.registry(),
+            problems,
+            new LastBackup(settings)::read,
+            WallClock.SYSTEM);
     HttpServer server =
         resources.add(
             new HttpServer(
@@ -48,7 +63,8 @@ final class HttpService {
                     settings.get(Parameters.DN_RPC_ADDRESS),
                     settings.get(RestParameters.PORT),
                     settings.get(RestParameters.BODY_BYTES_MAX)),
-                routes(settings.get(RestParameters.ROW_LIMIT), lines, logins, history),
+                routes(
+                    settings.get(RestParameters.ROW_LIMIT), lines, logins, history, access, status),
                 logins,
                 node.certificates::httpPort,
                 node.metrics.registry(),
@@ -57,13 +73,20 @@ final class HttpService {
   }
 
   static List<Route> routes(
-      int rowLimit, LineWriter lines, CookieLogins logins, MetricHistory history) {
+      int rowLimit,
+      LineWriter lines,
+      CookieLogins logins,
+      MetricHistory history,
+      UserAccess access,
+      NodeStatus status) {
     List<Route> routes = new ArrayList<>();
     routes.addAll(new RestApi(rowLimit).routes());
     routes.addAll(new InfluxApi(lines).routes());
     routes.add(SqlApi.route(WallClock.SYSTEM));
     routes.addAll(logins.routes());
     routes.add(history.route());
+    routes.add(access.route());
+    routes.add(status.route());
     routes.addAll(ConsoleFiles.routes());
     routes.add(OpenApi.route());
     return routes;

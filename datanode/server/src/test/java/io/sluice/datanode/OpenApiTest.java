@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.common.node.NodeProblems;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.http.OpenApi;
 import io.sluice.datanode.http.Route;
 import io.sluice.datanode.http.console.CookieLogins;
 import io.sluice.datanode.http.console.MetricHistory;
+import io.sluice.datanode.http.console.NodeStatus;
+import io.sluice.datanode.http.console.UserAccess;
 import io.sluice.datanode.lineprotocol.LineWriter;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +44,10 @@ class OpenApiTest {
         0,
         lines,
         new CookieLogins(/* sessions= */ null, MonotonicClock.SYSTEM),
-        new MetricHistory(1, MonotonicClock.SYSTEM, WallClock.SYSTEM));
+        new MetricHistory(1, MonotonicClock.SYSTEM, WallClock.SYSTEM),
+        new UserAccess(() -> false),
+        new NodeStatus(
+            1, new SimpleMeterRegistry(), new NodeProblems(), Optional::empty, WallClock.SYSTEM));
   }
 
   private static boolean servesPages(Route route) {

@@ -10,6 +10,7 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.rights.Account;
 import io.sluice.datanode.rights.Need;
+import io.sluice.datanode.rights.Operation;
 import io.sluice.datanode.statement.StatementContext;
 import io.sluice.datanode.statement.StatementExecutor;
 import io.sluice.datanode.statement.UserView;
@@ -300,6 +301,17 @@ public final class Session implements AutoCloseable {
    */
   public void require(Privilege privilege) throws StatusException {
     authorize(Need.of(privilege));
+  }
+
+  /** Like {@link #require}, for any of the privileges that allow SHOW CLUSTER. */
+  public void requireShowCluster() throws StatusException {
+    authorize(Need.of(Operation.SHOW_CLUSTER));
+  }
+
+  /** Returns whether the user has a privilege on all paths. */
+  public boolean has(Privilege privilege) throws StatusException {
+    requireOpen();
+    return services.views().everywhere(account, privilege);
   }
 
   private UserView authorize(Need need) throws StatusException {

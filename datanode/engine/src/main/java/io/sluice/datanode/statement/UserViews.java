@@ -98,6 +98,11 @@ public final class UserViews {
     return everything;
   }
 
+  /** Returns whether an account has a permission on all paths. */
+  public boolean everywhere(Account account, Permission permission) throws StatusException {
+    return rights.of(account).everywhere(permission);
+  }
+
   private UserView view(ClusterRegions seen, PointWriter writer, TemplateStatements templates) {
     ClusterRegions timed = new TimedRegions(new MeteredListings(seen, limit, true), limit);
     Queries queries = new Queries(timed, shared.functions(), shared.columnOrder());

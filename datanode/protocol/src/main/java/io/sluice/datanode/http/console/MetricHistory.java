@@ -92,8 +92,11 @@ public final class MetricHistory {
 
   private Response read(Request request) throws StatusException {
     String pipe = request.head().parameter("pipe");
-    // These are the privileges of SHOW CLUSTER and SHOW PIPES.
-    request.session().require(pipe.isEmpty() ? Privilege.READ_TIMESERIES : Privilege.SHOW_PIPES);
+    if (pipe.isEmpty()) {
+      request.session().requireShowCluster();
+    } else {
+      request.session().require(Privilege.SHOW_PIPES);
+    }
     return Response.json(HttpResponseStatus.OK, toJson(pipe));
   }
 
