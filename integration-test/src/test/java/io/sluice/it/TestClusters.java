@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -37,7 +38,14 @@ public final class TestClusters
 
   @Override
   public void beforeAll(ExtensionContext context) throws IOException {
-    folder = new ScratchFolder("sluice-" + context.getRequiredTestClass().getSimpleName());
+    if (!isNested(context)) {
+      folder = new ScratchFolder("sluice-" + context.getRequiredTestClass().getSimpleName());
+    }
+  }
+
+  /** A nested test class shares the clusters of the class around it. */
+  private static boolean isNested(ExtensionContext context) {
+    return context.getRequiredTestClass().isAnnotationPresent(Nested.class);
   }
 
   /** A temporary folder, deleted with the clusters. */
@@ -140,6 +148,9 @@ public final class TestClusters
 
   @Override
   public void afterAll(ExtensionContext context) throws IOException, InterruptedException {
+    if (isNested(context)) {
+      return;
+    }
     try {
       if (context.getExecutionException().isPresent()) {
         keepLogs(context);
