@@ -118,6 +118,11 @@ final class Browser implements AutoCloseable {
     actions().sendKeys(keys).perform();
   }
 
+  /** Moves the mouse to the center of an element. */
+  void hover(String selector) {
+    actions().moveToElement(find(selector), 5, 0).moveToElement(find(selector)).perform();
+  }
+
   /** Drags the mouse from the center of an element to the right. */
   void drag(String selector, int pixels) {
     actions().dragAndDropBy(find(selector), pixels, 0).perform();

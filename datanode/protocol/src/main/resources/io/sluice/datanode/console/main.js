@@ -25,7 +25,7 @@ function showPages() {
 }
 
 applyTheme();
-onLoginExpired(() => showLogin("Your session has ended. Log in again."));
+onLoginExpired(showLogin);
 if (currentLogin()) {
   showPages();
 } else {

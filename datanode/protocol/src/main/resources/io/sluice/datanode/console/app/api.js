@@ -34,11 +34,35 @@ export class ApiError extends Error {
   }
 }
 
+/**
+ * Returns a handler for `catch` that replaces the error of a missing privilege with a value.
+ * @template T
+ * @param {T} value
+ */
+export function ifForbidden(value) {
+  return (/** @type {unknown} */ error) => {
+    if (error instanceof ApiError && error.code === NO_PERMISSION) {
+      return value;
+    }
+    throw error;
+  };
+}
+
+/** @type {(reason: string) => void} */
 let loginExpired = () => {};
 
-/** @param {() => void} listener called when the node no longer accepts the login */
+/** @param {typeof loginExpired} listener called when the node no longer accepts the login */
 export function onLoginExpired(listener) {
   loginExpired = listener;
+}
+
+/**
+ * Returns to the login form.
+ * @param {string} reason shown there
+ */
+export function forgetLogin(reason) {
+  localStorage.removeItem(LOGIN_KEY);
+  loginExpired(reason);
 }
 
 /** @returns {Login | null} */
@@ -120,6 +144,37 @@ export function fetchHistory(pipe, signal) {
   return sendLoggedIn(`history${query}`, { signal });
 }
 
+/**
+ * @typedef {{privileges: string[], defaultRootPassword?: boolean}} Access
+ * @param {AbortSignal} signal
+ * @returns {Promise<Access>}
+ */
+export function fetchAccess(signal) {
+  return sendLoggedIn("access", { signal });
+}
+
+/**
+ * The state of the DataNode that serves the console. A figure of a disabled MQTT service is null.
+ * @typedef {object} NodeStatus
+ * @property {number} dataNodeId
+ * @property {number} freeDiskBytes
+ * @property {number} totalDiskBytes
+ * @property {number | null} lastBackupAgeMs
+ * @property {number | null} mqttConnections
+ * @property {number | null} mqttBrokerSubscribed 1 or 0
+ * @property {number} mqttStoredMessages
+ * @property {number} mqttRejectedMessages
+ * @property {string[]} problems
+ */
+
+/**
+ * @param {AbortSignal} signal
+ * @returns {Promise<NodeStatus>}
+ */
+export function fetchNodeStatus(signal) {
+  return sendLoggedIn("node", { signal });
+}
+
 function browserZone() {
   return new Intl.DateTimeFormat().resolvedOptions().timeZone ?? "UTC";
 }
@@ -167,8 +222,7 @@ async function sendLoggedIn(route, options) {
     // A late answer to an earlier login must not end the current one.
     const isCurrent = token === (currentLogin()?.csrfToken ?? "");
     if (error instanceof ApiError && error.code === NOT_LOGGED_IN && isCurrent) {
-      localStorage.removeItem(LOGIN_KEY);
-      loginExpired();
+      forgetLogin("Your session has ended. Log in again.");
     }
     throw error;
   }

@@ -2,7 +2,7 @@
 import { loadSenders } from "../fleet/senders.js";
 import { loadNodes } from "../nodes/cluster.js";
 import { loadPipes } from "../pipes/pipes.js";
-import { ApiError, NO_PERMISSION } from "./api.js";
+import { ifForbidden } from "./api.js";
 
 /**
  * @typedef {import("../ui/controls.js").Tone} Tone
@@ -16,7 +16,7 @@ import { ApiError, NO_PERMISSION } from "./api.js";
  */
 export async function loadProblems(signal) {
   const [fleet, pipes, nodes] = await Promise.all([
-    count(loadSenders(signal, "WHERE State != 'ONLINE'")),
+    count(loadSenders(signal, "WHERE State != 'ONLINE' AND State != 'REVOKED'")),
     count(loadPipes(signal).then(({ outgoing }) => outgoing)),
     count(loadNodes(signal)),
   ]);
@@ -44,16 +44,9 @@ export async function startPage(signal) {
  * @returns {Promise<Problems>}
  */
 async function count(loading) {
-  try {
-    const problems = (await loading).filter(({ tone }) => tone !== "ok");
-    return {
-      count: problems.length,
-      tone: problems.some(({ tone }) => tone === "error") ? "error" : "warn",
-    };
-  } catch (error) {
-    if (error instanceof ApiError && error.code === NO_PERMISSION) {
-      return { count: 0, tone: "ok" };
-    }
-    throw error;
-  }
+  const problems = (await loading.catch(ifForbidden([]))).filter(({ tone }) => tone !== "ok");
+  return {
+    count: problems.length,
+    tone: problems.some(({ tone }) => tone === "error") ? "error" : "warn",
+  };
 }

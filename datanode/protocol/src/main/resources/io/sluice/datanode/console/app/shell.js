@@ -4,26 +4,39 @@ import { fleetPage } from "../fleet/page.js";
 import { nodesPage } from "../nodes/page.js";
 import { pipesPage } from "../pipes/page.js";
 import { queryPage } from "../query/page.js";
-import { iconButton } from "../ui/controls.js";
+import { button, iconButton } from "../ui/controls.js";
 import { h, render } from "../ui/dom.js";
 import { icon } from "../ui/icons.js";
 import { Poller } from "../ui/poller.js";
-import { loadingState } from "../ui/states.js";
+import { loadingState, notice, pollerState } from "../ui/states.js";
+import { changePassword } from "../users/forms.js";
+import { usersPage } from "../users/page.js";
+import { loadAccess, may, maySeeCluster } from "./access.js";
 import { currentLogin, logOut, selectRows } from "./api.js";
 import { loadProblems, startPage } from "./health.js";
 import { currentRoute, href } from "./route.js";
 import { toggleTheme } from "./theme.js";
 
-/** @type {{id: import("../ui/icons.js").IconName, title: string, create: import("./route.js").Page}[]} */
+/**
+ * @typedef {object} PageEntry
+ * @property {import("../ui/icons.js").IconName} id
+ * @property {string} title
+ * @property {import("./route.js").Page} create
+ * @property {() => boolean} [allowed] whether the navigation lists the page; true by default
+ */
+
+/** @type {PageEntry[]} */
 const PAGES = [
-  { id: "fleet", title: "Fleet", create: fleetPage },
-  { id: "pipes", title: "Pipes", create: pipesPage },
-  { id: "nodes", title: "Nodes", create: nodesPage },
+  { id: "fleet", title: "Fleet", create: fleetPage, allowed: () => may("SHOW_PIPES") },
+  { id: "pipes", title: "Pipes", create: pipesPage, allowed: () => may("SHOW_PIPES") },
+  { id: "nodes", title: "Nodes", create: nodesPage, allowed: maySeeCluster },
   { id: "explore", title: "Explore", create: explorePage },
   { id: "query", title: "Query", create: queryPage },
+  { id: "users", title: "Users", create: usersPage, allowed: () => may("LIST_USER") },
 ];
 
 const PROBLEMS_INTERVAL_MS = 10_000;
+const ACCESS_INTERVAL_MS = 10_000;
 
 /**
  * @param {AbortSignal} signal
@@ -34,7 +47,21 @@ export function shell(signal, onLogout) {
   const main = h("main", { tabindex: -1 });
   const cluster = h("span", { class: "muted truncate" }, location.host);
   const problems = new Poller(loadProblems, drawNavigation, PROBLEMS_INTERVAL_MS, signal);
+  const warning = h("div", { class: "banner optional" });
+  const access = new Poller(loadAccess, accessLoaded, ACCESS_INTERVAL_MS, signal);
+  const user = currentLogin()?.user ?? "";
   let page = new AbortController();
+  /** The privileges with which the current page was created. */
+  let shownWith = "";
+
+  function accessLoaded() {
+    render(warning, access.value?.defaultRootPassword && rootPasswordWarning(user));
+    const privileges = JSON.stringify(access.value?.privileges);
+    if (!access.value || privileges !== shownWith) {
+      shownWith = privileges;
+      void showPage();
+    }
+  }
 
   function drawNavigation() {
     const current = PAGES.find(({ id }) => id === currentRoute().page);
@@ -43,7 +70,7 @@ export function shell(signal, onLogout) {
     document.title = `${total > 0 ? `(${total}) ` : ""}${current?.title ?? "Console"} · Sluice`;
     render(
       nav,
-      PAGES.map(({ id, title }) =>
+      PAGES.filter(({ allowed }) => access.value && (allowed?.() ?? true)).map(({ id, title }) =>
         h(
           "a",
           { href: href(id), "aria-current": id === current?.id && "page" },
@@ -62,6 +89,10 @@ export function shell(signal, onLogout) {
     const route = currentRoute();
     const wanted = PAGES.find(({ id }) => id === route.page);
     drawNavigation();
+    if (!access.value) {
+      main.replaceChildren(pollerState(access) ?? "");
+      return;
+    }
     if (wanted) {
       main.replaceChildren(wanted.create(route.parameters, pageSignal));
       return;
@@ -95,12 +126,28 @@ export function shell(signal, onLogout) {
       h(
         "footer",
         {},
-        h("span", { class: "truncate", title: "Your user" }, currentLogin()?.user),
+        h("span", { class: "truncate", title: "Your user" }, user),
+        iconButton("lock", "Change your password", () => changePassword(user)),
         iconButton("theme", "Switch between light and dark", toggleTheme),
         iconButton("logout", "Log out", () => void logOut().then(onLogout)),
       ),
     ),
-    main,
+    h("div", { class: "content" }, warning, main),
+  );
+}
+
+/** @param {string} user */
+function rootPasswordWarning(user) {
+  const text =
+    "The user root still has the default password. Anyone who can reach this cluster can read and delete all data.";
+  return notice(
+    "warn",
+    h(
+      "div",
+      { class: "row" },
+      h("span", { class: "grow" }, text),
+      user === "root" && button("Change password", () => changePassword(user)),
+    ),
   );
 }
 

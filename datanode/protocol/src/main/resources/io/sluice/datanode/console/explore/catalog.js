@@ -1,6 +1,6 @@
-/** @file Reads the tree of paths and the last values of series. */
-import { execute, namedRows, selectRows } from "../app/api.js";
-import { quotePath, quoteSuffix, quoteText, splitPath } from "../sql/quote.js";
+/** @file Reads the tree of paths, and the units and last values of series. */
+import { execute, ifForbidden, namedRows, selectRows } from "../app/api.js";
+import { quotePath, quotePattern, quoteSuffix, quoteText, splitPath } from "../sql/quote.js";
 import { compareNames } from "../ui/table.js";
 
 /**
@@ -10,6 +10,8 @@ import { compareNames } from "../ui/table.js";
 
 /** The number of series that a search returns. */
 export const MATCHES_MAX = 200;
+
+const UNIT_CHARS_MAX = 16;
 
 /**
  * Returns the children of a path, sorted by name.
@@ -39,17 +41,59 @@ export async function loadChildren(path, signal) {
 }
 
 /**
- * Returns the series whose path contains a text; one more than {@link MATCHES_MAX} if there are too many.
+ * Returns the series whose path contains a text or, if it has a `*`, matches it as a pattern. A pattern may omit the
+ * start of the path, and the measurement. Returns one more than {@link MATCHES_MAX} if there are too many.
  * @param {string} text
+ * @param {AbortSignal} signal
+ */
+export async function searchSeries(text, signal) {
+  if (!text.includes("*")) {
+    return listSeries(`root.** WHERE TIMESERIES CONTAINS ${quoteText(text)}`, signal);
+  }
+  const starts = text.startsWith("root.") ? [text] : [`root.**.${text}`, `root.${text}`];
+  for (const suffix of ["", ".**"]) {
+    const found = await Promise.all(starts.map((start) => listMatches(start + suffix, signal)));
+    const entries = [...new Map(found.flat().map((entry) => [entry.path, entry])).values()];
+    if (entries.length > 0) {
+      return entries;
+    }
+  }
+  return [];
+}
+
+/**
+ * @param {string} pattern
+ * @param {AbortSignal} signal
+ */
+function listMatches(pattern, signal) {
+  return listSeries(quotePattern(pattern), signal).catch(ifForbidden([]));
+}
+
+/**
+ * @param {string} clauses of SHOW TIMESERIES
  * @param {AbortSignal} signal
  * @returns {Promise<Entry[]>}
  */
-export async function searchSeries(text, signal) {
-  const filter = `TIMESERIES CONTAINS ${quoteText(text)}`;
-  const sql = `SHOW TIMESERIES root.** WHERE ${filter} LIMIT ${MATCHES_MAX + 1}`;
-  return (await selectRows(sql, { signal }))
+async function listSeries(clauses, signal) {
+  return (await selectRows(`SHOW TIMESERIES ${clauses} LIMIT ${MATCHES_MAX + 1}`, { signal }))
     .map((row) => ({ path: row.Timeseries ?? "", isSeries: true }))
     .sort((a, b) => compareNames(a.path, b.path));
+}
+
+/**
+ * Returns the attribute or the tag `unit` of a series. Returns "" if it has none, or if it cannot be read.
+ * @param {string} path
+ * @param {AbortSignal} signal
+ */
+export async function loadUnit(path, signal) {
+  try {
+    const [row] = await selectRows(`SHOW TIMESERIES ${quotePath(path)}`, { signal });
+    const properties = { ...JSON.parse(row?.Tags ?? "{}"), ...JSON.parse(row?.Attributes ?? "{}") };
+    return String(properties.unit ?? "").slice(0, UNIT_CHARS_MAX);
+  } catch {
+    signal.throwIfAborted();
+    return "";
+  }
 }
 
 /**

@@ -9,13 +9,10 @@ import { quoteSuffix } from "../sql/quote.js";
 
 /**
  * The points of one bucket. The values are text, to keep the precision of 64-bit integers.
- * @typedef {{time: number, count: number, min: string, max: string}} Bucket
+ * @typedef {{time: number, start: number, count: number, min: string, max: string}} Bucket
  */
 
 const BUCKETS = 1000;
-
-/** A line is interrupted where the distance between two buckets is this many times the usual one. */
-const GAP_FACTOR = 10;
 
 /**
  * Returns the buckets that have points. A bucket's time is that of its first point.
@@ -36,8 +33,10 @@ export async function loadBuckets(path, type, { from, to }, signal) {
       ` WHERE time >= ${from} GROUP BY ([${start}, ${to + 1}), ${step}ms)`,
     { signal },
   );
-  return rows.flatMap(([, time, count, min, max]) =>
-    min && max ? [{ time: Number(time), count: Number(count), min, max }] : [],
+  return rows.flatMap(([bucket, time, count, min, max]) =>
+    min && max
+      ? [{ time: Number(time), start: Number(bucket), count: Number(count), min, max }]
+      : [],
   );
 }
 
@@ -51,20 +50,4 @@ export async function loadExtent(paths, signal) {
   const { rows } = await execute(`SELECT ${calls.join(", ")} FROM root`, { signal });
   const times = (rows[0] ?? []).filter((time) => time !== null).map(Number);
   return times.length === 0 ? null : { from: Math.min(...times), to: Math.max(...times) };
-}
-
-/**
- * Inserts a bucket without values wherever points are missing, so that an outage is not drawn as a line.
- * @param {Bucket[]} buckets
- * @returns {(Bucket | {time: number, min?: undefined, max?: undefined})[]}
- */
-export function withGaps(buckets) {
-  const distances = buckets.map(({ time }, i) => (buckets[i + 1]?.time ?? time) - time);
-  const usual = distances.toSorted((a, b) => a - b)[Math.floor(distances.length / 2)] ?? 0;
-  return buckets.flatMap((bucket, i) => {
-    const distance = distances[i] ?? 0;
-    return distance > GAP_FACTOR * usual
-      ? [bucket, { time: bucket.time + distance / 2 }]
-      : [bucket];
-  });
 }

@@ -1,7 +1,8 @@
 /** @file The time range of the charts: a preset that follows the clock or the data, or a fixed interval. */
 import { iconButton, segments } from "../ui/controls.js";
 import { h } from "../ui/dom.js";
-import { formatSecond } from "../ui/format.js";
+import { formatSecond, formatTime } from "../ui/format.js";
+import { parseTypedRange, TYPED_RANGE_HELP } from "./typed-range.js";
 
 /**
  * @typedef {import("../ui/chart.js").Interval} Interval
@@ -82,12 +83,7 @@ export function rangeControls(range, shown, onChange) {
 
   const preset = typeof range === "string" ? range : undefined;
   return [
-    shown &&
-      h(
-        "span",
-        { class: preset ? "live" : "muted", "data-key": "interval" },
-        preset ? "Live" : `${formatSecond(shown.from)} to ${formatSecond(shown.to)}`,
-      ),
+    shown && preset && h("span", { class: "live", "data-key": "live" }, "Live"),
     h(
       "div",
       { class: "row tight" },
@@ -98,4 +94,41 @@ export function rangeControls(range, shown, onChange) {
     ),
     segments("Time range", [...PRESETS.keys(), ALL], preset, onChange),
   ];
+}
+
+/** The field that shows a fixed range, and in which the user can type one. */
+export class RangeField {
+  #input = h("input", {
+    name: "range",
+    "aria-label": "Time or time range",
+    placeholder: "Go to a time, such as Tuesday 03:10",
+    autocomplete: "off",
+    enterkeyhint: "go",
+  });
+  element = h("form", { class: "range" }, this.#input);
+
+  /** @param {(range: TimeRange) => void} onChange */
+  constructor(onChange) {
+    this.#input.oninput = () => this.#input.setCustomValidity("");
+    this.element.onsubmit = (event) => {
+      event.preventDefault();
+      const typed = parseTypedRange(this.#input.value, Date.now());
+      if (typed) {
+        onChange(interval(typed.from, typed.to));
+      } else {
+        this.#input.setCustomValidity(TYPED_RANGE_HELP);
+        this.#input.reportValidity();
+      }
+    };
+  }
+
+  /** @param {TimeRange | null} range */
+  show(range) {
+    const ends = range && typeof range === "object" ? [range.from, range.to] : [];
+    const [from = 0, to = 0] = ends;
+    this.#input.value = ends
+      .map((time) => (to - from < MINUTE ? formatTime(time) : formatSecond(time)))
+      .join(" to ");
+    this.#input.setCustomValidity("");
+  }
 }

@@ -1,12 +1,14 @@
 /** @file The searchable tree of series with their last values. It follows the ARIA pattern for trees. */
+import { ifForbidden } from "../app/api.js";
 import { swatch } from "../ui/chart.js";
-import { iconButton, searchField } from "../ui/controls.js";
+import { button, iconButton, searchField } from "../ui/controls.js";
 import { h, render } from "../ui/dom.js";
-import { formatTime } from "../ui/format.js";
+import { formatTime, formatValue } from "../ui/format.js";
 import { icon } from "../ui/icons.js";
 import { Poller } from "../ui/poller.js";
 import { emptyState, pollerState } from "../ui/states.js";
 import { loadLastPoints, MATCHES_MAX } from "./catalog.js";
+import { SERIES_MAX } from "./selection.js";
 import { TreeModel } from "./tree-model.js";
 
 /** @typedef {import("./tree-model.js").TreeRow} TreeRow */
@@ -32,6 +34,7 @@ export class SeriesTree {
    * @param {string[]} options.expanded the branches to show at first
    * @param {(path: string) => number | undefined} options.colorOf the color of a selected series
    * @param {(path: string) => void} options.onToggle
+   * @param {(paths: string[]) => void} options.onDrawAll called with the matches of a search
    * @param {AbortSignal} signal
    */
   constructor(options, signal) {
@@ -44,7 +47,7 @@ export class SeriesTree {
       signal,
     );
     let timer = 0;
-    const search = searchField("Search series", "", (text) => {
+    const search = searchField("Search by name or pattern", "", (text) => {
       clearTimeout(timer);
       timer = setTimeout(() => {
         this.#model.search = text;
@@ -67,10 +70,12 @@ export class SeriesTree {
 
   /** @param {AbortSignal} signal */
   async #load(signal) {
+    const isSearch = this.#model.search !== "";
     const rows = await this.#model.load(signal);
     const paths = rows.filter(({ kind }) => kind === "series").map(({ path }) => path);
-    const last = paths.length > 0 ? await loadLastPoints(paths, signal) : null;
-    return { rows, lastPoints: last?.points };
+    const last =
+      paths.length > 0 ? await loadLastPoints(paths, signal).catch(ifForbidden(null)) : null;
+    return { rows, lastPoints: last?.points, matches: isSearch ? paths : [] };
   }
 
   draw() {
@@ -84,6 +89,7 @@ export class SeriesTree {
       this.#body,
       pollerState(this.#content),
       rows?.length === 0 && this.#nothing(),
+      this.#drawAllButton(),
       Boolean(rows?.length) &&
         h(
           "div",
@@ -101,9 +107,23 @@ export class SeriesTree {
     }
   }
 
+  #drawAllButton() {
+    const matches = this.#content.value?.matches ?? [];
+    const text =
+      matches.length > SERIES_MAX ? `Draw the first ${SERIES_MAX}` : `Draw all ${matches.length}`;
+    return (
+      matches.length > 1 &&
+      button(text, () => this.#options.onDrawAll(matches), { icon: "explore" })
+    );
+  }
+
   #nothing() {
     return this.#model.search
-      ? emptyState("search", "No series matches", "Search for any part of a path. Case matters.")
+      ? emptyState(
+          "search",
+          "No series matches",
+          "Search for a part of a path, or for a pattern such as oven*.temperature. Case matters.",
+        )
       : emptyState("explore", "No series yet", "A series appears here with its first point.");
   }
 
@@ -134,7 +154,7 @@ export class SeriesTree {
         kind === "branch" ? icon("right") : kind === "series" && marker,
       ),
       h("span", { class: "label" }, label, row.device && h("small", {}, row.device)),
-      last && h("span", { class: "value" }, last.value),
+      last && h("span", { class: "value" }, formatValue(last.value, last.type)),
     );
   }
 

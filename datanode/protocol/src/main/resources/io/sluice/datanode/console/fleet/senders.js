@@ -1,18 +1,21 @@
 /** @file Reads the edges of this cluster from SHOW SENDERS. */
 import { execute, namedRows } from "../app/api.js";
-import { toNumber } from "../ui/format.js";
+import { href } from "../app/route.js";
+import { parseUtc, toNumber } from "../ui/format.js";
 import { compareNames } from "../ui/table.js";
 
 /**
  * One pipe of one edge. Ages are measured by the server's clock.
  * @typedef {object} Sender
- * @property {string} key
+ * @property {string} link the address of its page, which also identifies it
  * @property {string} name
  * @property {string} state
  * @property {import("../ui/controls.js").Tone} tone
  * @property {number} rank the position of the state in {@link STATES}
- * @property {number | null} lagSeconds
+ * @property {number | null} liveLagSeconds
+ * @property {number | null} backlogSeconds
  * @property {number | null} backlogBytes
+ * @property {number | null} freeDiskBytes
  * @property {number | null} contactAgeMs
  * @property {number | null} dataAgeMs
  * @property {import("../app/api.js").Row} row
@@ -27,6 +30,7 @@ export const STATES = [
   { name: "Refused", tone: "error" },
   { name: "Behind", tone: "warn" },
   { name: "Online", tone: "ok" },
+  { name: "Revoked", tone: "info" },
 ];
 
 /**
@@ -38,7 +42,12 @@ export async function loadSenders(signal, where = "") {
   const result = await execute(`SHOW SENDERS ${where}`, { signal, timeZone: "UTC" });
   return namedRows(result)
     .map((row) => toSender(row, result.serverTime))
-    .sort((a, b) => a.rank - b.rank || compareNames(a.name, b.name));
+    .sort(
+      (a, b) =>
+        a.rank - b.rank ||
+        Number(!a.row.Failures) - Number(!b.row.Failures) ||
+        compareNames(a.name, b.name),
+    );
 }
 
 /**
@@ -49,18 +58,23 @@ export async function loadSenders(signal, where = "") {
 function toSender(row, now) {
   const rank = STATES.findIndex(({ name }) => name.toUpperCase() === row.State);
   const state = STATES[rank] ?? { name: row.State ?? "Unknown", tone: "warn" };
-  const age = (/** @type {typeof row.State} */ time) =>
-    time ? now - Date.parse(`${time}Z`) : null;
+  const age = (/** @type {typeof row.State} */ time) => {
+    const ms = parseUtc(time);
+    return ms === null ? null : now - ms;
+  };
   // The figures of a silent edge date from its last heartbeat, and would suggest that nothing is waiting.
-  const isCurrent = row.State !== "SILENT";
+  const isCurrent = row.State !== "SILENT" && row.State !== "REVOKED";
+  const identity = { edge: row.ClusterId ?? "", pipe: row.Pipe ?? "" };
   return {
-    key: JSON.stringify([row.ClusterId, row.Pipe, row.Status ? "" : row.Address]),
+    link: href("fleet", row.Status ? identity : { ...identity, address: row.Address ?? "" }),
     name: row.Name ?? row.Address ?? "unnamed",
     state: state.name,
     tone: state.tone,
     rank,
-    lagSeconds: isCurrent ? toNumber(row.BacklogSeconds) : null,
+    liveLagSeconds: isCurrent ? toNumber(row.LiveLagSeconds) : null,
+    backlogSeconds: isCurrent ? toNumber(row.BacklogSeconds) : null,
     backlogBytes: isCurrent ? toNumber(row.BacklogBytes) : null,
+    freeDiskBytes: toNumber(row.FreeDiskBytes),
     contactAgeMs: age(row.LastContact),
     dataAgeMs: age(row.LastData),
     row,

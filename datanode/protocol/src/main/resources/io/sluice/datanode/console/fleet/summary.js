@@ -1,6 +1,6 @@
 /** @file The top of the fleet page: the verdict in one sentence, a count for each state, and a map of all edges. */
 import { h } from "../ui/dom.js";
-import { formatAge, formatCount } from "../ui/format.js";
+import { formatAge, formatCount, plural } from "../ui/format.js";
 import { icon } from "../ui/icons.js";
 import { STATES } from "./senders.js";
 
@@ -41,7 +41,7 @@ export function fleetSummary(senders, { state, onFilter, onOpen }) {
   return h(
     "section",
     { class: "card fleet-summary" },
-    verdict(senders),
+    verdict(senders.filter(({ row }) => row.State !== "REVOKED")),
     h("div", { class: "tiles", role: "group", "aria-label": "Filter by state" }, tiles),
     senders.length > 12 && h("div", { class: "fleet-map", "aria-hidden": "true" }, cells),
   );
@@ -54,13 +54,20 @@ function verdict(senders) {
   const total = edgeCount(senders);
   const affected = edgeCount(problems);
   let title = total === 1 ? "The edge is online" : `All ${formatCount(total)} edges are online`;
-  let detail = "No edge reports a delay.";
-  if (worst) {
+  const failed = edgeCount(senders.filter(({ row }) => row.Failures));
+  let detail =
+    failed > 0
+      ? `A change or a request has failed at ${plural(failed, "edge")}.`
+      : "No edge reports a delay.";
+  if (total === 0) {
+    title = "All edges are revoked";
+    detail = "No edge sends to this cluster.";
+  } else if (worst) {
     const verb = affected === 1 ? "needs" : "need";
     title = `${formatCount(affected)} of ${formatCount(total)} edges ${verb} attention`;
     detail = `${worst.name} is ${worst.state.toLowerCase()}. Last contact: ${formatAge(worst.contactAgeMs)}.`;
   }
-  const tone = worst?.tone ?? "ok";
+  const tone = worst?.tone ?? (failed > 0 ? "warn" : "ok");
   return h(
     "div",
     { class: `verdict ${tone}` },
@@ -74,5 +81,5 @@ function verdict(senders) {
  * @param {Sender[]} senders
  */
 function edgeCount(senders) {
-  return new Set(senders.map(({ row, key }) => row.ClusterId ?? key)).size;
+  return new Set(senders.map(({ row, link }) => row.ClusterId ?? link)).size;
 }

@@ -1,4 +1,5 @@
 /** @file The nodes page: the cluster's nodes and replicas, and the recent load of the node that serves the console. */
+import { fetchNodeStatus } from "../app/api.js";
 import { badge, pageHeader, section } from "../ui/controls.js";
 import { h, render } from "../ui/dom.js";
 import { formatBytes, formatCount } from "../ui/format.js";
@@ -7,6 +8,7 @@ import { Poller } from "../ui/poller.js";
 import { pollerState } from "../ui/states.js";
 import { Table } from "../ui/table.js";
 import { loadNodes, loadReplicas } from "./cluster.js";
+import { statusCard } from "./status.js";
 
 /**
  * @typedef {import("./cluster.js").Member} Member
@@ -61,8 +63,8 @@ const REPLICA_COLUMNS = [
   { title: "Role", cell: ({ row }) => row.Role },
   {
     title: "Note",
-    style: "wide",
-    cell: ({ row }) => h("span", { title: row.Message }, row.Message),
+    style: "wrap",
+    cell: ({ row }) => row.Message,
   },
 ];
 
@@ -85,18 +87,19 @@ export function nodesPage(_parameters, signal) {
     redraw: draw,
   });
   const cluster = new Poller(
-    (request) => Promise.all([loadNodes(request), loadReplicas(request)]),
+    (request) => Promise.all([loadNodes(request), loadReplicas(request), fetchNodeStatus(request)]),
     draw,
     INTERVAL_MS,
     signal,
   );
 
   function draw() {
-    const [nodes, replicas = []] = cluster.value ?? [];
+    const [nodes, replicas = [], status] = cluster.value ?? [];
     render(
       above,
       pollerState(cluster),
       nodes && h("section", { class: "card" }, nodeTable.view(nodes)),
+      status && statusCard(status),
     );
     render(below, replicas.length > 0 && section("Replicas", replicaTable.view(replicas)));
     charts.hidden = !nodes;

@@ -1,17 +1,10 @@
 /** @file The dialog that creates a pipe, and a sink for it if necessary. */
+import { may } from "../app/access.js";
 import { execute, selectRows } from "../app/api.js";
 import { quoteName, quoteText } from "../sql/quote.js";
-import { field } from "../ui/controls.js";
+import { checkbox, field } from "../ui/controls.js";
 import { openForm } from "../ui/dialog.js";
 import { h } from "../ui/dom.js";
-
-/**
- * @param {string} label
- * @param {HTMLInputElement} input
- */
-function checkbox(label, input) {
-  return h("label", { class: "checkbox" }, input, label);
-}
 
 /** The inputs that describe a new sink. */
 function sinkForm() {
@@ -71,7 +64,7 @@ export async function openCreateDialog(onCreated) {
   const newSink = sinkForm();
   const prefix = h("input", { name: "prefix", placeholder: "root.site17" });
   const deletions = h("input", { type: "checkbox" });
-  const start = h("input", { type: "checkbox", checked: true });
+  const start = h("input", { type: "checkbox", checked: may("START_PIPE") });
   const showSinkForm = () => {
     newSink.element.hidden = newSink.element.disabled = sink.value !== "";
   };
@@ -116,7 +109,7 @@ export async function openCreateDialog(onCreated) {
         "div",
         { class: "row" },
         checkbox("Send deletions", deletions),
-        checkbox("Start now", start),
+        may("START_PIPE") && checkbox("Start now", start),
       ),
     ],
     action: "Create pipe",

@@ -1,4 +1,5 @@
 /** @file The pipes page: a choice of the pipes that this cluster sends through, and the chosen one in detail. */
+import { may } from "../app/access.js";
 import { href, saveParameters } from "../app/route.js";
 import { button, pageHeader } from "../ui/controls.js";
 import { h, render } from "../ui/dom.js";
@@ -79,7 +80,8 @@ export function pipesPage(parameters, signal) {
   }
 
   draw();
-  const action = button("Create pipe", create, { icon: "plus", style: "primary" });
+  const action =
+    may("CREATE_PIPE") && button("Create pipe", create, { icon: "plus", style: "primary" });
   return h("div", { class: "page" }, pageHeader("Pipes", action), list, details);
 }
 

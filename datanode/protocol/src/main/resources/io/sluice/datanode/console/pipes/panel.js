@@ -1,4 +1,5 @@
 /** @file Everything about one pipe: its actions, its problems with their remedies, its progress and its history. */
+import { may } from "../app/access.js";
 import { execute } from "../app/api.js";
 import { highlight } from "../sql/highlight.js";
 import { quoteName } from "../sql/quote.js";
@@ -34,7 +35,7 @@ const METRICS = [
   { name: "bytesPerSecond", title: "Rate", format: formatRate },
   { name: "backlogBytes", title: "Backlog in files", format: formatBytes },
   { name: "unsealedRows", title: "Backlog in rows", format: formatCount },
-  { name: "secondsBehind", title: "Lag", format: formatDuration },
+  { name: "secondsBehind", title: "Backlog age", format: formatDuration },
 ];
 
 /**
@@ -54,15 +55,15 @@ const COLUMNS = [
   { title: "Region", style: "number", cell: (row) => row.Region },
   { title: "State", cell: (row) => badge(stateOf(row).tone, stateOf(row).state) },
   amountColumn("Live lag", "LiveLagSeconds", formatDuration),
-  amountColumn("Lag", "SecondsBehind", formatDuration),
+  amountColumn("Backlog age", "SecondsBehind", formatDuration),
   amountColumn("Files", "BytesLeft", formatBytes),
   amountColumn("Rows", "UnsealedRows", formatCount),
   amountColumn("Rate", "BytesPerSecond", formatRate),
   { title: "Receiver", style: "muted", cell: (row) => row.Receiver },
   {
     title: "Last error",
-    style: "wide muted",
-    cell: (row) => h("span", { title: row.LastError }, row.LastError),
+    style: "wrap muted",
+    cell: (row) => row.LastError,
   },
 ];
 
@@ -142,10 +143,11 @@ export class PipePanel {
     return h(
       "div",
       { class: "row end" },
-      button("Verify", verify, { icon: "ok", disabled: !running }),
+      may("MAINTAIN") && button("Verify", verify, { icon: "ok", disabled: !running }),
       running
-        ? button("Stop", () => this.#change("STOP"), { icon: "stop" })
-        : button("Start", () => this.#change("START"), { icon: "start", style: "primary" }),
+        ? may("STOP_PIPE") && button("Stop", () => this.#change("STOP"), { icon: "stop" })
+        : may("START_PIPE") &&
+            button("Start", () => this.#change("START"), { icon: "start", style: "primary" }),
     );
   }
 
@@ -170,7 +172,7 @@ export class PipePanel {
 function figures(regions) {
   return definitions("figures", [
     ["Live lag", formatDuration(total(regions, "LiveLagSeconds", Math.max))],
-    ["Lag", formatDuration(total(regions, "SecondsBehind", Math.max))],
+    ["Backlog age", formatDuration(total(regions, "SecondsBehind", Math.max))],
     ["Backlog in files", formatBytes(total(regions, "BytesLeft"))],
     ["Backlog in rows", formatCount(total(regions, "UnsealedRows"))],
     ["Rate", formatRate(total(regions, "BytesPerSecond"))],

@@ -15,7 +15,7 @@ const INTERVAL_MS = 1000;
  * @param {AbortSignal} signal
  */
 export function verifyPipe(pipe, signal) {
-  const status = h("div", { class: "padded" }, notice("info", "Starting the comparison…"));
+  const status = h("div", { class: "stack padded" }, notice("info", "Starting the comparison…"));
   const card = section("Verification", status);
 
   async function run() {
@@ -30,9 +30,17 @@ export function verifyPipe(pipe, signal) {
       task = (await selectRows("SHOW TASKS", { signal })).find((row) => Number(row.TaskId) === id);
     }
     const result = await execute(`SHOW TASK ${id}`, { signal });
-    render(status, verdict(pipe, namedRows(result)));
-    if (result.rows.length > 0) {
-      card.append(resultTable(result));
+    const rows = namedRows(result);
+    // A row without a device summarizes a region.
+    const summaries = rows.filter((row) => row.Region !== null && !row.Device);
+    render(
+      status,
+      verdict(pipe, rows),
+      summaries.map(({ Region, Note }) => h("p", { class: "muted" }, `Region ${Region}: ${Note}`)),
+    );
+    const differing = result.rows.filter((_row, i) => rows[i]?.Device);
+    if (differing.length > 0) {
+      card.append(resultTable({ ...result, rows: differing }));
     }
   }
 

@@ -38,11 +38,14 @@ function toCsv({ columns, rows }) {
   return BYTE_ORDER_MARK + lines.map((fields) => `${fields.join(",")}\r\n`).join("");
 }
 
-/** @param {import("../app/api.js").Result} result */
-export function downloadCsv(result) {
+/**
+ * @param {import("../app/api.js").Result} result
+ * @param {string} name of the file, without its extension
+ */
+export function downloadCsv(result, name) {
   const link = document.createElement("a");
   link.href = URL.createObjectURL(new Blob([toCsv(result)], { type: "text/csv;charset=utf-8" }));
-  link.download = result.truncated ? `result-first-${result.rows.length}-rows.csv` : "result.csv";
+  link.download = result.truncated ? `${name}-first-${result.rows.length}-rows.csv` : `${name}.csv`;
   link.click();
   URL.revokeObjectURL(link.href);
 }

@@ -1,6 +1,7 @@
 /** @file The SQL editor: a transparent text area over a colored copy of its text, in which errors are marked. */
 import { highlight } from "../sql/highlight.js";
 import { h } from "../ui/dom.js";
+import { Completion } from "./completion.js";
 
 /** @typedef {import("../sql/script.js").Span} Span */
 
@@ -14,6 +15,7 @@ export class Editor {
     spellcheck: "false",
   });
   #copy = h("pre", { "aria-hidden": "true" });
+  #completion = new Completion(this.#input, (offset) => this.#locate(offset));
   #onChange;
 
   /**
@@ -22,12 +24,23 @@ export class Editor {
    */
   constructor(text, { onChange, onRun }) {
     this.#onChange = onChange;
-    this.element = h("div", { class: "editor" }, h("div", {}, this.#copy, this.#input));
-    this.#input.oninput = () => this.#changed();
+    this.element = h(
+      "div",
+      { class: "editor" },
+      h("div", {}, this.#copy, this.#input),
+      this.#completion.element,
+    );
+    this.#input.oninput = () => {
+      this.#changed();
+      void this.#completion.update();
+    };
     this.#input.onkeydown = (event) => {
       if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) {
         event.preventDefault();
+        this.#completion.close();
         onRun();
+      } else if (this.#completion.handle(event)) {
+        event.preventDefault();
       }
     };
     this.text = text;
@@ -68,6 +81,25 @@ export class Editor {
 
   clearError() {
     this.#draw(null);
+  }
+
+  /**
+   * Returns where a character of the text is on the screen.
+   * @param {number} offset
+   */
+  #locate(offset) {
+    const nodes = document.createNodeIterator(this.#copy, NodeFilter.SHOW_TEXT);
+    let start = 0;
+    for (let node = nodes.nextNode(); node instanceof Text; node = nodes.nextNode()) {
+      if (offset < start + node.length) {
+        const range = new Range();
+        range.setStart(node, offset - start);
+        range.setEnd(node, offset - start + 1);
+        return range.getBoundingClientRect();
+      }
+      start += node.length;
+    }
+    return undefined;
   }
 
   #changed() {

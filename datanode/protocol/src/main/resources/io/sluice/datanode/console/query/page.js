@@ -1,8 +1,10 @@
 /** @file The query page: runs the statements in the editor, and shows the last result and the history. */
 import { ApiError, execute } from "../app/api.js";
+import { isDestructive } from "../sql/destructive.js";
 import { highlight } from "../sql/highlight.js";
 import { locateError, splitStatements, withoutPosition } from "../sql/script.js";
 import { button, pageHeader } from "../ui/controls.js";
+import { openForm } from "../ui/dialog.js";
 import { h, render } from "../ui/dom.js";
 import { plural } from "../ui/format.js";
 import { emptyState, errorNotice, loadingState, notice } from "../ui/states.js";
@@ -24,13 +26,31 @@ export function queryPage(_parameters, signal) {
   let current = new AbortController();
   let running = false;
 
-  async function run() {
+  function run() {
     const { text, selection } = editor;
     const script = text.slice(selection.start, selection.end);
     const statements = splitStatements(script);
     if (running || statements.length === 0) {
       return;
     }
+    const proceed = () => void runScript(text, selection);
+    const destructive = statements
+      .map(({ start, end }) => script.slice(start, end))
+      .filter(isDestructive);
+    if (destructive.length > 0) {
+      confirmStatements(destructive, proceed);
+    } else {
+      proceed();
+    }
+  }
+
+  /**
+   * @param {string} text of the editor
+   * @param {import("../sql/script.js").Span} selection the part to run
+   */
+  async function runScript(text, selection) {
+    const script = text.slice(selection.start, selection.end);
+    const statements = splitStatements(script);
     current.abort();
     current = new AbortController();
     const request = AbortSignal.any([signal, current.signal]);
@@ -132,4 +152,32 @@ export function queryPage(_parameters, signal) {
       output,
     ),
   );
+}
+
+/**
+ * @param {string[]} statements
+ * @param {() => void} onConfirmed
+ */
+function confirmStatements(statements, onConfirmed) {
+  openForm({
+    title:
+      statements.length === 1
+        ? "Run this statement?"
+        : `Run these ${statements.length} statements?`,
+    content: [
+      h(
+        "p",
+        {},
+        "This deletes or overwrites something, and cannot be undone. Nothing has run yet.",
+      ),
+      h(
+        "div",
+        { class: "statements" },
+        statements.map((sql) => h("div", { class: "snippet" }, h("code", {}, highlight(sql)))),
+      ),
+    ],
+    action: "Run anyway",
+    style: "danger",
+    onSubmit: async () => onConfirmed(),
+  });
 }

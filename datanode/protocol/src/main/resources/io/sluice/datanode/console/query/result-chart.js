@@ -1,8 +1,16 @@
 /** @file Shows the numeric columns of a result over time. */
+import { loadUnit } from "../explore/catalog.js";
+import { splitPath } from "../sql/quote.js";
+import { alignSeries } from "../ui/align.js";
 import { Chart, COLORS, swatch } from "../ui/chart.js";
 import { h } from "../ui/dom.js";
+import { formatValue } from "../ui/format.js";
 import { emptyState } from "../ui/states.js";
 import { isPlottable, plotValue } from "./values.js";
+
+/** A series, or an aggregate of one whose result has the unit of the series. */
+const SERIES_COLUMN =
+  /^(?:(root\..*)|(?:avg|sum|extreme|(?:min|max|first|last)_value)\((root\..*)\))$/is;
 
 /**
  * @param {import("../app/api.js").Result} result
@@ -11,11 +19,11 @@ import { isPlottable, plotValue } from "./values.js";
 export function resultChart({ columns, rows }, signal) {
   const plottable = [...columns.entries()].filter(([, { type }]) => isPlottable(type));
   const sorted = rows.toSorted(([a], [b]) => Number(a) - Number(b));
-  const times = sorted.map(([time]) => Number(time));
+  const rowTimes = sorted.map(([time]) => Number(time));
   if (
     columns[0]?.type !== "TIMESTAMP" ||
     plottable.length === 0 ||
-    new Set(times).size < times.length
+    new Set(rowTimes).size < rowTimes.length
   ) {
     return emptyState(
       "explore",
@@ -23,21 +31,33 @@ export function resultChart({ columns, rows }, signal) {
       "A chart needs a time column, a numeric column, and one row for each timestamp.",
     );
   }
-  const lines = plottable.slice(0, COLORS).map(([column, { name }], color) => ({
-    label: name,
-    color,
-    // A series has no value in the rows of other series. That must not interrupt its line.
-    values: sorted.map((row) => plotValue(row[column]) ?? undefined),
-    text: (/** @type {number} */ i) => sorted[i]?.[column] ?? "",
-  }));
-  const [first = 0, last = 0] = [times[0], times.at(-1)];
+  const drawn = plottable.slice(0, COLORS);
+  const distances = new Set(rowTimes.slice(1).map((time, i) => time - (rowTimes[i] ?? 0)));
+  // Each null of GROUP BY is a gap. A raw series is also null in the rows of other series.
+  const isWindows =
+    distances.size === 1 && drawn.every(([, { name }]) => !name.startsWith("root."));
+  const { times, aligned } = alignSeries(
+    drawn.map(([column]) =>
+      sorted.flatMap((row) => (row[column] ? [{ time: Number(row[0]), text: row[column] }] : [])),
+    ),
+    isWindows ? [...distances][0] : undefined,
+  );
+  const [first = 0, last = 0] = [rowTimes[0], rowTimes.at(-1)];
   const whole = first < last ? { from: first, to: last } : { from: first - 1000, to: last + 1000 };
+  /** @type {import("../ui/chart.js").Line[]} */
+  let lines = [];
   const chart = new Chart(
     { label: "Chart of the result", onZoom: (zoomed) => chart.draw(times, lines, zoomed ?? whole) },
     signal,
   );
-  chart.draw(times, lines, whole);
-  const omitted = plottable.length - lines.length;
+  Promise.all(drawn.map(([, column], i) => toLine(column, i, aligned[i] ?? [], signal))).then(
+    (loaded) => {
+      lines = loaded;
+      chart.draw(times, lines, whole);
+    },
+    () => {},
+  );
+  const omitted = plottable.length - drawn.length;
   return h(
     "div",
     { class: "result-chart" },
@@ -45,8 +65,31 @@ export function resultChart({ columns, rows }, signal) {
     h(
       "div",
       { class: "legend" },
-      lines.map(({ color, label }) => h("span", {}, swatch(color), label)),
+      drawn.map(([, { name }], color) => h("span", {}, swatch(color), name)),
       omitted > 0 && h("span", { class: "muted" }, `${omitted} more not drawn`),
     ),
   );
+}
+
+/**
+ * Fails only if the signal is aborted.
+ * @param {import("../app/api.js").Column} column
+ * @param {number} color
+ * @param {({text: string} | null | undefined)[]} points
+ * @param {AbortSignal} signal
+ * @returns {Promise<import("../ui/chart.js").Line>}
+ */
+async function toLine({ name, type }, color, points, signal) {
+  const path = SERIES_COLUMN.exec(name)?.slice(1).find(Boolean);
+  const unit = path ? await loadUnit(path, signal) : "";
+  signal.throwIfAborted();
+  return {
+    label: name,
+    color,
+    unit,
+    quantity: path ? splitPath(path).at(-1) : name.replace(/\(.*/s, ""),
+    binary: type === "BOOLEAN",
+    values: points.map((point) => point && plotValue(point.text)),
+    text: (i) => `${formatValue(points[i]?.text ?? "", type)} ${unit}`.trim(),
+  };
 }

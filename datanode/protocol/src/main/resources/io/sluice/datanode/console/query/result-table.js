@@ -1,6 +1,6 @@
 /** @file Shows any result as a table. */
 import { h, render } from "../ui/dom.js";
-import { formatCount, formatTime } from "../ui/format.js";
+import { formatCount, formatTime, formatValue } from "../ui/format.js";
 import { Table } from "../ui/table.js";
 import { isNumeric } from "./values.js";
 
@@ -9,13 +9,15 @@ const COLUMNS_MAX = 200;
 /** @param {import("../app/api.js").Result} result */
 export function resultTable({ columns, rows }) {
   const element = h("div", { class: "result-table" });
+  // SELECT LAST returns its values as text, with their type in another column.
+  const isLast = columns.map(({ name }) => name).join() === "Time,Timeseries,Value,DataType";
   /** @type {Table<(string | null)[]>} */
   const table = new Table({
     label: "Result",
     columns: columns.slice(0, COLUMNS_MAX).map(({ name, type }, i) => ({
       title: name,
       style: styleOf(type),
-      cell: (row) => cell(row[i] ?? null, type),
+      cell: (row) => cell(row[i] ?? null, isLast && name === "Value" ? (row[i + 1] ?? type) : type),
     })),
     redraw: draw,
   });
@@ -49,5 +51,6 @@ function cell(value, type) {
   if (value === null) {
     return h("span", { class: "null" }, "null");
   }
-  return type === "TIMESTAMP" ? h("time", { title: value }, formatTime(value)) : value;
+  const shown = type === "TIMESTAMP" ? formatTime(value) : formatValue(value, type);
+  return shown === value ? value : h("span", { title: value }, shown);
 }

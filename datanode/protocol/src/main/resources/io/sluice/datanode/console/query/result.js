@@ -38,7 +38,10 @@ export function resultView(result, elapsedMs, signal) {
         "div",
         { class: "row end" },
         segments("View", ["Table", "Chart"], view, show),
-        button("Download CSV", () => downloadCsv(result), { icon: "download", disabled: isEmpty }),
+        button("Download CSV", () => downloadCsv(result, "result"), {
+          icon: "download",
+          disabled: isEmpty,
+        }),
       ),
     );
     if (isEmpty) {

@@ -46,3 +46,17 @@ export function quotePath(path) {
   const suffix = quoteSuffix(path);
   return suffix ? `root.${suffix}` : "root";
 }
+
+/**
+ * Returns a path in which `*` and `**` are wildcards. A node with a wildcard cannot be quoted, so one that also has
+ * special characters stands for itself.
+ * @param {string} pattern begins with `root`
+ */
+export function quotePattern(pattern) {
+  const nodes = splitPath(pattern)
+    .slice(1)
+    .map((node) =>
+      node.includes("*") && /^[\p{L}\p{N}_*]+$/u.test(node) ? node : quoteName(nodeName(node)),
+    );
+  return ["root", ...nodes].join(".");
+}

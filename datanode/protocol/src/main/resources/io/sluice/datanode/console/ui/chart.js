@@ -15,6 +15,9 @@ import { formatTime } from "./format.js";
  * @property {number} color an index into the theme's palette
  * @property {Values} values
  * @property {Values} [lows] if present, the area between `lows` and `values` is filled
+ * @property {string} [unit] lines with the same unit share an axis
+ * @property {string} [quantity] stands in for a missing unit, unless that would take too many axes
+ * @property {boolean} [binary] whether the values are 0 and 1, for false and true
  * @property {(index: number) => string} text the value as the tooltip shows it
  */
 
@@ -22,15 +25,23 @@ import { formatTime } from "./format.js";
  * @typedef {object} ChartOptions
  * @property {string} label describes the chart for screen readers
  * @property {(value: number) => string} [formatAmount] for amounts, whose axis starts at zero
- * @property {boolean} [binary] whether the values are 0 and 1, for false and true
+ * @property {string} [cursorGroup] charts of the same group share their cursor
  * @property {(interval: Interval | null) => void} [onZoom] null resets the zoom
  */
 
 /** The number of colors in the theme's palette. */
 export const COLORS = 8;
 
+/** With more lines, the tooltip lists those that are closest to the pointer. */
+const TOOLTIP_LINES_MAX = 8;
+
+/** If the lines without a unit have more quantities than this, they all share one axis. */
+const QUANTITIES_MAX = 3;
+
 const FONT = "11px Inter, system-ui, sans-serif";
 const AXIS_NUMBER = new Intl.NumberFormat("en", { maximumSignificantDigits: 15 });
+const BINARY = "binary";
+const [RIGHT, LEFT] = [1, 3];
 const [SECOND, MINUTE, DAY] = [1000, 60_000, 86_400_000];
 
 /** For each tick spacing: the label, and the labels at the start of a year, month, day, hour, minute and second. */
@@ -84,10 +95,19 @@ export class Chart {
 
   /**
    * @param {number[]} times ascending
-   * @param {Line[]} lines the same lines in every call, with new values
+   * @param {Line[]} given
    * @param {Interval} interval the part of the time axis to show
    */
-  draw(times, lines, interval) {
+  draw(times, given, interval) {
+    const quantities = new Set(
+      given.filter(({ unit, binary }) => !unit && !binary).map(({ quantity }) => quantity),
+    );
+    const lines =
+      quantities.size > QUANTITIES_MAX ? given.map((line) => ({ ...line, quantity: "" })) : given;
+    if (layoutOf(lines) !== layoutOf(this.#lines)) {
+      this.#plot?.destroy();
+      this.#plot = null;
+    }
     this.#lines = lines;
     this.#interval = interval;
     /** @type {uPlot.AlignedData} */
@@ -113,7 +133,8 @@ export class Chart {
 
   /** @returns {uPlot.Options} */
   #plotOptions() {
-    const { formatAmount, binary, onZoom } = this.#options;
+    const { formatAmount, cursorGroup, onZoom } = this.#options;
+    const byScale = [...Map.groupBy(this.#lines, scaleOf)];
     /** @type {uPlot.Series[]} */
     const series = [{}];
     /** @type {uPlot.Band[]} */
@@ -122,7 +143,10 @@ export class Chart {
       series.push(this.#series(line));
       if (line.lows) {
         series.push(this.#series(line));
-        bands.push({ series: [series.length - 2, series.length - 1], fill: colorOf(line, "80") });
+        bands.push({
+          series: [series.length - 2, series.length - 1],
+          fill: colorOf(line, this.#lines.length > 1 ? "40" : "80"),
+        });
       }
     }
     return {
@@ -130,14 +154,29 @@ export class Chart {
       ms: 1,
       padding: [12, 20, 0, 0],
       legend: { show: false },
-      cursor: { y: false, drag: { x: Boolean(onZoom), setScale: false, dist: 4 } },
+      cursor: {
+        y: false,
+        drag: { x: Boolean(onZoom), setScale: false, dist: 4 },
+        ...(cursorGroup && { sync: { key: cursorGroup, filters: { pub: isCursorEvent } } }),
+      },
       scales: {
         x: { range: () => [this.#interval.from, this.#interval.to] },
-        y: valueScale(this.#options),
+        ...Object.fromEntries(byScale.map(([scale]) => [scale, valueScale(scale, formatAmount)])),
       },
       axes: [
         { ...axisStyle(), space: 84, size: 40, values: TIME_LABELS },
-        binary ? binaryAxis() : valueAxis(formatAmount),
+        ...byScale.map(([scale, lines], i) => ({
+          ...(scale === BINARY ? binaryAxis() : valueAxis(formatAmount, lines[0]?.unit)),
+          ...(i > 0 && { grid: { show: false } }),
+          ...(byScale.length > 1 &&
+            scale !== BINARY &&
+            !lines[0]?.unit && { label: lines[0]?.quantity, labelFont: FONT, labelSize: 16 }),
+          ...(byScale.length > 1 &&
+            lines.length === 1 &&
+            lines[0] && { stroke: colorOf(lines[0]) }),
+          scale,
+          side: i % 2 === 0 ? LEFT : RIGHT,
+        })),
       ],
       series,
       bands,
@@ -153,32 +192,41 @@ export class Chart {
    * @returns {uPlot.Series}
    */
   #series(line) {
-    const { formatAmount, binary } = this.#options;
+    const { formatAmount } = this.#options;
     return {
+      scale: scaleOf(line),
       stroke: colorOf(line),
       fill: formatAmount && colorOf(line, "1f"),
       width: 1.25,
-      ...(binary && { paths: uPlot.paths.stepped?.({ align: 1 }) }),
+      ...(line.binary && { paths: uPlot.paths.stepped?.({ align: 1 }) }),
       points: { size: 4, fill: colorOf(line), space: 20, filter: isolatedPoints },
     };
   }
 
   /** @param {uPlot} plot */
   #showTooltip(plot) {
-    const { idx: index, left = -1 } = plot.cursor;
+    const { idx: index, left = -1, top = 0 } = plot.cursor;
     const time = typeof index === "number" ? plot.data[0][index] : undefined;
     this.#tooltip.hidden = time === undefined || left < 0;
     if (typeof index !== "number" || time === undefined) {
       return;
     }
+    const entries = this.#lines.flatMap((line) => {
+      const at = pointAt(line.values, index);
+      const y = plot.valToPos(line.values[at] ?? 0, scaleOf(line));
+      return at < 0 ? [] : [{ line, at, distance: Math.abs(y - top) }];
+    });
+    const omitted = entries.length - TOOLTIP_LINES_MAX;
+    if (omitted > 0) {
+      entries.sort((a, b) => a.distance - b.distance).splice(TOOLTIP_LINES_MAX);
+    }
     render(
       this.#tooltip,
-      h("time", {}, formatTime(time)),
-      this.#lines
-        .filter(({ values }) => typeof values[index] === "number")
-        .map(({ color, label, text }) =>
-          h("div", {}, swatch(color), h("span", {}, label), h("strong", {}, text(index))),
-        ),
+      h("time", {}, formatTime(Math.floor(time))),
+      entries.map(({ line: { color, label, text }, at }) =>
+        h("div", {}, swatch(color), h("span", {}, label), h("strong", {}, text(at))),
+      ),
+      omitted > 0 && h("div", { class: "muted" }, `${omitted} more`),
     );
     const onRight = left > plot.over.clientWidth / 2;
     this.#tooltip.style.left = `${left}px`;
@@ -205,12 +253,48 @@ function colorOf(line, opacity = "") {
   return () => themeColor(`color-${line.color % COLORS}`) + opacity;
 }
 
+/** @param {Line} line */
+function scaleOf({ binary, unit, quantity = "" }) {
+  if (binary) {
+    return BINARY;
+  }
+  return unit ? `unit ${unit}` : `quantity ${quantity}`;
+}
+
 /**
- * @param {ChartOptions} options
+ * Describes what uPlot cannot change in an existing plot.
+ * @param {Line[]} lines
+ */
+function layoutOf(lines) {
+  return JSON.stringify(lines.map((line) => [line.color, scaleOf(line)]));
+}
+
+/**
+ * Only the chart under the pointer may zoom, so clicks are not shared.
+ * @param {string} type
+ */
+function isCursorEvent(type) {
+  return type === "mousemove";
+}
+
+/**
+ * Returns the index of the point from which a line runs through a position, or -1 if the line is interrupted there.
+ * @param {Values} values
+ * @param {number} index
+ */
+function pointAt(values, index) {
+  const before = values.findLastIndex((value, i) => i <= index && value !== undefined);
+  const after = values.find((value, i) => i >= index && value !== undefined);
+  return typeof values[before] === "number" && typeof after === "number" ? before : -1;
+}
+
+/**
+ * @param {string} scale
+ * @param {ChartOptions["formatAmount"]} formatAmount
  * @returns {uPlot.Scale}
  */
-function valueScale({ binary, formatAmount }) {
-  if (binary) {
+function valueScale(scale, formatAmount) {
+  if (scale === BINARY) {
     return { range: [-0.2, 1.2] };
   }
   return formatAmount ? { range: (_plot, _min, max) => [0, Math.max(max * 1.15, 3)] } : {};
@@ -233,14 +317,15 @@ function axisStyle() {
 
 /**
  * @param {ChartOptions["formatAmount"]} formatAmount
+ * @param {string | undefined} unit
  * @returns {uPlot.Axis}
  */
-function valueAxis(formatAmount) {
+function valueAxis(formatAmount, unit) {
   const format = formatAmount ?? formatNumber;
   return {
     ...axisStyle(),
     space: 26,
-    values: (_plot, ticks) => ticks.map((tick) => format(tick)),
+    values: (_plot, ticks) => ticks.map((tick) => `${format(tick)} ${unit ?? ""}`.trim()),
     size: (_plot, labels) => Math.max(60, ...(labels ?? []).map(({ length }) => 16 + 7 * length)),
   };
 }
@@ -263,6 +348,7 @@ function isolatedPoints(plot, series, markAll) {
     return null;
   }
   const values = plot.data[series] ?? [];
-  const isGap = (/** @type {number} */ i) => i < 0 || i >= values.length || values[i] === null;
-  return [...values.keys()].filter((i) => !isGap(i) && isGap(i - 1) && isGap(i + 1));
+  const defined = [...values.keys()].filter((i) => values[i] !== undefined);
+  const isGap = (/** @type {number} */ n) => typeof values[defined[n] ?? -1] !== "number";
+  return defined.filter((_i, n) => !isGap(n) && isGap(n - 1) && isGap(n + 1));
 }

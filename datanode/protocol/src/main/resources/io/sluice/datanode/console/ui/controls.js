@@ -77,6 +77,14 @@ export function field(label, input, hint) {
 
 /**
  * @param {string} label
+ * @param {HTMLInputElement} input
+ */
+export function checkbox(label, input) {
+  return h("label", { class: "checkbox" }, input, label);
+}
+
+/**
+ * @param {string} label
  * @param {string} value
  * @param {(text: string) => void} onSearch called with the trimmed text after each change
  */

@@ -10,7 +10,7 @@ import { errorNotice } from "./states.js";
  * @param {string} title
  * @param {...Content} content
  */
-export function openDialog(title, ...content) {
+function openDialog(title, ...content) {
   const closed = new AbortController();
   /** @type {() => void} */
   const close = () => dialog.close();
@@ -28,6 +28,15 @@ export function openDialog(title, ...content) {
   document.body.append(dialog);
   dialog.showModal();
   return dialog;
+}
+
+/**
+ * Opens a dialog that only informs.
+ * @param {string} title
+ * @param {...Content} content
+ */
+export function showMessage(title, ...content) {
+  openDialog(title, h("div", { class: "stack" }, ...content));
 }
 
 /**
@@ -54,11 +63,24 @@ export function openForm({ title, content, action, style = "primary", onSubmit }
     } catch (error) {
       render(failure, errorNotice(error));
       submit.disabled = false;
+      submit.scrollIntoView({ block: "nearest" });
     }
   }
 
   const form = h("form", { class: "stack", onsubmit }, content, failure);
   form.append(h("footer", {}, cancel, submit));
   const dialog = openDialog(title, form);
-  (form.querySelector("input") ?? cancel).focus();
+  const first = form.querySelector("input, select");
+  (first instanceof HTMLElement ? first : cancel).focus();
+}
+
+/**
+ * Asks before an action that removes something.
+ * @param {string} title the question
+ * @param {string} consequence
+ * @param {string} action the label of the button
+ * @param {() => Promise<unknown>} onSubmit
+ */
+export function confirmAction(title, consequence, action, onSubmit) {
+  openForm({ title, content: h("p", {}, consequence), action, style: "danger", onSubmit });
 }

@@ -6,6 +6,7 @@ export const UNKNOWN = "–";
 
 const INTEGER = new Intl.NumberFormat("en", { maximumFractionDigits: 0 });
 const THREE_DIGITS = new Intl.NumberFormat("en", { maximumSignificantDigits: 3 });
+const VALUE_DIGITS = 6;
 const BYTE_UNITS = ["B", "kB", "MB", "GB", "TB", "PB"];
 
 /**
@@ -19,6 +20,22 @@ export function toNumber(text) {
 /** @param {Amount} value */
 export function formatCount(value) {
   return typeof value === "number" ? INTEGER.format(value) : UNKNOWN;
+}
+
+/**
+ * Rounds a FLOAT or DOUBLE to six significant digits, but keeps all digits before the decimal point.
+ * Values of other types are returned as they are.
+ * @param {string} text
+ * @param {string} type
+ */
+export function formatValue(text, type) {
+  const value = Number(text);
+  if ((type !== "FLOAT" && type !== "DOUBLE") || !Number.isFinite(value)) {
+    return text;
+  }
+  const isLarge = Math.abs(value) >= 10 ** VALUE_DIGITS && Math.abs(value) < 1e21;
+  const rounded = isLarge ? Math.round(value) : Number(value.toPrecision(VALUE_DIGITS));
+  return String(rounded);
 }
 
 /**
@@ -93,4 +110,21 @@ export function formatTime(timestamp) {
  */
 export function formatSecond(timestamp) {
   return formatTime(timestamp).replace(/\.\d+$/, "");
+}
+
+/**
+ * Reads a time that a SHOW statement has returned in the time zone UTC.
+ * @param {string | null | undefined} text
+ */
+export function parseUtc(text) {
+  return text ? Date.parse(`${text}Z`) : null;
+}
+
+/**
+ * Formats a time that a SHOW statement has returned in the time zone UTC.
+ * @param {string | null | undefined} text
+ */
+export function formatUtc(text) {
+  const time = parseUtc(text);
+  return time === null ? null : formatSecond(time);
 }

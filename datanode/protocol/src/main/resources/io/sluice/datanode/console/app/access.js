@@ -1,0 +1,25 @@
+/** @file Knows what the user may do. This only hides controls; the node checks every request. */
+import { fetchAccess } from "./api.js";
+
+/** @type {string[]} */
+let granted = [];
+
+/** @param {AbortSignal} signal */
+export async function loadAccess(signal) {
+  const access = await fetchAccess(signal);
+  granted = access.privileges;
+  return access;
+}
+
+/**
+ * Returns whether the user has all of these privileges on `root.**`.
+ * @param {...string} privileges
+ */
+export function may(...privileges) {
+  return privileges.every((privilege) => granted.includes(privilege));
+}
+
+/** Returns whether the user may run SHOW CLUSTER. */
+export function maySeeCluster() {
+  return may("READ_TIMESERIES") || may("MAINTAIN");
+}

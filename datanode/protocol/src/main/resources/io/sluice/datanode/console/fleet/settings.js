@@ -1,0 +1,201 @@
+/** @file Shows and changes the settings of edges with ALTER SENDERS. */
+import { may } from "../app/access.js";
+import { execute } from "../app/api.js";
+import { quoteName, quoteText } from "../sql/quote.js";
+import { button, definitions } from "../ui/controls.js";
+import { confirmAction, openForm } from "../ui/dialog.js";
+import { h } from "../ui/dom.js";
+import { emptyState } from "../ui/states.js";
+import { Table } from "../ui/table.js";
+import { loadSenders } from "./senders.js";
+import { edgeTarget } from "./target.js";
+import { liveView, showRows, timeColumn } from "./view.js";
+
+/**
+ * @typedef {import("./senders.js").Sender} Sender
+ * @typedef {import("../app/api.js").Row} Row
+ * @typedef {{name: string, label: string, example?: string, fallback?: string}} Attribute
+ *   `fallback` is the default, which an empty field stands for. Without one, a value is required.
+ */
+
+/** @type {Attribute[]} */
+const ATTRIBUTES = [
+  { name: "selection", label: "Selection", example: "root.plant.**, root.lab.*" },
+  { name: "priority", label: "Priority", example: "root.plant.alarms.**", fallback: "" },
+  { name: "backlog_order", label: "Backlog order", example: "live_first", fallback: "in_order" },
+  { name: "compression", label: "Compression", example: "zstd", fallback: "none" },
+  {
+    name: "rate_limit_bytes_per_second",
+    label: "Rate limit (bytes/s)",
+    example: "8000",
+    fallback: "0",
+  },
+  { name: "byte_budget", label: "Byte budget", example: "500MB/day", fallback: "" },
+  { name: "rate_schedule", label: "Rate schedule", example: "mon-fri 08-18 8000", fallback: "" },
+  { name: "time_zone", label: "Time zone", example: "Europe/Berlin", fallback: "UTC" },
+  { name: "linger_ms", label: "Linger (ms)", example: "1000", fallback: "0" },
+  { name: "heartbeat_interval_seconds", label: "Heartbeat (s)", example: "120", fallback: "30" },
+  { name: "host", label: "Receiver's host", example: "cloud.example.com" },
+  { name: "port", label: "Receiver's port", example: "6667" },
+];
+
+/**
+ * Returns the settings that an edge has reported. It omits those that have their default.
+ * @param {Sender | null} sender
+ */
+function reportedBy(sender) {
+  const pairs = (sender?.row.Settings ?? "").matchAll(/(\w+)='((?:[^']|'')*)'/g);
+  return new Map([...pairs].map(([, name, value = ""]) => [name, value.replaceAll("''", "'")]));
+}
+
+/** @param {Sender} sender */
+export function settingsList(sender) {
+  const reported = reportedBy(sender);
+  return definitions("facts", [
+    ["Widest selection", sender.row.ManagedSelection],
+    ...ATTRIBUTES.map(
+      ({ name, label, fallback }) =>
+        /** @type {[string, string | HTMLElement]} */ ([
+          label,
+          reported.get(name) ??
+            h("span", { class: "muted" }, fallback && fallback !== "0" ? fallback : "none"),
+        ]),
+    ),
+  ]);
+}
+
+/**
+ * A row of the form. Typing ticks it, and only ticked rows are sent.
+ * @param {Attribute} attribute
+ * @param {string | undefined} value
+ */
+function attributeRow({ name, label, example, fallback }, value) {
+  const ticked = h("input", { type: "checkbox", "aria-label": `Change ${label}` });
+  const input = h("input", {
+    name,
+    value,
+    "aria-label": label,
+    placeholder: `such as ${example}`,
+    autocomplete: "off",
+    spellcheck: "false",
+  });
+  ticked.onchange = () => (input.required = ticked.checked && fallback === undefined);
+  input.oninput = () => {
+    ticked.checked = true;
+    input.required = fallback === undefined;
+  };
+  return {
+    elements: [h("label", { class: "checkbox" }, ticked, label), input],
+    assignment: () =>
+      ticked.checked && `${name}=${quoteText(input.value.trim() || (fallback ?? ""))}`,
+  };
+}
+
+/**
+ * @param {Sender | null} sender null asks which edges to change
+ * @param {() => Promise<void>} onChanged
+ */
+export function changeSettings(sender, onChanged) {
+  const target = edgeTarget(sender);
+  const reported = reportedBy(sender);
+  const rows = ATTRIBUTES.map((attribute) => attributeRow(attribute, reported.get(attribute.name)));
+  openForm({
+    title: `Change the settings of ${target.name}`,
+    content: [
+      target.element,
+      h(
+        "div",
+        { class: "attributes" },
+        rows.map(({ elements }) => elements),
+      ),
+      h(
+        "small",
+        {},
+        "Only ticked settings change. An empty field restores the default.",
+        !sender && " The settings also apply to edges that join later.",
+      ),
+    ],
+    action: "Apply",
+    onSubmit: async () => {
+      const assignments = rows.map(({ assignment }) => assignment()).filter(Boolean);
+      if (assignments.length === 0) {
+        throw new Error("Change at least one setting.");
+      }
+      await target.send(
+        `ALTER SENDERS ${target.quoted()}${pipeClause(sender?.row)} SET ${assignments.join(", ")}`,
+        onChanged,
+      );
+    },
+  });
+}
+
+/** @param {Row | undefined} row */
+function pipeClause(row) {
+  return row?.Pipe ? ` PIPE ${quoteName(row.Pipe)}` : "";
+}
+
+/**
+ * Returns the stored settings, each with the `Name` of its edge if it was made for a cluster ID.
+ * @param {AbortSignal} signal
+ * @returns {Promise<Row[]>}
+ */
+async function loadStored(signal) {
+  const [settings, senders] = await Promise.all([
+    showRows("SHOW SENDER SETTINGS", signal),
+    loadSenders(signal),
+  ]);
+  const names = new Map(senders.map(({ name, row }) => [row.ClusterId, name]));
+  return settings.map((row) => ({ ...row, Name: names.get(row.Senders) }));
+}
+
+/** @type {import("./view.js").ViewFactory} */
+export function settingsView(_parameters, signal) {
+  const view = liveView(loadStored, content, signal);
+  /** @type {Table<Row>} */
+  const table = new Table({
+    label: "Stored settings",
+    columns: [
+      { title: "Edges", style: "name", cell: (row) => row.Name ?? row.Senders },
+      { title: "Pipe", style: "muted", cell: (row) => row.Pipe ?? "all" },
+      { title: "Attribute", cell: (row) => row.Attribute },
+      { title: "Value", style: "wrap", cell: (row) => row.Value },
+      { title: "User", cell: (row) => row.User },
+      timeColumn("Time", "Time"),
+      {
+        title: "",
+        style: "action",
+        cell: (row) => may("CREATE_PIPE") && button("Withdraw", () => withdraw(row, view.refresh)),
+      },
+    ],
+    redraw: view.draw,
+  });
+
+  /** @param {Row[]} rows */
+  function content(rows) {
+    return rows.length > 0
+      ? h("section", { class: "card" }, table.view(rows))
+      : emptyState(
+          "fleet",
+          "No stored settings",
+          "Settings that you change are kept here for edges that are offline or join later.",
+        );
+  }
+
+  return view;
+}
+
+/**
+ * @param {Row} row of SHOW SENDER SETTINGS
+ * @param {() => Promise<void>} onWithdrawn
+ */
+function withdraw(row, onWithdrawn) {
+  confirmAction(
+    `Withdraw ${row.Attribute} for ${row.Name ?? row.Senders}?`,
+    "This also withdraws it for names that the pattern matches. Edges that have applied the setting keep its value.",
+    "Withdraw",
+    () =>
+      execute(
+        `ALTER SENDERS ${quoteText(row.Senders ?? "")}${pipeClause(row)} RESET ${quoteName(row.Attribute ?? "")}`,
+      ).then(onWithdrawn),
+  );
+}

@@ -1,0 +1,63 @@
+/** @file Chooses the edges of a change or a request, and reports how many it reaches. */
+import { selectRows } from "../app/api.js";
+import { quoteText } from "../sql/quote.js";
+import { field } from "../ui/controls.js";
+import { showMessage } from "../ui/dialog.js";
+import { h } from "../ui/dom.js";
+import { formatCount, plural } from "../ui/format.js";
+import { notice } from "../ui/states.js";
+
+/**
+ * Returns the part of a form that names the edges. One edge is named by its ID, because names need not be unique.
+ * @param {import("./senders.js").Sender | null} sender null asks for a pattern
+ */
+export function edgeTarget(sender) {
+  const pattern = h("input", {
+    name: "edges",
+    placeholder: "site*",
+    required: true,
+    autocomplete: "off",
+  });
+  return {
+    name: sender?.name ?? "edges",
+    element: !sender && field("Edges", pattern, "The name of an edge. * matches any characters."),
+    quoted: () => quoteText(sender ? (sender.row.ClusterId ?? "") : pattern.value.trim()),
+
+    /**
+     * Executes a statement that directs these edges. The page of one edge shows the outcome by itself.
+     * @param {string} statement
+     * @param {() => Promise<void>} onSent
+     */
+    async send(statement, onSent) {
+      const [counts = {}] = await selectRows(statement);
+      await onSent();
+      if (!sender) {
+        showCounts(counts);
+      }
+    },
+  };
+}
+
+/** @param {import("../app/api.js").Row} counts */
+function showCounts({ Senders, Unreachable, NotManaged, Note }) {
+  const [all, unreachable, notManaged] = [Number(Senders), Number(Unreachable), Number(NotManaged)];
+  showMessage(
+    `Accepted for ${plural(all, "edge")}`,
+    all === 0
+      ? notice("warn", Note)
+      : notice(
+          "ok",
+          "Each edge that is online gets this within two heartbeats. The list of edges shows what is pending or has failed.",
+        ),
+    unreachable > 0 &&
+      notice(
+        "info",
+        `Unreachable: ${formatCount(unreachable)}. Such an edge gets this when it returns.`,
+      ),
+    notManaged > 0 &&
+      notice(
+        "warn",
+        `Not opted in: ${formatCount(notManaged)}. Such an edge ignores this until its sink has the attribute managed_selection.`,
+      ),
+  );
+}

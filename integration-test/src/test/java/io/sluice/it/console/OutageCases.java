@@ -1,0 +1,55 @@
+package io.sluice.it.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.tools.bench.SimulatedSender;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/** The Fleet page after the edge has lost its power. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+abstract class OutageCases extends ConsoleSteps {
+  OutageCases(Setup setup) {
+    super(setup);
+  }
+
+  @Test
+  @Order(1)
+  void theUnpluggedEdgeIsTheFirstOfAThousand() throws Exception {
+    for (int site = 100; site < 1_099; site++) {
+      new SimulatedSender(site).heartbeat(fleet.cloud().clientAddress().getPort());
+    }
+
+    open(fleet.cloud(), "fleet");
+    browser.awaitText(".verdict", "1 of 1,000 edges needs attention", "site01 is silent");
+    assertThat(browser.text("tbody tr")).contains("site01", "Silent");
+    assertThat(browser.count("tbody tr")).isEqualTo(100);
+    screenshot("fleet");
+
+    browser.type("[type=search]", "SITE1098");
+    browser.awaitText("tbody tr", "site1098");
+    assertThat(browser.count("tbody tr")).isOne();
+  }
+
+  @Test
+  @Order(2)
+  void theEdgeHasAnOutageAndIsRevokedAndRemoved() throws Exception {
+    openEdge();
+    browser.awaitText("main .notice", "no contact for more than", "Check the edge's power");
+    browser.awaitText("[aria-label=Outages]", "Ongoing", "Silent");
+    screenshot("fleet-silent");
+
+    browser.press("Revoke");
+    browser.click("dialog .danger");
+    browser.awaitText(".page-header .badge", "Revoked");
+    screenshot("fleet-revoked");
+    open(fleet.cloud(), "fleet?state=Revoked");
+    browser.awaitText(".verdict", "All 999 edges are online");
+    browser.click("tbody a");
+    browser.press("Remove from list");
+    browser.click("dialog .danger");
+    browser.awaitText(".tiles", "0\nRevoked");
+  }
+}
