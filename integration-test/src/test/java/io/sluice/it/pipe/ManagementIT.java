@@ -174,9 +174,6 @@ class ManagementIT {
     cloud.maintain("restore", "--from", backups);
     cloud.start();
     assertThat(column(cloud, "SHOW SENDER OUTAGES", "Name")).contains("site2");
-    eventually(
-        () -> assertThat(column(cloud, "SELECT v FROM root.site1.summary.d", "Time")).hasSize(3));
-
     run(cloud, "DELETE FROM root.site2.summary.d.v WHERE time = 2");
     assertThat(request("VERIFY SENDERS '*'"))
         .matches("DONE equal.*\nDIFFERENT 1 missing, 0 changed and 0 extra rows.*");

@@ -239,6 +239,10 @@ final class PipeHeartbeats {
 
     @Override
     public void directed(UUID receiver, List<Directive> open) {
+      if (open.stream().anyMatch(Directive.Request.class::isInstance)) {
+        // The receiver may have been restored, which a feed learns only from a new session.
+        sender.connectNow(spec.number());
+      }
       management.direct(spec.number(), receiver, open);
     }
   }

@@ -315,6 +315,14 @@ public final class SyncSender implements AutoCloseable {
     heartbeats.manageBy(management);
   }
 
+  /** Makes the idle and the failing feeds of a running pipe connect now. */
+  synchronized void connectNow(long pipeNumber) {
+    PipeFeeds pipe = pipes.get(pipeNumber);
+    if (pipe != null && pipe.running() && !resting) {
+      pipe.all().forEach(Feed::run);
+    }
+  }
+
   /** Warns that another sender has written a device that this pipe sent earlier. */
   synchronized void overwritten(long pipeNumber, Frame.Shared shared) {
     PipeFeeds pipe = pipes.get(pipeNumber);

@@ -102,6 +102,7 @@ public final class DirectedPipes {
       throws StatusException {
     PipeInfo pipe = current(known);
     if (request.kind() != Directive.Kind.FETCH) {
+      verification.awaitConnected(pipe.getName());
       List<RegionReport> repaired =
           request.kind() == Directive.Kind.REPAIR
               ? verification.repairAll(pipe.getName(), progress)

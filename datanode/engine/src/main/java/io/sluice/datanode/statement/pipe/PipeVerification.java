@@ -12,6 +12,8 @@ import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.repair.CorruptFile;
+import io.sluice.common.thread.Backoff;
+import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.ShownTime;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
@@ -46,6 +48,9 @@ import org.apache.tsfile.enums.TSDataType;
 public final class PipeVerification {
   /** Limit of names in a note; further ones are counted. */
   private static final int NAMES_MAX = 5;
+
+  private static final long CONNECT_MS_MAX = 30_000;
+  private static final long POLL_MS = 200;
 
   private static final String NOTHING_COMPARED =
       "nothing compared: the pipe selects no database, so the receiver was not contacted";
@@ -82,6 +87,16 @@ public final class PipeVerification {
       return corrupt.result();
     }
     return table(name, zone, task, verifier::repair, PipeVerification::repaired);
+  }
+
+  /** Waits a while for all feeds to connect, so that their positions are those of the receiver. */
+  void awaitConnected(String name) throws StatusException {
+    Backoff backoff = Backoff.within(MonotonicClock.SYSTEM, CONNECT_MS_MAX, POLL_MS);
+    do {
+      backoff.pause(e -> new StatusException(StatusCode.PIPE_ERROR, "This node is closing.", e));
+    } while (!backoff.expired()
+        && running(name).getDetails().stream()
+            .anyMatch(detail -> detail.isSetFeed() && !detail.getFeed().isConnected()));
   }
 
   /** Runs VERIFY PIPE, and returns the report of each region. */
