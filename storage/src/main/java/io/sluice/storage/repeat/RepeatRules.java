@@ -15,6 +15,7 @@ import io.sluice.storage.region.image.Tombstones;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides which parts of a repeated changeset a region still applies. Performs no I/O.
@@ -65,18 +66,46 @@ public record RepeatRules(SourceProgress progress, long writtenAfter, long end) 
     List<TimeRange> times = new ArrayList<>();
     for (Hidden deletion : deletions) {
       if (deletion.route().isHere()) {
-        times.add(
+        times.addAll(
             progress
                 .markOf(deletion)
-                .map(mark -> timesOf(deletion, mark))
-                .orElseGet(() -> timesOfUnmarked(deletion, deletions)));
+                .map(mark -> timesOf(deletion, mark, deletions))
+                .orElseGet(() -> List.of(timesOfUnmarked(deletion, deletions))));
       }
     }
     return DeletedRanges.of(times);
   }
 
-  private TimeRange timesOf(Hidden deletion, SourceProgress.Mark mark) {
-    return writtenAfter < mark.index() ? deletion.range().intersect(mark.times()) : TimeRange.NONE;
+  /**
+   * A changeset that spans the mark also has points that arrived after the client's deletion. A
+   * later deletion of the source can have removed those, and relies on their being sent again.
+   */
+  private List<TimeRange> timesOf(Hidden deletion, SourceProgress.Mark mark, List<Hidden> all) {
+    if (writtenAfter >= mark.index()) {
+      return List.of();
+    }
+    List<TimeRange> times = List.of(deletion.range().intersect(mark.times()));
+    for (Hidden later : all) {
+      if (end > mark.index()
+          && later.atIndex() > deletion.atIndex()
+          && !later.route().isHere()
+          && progress.markOf(later).isPresent()) {
+        times = times.stream().flatMap(range -> without(range, later.range())).toList();
+      }
+    }
+    return times;
+  }
+
+  private static Stream<TimeRange> without(TimeRange range, TimeRange cut) {
+    return Stream.of(
+            cut.first() == Long.MIN_VALUE
+                ? TimeRange.NONE
+                : new TimeRange(Long.MIN_VALUE, cut.first() - 1),
+            cut.last() == Long.MAX_VALUE
+                ? TimeRange.NONE
+                : new TimeRange(cut.last() + 1, Long.MAX_VALUE))
+        .map(range::intersect)
+        .filter(part -> !part.empty());
   }
 
   /** An older deletion counts only if nothing else explains why a delivered point is missing. */

@@ -66,6 +66,39 @@ class ReceiverEditsTest extends SelectingClusters {
   }
 
   @Test
+  void pointsThatFollowedAClientsDeletionReturnAfterALateDeletion() throws Exception {
+    syncDeletions = false;
+    run(1);
+    write(edge, "temp", 1L, 1, 100);
+    awaitCaughtUp();
+    deleteSeries(edge, "temp");
+    write(edge, "rpm", 1L, 1);
+    awaitCaughtUp();
+    deleteSeries(cloud, "temp");
+    for (int time = 2; time < 11; time++) {
+      write(edge, "temp", 2L, time);
+      edge.flush();
+    }
+    awaitCaughtUp();
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () -> {
+              edge.confirmPipes();
+              return line(edge).image().files().size() < 5;
+            });
+
+    dropPipe();
+    syncDeletions = true;
+    write(edge, "rpm", 1L, 2);
+    edge.flush();
+    run(2);
+
+    await().atMost(PATIENCE).until(() -> pointsAtCloud().contains("rpm 2"));
+    assertThat(pointsAtCloud()).contains("temp 2", "temp 10");
+  }
+
+  @Test
   void aFileOfRowsThatWereStreamedBringsOnlyItsRest() throws Exception {
     sendAndEdit();
     write(edge, "temp", 2L, 7);
