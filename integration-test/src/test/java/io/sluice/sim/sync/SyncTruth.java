@@ -10,8 +10,10 @@ import io.sluice.sim.sync.SendingRegion.Entry;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Checks the following invariants, and fails the history if one is violated.
@@ -43,6 +45,9 @@ final class SyncTruth {
 
   /** The log index up to which deletions were reported as applied. */
   private long deletedTo;
+
+  /** The highest index after which a restore of the sender has lost entries. */
+  private long keptTo;
 
   private boolean compacted;
   private AssertionError broken;
@@ -78,6 +83,7 @@ final class SyncTruth {
 
   void senderLoses(SendingRegion now, SendingRegion copy) {
     stepsBack();
+    keptTo = Math.max(keptTo, copy.logEnd());
     for (Entry entry : now.log().subList((int) copy.logEnd(), (int) now.logEnd())) {
       for (Place place : touched(entry)) {
         lostAfter.put(place, copy.logEnd());
@@ -245,11 +251,24 @@ final class SyncTruth {
       for (Point point : entry.points()) {
         highest = Math.max(highest, point.value());
       }
-      if (entry.deletion() != null && !coveredLater(entry.deletion())) {
+      if (entry.deletion() != null
+          && !coveredLater(entry.deletion())
+          && unrepeated().noneMatch(entry.deletion()::equals)) {
         visible = visible == null ? target.visible() : visible;
         isGone(visible, entry.deletion(), highest);
       }
     }
+  }
+
+  /**
+   * Returns the deletions that a restored receiver may lack for good, because a restored sender
+   * does not repeat them (ADR 56).
+   */
+  private Stream<Deleted> unrepeated() {
+    List<Entry> log = edge.region().log();
+    return edge.world.faults.containsKey(SyncFault.RECEIVER_RESTORED)
+        ? log.stream().limit(keptTo).map(Entry::deletion).filter(Objects::nonNull)
+        : Stream.empty();
   }
 
   /** Whether a later, unreported deletion covers this one and is sent instead. */
@@ -288,7 +307,12 @@ final class SyncTruth {
     for (int series = 0; series < Point.SERIES; series++) {
       for (long time = 0; time < Point.TIMES; time++) {
         Place place = new Place(series, time);
-        if (!onlyOnALostTimeline(place) && !mayBeEither(place) && !cloud.edited(place)) {
+        boolean mayStay =
+            !wanted.containsKey(place) && unrepeated().anyMatch(deletion -> deletion.hits(place));
+        if (!onlyOnALostTimeline(place)
+            && !mayBeEither(place)
+            && !mayStay
+            && !cloud.edited(place)) {
           assertThat(there.get(place)).as("%s at rest", place).isEqualTo(wanted.get(place));
         }
       }
