@@ -131,7 +131,8 @@ class HonestStatusIT {
         () ->
             assertThat(column(copy, "SHOW CONFIGNODES", "InternalPort"))
                 .containsExactly(Integer.toString(copy.port("cn_internal_port"))));
-    copy.kill9();
+    // A clean stop writes a snapshot, without which the copy may recall the former address.
+    copy.stop();
     edge.start();
     eventually(
         () -> assertThat(column(edge, "SHOW PIPE p DETAILS", "Position")).doesNotContain("0"));

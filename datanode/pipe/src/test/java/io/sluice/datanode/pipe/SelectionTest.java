@@ -64,7 +64,8 @@ class SelectionTest extends SelectingClusters {
   @Test
   void aReleasedSeriesIsSentWithinTheSelectedTimes() throws Exception {
     write(cloud, "temp", 0.5, 1);
-    write(edge, "temp secret", 1L, 9, 10, 20);
+    // A DOUBLE cannot represent this value.
+    write(edge, "temp secret", Long.MAX_VALUE, 9, 10, 20);
     selectTemp(10, 19);
     run(1);
     assertAtCloud("temp 1");
