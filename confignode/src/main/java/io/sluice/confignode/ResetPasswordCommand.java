@@ -28,11 +28,7 @@ public final class ResetPasswordCommand {
   /** Reads the configuration from the same system properties as a node does. */
   public static void main(String[] arguments) {
     try {
-      Settings settings =
-          Settings.read(
-              Path.of(System.getProperty("sluice.conf", "conf")),
-              Path.of(System.getProperty("sluice.home", "")),
-              System.getenv());
+      Settings settings = Settings.ofThisProcess();
       String password =
           new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
       request(settings.folder(Parameters.CN_SYSTEM_DIR), password == null ? "" : password);

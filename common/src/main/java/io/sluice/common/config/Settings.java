@@ -42,6 +42,14 @@ public final class Settings {
     this.ignored = ignored.stream().distinct().toList();
   }
 
+  /** Reads the settings in the directories that the launcher has passed to this process. */
+  public static Settings ofThisProcess() throws IOException, SettingsException {
+    return read(
+        Path.of(System.getProperty("sluice.conf", "conf")),
+        Path.of(System.getProperty("sluice.home", "")),
+        System.getenv());
+  }
+
   /**
    * Reads the files in {@code folder}; a file that is not there leaves its parameters at their
    * defaults. {@link SystemFile} has the lowest precedence.

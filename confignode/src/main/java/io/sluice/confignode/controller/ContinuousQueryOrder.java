@@ -30,21 +30,19 @@ final class ContinuousQueryOrder {
         new Footprint(
             sources.stream().map(PathPattern::parse).toList(),
             targets.stream().map(PathPattern::parse).toList());
-    if (own.equals(known.remove(name))) {
-      known.put(name, own);
+    if (own.equals(known.put(name, own))) {
       return;
     }
     inputs.values().forEach(read -> read.remove(name));
     inputs.put(name, new HashSet<>());
     known.forEach(
         (other, paths) -> {
-          // Two queries that read each other's results have no order.
-          if (own.reads(paths) != paths.reads(own)) {
-            boolean after = own.reads(paths);
+          boolean after = own.reads(paths);
+          // Queries that read each other's results, or their own, have no order.
+          if (after != paths.reads(own)) {
             inputs.get(after ? name : other).add(after ? other : name);
           }
         });
-    known.put(name, own);
   }
 
   /** Returns whether a query reads the results of any of the others. */

@@ -40,11 +40,7 @@ public final class MqttDryRun {
   /** Takes a topic and a payload, which is read from standard input if it is {@code -}. */
   public static void main(String[] arguments) {
     try {
-      Settings settings =
-          Settings.read(
-              Path.of(System.getProperty("sluice.conf", "conf")),
-              Path.of(System.getProperty("sluice.home", "")),
-              System.getenv());
+      Settings settings = Settings.ofThisProcess();
       byte[] payload =
           arguments[1].equals("-")
               ? System.in.readNBytes(settings.get(MqttParameters.MESSAGE_BYTES_MAX) + 1)

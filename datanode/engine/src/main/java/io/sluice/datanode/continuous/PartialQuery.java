@@ -45,8 +45,10 @@ final class PartialQuery {
     this.all = all;
     if (query.byDevice() && !devicesVary() && query.orderBy().isEmpty()) {
       List<String> devices = positionedDevices();
-      for (int i = 0; devices.size() == statement.targets().size() && i < devices.size(); i++) {
-        deviceTargets.put(devices.get(i), statement.targets().get(i));
+      if (devices.size() == statement.targets().size()) {
+        for (int i = 0; i < devices.size(); i++) {
+          deviceTargets.put(devices.get(i), statement.targets().get(i));
+        }
       }
     }
   }
@@ -73,6 +75,10 @@ final class PartialQuery {
 
   private static String deviceOf(PathPattern series) {
     return String.join(".", series.nodes().subList(0, series.nodes().size() - 1));
+  }
+
+  private static String measurementOf(Expression.Path path) {
+    return path.nodes().get(path.nodes().size() - 1);
   }
 
   /** Repeats each column of one path for each prefix, as the query does when it runs. */
@@ -150,9 +156,7 @@ final class PartialQuery {
         .allMatch(
             path ->
                 query.byDevice()
-                    ? !PathPattern.of(
-                            path.nodes().subList(path.nodes().size() - 1, path.nodes().size()))
-                        .hasWildcard()
+                    ? !PathPattern.of(List.of(measurementOf(path))).hasWildcard()
                     : patterns(path).size() == 1 && !patterns(path).get(0).hasWildcard());
   }
 
@@ -186,7 +190,7 @@ final class PartialQuery {
   /** With ALIGN BY DEVICE, a condition applies to each device, however deep it is. */
   private List<PathPattern> conditionPatterns(Expression.Path path) {
     return query.byDevice()
-        ? List.of(PathPattern.of(List.of("root", "**", path.nodes().get(path.nodes().size() - 1))))
+        ? List.of(PathPattern.of(List.of("root", "**", measurementOf(path))))
         : patterns(path);
   }
 

@@ -90,7 +90,9 @@ public final class StartedRuns implements ContinuousRuns, AutoCloseable {
   public ContinuousQueryRunResp run(ContinuousQueryRun wanted) throws StatusException {
     Started started = started(wanted);
     try {
-      started.done.get(WAIT_MS, TimeUnit.MILLISECONDS);
+      ContinuousQueryRunResp answer = started.done.get(WAIT_MS, TimeUnit.MILLISECONDS);
+      forget(started);
+      return answer;
     } catch (TimeoutException e) {
       throw new StatusException(StatusCode.STILL_WORKING, "the run goes on", e);
     } catch (InterruptedException e) {
@@ -103,8 +105,6 @@ public final class StartedRuns implements ContinuousRuns, AutoCloseable {
       }
       throw new IllegalStateException(e.getCause());
     }
-    forget(started);
-    return started.done.join();
   }
 
   private synchronized Started started(ContinuousQueryRun wanted) {

@@ -12,7 +12,6 @@ import io.sluice.datanode.join.RequestFile.State;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,11 +39,7 @@ public record EnrolCommands(
   public static void main(String[] arguments) throws InterruptedException {
     int status;
     try {
-      Settings settings =
-          Settings.read(
-              Path.of(System.getProperty("sluice.conf")),
-              Path.of(System.getProperty("sluice.home")),
-              System.getenv());
+      Settings settings = Settings.ofThisProcess();
       status =
           new EnrolCommands(settings, System.getenv(), System.out, System.err)
               .run(

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A file with a deletion to be sent. */
-record OutgoingDeletion(OutgoingFile file) implements ChangesetFile {
+record OutgoingDeletion(OutgoingFile file) implements EncodedChangeset {
 
   /**
    * @param target does not exist
@@ -24,21 +24,6 @@ record OutgoingDeletion(OutgoingFile file) implements ChangesetFile {
   @Override
   public Frame.Content content() {
     return Frame.Content.DELETION;
-  }
-
-  @Override
-  public Path path() {
-    return file.path();
-  }
-
-  @Override
-  public long lengthBytes() {
-    return file.lengthBytes();
-  }
-
-  @Override
-  public int crc32c() {
-    return file.crc32c();
   }
 
   @Override
@@ -61,10 +46,5 @@ record OutgoingDeletion(OutgoingFile file) implements ChangesetFile {
             .flatMap(one -> one.measurements().stream().map(name -> one.device() + "." + name))
             .toList();
     return Optional.of(new DeletedPoints(deletion.range(), deletion.series(), paths));
-  }
-
-  @Override
-  public void close() {
-    file.close();
   }
 }

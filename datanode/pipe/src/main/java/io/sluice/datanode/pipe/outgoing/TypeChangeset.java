@@ -14,17 +14,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /** A file with a change of a data type: {@code docs/formats/type-changeset.md}. */
-public final class TypeChangeset implements ChangesetFile {
+public record TypeChangeset(OutgoingFile file, TypeChange change) implements EncodedChangeset {
   private static final int MAGIC = 0x534C5459;
   private static final short VERSION = 1;
-
-  private final OutgoingFile file;
-  private final TypeChange change;
-
-  private TypeChangeset(OutgoingFile file, TypeChange change) {
-    this.file = file;
-    this.change = change;
-  }
 
   static TypeChangeset write(Path target, TypeChange change) throws IOException {
     var bytes = new ByteArrayOutputStream();
@@ -64,29 +56,9 @@ public final class TypeChangeset implements ChangesetFile {
   }
 
   @Override
-  public Path path() {
-    return file.path();
-  }
-
-  @Override
-  public long lengthBytes() {
-    return file.lengthBytes();
-  }
-
-  @Override
-  public int crc32c() {
-    return file.crc32c();
-  }
-
-  @Override
   public ChangesetFile withPrefix(PathPrefix prefix) throws IOException {
     return write(
         file.prefixedPath(),
         new TypeChange(prefix.map(change.device()), change.spec(), change.route()));
-  }
-
-  @Override
-  public void close() {
-    file.close();
   }
 }

@@ -67,12 +67,7 @@ class FetchedPointsTest {
         InProcessCluster.start(folder.resolve("box"), 1, PipeNode.factory(1))) {
       PipeNode node = cluster.node(1);
       node.write(row(DEVICE, "s", 2, -1), DEVICE);
-      var points =
-          new FetchedPoints(
-              node.clusterRegions,
-              new TsFileSealer(SealOptions.DEFAULT),
-              folder,
-              UUID.randomUUID());
+      var points = fetchedInto(node);
       points.add(SERIES, sevens());
       points.flush();
 
@@ -87,12 +82,7 @@ class FetchedPointsTest {
         InProcessCluster.start(folder.resolve("box"), 1, PipeNode.factory(1))) {
       PipeNode node = cluster.node(1);
       node.write(row(DEVICE, "s", 2, -1), DEVICE);
-      var points =
-          new FetchedPoints(
-              node.clusterRegions,
-              new TsFileSealer(SealOptions.DEFAULT),
-              folder,
-              UUID.randomUUID());
+      var points = fetchedInto(node);
       var remote =
           new StoredSeries(
               DEVICE, "s", true, TSDataType.DOUBLE, TSEncoding.GORILLA, CompressionType.LZ4);
@@ -108,5 +98,10 @@ class FetchedPointsTest {
 
   private static PointBatch sevens() {
     return new PointBatch(TSDataType.INT64, new long[] {1, 2, 3}, new long[] {7, 7, 7}, 3);
+  }
+
+  private FetchedPoints fetchedInto(PipeNode node) {
+    return new FetchedPoints(
+        node.clusterRegions, new TsFileSealer(SealOptions.DEFAULT), folder, UUID.randomUUID());
   }
 }
