@@ -77,8 +77,8 @@ public record RepeatRules(SourceProgress progress, long writtenAfter, long end) 
   }
 
   /**
-   * A later deletion of the source can have removed points that arrived, or were repaired, after
-   * the client's deletion. It relies on their being sent again.
+   * A changeset that spans the mark also has points that arrived after the client's deletion. A
+   * later deletion of the source can have removed those, and relies on their being sent again.
    */
   private List<TimeRange> timesOf(Hidden deletion, SourceProgress.Mark mark, List<Hidden> all) {
     if (writtenAfter >= mark.index()) {
@@ -86,7 +86,8 @@ public record RepeatRules(SourceProgress progress, long writtenAfter, long end) 
     }
     List<TimeRange> times = List.of(deletion.range().intersect(mark.times()));
     for (Hidden later : all) {
-      if (later.atIndex() > deletion.atIndex()
+      if (end > mark.index()
+          && later.atIndex() > deletion.atIndex()
           && !later.route().isHere()
           && progress.markOf(later).isPresent()) {
         times = times.stream().flatMap(range -> without(range, later.range())).toList();

@@ -99,30 +99,6 @@ class ReceiverEditsTest extends SelectingClusters {
   }
 
   @Test
-  void repairedPointsReturnAfterALateDeletion() throws Exception {
-    syncDeletions = false;
-    run(1);
-    write(edge, "temp", 1L, 1);
-    awaitCaughtUp();
-    delete(edge, "temp", 1, 100);
-    write(edge, "temp", 2L, 2);
-    edge.flush();
-    awaitCaughtUp();
-    delete(cloud, "temp", 1, 100);
-    edge.write(new LogEntry.SendAgain(1, List.of(new Resend.Part(DEVICE, TimeRange.ALL))), DEVICE);
-    assertValuesAtCloud("temp 2=2");
-
-    dropPipe();
-    syncDeletions = true;
-    write(edge, "rpm", 1L, 2);
-    edge.flush();
-    run(2);
-
-    await().atMost(PATIENCE).until(() -> pointsAtCloud().contains("rpm 2"));
-    assertThat(pointsAtCloud()).contains("temp 2");
-  }
-
-  @Test
   void aFileOfRowsThatWereStreamedBringsOnlyItsRest() throws Exception {
     sendAndEdit();
     write(edge, "temp", 2L, 7);
