@@ -63,7 +63,7 @@ public final class Users implements Credentials {
    * The verifier of root's initial password, against which unknown names are checked too. Created
    * at its first use.
    */
-  private volatile Verifier rootAtFirst;
+  private Verifier rootAtFirst;
 
   private volatile long lookedAtMs;
 
@@ -232,13 +232,11 @@ public final class Users implements Credentials {
     }
   }
 
-  private Verifier rootAtFirst() {
-    Verifier made = rootAtFirst;
-    if (made == null) {
-      made = Verifier.of(PasswordKey.of(ROOT, ROOT_PASSWORD_AT_FIRST), random);
-      rootAtFirst = made;
+  private synchronized Verifier rootAtFirst() {
+    if (rootAtFirst == null) {
+      rootAtFirst = Verifier.of(PasswordKey.of(ROOT, ROOT_PASSWORD_AT_FIRST), random);
     }
-    return made;
+    return rootAtFirst;
   }
 
   private static Verifier verifier(UserInfo info) {

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -181,5 +182,14 @@ class UsersTest {
     }
     assertThat(brake.waitMs("u4", HERE)).isZero();
     assertThat(brake.waitMs("u5", HERE)).isPositive();
+  }
+
+  @Test
+  void sendersThatAskAtOnceGetTheSameVerifierOfRoot() {
+    var first = CompletableFuture.supplyAsync(() -> users.verifier("root"));
+    Verifier second = users.verifier("root").orElseThrow();
+
+    assertThat(users.holds("root", first.join().orElseThrow())).isTrue();
+    assertThat(users.holds("root", second)).isTrue();
   }
 }
