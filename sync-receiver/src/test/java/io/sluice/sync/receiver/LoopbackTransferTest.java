@@ -11,6 +11,7 @@ import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.core.Health;
 import io.sluice.sync.sender.port.FakeSourceRegion;
 import io.sluice.sync.sender.port.FakeSourceRegions;
+import io.sluice.sync.sender.report.FeedReport;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -200,6 +201,26 @@ class LoopbackTransferTest extends LoopbackPair {
     awaitEqual(region);
     assertThat(cluster.timesApplied().values()).containsOnly(1);
     await().atMost(PATIENCE).until(() -> sender.health(1).equals(Health.NORMAL));
+  }
+
+  @Test
+  void aFeedThatHasPassedAQuarantinedSeriesIsNeverNormal() throws Exception {
+    FakeSourceRegion region = regions.add("root.a", folder);
+    ReceiverServer server = receiver("127.0.0.1/32");
+    cluster.conflictWith("root.a.d3");
+    SyncSender sender = sender();
+    sender.start(pipe(1, server.port()));
+    fill(region, 0, 3);
+    awaitEqual(region);
+
+    fill(region, 3, 4);
+    FeedReport passed =
+        await()
+            .atMost(PATIENCE)
+            .pollInterval(Duration.ofMillis(1))
+            .until(() -> sender.reports().get(0), FeedReport::caughtUp);
+
+    assertThat(passed.health().level()).isEqualTo(Health.Level.WARN);
   }
 
   @Test

@@ -137,11 +137,7 @@ public final class RegionFeed implements Feed {
     }
     nextTick =
         loop.schedule(this::tick, core.resting() ? QUIET_TICK_MS : TICK_MS, TimeUnit.MILLISECONDS);
-    int held = region.quarantined(pipe.number());
-    if (held != toldHeld) {
-      toldHeld = held;
-      step(new FeedEvent.QuarantineSize(held));
-    }
+    countQuarantine();
     // A flush ends the linger, because callers such as VERIFY PIPE wait for the sealed rows.
     // So does a shorter linger_ms.
     if (advances.lingers()
@@ -153,9 +149,26 @@ public final class RegionFeed implements Feed {
     step(new FeedEvent.Tick());
   }
 
+  private void countQuarantine() {
+    int held = region.quarantined(pipe.number());
+    if (held != toldHeld) {
+      toldHeld = held;
+      step(new FeedEvent.QuarantineSize(held));
+    }
+  }
+
+  /** Counts first, so that the feed never passes a quarantined series while it reports NORMAL. */
+  private void postWithQuarantine(FeedEvent event) {
+    onLoop(
+        () -> {
+          countQuarantine();
+          step(event);
+        });
+  }
+
   @Override
   public void run() {
-    post(new FeedEvent.Run());
+    postWithQuarantine(new FeedEvent.Run());
   }
 
   @Override
@@ -172,8 +185,12 @@ public final class RegionFeed implements Feed {
 
   /** Any thread. */
   public void post(FeedEvent event) {
+    onLoop(() -> step(event));
+  }
+
+  private void onLoop(Runnable task) {
     try {
-      loop.execute(() -> step(event));
+      loop.execute(task);
     } catch (RejectedExecutionException e) {
       LOG.debug("event after close", e);
     }
@@ -458,12 +475,12 @@ public final class RegionFeed implements Feed {
 
   private void quarantineOnWorker(FeedEffect.QuarantineSeries hold) {
     try {
-      post(
+      postWithQuarantine(
           new FeedEvent.SeriesQuarantined(
               region.quarantine(pipe.number(), hold.sinceIndex(), hold.series())));
     } catch (IOException | RuntimeException | Error e) {
       LOG.warn("pipe {} {}: series cannot be quarantined", pipe.name(), region.id(), e);
-      post(new FeedEvent.QuarantineFailed(String.valueOf(e.getMessage())));
+      postWithQuarantine(new FeedEvent.QuarantineFailed(String.valueOf(e.getMessage())));
     }
   }
 
