@@ -9,17 +9,21 @@ import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.common.time.TimeRange;
 import io.sluice.sim.disk.SimFile;
 import io.sluice.sim.sync.Point.Place;
+import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.ApplyResult;
+import io.sluice.storage.region.Deletion;
 import io.sluice.storage.region.RegionView.Hidden;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.DeviceSchema;
 import io.sluice.storage.region.image.EntryRules;
 import io.sluice.storage.region.image.EntryRules.Decision;
 import io.sluice.storage.region.image.RegionImage;
+import io.sluice.storage.repeat.RefilledTimes;
 import io.sluice.storage.repeat.RepeatRules;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -271,9 +275,15 @@ final class ReceivingRegion {
         new RepeatRules(
             image.sourceProgress().get(load.source()), overlap.writtenAfter(), load.set().index());
     if (overlap.repeats() && load instanceof LogEntry.LoadDeletion deletion) {
+      Deletion late = rules.unapplied(deletion, image.hidden());
       return apply(
           new LogEntry.LoadDeletion(
-              load.source(), load.expect(), load.set(), rules.unapplied(deletion, image.hidden())),
+              load.source(),
+              load.via(),
+              load.expect(),
+              load.set(),
+              late,
+              refilled(rules, late.range())),
           null);
     }
     if (!overlap.repeats() || !rules.mayHavePoints()) {
@@ -305,5 +315,22 @@ final class ReceivingRegion {
     List<Hidden> deletions = image.hidden().get(place.key());
     return deletions != null
         && rules.deletedTimes(deletions).touch(new TimeRange(place.time(), place.time()));
+  }
+
+  private Map<SeriesKey, List<TimeRange>> refilled(RepeatRules rules, TimeRange late) {
+    Set<Place> own = visible(route -> !route.isHere()).keySet();
+    Map<SeriesKey, List<TimeRange>> refilled = new HashMap<>();
+    image
+        .hidden()
+        .forEach(
+            (key, deletions) -> {
+              RefilledTimes times = rules.refilledTimes(late, deletions);
+              own.stream()
+                  .filter(place -> place.key().equals(key))
+                  .forEach(place -> times.add(place.time()));
+              refilled.put(key, times.ranges());
+            });
+    refilled.values().removeIf(List::isEmpty);
+    return refilled;
   }
 }

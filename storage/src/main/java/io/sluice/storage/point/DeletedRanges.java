@@ -50,6 +50,26 @@ public final class DeletedRanges {
     return of(more);
   }
 
+  /** Returns the parts of {@code range} that are not hidden. */
+  public List<TimeRange> spared(TimeRange range) {
+    List<TimeRange> parts = new ArrayList<>();
+    TimeRange rest = range;
+    for (int at = firstEndingAtOrAfter(range.first()); at < ranges.size() && !rest.empty(); at++) {
+      TimeRange hidden = ranges.get(at);
+      if (rest.first() < hidden.first()) {
+        parts.add(new TimeRange(rest.first(), Math.min(rest.last(), hidden.first() - 1)));
+      }
+      rest =
+          hidden.last() < rest.last()
+              ? new TimeRange(hidden.last() + 1, rest.last())
+              : TimeRange.NONE;
+    }
+    if (!rest.empty()) {
+      parts.add(rest);
+    }
+    return parts;
+  }
+
   /** Whether any time of {@code range} may be hidden. */
   public boolean touch(TimeRange range) {
     int at = firstEndingAtOrAfter(range.first());

@@ -2,6 +2,7 @@ package io.sluice.storage.region;
 
 import io.sluice.common.sync.Source;
 import io.sluice.common.time.TimeRange;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -34,9 +35,16 @@ public record SourceProgress(
     return new SourceProgress(source, trackedAt, keptTo, times, index, keptTo);
   }
 
-  /** Returns the mark for a deletion that follows the sender's log up to at least {@code end}. */
-  public Mark mark(long end) {
-    return new Mark(source, Math.max(deliveredTo, end), times);
+  /** Returns the mark for a client's deletion. */
+  public Mark mark() {
+    return new Mark(source, deliveredTo, times);
+  }
+
+  /** Returns the marks for the source's deletion at index {@code end} of its log. */
+  public List<Mark> marks(long end, List<TimeRange> refilled) {
+    return refilled.stream()
+        .map(range -> new Mark(source, Math.max(deliveredTo, end), range))
+        .toList();
   }
 
   /** Returns a deletion's mark of this source, with an index that refers to its present log. */
@@ -52,7 +60,9 @@ public record SourceProgress(
    * How far a source had come when a deletion was applied.
    *
    * @param index in the sender's log
-   * @param times the span of the timestamps that the source had delivered
+   * @param times for a client's deletion, the span of the timestamps that the source had delivered.
+   *     The source's own deletion has a mark for each range in which it removed points that had
+   *     arrived after a client's deletion, or one with an empty range.
    */
   public record Mark(Source source, long index, TimeRange times) {}
 }

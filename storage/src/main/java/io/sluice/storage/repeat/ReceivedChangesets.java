@@ -77,7 +77,10 @@ public final class ReceivedChangesets {
         new RepeatRules(
             image.sourceProgress().get(load.source()), overlap.writtenAfter(), load.set().index());
     if (overlap.repeats() && load instanceof LogEntry.LoadDeletion deletion) {
-      return region.propose(deleting(load, rules.unapplied(deletion, image.hidden())), write);
+      try (RegionView view = region.view()) {
+        return region.propose(
+            new RepeatFilter(reader, view, rules).filter(deletion, image.hidden()), write);
+      }
     }
     return overlap.repeats() && rules.mayHavePoints()
         ? proposeRepeat(load, rules, write)
@@ -120,7 +123,10 @@ public final class ReceivedChangesets {
       }
     }
     if (rest.isEmpty()) {
-      return region.propose(deleting(load, Deletion.NONE), write);
+      return region.propose(
+          new LogEntry.LoadDeletion(
+              load.source(), load.via(), load.expect(), load.set(), Deletion.NONE),
+          write);
     }
     return new ChangesetConversion(region)
         .propose(rest.get(), entry -> proposeUnlessEdited(entry, readIndex, write));
@@ -138,11 +144,6 @@ public final class ReceivedChangesets {
               }
               return result;
             });
-  }
-
-  private static LogEntry deleting(LogEntry.LoadChangeset load, Deletion deletion) {
-    return new LogEntry.LoadDeletion(
-        load.source(), load.via(), load.expect(), load.set(), deletion);
   }
 
   /** Removes the file of a repeat, because the next attempt stages it under another name. */

@@ -15,9 +15,11 @@ import io.sluice.storage.read.PartsView;
 import io.sluice.storage.read.RegionReader;
 import io.sluice.storage.read.SeriesWalk;
 import io.sluice.storage.read.ViewPart;
+import io.sluice.storage.region.Deletion;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.region.image.Tombstones;
 import io.sluice.storage.region.memtable.TimeOrder;
 import io.sluice.storage.tsfile.cut.ChunkCutter;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
@@ -29,6 +31,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -106,6 +109,39 @@ final class RepeatFilter {
               rest.get().times()));
     } finally {
       Files.deleteIfExists(source);
+    }
+  }
+
+  /** Returns a repeated deletion for the series to which the region has not applied it. */
+  LogEntry.LoadDeletion filter(LogEntry.LoadDeletion load, Tombstones tombstones) {
+    Deletion late = rules.unapplied(load, tombstones);
+    Map<SeriesKey, List<TimeRange>> refilled = new LinkedHashMap<>();
+    for (Deletion.Device device : late.devices()) {
+      for (String measurement : device.measurements()) {
+        view.series(new SeriesKey(device.device(), measurement))
+            .ifPresent(series -> refilled.put(series.key(), refilled(series, late.range())));
+      }
+    }
+    refilled.values().removeIf(List::isEmpty);
+    return new LogEntry.LoadDeletion(
+        load.source(), load.via(), load.expect(), load.set(), late, refilled);
+  }
+
+  private List<TimeRange> refilled(SeriesInfo series, TimeRange late) {
+    RefilledTimes refilled = rules.refilledTimes(late, view.hidden(series.key()));
+    if (refilled.span().empty()) {
+      return List.of();
+    }
+    try (var own =
+        new SeriesWalk(reader, ViewPart.ofRoutes(view, ofSender), series, refilled.span())) {
+      while (own.next()) {
+        refilled.add(own.time());
+      }
+      return refilled.ranges();
+    } catch (StatusException e) {
+      // A corrupt file may have points at any of these times.
+      LOG.warn("Cannot read {} before a late deletion: {}", series.key().path(), e.getMessage());
+      return List.of(refilled.span());
     }
   }
 

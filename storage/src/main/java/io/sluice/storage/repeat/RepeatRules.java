@@ -15,7 +15,6 @@ import io.sluice.storage.region.image.Tombstones;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Decides which parts of a repeated changeset a region still applies. Performs no I/O.
@@ -76,36 +75,19 @@ public record RepeatRules(SourceProgress progress, long writtenAfter, long end) 
     return DeletedRanges.of(times);
   }
 
-  /**
-   * A changeset that spans the mark also has points that arrived after the client's deletion. A
-   * later deletion of the source can have removed those, and relies on their being sent again.
-   */
+  /** A later deletion of the source relies on the resend of the refilled points that it removed. */
   private List<TimeRange> timesOf(Hidden deletion, SourceProgress.Mark mark, List<Hidden> all) {
     if (writtenAfter >= mark.index()) {
       return List.of();
     }
-    List<TimeRange> times = List.of(deletion.range().intersect(mark.times()));
-    for (Hidden later : all) {
-      if (end > mark.index()
-          && later.atIndex() > deletion.atIndex()
-          && !later.route().isHere()
-          && progress.markOf(later).isPresent()) {
-        times = times.stream().flatMap(range -> without(range, later.range())).toList();
-      }
-    }
-    return times;
-  }
-
-  private static Stream<TimeRange> without(TimeRange range, TimeRange cut) {
-    return Stream.of(
-            cut.first() == Long.MIN_VALUE
-                ? TimeRange.NONE
-                : new TimeRange(Long.MIN_VALUE, cut.first() - 1),
-            cut.last() == Long.MAX_VALUE
-                ? TimeRange.NONE
-                : new TimeRange(cut.last() + 1, Long.MAX_VALUE))
-        .map(range::intersect)
-        .filter(part -> !part.empty());
+    List<TimeRange> refilled =
+        all.stream()
+            .filter(later -> later.atIndex() > deletion.atIndex() && !later.route().isHere())
+            .flatMap(later -> later.marks().stream())
+            .filter(later -> later.source().equals(progress.source()))
+            .map(SourceProgress.Mark::times)
+            .toList();
+    return DeletedRanges.of(refilled).spared(deletion.range().intersect(mark.times()));
   }
 
   /** An older deletion counts only if nothing else explains why a delivered point is missing. */
@@ -120,6 +102,26 @@ public record RepeatRules(SourceProgress progress, long writtenAfter, long end) 
     return alone && deletion.atIndex() < progress.trackedAt() && end <= progress.deliveredTo()
         ? deletion.range()
         : TimeRange.NONE;
+  }
+
+  /**
+   * Returns a collector for the points that a late deletion removes although a client has deleted
+   * their times before.
+   *
+   * @param deletions those of one series
+   */
+  public RefilledTimes refilledTimes(TimeRange late, List<Hidden> deletions) {
+    return new RefilledTimes(
+        deletions.stream()
+            .filter(deletion -> deletion.route().isHere())
+            .flatMap(
+                deletion ->
+                    progress
+                        .markOf(deletion)
+                        .map(mark -> mark.times().intersect(deletion.range()).intersect(late))
+                        .stream())
+            .filter(range -> !range.empty())
+            .toList());
   }
 
   /** Returns a repeated deletion without the series to which the region has applied it. */

@@ -25,9 +25,12 @@ import io.sluice.sync.receiver.port.LoadOutcome;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Corrections and deletions at the receiver survive every automatic resend. */
 @Tag("slow")
@@ -96,6 +99,60 @@ class ReceiverEditsTest extends SelectingClusters {
 
     await().atMost(PATIENCE).until(() -> pointsAtCloud().contains("rpm 2"));
     assertThat(pointsAtCloud()).contains("temp 2", "temp 10");
+  }
+
+  @Test
+  void repairedPointsReturnAfterALateDeletion() throws Exception {
+    syncDeletions = false;
+    run(1);
+    write(edge, "temp", 1L, 1);
+    awaitCaughtUp();
+    delete(edge, "temp", 1, 100);
+    write(edge, "temp", 2L, 2);
+    edge.flush();
+    awaitCaughtUp();
+    delete(cloud, "temp", 1, 100);
+    edge.write(new LogEntry.SendAgain(1, List.of(new Resend.Part(DEVICE, TimeRange.ALL))), DEVICE);
+    assertValuesAtCloud("temp 2=2");
+
+    dropPipe();
+    syncDeletions = true;
+    write(edge, "rpm", 1L, 2);
+    edge.flush();
+    run(2);
+
+    await().atMost(PATIENCE).until(() -> pointsAtCloud().contains("rpm 2"));
+    assertThat(pointsAtCloud()).contains("temp 2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {5, 300})
+  void aClientsDeletionAfterARepairSurvivesALateDeletion(int points) throws Exception {
+    syncDeletions = false;
+    run(1);
+    write(edge, "temp", 1L, 1);
+    delete(edge, "temp", 1, 1000);
+    write(edge, "temp", 2L, LongStream.rangeClosed(2, points + 1).toArray());
+    edge.flush();
+    awaitCaughtUp();
+    delete(cloud, "temp", 1, 1000);
+    edge.write(
+        new LogEntry.SendAgain(1, List.of(new Resend.Part(DEVICE, new TimeRange(3, 1000)))),
+        DEVICE);
+    await().atMost(PATIENCE).until(() -> pointsAtCloud().contains("temp 4"));
+    delete(cloud, "temp", 4, 4);
+
+    dropPipe();
+    syncDeletions = true;
+    write(edge, "rpm", 1L, 2);
+    edge.flush();
+    run(2);
+
+    await().atMost(PATIENCE).until(() -> pointsAtCloud().contains("rpm 2"));
+    assertThat(pointsAtCloud())
+        .hasSize(points - 1)
+        .contains("temp 3", "temp 5")
+        .doesNotContain("temp 2", "temp 4");
   }
 
   @Test

@@ -119,7 +119,8 @@ final class EntryBodyReader {
         AppliedPosition expect = SyncBytes.readRecord(sync);
         AppliedPosition set = SyncBytes.readRecord(sync);
         Deletion deletion = DeletionFields.read(in);
-        return new LogEntry.LoadDeletion(from, readVia(in, sync), expect, set, deletion);
+        return new LogEntry.LoadDeletion(
+            from, readVia(in, sync), expect, set, deletion, DeletionFields.readRefilled(in));
       case HOLD_BACK:
         long pipeNumber = in.getLong();
         long sinceIndex = in.getLong();

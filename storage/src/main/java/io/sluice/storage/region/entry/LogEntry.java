@@ -27,6 +27,7 @@ import io.sluice.storage.region.defer.Deferral;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.apache.tsfile.file.metadata.enums.CompressionType;
@@ -263,10 +264,21 @@ public sealed interface LogEntry {
    * @param via the clusters that it had passed before the source's
    * @param expect the applied position that the region must have, null for none
    * @param set the applied position afterwards
+   * @param refilled where it removes points that arrived after a client had deleted their times
    */
   record LoadDeletion(
-      Source source, Route via, AppliedPosition expect, AppliedPosition set, Deletion deletion)
+      Source source,
+      Route via,
+      AppliedPosition expect,
+      AppliedPosition set,
+      Deletion deletion,
+      Map<SeriesKey, List<TimeRange>> refilled)
       implements LoadChangeset {
+    public LoadDeletion(
+        Source source, Route via, AppliedPosition expect, AppliedPosition set, Deletion deletion) {
+      this(source, via, expect, set, deletion, Map.of());
+    }
+
     /** Made at the source's cluster. */
     public LoadDeletion(
         Source source, AppliedPosition expect, AppliedPosition set, Deletion deletion) {

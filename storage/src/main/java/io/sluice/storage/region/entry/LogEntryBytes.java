@@ -367,7 +367,12 @@ public final class LogEntryBytes {
       SyncBytes.write(out, load.expect());
       SyncBytes.write(out, load.set());
       DeletionFields.write(out, load.deletion());
-      writeVia(out, load.via());
+      if (load.refilled().isEmpty()) {
+        writeVia(out, load.via());
+      } else {
+        SyncBytes.write(out, load.via());
+        DeletionFields.writeRefilled(out, load.refilled());
+      }
     } else if (entry instanceof QuarantineSeries hold) {
       out.writeLong(hold.pipeNumber());
       out.writeLong(hold.sinceIndex());

@@ -298,16 +298,19 @@ public final class EntryRules {
     }
     boolean removes =
         load.deletion().series() && (known.isEmpty() || device.onlyFrom(load.source().clusterId()));
-    List<SourceProgress.Mark> marks =
-        progress == null ? List.of() : List.of(progress.mark(load.set().index()));
-    Change hidden =
-        new Change.PointsHidden(
-            deleted.device(),
-            recorded,
-            new Hidden(load.deletion().range(), index, load.route(), removes, marks));
-    return removes && !known.isEmpty()
-        ? List.of(hidden, new Change.SeriesRemoved(deleted.device(), known))
-        : List.of(hidden);
+    List<Change> changes = new ArrayList<>();
+    SourceTracking.marks(progress, load, deleted.device(), recorded)
+        .forEach(
+            (marks, names) ->
+                changes.add(
+                    new Change.PointsHidden(
+                        deleted.device(),
+                        names,
+                        new Hidden(load.deletion().range(), index, load.route(), removes, marks))));
+    if (removes && !known.isEmpty()) {
+      changes.add(new Change.SeriesRemoved(deleted.device(), known));
+    }
+    return changes;
   }
 
   /** The entry's first index is outdated if another leader has begun an epoch in the meantime. */

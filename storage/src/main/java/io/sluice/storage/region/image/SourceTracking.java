@@ -1,10 +1,14 @@
 package io.sluice.storage.region.image;
 
 import io.sluice.common.sync.Source;
+import io.sluice.common.time.TimeRange;
+import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.SourceProgress;
 import io.sluice.storage.region.entry.LogEntry;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -43,9 +47,33 @@ final class SourceTracking {
         if (!known.getKey().clusterId().equals(cluster)) {
           break;
         }
-        marks.add(known.getValue().mark(0));
+        marks.add(known.getValue().mark());
       }
     }
     return List.copyOf(marks);
+  }
+
+  /**
+   * Groups the measurements of a replicated deletion by their marks.
+   *
+   * @param progress null if the source is not tracked
+   */
+  static Map<List<SourceProgress.Mark>, List<String>> marks(
+      SourceProgress progress,
+      LogEntry.LoadDeletion load,
+      String device,
+      List<String> measurements) {
+    if (progress == null) {
+      return Map.of(List.of(), measurements);
+    }
+    Map<List<SourceProgress.Mark>, List<String>> groups = new LinkedHashMap<>();
+    for (String measurement : measurements) {
+      List<TimeRange> refilled =
+          load.refilled().getOrDefault(new SeriesKey(device, measurement), List.of(TimeRange.NONE));
+      groups
+          .computeIfAbsent(progress.marks(load.set().index(), refilled), marks -> new ArrayList<>())
+          .add(measurement);
+    }
+    return groups;
   }
 }

@@ -155,7 +155,11 @@ public final class Tombstones {
     }
     long bytes = DEVICE_BYTES + HeapSizes.ofText(path) + namesBytes;
     bytes += (long) REFERENCE_BYTES * names.size();
-    bytes += distinct.keySet().stream().mapToLong(one -> (long) HISTORY_BYTES * one.size()).sum();
+    bytes +=
+        distinct.keySet().stream()
+            .flatMap(List::stream)
+            .mapToLong(one -> (long) HISTORY_BYTES * Math.max(1, one.marks().size()))
+            .sum();
     return new Device(kept, List.copyOf(histories), namesBytes, bytes);
   }
 
@@ -180,7 +184,9 @@ public final class Tombstones {
         && newer.range().contains(older.range())
         && older.route().equals(newer.route())
         && (newer.series() || !older.series())
-        && sourcesOf(newer).containsAll(sourcesOf(older));
+        && sourcesOf(newer).containsAll(sourcesOf(older))
+        && (older.route().isHere()
+            || older.marks().stream().allMatch(mark -> mark.times().empty()));
   }
 
   private static List<Source> sourcesOf(Hidden deletion) {

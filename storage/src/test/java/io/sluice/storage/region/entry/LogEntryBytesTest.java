@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.EpochHistory;
+import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
@@ -146,6 +147,20 @@ class LogEntryBytesTest {
         "HoldBack",
         new QuarantineSeries(3, 70, 1_000, List.of(new SeriesConflict("root.v.d0", "a", "INT32"))));
     all.put("Rejoin", new Rejoin(3));
+    all.put(
+        "LateDeletion",
+        new LoadDeletion(
+            SOURCE,
+            Route.HERE,
+            null,
+            RECORD,
+            new Deletion(
+                new TimeRange(1, 9),
+                false,
+                List.of(new Deletion.Device("root.v.d0", List.of("a")))),
+            Map.of(
+                new SeriesKey("root.v.d0", "a"),
+                List.of(new TimeRange(2, 2), new TimeRange(4, 8)))));
     all.put(
         "SendAgain",
         new LogEntry.SendAgain(3, List.of(new Resend.Part("root.v.d0", new TimeRange(-1, 7)))));

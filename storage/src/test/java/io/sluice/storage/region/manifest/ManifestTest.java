@@ -445,6 +445,15 @@ class ManifestTest {
   }
 
   @Test
+  void theBytesOfATypeChangeAreTheGoldenOnes() throws Exception {
+    var bytes = new ByteArrayOutputStream();
+    var change = new TypeChange("root.x.d1", Writes.spec("a", TSDataType.DOUBLE), Route.HERE);
+    ManifestRecords.write(new DataOutputStream(bytes), new Change.TypeChanged(7, change));
+    assertThat(HexFormat.of().formatHex(bytes.toByteArray()))
+        .isEqualTo("55000000000000000700000009726f6f742e782e643100000001000000016104000700");
+  }
+
+  @Test
   void theBytesOfTagsAreTheGoldenOnes() throws Exception {
     var bytes = new ByteArrayOutputStream();
     ManifestRecords.write(new DataOutputStream(bytes), DESCRIBED);
