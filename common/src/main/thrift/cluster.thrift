@@ -2,6 +2,7 @@
  * Node to node: what the processes of one Sluice cluster say to each other.
  * ConfigNodeService listens on cn_internal_port (10710), DataNodeService on dn_internal_port (10730).
  * Strict TBinaryProtocol in TFramedTransport. Times are epoch milliseconds unless a name says otherwise.
+ * The timestamps of points are in the cluster's precision, also in fields whose names end in Ms.
  * New fields are optional and get new ids; an id is never reused.
  */
 namespace java io.sluice.common.rpc
@@ -199,6 +200,8 @@ struct Catalog {
   22: optional list<DeliveredDropInfo> deliveredDrops
   /** The certificate subject of each revoked sender, or an empty text, by cluster ID. Since 0.4.0. */
   30: optional map<string, string> revoked
+  /** "us" or "ns", since 0.4.0; absent: milliseconds. */
+  50: optional string timestampPrecision
   /** Only in the answer to a registration, since 0.3.0. Heartbeats keep it current. */
   16: optional FeatureLevelInfo features
   /** TTLs by device, or by a path that ends in .**; 0: points never expire. Absent: none. */
@@ -651,6 +654,8 @@ struct RegisterDataNodeReq {
   6: optional MetadataVersions received
   /** The highest version in the node's copy of the pipe table; the ConfigNode continues above it. Absent before 0.3.0. */
   7: optional i64 storedPipeTableVersion
+  /** The node's timestamp_precision; absent before 0.4.0, which means milliseconds. */
+  8: optional string timestampPrecision
 }
 struct RegisterDataNodeResp {
   1: required Status status

@@ -2,6 +2,7 @@ package io.sluice.confignode;
 
 import io.sluice.common.config.HostPort;
 import io.sluice.common.net.NodeTls;
+import io.sluice.common.time.TimePrecision;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -16,6 +17,7 @@ import java.util.List;
  * @param seeds ConfigNodes of the cluster to join; empty, or beginning with this node's own
  *     address: this node founds the cluster
  * @param seriesSlotNum slots per database, fixed when the cluster is founded
+ * @param precision of timestamps, fixed when the cluster is founded
  * @param dataReplicationFactor of databases created without naming one
  * @param diskSpaceWarningThreshold as SHOW VARIABLES prints it, a share of 1
  * @param tuning see {@link Tuning}
@@ -29,6 +31,7 @@ public record ConfigNodeOptions(
     int raftPort,
     List<HostPort> seeds,
     int seriesSlotNum,
+    TimePrecision precision,
     int dataReplicationFactor,
     double diskSpaceWarningThreshold,
     Tuning tuning,
@@ -48,6 +51,7 @@ public record ConfigNodeOptions(
         0,
         List.of(),
         10_000,
+        TimePrecision.MILLISECOND,
         1,
         0.05,
         Tuning.DEFAULT,
@@ -63,6 +67,7 @@ public record ConfigNodeOptions(
         raftPort,
         newSeeds,
         seriesSlotNum,
+        precision,
         dataReplicationFactor,
         diskSpaceWarningThreshold,
         tuning,
@@ -78,6 +83,7 @@ public record ConfigNodeOptions(
         raftPort,
         seeds,
         seriesSlotNum,
+        precision,
         dataReplicationFactor,
         diskSpaceWarningThreshold,
         newTuning,

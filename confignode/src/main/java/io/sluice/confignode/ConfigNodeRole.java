@@ -76,6 +76,7 @@ public final class ConfigNodeRole implements NodeRole {
         settings.get(Parameters.CN_CONSENSUS_PORT),
         settings.get(Parameters.CN_TARGETS),
         settings.get(Parameters.SERIES_SLOT_NUM),
+        settings.precision(),
         settings.get(Parameters.DATA_REPLICATION_FACTOR),
         settings.get(Parameters.DISK_FREE_MIN),
         Tuning.DEFAULT.withHeartbeats(

@@ -134,7 +134,7 @@ final class Leading implements MetadataGroup.LeadershipListener, AutoCloseable {
   private boolean founded(long term) throws InterruptedException {
     var found =
         new NodeCommand.FoundCluster(
-            clusterId, options.clusterName(), options.seriesSlotNum(), self);
+            clusterId, options.clusterName(), options.seriesSlotNum(), options.precision(), self);
     Backoff backoff = Backoff.endless(BEGIN_PAUSE_MS);
     while (true) {
       try {

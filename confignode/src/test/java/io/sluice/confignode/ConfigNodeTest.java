@@ -21,6 +21,7 @@ import io.sluice.common.rpc.RegisterDataNodeResp;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.rpc.TemplateInfo;
 import io.sluice.common.rpc.TemplateMeasurement;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -374,6 +375,7 @@ class ConfigNodeTest {
             port,
             List.of(),
             10_000,
+            TimePrecision.MILLISECOND,
             1,
             0.05,
             Tunings.QUICK,

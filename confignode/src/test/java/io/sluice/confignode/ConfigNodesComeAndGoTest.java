@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.rpc.Status;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -53,6 +54,7 @@ class ConfigNodesComeAndGoTest {
             raftPort,
             nodes.stream().map(ConfigNode::internal).toList(),
             10_000,
+            TimePrecision.MILLISECOND,
             1,
             0.05,
             Tunings.STEADY,

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.net.NodeTls;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.tls.StoreFile;
 import io.sluice.common.tls.TestAuthority;
 import io.sluice.common.tls.TlsIdentity;
@@ -70,6 +71,7 @@ class TlsConfigNodesTest {
                 0,
                 seeds,
                 10_000,
+                TimePrecision.MILLISECOND,
                 1,
                 0.05,
                 TUNING,

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.WallClock;
 import io.sluice.confignode.ConfigNode;
 import io.sluice.confignode.ConfigNodeOptions;
@@ -56,6 +57,7 @@ final class KilledConfigNode {
                 Integer.parseInt(arguments[2]),
                 seeds,
                 10_000,
+                TimePrecision.MILLISECOND,
                 1,
                 0.05,
                 QUICK,

@@ -4,6 +4,7 @@ import io.sluice.common.config.HostPort;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.PipeSelection;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.confignode.core.command.Command;
 import io.sluice.confignode.core.command.NodeCommand;
 import io.sluice.confignode.core.command.PipeCommand;
@@ -109,7 +110,12 @@ final class Steps {
     Steps steps = new Steps(ClusterImage.EMPTY, false);
     HostPort any = new HostPort("h", 1);
     steps.decide(
-        new NodeCommand.FoundCluster(new UUID(1, 1), "edge", 1, new ConfigNodeMember(0, any, any)));
+        new NodeCommand.FoundCluster(
+            new UUID(1, 1),
+            "edge",
+            1,
+            TimePrecision.MILLISECOND,
+            new ConfigNodeMember(0, any, any)));
     for (int node : NODES) {
       HostPort own = new HostPort("h", 10 + node);
       steps.decide(

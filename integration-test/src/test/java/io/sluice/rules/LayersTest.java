@@ -25,6 +25,8 @@ import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
 import io.sluice.common.thread.DaemonThreads;
+import io.sluice.common.time.TimeBase;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import io.sluice.sync.receiver.port.LoadOutcome;
@@ -119,7 +121,7 @@ class LayersTest {
         .should()
         .onlyDependOnClassesThat(
             resideInAnyPackage("io.sluice.sql..", "org.antlr..", "java..")
-                .or(belongToAnyOf(TimeRange.class)))
+                .or(belongToAnyOf(TimeRange.class, TimePrecision.class, TimeBase.class)))
         .check(SLUICE);
   }
 
@@ -137,7 +139,8 @@ class LayersTest {
         .should()
         .dependOnClassesThat(
             resideInAnyPackage("io.sluice.common..")
-                .and(not(resideInAnyPackage("io.sluice.common.iotdb", "io.sluice.common.value"))))
+                .and(not(resideInAnyPackage("io.sluice.common.iotdb", "io.sluice.common.value")))
+                .and(not(belongToAnyOf(TimePrecision.class))))
         .check(SLUICE);
   }
 
@@ -297,7 +300,8 @@ class LayersTest {
         .resideInAnyPackage("java.util.concurrent..", "java.time..")
         .orShould()
         .dependOnClassesThat(
-            resideInAnyPackage("io.sluice.common.time..").and(not(belongToAnyOf(TimeRange.class))))
+            resideInAnyPackage("io.sluice.common.time..")
+                .and(not(belongToAnyOf(TimeRange.class, TimePrecision.class))))
         .orShould()
         .callMethod(System.class, "currentTimeMillis")
         .orShould()

@@ -4,6 +4,7 @@ import io.sluice.common.config.HostPort;
 import io.sluice.common.rpc.PipeInfo;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.confignode.core.command.Command;
 import io.sluice.confignode.core.command.NodeCommand;
 import io.sluice.confignode.core.command.PipeCommand;
@@ -76,6 +77,7 @@ final class SimCluster {
             new UUID(1, 1),
             "edge",
             16,
+            TimePrecision.MILLISECOND,
             new ConfigNodeMember(0, new HostPort("c", 1), new HostPort("c", 2))));
     for (int i = 0; i < 3; i++) {
       join();

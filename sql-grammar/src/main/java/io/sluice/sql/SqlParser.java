@@ -1,5 +1,6 @@
 package io.sluice.sql;
 
+import io.sluice.common.time.TimeBase;
 import io.sluice.sql.builder.StatementBuilder;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.grammar.SqlGrammar;
@@ -12,8 +13,7 @@ import io.sluice.sql.refusal.UnsupportedStatements;
 import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.Statement;
 import io.sluice.sql.time.TimeContext;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.antlr.v4.runtime.CharStreams;
@@ -37,7 +37,7 @@ public final class SqlParser {
   /** A node such as 1m, time or true means something else in a SELECT clause. */
   private static boolean selects(String node) {
     try {
-      TimeContext moment = new TimeContext(ZoneOffset.UTC, 0);
+      TimeContext moment = new TimeContext(TimeBase.UTC_MS, 0);
       return parse("select " + node + " from root.d." + node, moment, PredictionMode.SLL, null)
               instanceof Select select
           && !select.last()
@@ -51,17 +51,17 @@ public final class SqlParser {
   /**
    * Reads one statement; semicolons after it are allowed.
    *
-   * @param zone in which dates without a zone are meant: the session's
-   * @param nowMs what {@code now()} is, in milliseconds since the epoch
+   * @param base gives the zone of dates without an offset, and the unit of timestamps
+   * @param now the value of {@code now()}
    * @throws SqlException when the text is not a statement ({@link SqlException#SYNTAX}) or not a
    *     possible one ({@link SqlException#SEMANTIC})
    */
-  public static Statement parse(String sql, ZoneId zone, long nowMs) throws SqlException {
+  public static Statement parse(String sql, TimeBase base, Instant now) throws SqlException {
     if (sql.length() > STATEMENT_CHARS_MAX) {
       throw SqlException.syntax(
           1, 0, "a statement has at most " + STATEMENT_CHARS_MAX + " characters");
     }
-    TimeContext moment = new TimeContext(zone, nowMs);
+    TimeContext moment = TimeContext.at(base, now);
     try {
       return parse(sql, moment, PredictionMode.SLL, null);
     } catch (ParseRefusal refusal) {

@@ -3,12 +3,13 @@ package io.sluice.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.common.time.TimeBase;
 import io.sluice.sql.expression.Literal;
 import io.sluice.sql.refusal.SqlException;
 import io.sluice.sql.statement.Insert;
 import io.sluice.sql.statement.PipeStatement;
 import io.sluice.sql.statement.Statement;
-import java.time.ZoneId;
+import java.time.Instant;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -151,7 +152,7 @@ class BoundsTest {
         new FutureTask<>(
             () -> {
               try {
-                return SqlParser.parse(sql, ZoneId.of("Z"), 0);
+                return SqlParser.parse(sql, TimeBase.UTC_MS, Instant.EPOCH);
               } catch (SqlException refusal) {
                 return refusal;
               }

@@ -2,10 +2,13 @@ package io.sluice.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.time.TimeBase;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.sql.refusal.SqlException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,7 +87,8 @@ class BrokenTextTest {
 
   private static void parse(String sql, long seed) {
     try {
-      assertThat(SqlParser.parse(sql, ZONE, 0)).isNotNull();
+      assertThat(SqlParser.parse(sql, new TimeBase(ZONE, TimePrecision.MILLISECOND), Instant.EPOCH))
+          .isNotNull();
     } catch (SqlException refusal) {
       assertThat(refusal.code())
           .as(sql)

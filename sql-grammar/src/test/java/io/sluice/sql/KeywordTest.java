@@ -2,6 +2,7 @@ package io.sluice.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimeRange;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.grammar.SqlLexer;
@@ -11,7 +12,7 @@ import io.sluice.sql.statement.PipeStatement;
 import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.SeriesStatement;
 import io.sluice.sql.statement.Statement;
-import java.time.ZoneId;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -88,6 +89,6 @@ class KeywordTest {
   }
 
   private static Statement parse(String sql) throws SqlException {
-    return SqlParser.parse(sql, ZoneId.of("Z"), 0);
+    return SqlParser.parse(sql, TimeBase.UTC_MS, Instant.EPOCH);
   }
 }

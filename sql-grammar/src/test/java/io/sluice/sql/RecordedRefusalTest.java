@@ -3,7 +3,10 @@ package io.sluice.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.sluice.common.time.TimeBase;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.sql.refusal.SqlException;
+import java.time.Instant;
 import java.time.ZoneId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -170,6 +173,10 @@ class RecordedRefusalTest {
   }
 
   private static SqlException refusal(String sql) {
-    return catchThrowableOfType(SqlException.class, () -> SqlParser.parse(sql, ZONE, NOW_MS));
+    return catchThrowableOfType(
+        SqlException.class,
+        () ->
+            SqlParser.parse(
+                sql, new TimeBase(ZONE, TimePrecision.MILLISECOND), Instant.ofEpochMilli(NOW_MS)));
   }
 }

@@ -2,11 +2,14 @@ package io.sluice.sql;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.sluice.common.time.TimeBase;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.sql.refusal.SqlException;
 import io.sluice.sql.statement.Statement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +65,9 @@ class StatementGoldenTest {
 
   private static String answer(String sql) {
     try {
-      Statement statement = SqlParser.parse(sql, ZONE, NOW_MS);
+      Statement statement =
+          SqlParser.parse(
+              sql, new TimeBase(ZONE, TimePrecision.MILLISECOND), Instant.ofEpochMilli(NOW_MS));
       // The group is part of what was understood: SHOW PIPES and SHOW PIPESINKS are both a Show.
       String[] name = statement.getClass().getName().split("[.]");
       String group = name[name.length - 1].replace('$', '.');

@@ -3,6 +3,8 @@ package io.sluice.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.common.time.TimeBase;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.sql.refusal.SqlException;
 import io.sluice.sql.statement.DeleteData;
@@ -177,11 +179,15 @@ class TimeTextTest {
 
   private static long insertTime(String time) throws SqlException {
     String sql = "insert into root.d(s, time) values(1, " + time + ")";
-    return ((Insert) SqlParser.parse(sql, ZONE, NOW.toEpochMilli())).rows().get(0).timeMs();
+    return ((Insert) SqlParser.parse(sql, new TimeBase(ZONE, TimePrecision.MILLISECOND), NOW))
+        .rows()
+        .get(0)
+        .timeMs();
   }
 
   private static TimeRange range(String condition) throws SqlException {
     String sql = "delete from root.d.s where " + condition;
-    return ((DeleteData) SqlParser.parse(sql, ZONE, NOW.toEpochMilli())).times();
+    return ((DeleteData) SqlParser.parse(sql, new TimeBase(ZONE, TimePrecision.MILLISECOND), NOW))
+        .times();
   }
 }

@@ -3,7 +3,7 @@ package io.sluice.cli.dump;
 import static org.apache.parquet.io.api.Binary.fromConstantByteArray;
 
 import io.sluice.cli.server.ResultRows;
-import io.sluice.cli.value.TimePrecision;
+import io.sluice.common.time.TimePrecision;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.apache.parquet.column.ColumnWriter;

@@ -3,7 +3,7 @@ package io.sluice.cli.dump;
 import io.sluice.cli.server.RefusedException;
 import io.sluice.cli.server.ResultRows;
 import io.sluice.cli.server.UnreachableException;
-import io.sluice.cli.value.TimePrecision;
+import io.sluice.common.time.TimePrecision;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

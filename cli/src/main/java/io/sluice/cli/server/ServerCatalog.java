@@ -1,8 +1,8 @@
 package io.sluice.cli.server;
 
 import io.sluice.cli.value.SeriesPath;
-import io.sluice.cli.value.TimePrecision;
 import io.sluice.cli.value.TimeText;
+import io.sluice.common.time.TimePrecision;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.sluice.cli.server;
 
-import io.sluice.cli.value.TimePrecision;
+import io.sluice.common.time.TimePrecision;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.time.ZoneId;

@@ -1,5 +1,6 @@
 package io.sluice.cli.value;
 
+import io.sluice.common.time.TimePrecision;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.regex.Matcher;

@@ -1,5 +1,6 @@
 package io.sluice.cli.value;
 
+import io.sluice.common.time.TimePrecision;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;

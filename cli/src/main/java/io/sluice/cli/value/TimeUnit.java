@@ -1,5 +1,6 @@
 package io.sluice.cli.value;
 
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.value.Conversions;
 import java.math.BigDecimal;
 import java.math.RoundingMode;

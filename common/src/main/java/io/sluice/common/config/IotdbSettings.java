@@ -42,7 +42,6 @@ final class IotdbSettings {
   /** Settings that decide what is stored, what a query returns, or who has access. */
   private static final List<Restriction> RESTRICTIONS =
       List.of(
-          restriction("timestamp_precision", "ms", "timestamps are in milliseconds"),
           restriction("default_ttl_in_ms", UNLIMITED, NO_TTL),
           restriction("tier_ttl_in_ms", "(" + UNLIMITED + "|[; ])+", NO_TTL),
           restriction("enable_discard_out_of_order_data", "false", "late points are stored"),

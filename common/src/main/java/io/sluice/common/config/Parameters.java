@@ -47,6 +47,15 @@ public final class Parameters {
           AT_RESTART,
           "The number of hash slots that assign devices to regions. It cannot be"
               + " changed after the first start of the cluster.");
+  public static final Parameter<String> TIMESTAMP_PRECISION =
+      listed(
+          "timestamp_precision",
+          COMMON,
+          Parameter.oneOf("ms", "us", "ns"),
+          "ms",
+          AT_RESTART,
+          "The unit of timestamps. It cannot be changed after the first start of the cluster, and all nodes must have the same value.");
+
   public static final Parameter<Integer> HEARTBEAT_INTERVAL_MS =
       listed(
           "heartbeat_interval_in_ms",
@@ -160,7 +169,7 @@ public final class Parameters {
           "true",
           AT_LOAD_CONFIGURATION,
           "Whether to reject timestamps after the year 2286, which are probably"
-              + " microseconds or nanoseconds instead of milliseconds.");
+              + " in a finer unit than timestamp_precision.");
   public static final Parameter<Integer> CONTINUOUS_QUERY_EVERY_MS_MIN =
       listed(
           "continuous_query_min_every_interval_in_ms",

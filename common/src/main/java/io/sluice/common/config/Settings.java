@@ -1,5 +1,6 @@
 package io.sluice.common.config;
 
+import io.sluice.common.time.TimePrecision;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -257,5 +258,10 @@ public final class Settings {
         .filter(parameter -> !text(parameter).equals(other.text(parameter)))
         .sorted(Comparator.comparing(Parameter::key))
         .toList();
+  }
+
+  /** Returns the configured unit of timestamps. */
+  public TimePrecision precision() {
+    return TimePrecision.ofWord(get(Parameters.TIMESTAMP_PRECISION));
   }
 }

@@ -1,6 +1,7 @@
 package io.sluice.common.ttl;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.time.TimePrecision;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.stream.LongStream;
@@ -81,8 +82,8 @@ public record DatabaseTtl(String database, long databaseMs, NavigableMap<String,
   }
 
   /** Returns the first timestamp that has not expired at a time; Long.MIN_VALUE for FOREVER. */
-  public static long firstTimeMs(long ttlMs, long nowMs) {
-    return ttlMs == FOREVER ? Long.MIN_VALUE : nowMs - ttlMs;
+  public static long firstTime(long ttlMs, long nowMs, TimePrecision precision) {
+    return ttlMs == FOREVER ? Long.MIN_VALUE : precision.fromMs(nowMs - ttlMs);
   }
 
   private LongStream all() {

@@ -1,13 +1,14 @@
 package io.sluice.common.ttl;
 
+import io.sluice.common.time.TimePrecision;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /** The TTLs of a database and the time at which they are evaluated. */
 public record ExpiryCutoffs(DatabaseTtl ttl, long nowMs) {
   /** Returns the first timestamp of a device that has not expired; Long.MIN_VALUE without a TTL. */
-  public long firstShownMs(String device) {
-    return DatabaseTtl.firstTimeMs(ttl.ofDevice(device), nowMs);
+  public long firstShownTime(String device, TimePrecision precision) {
+    return DatabaseTtl.firstTime(ttl.ofDevice(device), nowMs, precision);
   }
 
   /** Returns a copy with only the rules that can apply to the devices at or below a path. */

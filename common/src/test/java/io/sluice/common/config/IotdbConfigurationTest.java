@@ -42,7 +42,6 @@ class IotdbConfigurationTest {
   void theDefaultsOfIotdbStartANode() throws Exception {
     write(
         SystemFile.NAME,
-        "timestamp_precision=ms",
         "tier_ttl_in_ms=-1",
         "default_ttl_in_ms=9223372036854775807",
         "enable_auto_create_schema=TRUE",
@@ -65,7 +64,6 @@ class IotdbConfigurationTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "timestamp_precision=us",
         "default_ttl_in_ms=36000000",
         "tier_ttl_in_ms=-1;1000",
         "enable_auto_create_schema=false",

@@ -1,5 +1,6 @@
 package io.sluice.confignode.format;
 
+import io.sluice.common.time.TimePrecision;
 import io.sluice.confignode.core.metadata.Identity;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.Region;
@@ -14,6 +15,7 @@ final class RecordPayload {
   static final int VERSION = 1;
 
   private static final int CLUSTER_FOUNDED = 1;
+  private static final int CLUSTER_FOUNDED_WITH_PRECISION = 86;
   private static final int CONFIG_NODE_SET = 2;
   private static final int DATA_NODE_SET = 3;
   private static final int DATABASE_SET = 4;
@@ -37,8 +39,10 @@ final class RecordPayload {
   private RecordPayload() {}
 
   static int typeOf(MetadataRecord record) {
-    if (record instanceof MetadataRecord.ClusterFounded) {
-      return CLUSTER_FOUNDED;
+    if (record instanceof MetadataRecord.ClusterFounded founded) {
+      return founded.identity().precision() == TimePrecision.MILLISECOND
+          ? CLUSTER_FOUNDED
+          : CLUSTER_FOUNDED_WITH_PRECISION;
     } else if (record instanceof MetadataRecord.FeatureLevelSet set) {
       return FeatureLevelPayload.type(set);
     } else if (record instanceof MetadataRecord.ConfigNodeSet) {
@@ -155,6 +159,9 @@ final class RecordPayload {
       FieldBytes.writeText(out, identity.clusterName());
       out.writeInt(identity.seriesSlotNum());
       out.writeLong(identity.foundedAtMs());
+      if (typeOf(record) == CLUSTER_FOUNDED_WITH_PRECISION) {
+        out.writeByte(identity.precision().code());
+      }
     } else if (record instanceof MetadataRecord.FeatureLevelSet set) {
       FeatureLevelPayload.write(out, set);
     } else if (record instanceof MetadataRecord.ConfigNodeSet set) {
@@ -291,10 +298,14 @@ final class RecordPayload {
 
   static MetadataRecord read(DataInput in, int type) throws IOException {
     return switch (type) {
-      case CLUSTER_FOUNDED ->
+      case CLUSTER_FOUNDED, CLUSTER_FOUNDED_WITH_PRECISION ->
           new MetadataRecord.ClusterFounded(
               new Identity(
-                  FieldBytes.readUuid(in), FieldBytes.readText(in), in.readInt(), in.readLong()));
+                  FieldBytes.readUuid(in),
+                  FieldBytes.readText(in),
+                  in.readInt(),
+                  in.readLong(),
+                  type == CLUSTER_FOUNDED ? TimePrecision.MILLISECOND : readPrecision(in)));
       case FeatureLevelPayload.FEATURE_LEVEL_SET -> FeatureLevelPayload.read(in);
       case UserPayload.USER_RIGHTS_SET ->
           FeatureLevelPayload.levelOr(UserPayload.readOrNull(in, type));
@@ -364,5 +375,11 @@ final class RecordPayload {
         yield record;
       }
     };
+  }
+
+  private static TimePrecision readPrecision(DataInput in) throws IOException {
+    int code = in.readUnsignedByte();
+    return TimePrecision.ofCode(code)
+        .orElseThrow(() -> new IOException("unknown timestamp precision " + code));
   }
 }

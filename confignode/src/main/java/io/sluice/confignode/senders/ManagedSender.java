@@ -5,6 +5,7 @@ import io.sluice.common.rpc.SenderManagement;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.Outcome;
 import io.sluice.common.sync.manage.SenderStatus;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.confignode.core.metadata.Sender;
 import io.sluice.confignode.core.metadata.SenderHistory;
 import java.util.ArrayList;
@@ -21,7 +22,12 @@ import java.util.stream.Stream;
  *
  * @param directives oldest first
  */
-record ManagedSender(Sender sender, SenderHistory history, List<Directive> directives, long nowMs) {
+record ManagedSender(
+    Sender sender,
+    SenderHistory history,
+    List<Directive> directives,
+    long nowMs,
+    TimePrecision precision) {
   /** A request must not surprise the operator long afterwards. */
   private static final long REQUEST_DAYS = 30;
 
@@ -61,7 +67,7 @@ record ManagedSender(Sender sender, SenderHistory history, List<Directive> direc
                 .collect(Collectors.joining(",")),
             open()
                 .filter(directive -> problem(directive).isEmpty())
-                .map(Directive::text)
+                .map(directive -> directive.text(precision))
                 .collect(Collectors.joining(",")),
             failures());
     history.status().ifPresent(status -> columns.setFreeDiskBytes(status.freeDiskBytes()));
@@ -88,7 +94,7 @@ record ManagedSender(Sender sender, SenderHistory history, List<Directive> direc
                 cause ->
                     byCause
                         .computeIfAbsent(cause, absent -> new ArrayList<>())
-                        .add(directive.text()));
+                        .add(directive.text(precision)));
       }
     }
     return byCause.entrySet().stream()
@@ -135,7 +141,7 @@ record ManagedSender(Sender sender, SenderHistory history, List<Directive> direc
     } else {
       event = event(request.id(), "PENDING", history.isManaged() ? "" : whyNotManaged());
     }
-    return Optional.of(event.setRequest(request.text()).setUser(request.user()));
+    return Optional.of(event.setRequest(request.text(precision)).setUser(request.user()));
   }
 
   private SenderEvent event(long beganMs, String state, String text) {

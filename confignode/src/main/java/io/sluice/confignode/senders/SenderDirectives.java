@@ -148,7 +148,8 @@ final class SenderDirectives {
   }
 
   private ManagedSender managed(Sender row, long nowMs) {
-    return new ManagedSender(row, histories.of(row.key()), index().of(row), nowMs);
+    return new ManagedSender(
+        row, histories.of(row.key()), index().of(row), nowMs, image.get().precision());
   }
 
   @SuppressWarnings("ReferenceEquality") // The map is immutable, and comparing it would be slow.

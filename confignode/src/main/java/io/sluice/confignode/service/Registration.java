@@ -1,5 +1,6 @@
 package io.sluice.confignode.service;
 
+import io.sluice.common.node.PrecisionCheck;
 import io.sluice.common.rpc.FeatureLevelInfo;
 import io.sluice.common.rpc.MetadataVersions;
 import io.sluice.common.rpc.RegisterConfigNodeReq;
@@ -9,6 +10,7 @@ import io.sluice.common.rpc.RegisterDataNodeResp;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.confignode.controller.LeaderTasks;
 import io.sluice.confignode.core.command.CheckedRegistration;
 import io.sluice.confignode.core.command.NodeCommand;
@@ -67,6 +69,9 @@ final class Registration {
 
   RegisterDataNodeResp dataNode(LeaderTasks leader, RegisterDataNodeReq req)
       throws StatusException, NotLeadingException, InterruptedException {
+    PrecisionCheck.require(
+        TimePrecision.ofWord(req.getTimestampPrecision()),
+        group.currentImage().identity().orElseThrow().precision());
     leader
         .featureLevels()
         .checkRegistration(req.getLocation().getId(), req.getProcessId(), req.getFeatureLevel());

@@ -48,6 +48,7 @@ public record Variables(int dataReplicationFactor, double diskSpaceWarningThresh
             identity -> variables.put("SeriesSlotNum", Integer.toString(identity.seriesSlotNum())));
     variables.put("SeriesSlotExecutorClass", "BKDR");
     variables.put("DiskSpaceWarningThreshold", Double.toString(diskSpaceWarningThreshold));
+    variables.put("TimestampPrecision", image.precision().word());
     variables.put("ClusterFeatureLevel", Integer.toString(features.level()));
     String older = features.nodesBelow(FeatureLevels.SUPPORTED);
     if (!older.isEmpty()) {

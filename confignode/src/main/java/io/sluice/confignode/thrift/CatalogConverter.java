@@ -46,14 +46,15 @@ public final class CatalogConverter {
   public static Catalog nodes(ClusterImage image) {
     Identity identity = image.identity().orElseThrow();
     return new Catalog(
-        image.catalogVersion(),
-        identity.clusterId().toString(),
-        identity.clusterName(),
-        identity.seriesSlotNum(),
-        dataNodes(image),
-        ImageConverter.configNodes(image),
-        List.of(),
-        List.of());
+            image.catalogVersion(),
+            identity.clusterId().toString(),
+            identity.clusterName(),
+            identity.seriesSlotNum(),
+            dataNodes(image),
+            ImageConverter.configNodes(image),
+            List.of(),
+            List.of())
+        .setTimestampPrecision(identity.precision().word());
   }
 
   /** What makes the catalog of {@code before} that of {@code image}. */

@@ -22,6 +22,7 @@ import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.Outcomes;
 import io.sluice.common.sync.manage.SenderStatus;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.confignode.core.command.Images;
 import io.sluice.confignode.core.metadata.Authority;
@@ -74,7 +75,8 @@ class RecordBytesTest {
   /** One of each kind. */
   private static final List<MetadataRecord> RECORDS =
       List.of(
-          new MetadataRecord.ClusterFounded(new Identity(ID, "edge", 10_000, 1_700_000_000_000L)),
+          new MetadataRecord.ClusterFounded(
+              new Identity(ID, "edge", 10_000, 1_700_000_000_000L, TimePrecision.MILLISECOND)),
           new MetadataRecord.ConfigNodeSet(
               new ConfigNodeMember(0, new HostPort("127.0.0.1", 10710), new HostPort("cn", 10720))),
           new MetadataRecord.DataNodeSet(

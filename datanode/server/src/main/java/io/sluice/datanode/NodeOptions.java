@@ -80,6 +80,7 @@ record NodeOptions(Settings settings) {
     return new ClusterMembership.Options(
         settings.folder(Parameters.DN_SYSTEM_DIR),
         settings.get(Parameters.CLUSTER_NAME),
+        settings.precision(),
         advertised(),
         new Endpoint(internal, settings.get(Parameters.DN_INTERNAL_PORT)),
         new Endpoint(internal, settings.get(Parameters.DN_CONSENSUS_PORT)),

@@ -103,7 +103,7 @@ final class RegionModel {
    * Compares points with the model. A point that has expired or was dropped may be missing, or have
    * an earlier value.
    */
-  Optional<String> difference(SortedMap<PointKey, Long> actual, long expiredBeforeMs) {
+  Optional<String> difference(SortedMap<PointKey, Long> actual, long expiredBefore) {
     for (Map.Entry<PointKey, Long> found : actual.entrySet()) {
       if (points.getOrDefault(found.getKey(), List.of()).stream()
           .noneMatch(write -> write.value() == found.getValue())) {
@@ -114,7 +114,7 @@ final class RegionModel {
       PointKey key = point.getKey();
       Write last = point.getValue().get(point.getValue().size() - 1);
       if (!Objects.equals(actual.get(key), last.value())
-          && key.time() >= expiredBeforeMs
+          && key.time() >= expiredBefore
           && !wasDropped(key, last)) {
         return Optional.of("has " + actual.get(key) + " at " + key + " instead of " + last);
       }

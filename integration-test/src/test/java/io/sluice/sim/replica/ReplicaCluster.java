@@ -1,6 +1,7 @@
 package io.sluice.sim.replica;
 
 import io.sluice.common.sync.BacklogOrder;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.sim.SimWorld;
 import io.sluice.storage.region.compact.DeviceExpiry;
@@ -78,7 +79,7 @@ final class ReplicaCluster {
     DatabaseTtl ttl = new DatabaseTtl(database, scenario.ttlMs(), new TreeMap<>());
     return scenario.ttlMs() == DatabaseTtl.FOREVER
         ? Optional.empty()
-        : Optional.of(new DeviceExpiry(ttl, expiryClock.getAsLong()));
+        : Optional.of(new DeviceExpiry(ttl, expiryClock.getAsLong(), TimePrecision.MILLISECOND));
   }
 
   /** Runs a task of a node's own threads. */

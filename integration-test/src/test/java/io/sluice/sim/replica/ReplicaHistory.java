@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.BacklogOrder;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.confignode.core.region.ReplicaSeen;
 import io.sluice.sim.SimWorld;
@@ -229,13 +230,14 @@ final class ReplicaHistory {
 
   private void compare() throws StatusException {
     require(() -> unsettled().isEmpty(), SETTLE_MS, () -> unsettled().orElseThrow());
-    long expiredBeforeMs =
-        DatabaseTtl.firstTimeMs(cluster.scenario.ttlMs(), cluster.expiryClock.getAsLong());
+    long expiredBefore =
+        DatabaseTtl.firstTime(
+            cluster.scenario.ttlMs(), cluster.expiryClock.getAsLong(), TimePrecision.MILLISECOND);
     for (RegionModel model : written()) {
       SortedMap<PointKey, Long> first = pointsOf(holders().get(0), model);
       for (SimNode node : holders()) {
         SortedMap<PointKey, Long> points = pointsOf(node, model);
-        assertThat(model.difference(points, expiredBeforeMs)).as("node %d", node.id).isEmpty();
+        assertThat(model.difference(points, expiredBefore)).as("node %d", node.id).isEmpty();
         assertThat(points.entrySet())
             .as("node %d and the first replica", node.id)
             .hasSameElementsAs(first.entrySet());

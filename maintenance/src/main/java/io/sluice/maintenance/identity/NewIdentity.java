@@ -148,7 +148,7 @@ public final class NewIdentity {
     List<MetadataRecord> records = new ArrayList<>();
     records.add(
         new MetadataRecord.ClusterFounded(
-            new Identity(newId, name, old.seriesSlotNum(), old.foundedAtMs())));
+            new Identity(newId, name, old.seriesSlotNum(), old.foundedAtMs(), old.precision())));
     // Undoing an interrupted STOP PIPE would start the pipe again.
     image
         .pipes()

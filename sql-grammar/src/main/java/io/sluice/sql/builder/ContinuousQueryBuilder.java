@@ -1,5 +1,6 @@
 package io.sluice.sql.builder;
 
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.grammar.SqlGrammar;
@@ -36,13 +37,14 @@ final class ContinuousQueryBuilder {
     }
     if (resample != null && resample.condition() != null) {
       Expression boundary = new ExpressionBuilder(moment).of(resample.condition());
-      boundaryMs =
+      long timestamp =
           new Moments(moment)
               .of(boundary)
               .orElseThrow(
                   () ->
                       ParseRefusal.semantic(
                           ParseRefusal.textOf(resample.condition()) + " is no moment"));
+      boundaryMs = precision().toMs(timestamp);
     }
     if (startOffsetMs <= 0) {
       throw refused("The start time offset should be greater than 0.");
@@ -70,7 +72,7 @@ final class ContinuousQueryBuilder {
   }
 
   /** The interval between runs; by default the length of GROUP BY's windows. */
-  private static long every(SqlGrammar.ResampleContext resample, Select query) {
+  private long every(SqlGrammar.ResampleContext resample, Select query) {
     if (resample != null && resample.every != null) {
       return millis(resample.every);
     }
@@ -97,16 +99,25 @@ final class ContinuousQueryBuilder {
         || condition.parts().stream().anyMatch(ContinuousQueryBuilder::timed);
   }
 
-  private static long millis(Token duration) {
-    return millis(DurationText.span(duration.getText()));
+  private long millis(Token duration) {
+    return millis(DurationText.span(duration.getText(), precision()));
   }
 
-  private static long millis(CalendarDuration span) {
+  private long millis(CalendarDuration span) {
     if (span.months() > 0) {
       throw ParseRefusal.semantic(
           "CQ: months and years differ in length; EVERY and RANGE take days, such as 30d");
     }
-    return span.millis();
+    long ms = precision().toMs(span.ticks());
+    if (precision().fromMs(ms) != span.ticks()) {
+      throw ParseRefusal.semantic(
+          "CQ: EVERY and RANGE must be whole milliseconds. Shorter windows need an EVERY clause.");
+    }
+    return ms;
+  }
+
+  private TimePrecision precision() {
+    return moment.base().precision();
   }
 
   private static ParseRefusal refused(String why) {

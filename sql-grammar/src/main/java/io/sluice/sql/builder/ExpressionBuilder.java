@@ -219,7 +219,7 @@ final class ExpressionBuilder {
     } else if (constant.DATETIME() != null) {
       return new Literal.Time(moment.requireDate(constant.getText()), constant.getText());
     } else if (constant.NOW() != null) {
-      return new Literal.Time(moment.nowMs(), constant.getText());
+      return new Literal.Time(moment.now(), constant.getText());
     } else if (constant.NULL() != null) {
       return new Literal.Null();
     } else if (constant.NAN() != null) {

@@ -1,5 +1,7 @@
 package io.sluice.sql.builder;
 
+import io.sluice.common.time.TimeBase;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.sql.expression.Comparison;
 import io.sluice.sql.expression.Expression;
@@ -24,6 +26,7 @@ final class GroupByBuilder {
   private static final int LEVEL_MAX = 1_000;
 
   private final ExpressionBuilder expressions;
+  private final TimePrecision precision;
   private final Moments moments;
   private final TimeRange whereTimes;
   private final boolean rangeLater;
@@ -37,6 +40,7 @@ final class GroupByBuilder {
    */
   GroupByBuilder(TimeContext moment, TimeRange whereTimes, boolean rangeLater) {
     this.expressions = new ExpressionBuilder(moment);
+    this.precision = moment.base().precision();
     this.moments = new Moments(moment);
     this.whereTimes = whereTimes;
     this.rangeLater = rangeLater;
@@ -69,9 +73,11 @@ final class GroupByBuilder {
   }
 
   private GroupBy.Windows windows(SqlGrammar.ByTimeContext context) {
-    CalendarDuration length = DurationText.span(context.DURATION(0).getText());
+    CalendarDuration length = DurationText.span(context.DURATION(0).getText(), precision);
     CalendarDuration step =
-        context.DURATION().size() == 1 ? length : DurationText.span(context.DURATION(1).getText());
+        context.DURATION().size() == 1
+            ? length
+            : DurationText.span(context.DURATION(1).getText(), precision);
     if (!length.positive()) {
       throw ParseRefusal.semantic(
           "The second parameter time interval should be a positive integer.");
@@ -86,7 +92,8 @@ final class GroupByBuilder {
   private GroupBy.Windows windows(SqlGrammar.ByCalendarContext context) {
     CalendarWindows calendar =
         new CalendarWindows(
-            unit(context.identifier().getText()), zone(Words.unquoted(context.STRING().getText())));
+            unit(context.identifier().getText()),
+            new TimeBase(zone(Words.unquoted(context.STRING().getText())), precision));
     CalendarDuration length = calendar.nominalLength();
     return windows(context.timeWindow(), length, length, calendar);
   }
@@ -182,12 +189,12 @@ final class GroupByBuilder {
     throw ParseRefusal.semantic("Invalid tag key: " + ParseRefusal.textOf(context));
   }
 
-  private static GroupBy.Session session(List<SqlGrammar.ConditionContext> given) {
-    CalendarDuration gap = DurationText.span(given.get(0).getText());
-    if (given.size() > 1 || gap.months() > 0 || gap.millis() <= 0) {
+  private GroupBy.Session session(List<SqlGrammar.ConditionContext> given) {
+    CalendarDuration gap = DurationText.span(given.get(0).getText(), precision);
+    if (given.size() > 1 || gap.months() > 0 || gap.ticks() <= 0) {
       throw ParseRefusal.semantic("GROUP BY SESSION requires one duration, such as 10m");
     }
-    return new GroupBy.Session(gap.millis());
+    return new GroupBy.Session(gap.ticks());
   }
 
   private static GroupBy.Variation variation(Options options) {

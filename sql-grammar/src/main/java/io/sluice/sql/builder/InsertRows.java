@@ -73,7 +73,7 @@ public final class InsertRows {
     if (timeIndex == NO_TIME && !rows.isEmpty()) {
       throw ParseRefusal.semantic("need timestamps when insert multi rows");
     }
-    long timeMs = timeIndex == NO_TIME ? moment.nowMs() : time(literals.get(timeIndex));
+    long timeMs = timeIndex == NO_TIME ? moment.now() : time(literals.get(timeIndex));
     Literal[] values = new Literal[measurements.size()];
     int next = 0;
     for (int i = 0; i < columns; i++) {
@@ -135,7 +135,7 @@ public final class InsertRows {
   private Literal time(SqlGrammar.TimeLiteralContext context) {
     long start =
         context.DATETIME() == null
-            ? moment.nowMs()
+            ? moment.now()
             : moment.requireDate(context.DATETIME().getText());
     return new Literal.Time(
         moment.shift(start, context.sign(), context.DURATION()), ParseRefusal.textOf(context));

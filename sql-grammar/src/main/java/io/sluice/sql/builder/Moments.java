@@ -8,7 +8,7 @@ import io.sluice.sql.time.TimeContext;
 import java.util.OptionalLong;
 import org.antlr.v4.runtime.ParserRuleContext;
 
-/** Constants that name a moment: dates quoted or not, {@code now()}, milliseconds. */
+/** Constants that name a moment: dates quoted or not, {@code now()}, timestamps. */
 final class Moments {
   private final TimeContext context;
 
@@ -32,7 +32,7 @@ final class Moments {
     }
     if (operand instanceof Expression.Constant constant
         && constant.value() instanceof Literal.Text text) {
-      throw ParseRefusal.notSupported(clause, TimeContext.noDate(text.value()));
+      throw ParseRefusal.notSupported(clause, context.noDate(text.value()));
     }
     if (operand instanceof Expression.Constant constant
         && !(constant.value() instanceof Literal.Number)) {
@@ -56,8 +56,7 @@ final class Moments {
   }
 
   /**
-   * The moment that an expression names, empty for none. Whole numbers added to a moment are
-   * milliseconds.
+   * The moment that an expression names, empty for none. Whole numbers added to a moment are ticks.
    */
   OptionalLong of(Expression expression) {
     Expression start = expression;

@@ -1,5 +1,6 @@
 package io.sluice.sql.builder;
 
+import io.sluice.common.time.TimePrecision;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.expression.ExpressionText;
 import io.sluice.sql.grammar.SqlGrammar;
@@ -24,6 +25,7 @@ final class SelectBuilder {
   private final TimeContext moment;
   private final boolean continuous;
   private final ExpressionBuilder expressions;
+  private final TimePrecision precision;
   private final Set<String> clauses = new HashSet<>();
   private GroupBy groupBy = GroupBy.NOTHING;
   private Expression having;
@@ -46,6 +48,7 @@ final class SelectBuilder {
     this.moment = moment;
     this.continuous = continuous;
     this.expressions = new ExpressionBuilder(moment);
+    this.precision = moment.base().precision();
   }
 
   Select select(SelectContext select) {
@@ -183,7 +186,7 @@ final class SelectBuilder {
         throw ParseRefusal.semantic(
             "Only FILL(PREVIOUS) support specifying the time duration threshold.");
       }
-      return new Fill.Previous(DurationText.span(context.DURATION().getText()));
+      return new Fill.Previous(DurationText.span(context.DURATION().getText(), precision));
     }
     Expression given = expressions.of(context.condition());
     if (given instanceof Expression.Constant constant) {

@@ -1,5 +1,7 @@
 package io.sluice.sql.builder;
 
+import io.sluice.common.time.TimeBase;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.sql.grammar.SqlGrammar;
 import io.sluice.sql.refusal.ParseRefusal;
 import io.sluice.sql.statement.ContinuousQueryStatement;
@@ -95,7 +97,9 @@ public final class StatementBuilder extends ClusterBuilder {
     }
     String amount =
         context.INT() != null ? context.INT().getText() + "ms" : context.DURATION().getText();
-    long ttlMs = DurationText.shift(0, false, amount, moment.zone());
+    long ttlMs =
+        DurationText.shift(
+            0, false, amount, new TimeBase(moment.base().zone(), TimePrecision.MILLISECOND));
     if (ttlMs <= 0) {
       throw ParseRefusal.semantic("TTL must be more than 0 ms");
     }

@@ -56,7 +56,7 @@ public sealed interface Literal {
   /**
    * {@code now()} or an unquoted date, with what was added to it.
    *
-   * @param epochMs the moment in milliseconds
+   * @param epochMs the timestamp, in the cluster's precision
    * @param text as written, so that {@code 2024-05-01} can be a DATE whatever the zone
    */
   record Time(long epochMs, String text) implements Literal {}

@@ -1,5 +1,6 @@
 package io.sluice.sql.time;
 
+import io.sluice.common.time.TimeBase;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -10,8 +11,7 @@ import java.util.regex.Pattern;
 
 /**
  * Dates as SQL writes them: {@code 2022-03-30}, {@code 2022/3/30 10:00}, {@code
- * 2022.03.30T10:00:00.123+08:00}. Digits behind the millisecond are cut off, as everywhere where
- * time stamps are milliseconds.
+ * 2022.03.30T10:00:00.123+08:00}. Digits beyond the precision are cut off.
  */
 final class DateText {
   private static final int LENGTH_CHARS_MAX = 64;
@@ -26,8 +26,8 @@ final class DateText {
 
   private DateText() {}
 
-  /** Milliseconds since the epoch, or empty when {@code text} is no date or names no such day. */
-  static OptionalLong epochMs(String text, ZoneId sessionZone) {
+  /** Returns the timestamp, or nothing if the text is not a date that the precision can express. */
+  static OptionalLong timestamp(String text, TimeBase base) {
     if (text.length() > LENGTH_CHARS_MAX) {
       return OptionalLong.empty();
     }
@@ -45,8 +45,8 @@ final class DateText {
               field(date, "minute"),
               field(date, "second"),
               nanos(date.group("fraction")));
-      return OptionalLong.of(local.atZone(zone(date, sessionZone)).toInstant().toEpochMilli());
-    } catch (DateTimeException noSuchDay) {
+      return OptionalLong.of(base.timestamp(local.atZone(zone(date, base.zone()))));
+    } catch (DateTimeException | ArithmeticException noSuchDay) {
       return OptionalLong.empty();
     }
   }

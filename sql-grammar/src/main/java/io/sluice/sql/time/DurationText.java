@@ -1,14 +1,14 @@
 package io.sluice.sql.time;
 
+import io.sluice.common.time.TimeBase;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.sql.refusal.ParseRefusal;
 import io.sluice.sql.statement.CalendarDuration;
 import java.time.DateTimeException;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,10 +25,10 @@ public final class DurationText {
   private DurationText() {}
 
   /** Refuses what is no duration. */
-  public static CalendarDuration span(String duration) {
+  public static CalendarDuration span(String duration, TimePrecision precision) {
     Matcher part = PART.matcher(duration);
     long months = 0;
-    long millis = 0;
+    long ticks = 0;
     int end = 0;
     try {
       for (; part.find() && part.start() == end; end = part.end()) {
@@ -37,11 +37,11 @@ public final class DurationText {
         switch (unit) {
           case "y" -> months = Math.addExact(months, Math.multiplyExact(amount, MONTHS_OF_YEAR));
           case "mo" -> months = Math.addExact(months, amount);
-          default -> millis = shift(millis, amount, unit, ZoneOffset.UTC);
+          default -> ticks = Math.addExact(ticks, ticks(amount, unit, precision));
         }
       }
       if (end == duration.length()) {
-        return new CalendarDuration(Math.toIntExact(months), millis);
+        return new CalendarDuration(Math.toIntExact(months), ticks);
       }
     } catch (ArithmeticException | NumberFormatException outOfRange) {
       throw ParseRefusal.semantic("Duration " + ParseRefusal.shown(duration) + " is out of range");
@@ -50,27 +50,27 @@ public final class DurationText {
         ParseRefusal.shown(duration) + " is not a valid duration, such as 1h30m");
   }
 
-  /** The milliseconds of a positive duration without months or years; empty for any other text. */
-  public static OptionalLong fixedMillis(String duration) {
+  /** The ticks of a positive duration without months or years; empty for any other text. */
+  public static OptionalLong fixedTicks(String duration, TimePrecision precision) {
     try {
-      CalendarDuration span = span(duration);
+      CalendarDuration span = span(duration, precision);
       return span.months() == 0 && span.positive()
-          ? OptionalLong.of(span.millis())
+          ? OptionalLong.of(span.ticks())
           : OptionalLong.empty();
     } catch (ParseRefusal invalid) {
       return OptionalLong.empty();
     }
   }
 
-  /** {@code timeMs} plus the duration, or minus it when {@code back}; refuses an overflow. */
-  public static long shift(long timeMs, boolean back, String duration, ZoneId zone) {
-    long shifted = timeMs;
+  /** {@code time} plus the duration, or minus it when {@code back}; refuses an overflow. */
+  public static long shift(long time, boolean back, String duration, TimeBase base) {
+    long shifted = time;
     Matcher part = PART.matcher(duration);
     try {
       while (part.find()) {
         long amount = Long.parseLong(part.group(1));
         String unit = part.group(2).toLowerCase(Locale.ROOT);
-        shifted = shift(shifted, back ? -amount : amount, unit, zone);
+        shifted = shift(shifted, back ? -amount : amount, unit, base);
       }
     } catch (ArithmeticException | NumberFormatException | DateTimeException outOfRange) {
       throw ParseRefusal.semantic("Duration " + ParseRefusal.shown(duration) + " is out of range");
@@ -78,27 +78,28 @@ public final class DurationText {
     return shifted;
   }
 
-  private static long shift(long timeMs, long amount, String unit, ZoneId zone) {
+  private static long shift(long time, long amount, String unit, TimeBase base) {
     return switch (unit) {
-      case "y" ->
-          Instant.ofEpochMilli(timeMs).atZone(zone).plusYears(amount).toInstant().toEpochMilli();
-      case "mo" ->
-          Instant.ofEpochMilli(timeMs).atZone(zone).plusMonths(amount).toInstant().toEpochMilli();
-      case "w" ->
-          Math.addExact(timeMs, millis(Math.multiplyExact(amount, DAYS_OF_WEEK), TimeUnit.DAYS));
-      case "d" -> Math.addExact(timeMs, millis(amount, TimeUnit.DAYS));
-      case "h" -> Math.addExact(timeMs, millis(amount, TimeUnit.HOURS));
-      case "m" -> Math.addExact(timeMs, millis(amount, TimeUnit.MINUTES));
-      case "s" -> Math.addExact(timeMs, millis(amount, TimeUnit.SECONDS));
-      case "ms" -> Math.addExact(timeMs, amount);
-      case "us" -> Math.addExact(timeMs, TimeUnit.MICROSECONDS.toMillis(amount));
-      case "ns" -> Math.addExact(timeMs, TimeUnit.NANOSECONDS.toMillis(amount));
-      default -> throw new IllegalStateException("no unit of time: " + unit);
+      case "y" -> base.timestamp(base.dateTime(time).plusYears(amount));
+      case "mo" -> base.timestamp(base.dateTime(time).plusMonths(amount));
+      default -> Math.addExact(time, ticks(amount, unit, base.precision()));
     };
   }
 
-  /** Unlike TimeUnit's own conversion this does not stop at the largest long. */
-  private static long millis(long amount, TimeUnit unit) {
-    return Math.multiplyExact(amount, unit.toMillis(1));
+  /** Rounds toward zero, so that adding and subtracting a duration cancel out. */
+  private static long ticks(long amount, String unit, TimePrecision precision) {
+    Duration one =
+        switch (unit) {
+          case "w" -> Duration.ofDays(DAYS_OF_WEEK);
+          case "d" -> Duration.ofDays(1);
+          case "h" -> Duration.ofHours(1);
+          case "m" -> Duration.ofMinutes(1);
+          case "s" -> Duration.ofSeconds(1);
+          case "ms" -> Duration.ofMillis(1);
+          case "us" -> ChronoUnit.MICROS.getDuration();
+          case "ns" -> Duration.ofNanos(1);
+          default -> throw new IllegalStateException("no unit of time: " + unit);
+        };
+    return Long.signum(amount) * precision.ticks(one.multipliedBy(Math.abs(amount)));
   }
 }

@@ -1,17 +1,22 @@
 package io.sluice.sql.time;
 
+import io.sluice.common.time.TimeBase;
 import io.sluice.sql.grammar.SqlGrammar;
 import io.sluice.sql.refusal.ParseRefusal;
-import java.time.ZoneId;
+import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
 import org.antlr.v4.runtime.tree.TerminalNode;
 
 /** When and where a statement is read: what {@code now()} and a date without a zone mean. */
-public record TimeContext(ZoneId zone, long nowMs) {
-  /** The moment a date names, in milliseconds; empty when it names none. */
+public record TimeContext(TimeBase base, long now) {
+  public static TimeContext at(TimeBase base, Instant now) {
+    return new TimeContext(base, base.precision().nearestTimestamp(now));
+  }
+
+  /** Returns the timestamp of a date, or nothing if the text is not a date. */
   public OptionalLong date(String text) {
-    return DateText.epochMs(text, zone);
+    return DateText.timestamp(text, base);
   }
 
   /** As {@link #date}, for text that can be nothing but a date. */
@@ -20,7 +25,12 @@ public record TimeContext(ZoneId zone, long nowMs) {
   }
 
   /** For a refusal of {@code text}. */
-  public static String noDate(String text) {
+  public String noDate(String text) {
+    if (DateText.timestamp(text, TimeBase.UTC_MS).isPresent()) {
+      return "Date "
+          + ParseRefusal.shown(text)
+          + " is out of range. Timestamps in nanoseconds cover 1677-09-22 to 2262-04-11.";
+    }
     return "Input time format "
         + ParseRefusal.shown(text)
         + " error. Input like yyyy-MM-dd HH:mm:ss, yyyy-MM-ddTHH:mm:ss or"
@@ -37,6 +47,6 @@ public record TimeContext(ZoneId zone, long nowMs) {
   }
 
   public long shift(long timeMs, boolean back, String duration) {
-    return DurationText.shift(timeMs, back, duration, zone);
+    return DurationText.shift(timeMs, back, duration, base);
   }
 }

@@ -2,10 +2,11 @@ package io.sluice.sql.expression;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.time.TimeBase;
 import io.sluice.sql.SqlParser;
 import io.sluice.sql.refusal.SqlException;
 import io.sluice.sql.statement.Select;
-import java.time.ZoneOffset;
+import java.time.Instant;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -58,7 +59,8 @@ class ExpressionTextTest {
           """)
   void asColumnsAreNamed(String written, String named) throws SqlException {
     Select select =
-        (Select) SqlParser.parse("select " + written + " from root.x", ZoneOffset.UTC, 0);
+        (Select)
+            SqlParser.parse("select " + written + " from root.x", TimeBase.UTC_MS, Instant.EPOCH);
     assertThat(ExpressionText.of(select.columns().get(0).value())).isEqualTo(named);
   }
 }

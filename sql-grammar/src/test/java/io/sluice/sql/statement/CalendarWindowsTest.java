@@ -3,6 +3,8 @@ package io.sluice.sql.statement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.sluice.common.time.TimeBase;
+import io.sluice.common.time.TimePrecision;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -32,7 +34,8 @@ class CalendarWindowsTest {
       OffsetDateTime time,
       OffsetDateTime start,
       OffsetDateTime next) {
-    CalendarWindows windows = new CalendarWindows(unit, zone);
+    CalendarWindows windows =
+        new CalendarWindows(unit, new TimeBase(zone, TimePrecision.MILLISECOND));
     long timeMs = time.toInstant().toEpochMilli();
     assertEquals(start.toInstant().toEpochMilli(), windows.start(timeMs));
     assertEquals(next.toInstant().toEpochMilli(), windows.nextStart(timeMs));
@@ -41,8 +44,10 @@ class CalendarWindowsTest {
   @Test
   void daysAreAdjacentAtEveryTransitionOfEveryZone() {
     for (String name : ZoneId.getAvailableZoneIds()) {
-      CalendarWindows days = new CalendarWindows(CalendarWindows.Unit.DAY, ZoneId.of(name));
-      for (ZoneOffsetTransition transition : days.zone().getRules().getTransitions()) {
+      CalendarWindows days =
+          new CalendarWindows(
+              CalendarWindows.Unit.DAY, new TimeBase(ZoneId.of(name), TimePrecision.MILLISECOND));
+      for (ZoneOffsetTransition transition : days.base().zone().getRules().getTransitions()) {
         long timeMs = transition.getInstant().toEpochMilli();
         long startMs = days.start(timeMs);
         long nextMs = days.nextStart(timeMs);
@@ -57,7 +62,9 @@ class CalendarWindowsTest {
 
   @Test
   void windowsAreCutAtTheEndsOfTime() {
-    CalendarWindows weeks = new CalendarWindows(CalendarWindows.Unit.WEEK, ZoneOffset.UTC);
+    CalendarWindows weeks =
+        new CalendarWindows(
+            CalendarWindows.Unit.WEEK, new TimeBase(ZoneOffset.UTC, TimePrecision.MILLISECOND));
     assertEquals(Long.MIN_VALUE, weeks.start(Long.MIN_VALUE));
     assertEquals(Long.MAX_VALUE, weeks.nextStart(Long.MAX_VALUE));
   }

@@ -47,8 +47,8 @@ public final class ChangeScan {
     this.afterIndex = inLog ? index : ChangedTimes.START.index();
   }
 
-  /** Reads the changes; {@code expiredBeforeMs} is passed on. */
-  public ChangedTimes read(long expiredBeforeMs) throws StatusException {
+  /** Reads the changes; {@code expiredBefore} is passed on. */
+  public ChangedTimes read(long expiredBefore) throws StatusException {
     var newer =
         new PartsView(
             view.files().stream().filter(file -> file.end() > afterIndex).toList(),
@@ -73,7 +73,7 @@ public final class ChangeScan {
     }
     long index = view.appliedIndex();
     return new ChangedTimes(
-        new LogPosition(index, image.epochs().numberAt(index)), expiredBeforeMs, all);
+        new LogPosition(index, image.epochs().numberAt(index)), expiredBefore, all);
   }
 
   private ChangedTimes.OfSeries changesOf(

@@ -10,10 +10,10 @@ import java.util.List;
  * file does not record the log index of each point.
  *
  * @param position up to which changes are included
- * @param expiredBeforeMs a TTL may have removed points before this time
+ * @param expiredBefore a TTL may have removed points before this time
  * @param series in the order of the query
  */
-public record ChangedTimes(LogPosition position, long expiredBeforeMs, List<OfSeries> series) {
+public record ChangedTimes(LogPosition position, long expiredBefore, List<OfSeries> series) {
   /** The position before all entries. */
   public static final LogPosition START = new LogPosition(-1, 0);
 

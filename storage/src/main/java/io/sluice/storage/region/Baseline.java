@@ -9,12 +9,13 @@ import io.sluice.common.sync.EpochHistory;
  * @param index the last applied log index
  * @param epoch the leader epoch of that index, which identifies the log
  * @param lastDataIndex the last entry that had changed points or schema
- * @param firstUnexpiredMs points with an earlier timestamp had expired; Long.MIN_VALUE if none had
+ * @param firstUnexpiredTime points with an earlier timestamp had expired; Long.MIN_VALUE if none
+ *     had
  * @param late whether it was recorded after the pipe's creation, so that the history may include
  *     writes that the pipe must deliver
  */
 public record Baseline(
-    long index, long epoch, long lastDataIndex, long firstUnexpiredMs, boolean late) {
+    long index, long epoch, long lastDataIndex, long firstUnexpiredTime, boolean late) {
   /** The baseline of a region without history: every change counts as new. */
   public static final Baseline NONE = new Baseline(0, EpochHistory.NONE, 0, Long.MIN_VALUE, false);
 

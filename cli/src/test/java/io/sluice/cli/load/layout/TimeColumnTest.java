@@ -3,8 +3,8 @@ package io.sluice.cli.load.layout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.sluice.cli.value.TimePrecision;
 import io.sluice.cli.value.TimeText;
+import io.sluice.common.time.TimePrecision;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package io.sluice.common.sync.manage;
 
 import io.sluice.common.path.PatternList;
 import io.sluice.common.sync.PipeSelection;
-import java.time.Instant;
+import io.sluice.common.time.TimePrecision;
 
 /** Something that a receiver wants of a sender's pipe. It is data, never a statement. */
 public sealed interface Directive {
@@ -16,7 +16,7 @@ public sealed interface Directive {
   String user();
 
   /** Returns the directive as the operator reads it. */
-  String text();
+  String text(TimePrecision precision);
 
   /** Returns this directive with another ID. */
   Directive withId(long other);
@@ -28,7 +28,7 @@ public sealed interface Directive {
     public static final String PORT = "port";
 
     @Override
-    public String text() {
+    public String text(TimePrecision precision) {
       return text(attribute, value);
     }
 
@@ -60,15 +60,15 @@ public sealed interface Directive {
     }
 
     @Override
-    public String text() {
+    public String text(TimePrecision precision) {
       if (kind != Kind.FETCH) {
         return kind.name();
       }
       return "FETCH %s from %s to %s"
           .formatted(
               PatternList.join(selection.patterns()),
-              Instant.ofEpochMilli(selection.times().first()),
-              Instant.ofEpochMilli(selection.times().last()));
+              precision.instant(selection.times().first()),
+              precision.instant(selection.times().last()));
     }
   }
 

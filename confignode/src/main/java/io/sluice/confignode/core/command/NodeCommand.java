@@ -2,6 +2,7 @@ package io.sluice.confignode.core.command;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.core.metadata.DataNodeMember;
@@ -18,7 +19,12 @@ public sealed interface NodeCommand extends Command {
   int NO_ID = -1;
 
   /** The first ConfigNode's first decision; nothing happens when the cluster is founded already. */
-  record FoundCluster(UUID clusterId, String clusterName, int seriesSlotNum, ConfigNodeMember first)
+  record FoundCluster(
+      UUID clusterId,
+      String clusterName,
+      int seriesSlotNum,
+      TimePrecision precision,
+      ConfigNodeMember first)
       implements NodeCommand {
     @Override
     public List<MetadataRecord> decide(ClusterImage image, long nowMs) {
@@ -27,7 +33,7 @@ public sealed interface NodeCommand extends Command {
       }
       return List.of(
           new MetadataRecord.ClusterFounded(
-              new Identity(clusterId, clusterName, seriesSlotNum, nowMs)),
+              new Identity(clusterId, clusterName, seriesSlotNum, nowMs, precision)),
           new MetadataRecord.ConfigNodeSet(first));
     }
   }

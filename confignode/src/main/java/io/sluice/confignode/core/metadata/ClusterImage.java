@@ -2,6 +2,7 @@ package io.sluice.confignode.core.metadata;
 
 import io.sluice.common.collect.PersistentMap;
 import io.sluice.common.feature.FeatureLevels;
+import io.sluice.common.time.TimePrecision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -293,5 +294,10 @@ public record ClusterImage(
           catalogVersion,
           revision);
     }
+  }
+
+  /** Returns the unit of timestamps; milliseconds before the cluster is founded. */
+  public TimePrecision precision() {
+    return identity().map(Identity::precision).orElse(TimePrecision.MILLISECOND);
   }
 }

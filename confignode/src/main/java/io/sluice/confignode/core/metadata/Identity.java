@@ -1,5 +1,6 @@
 package io.sluice.confignode.core.metadata;
 
+import io.sluice.common.time.TimePrecision;
 import java.util.UUID;
 
 /**
@@ -7,5 +8,11 @@ import java.util.UUID;
  *
  * @param clusterId drawn at the first start; also the id of the metadata's Raft group
  * @param seriesSlotNum slots per database; part of the stored layout, never changed
+ * @param precision of all stored timestamps, never changed
  */
-public record Identity(UUID clusterId, String clusterName, int seriesSlotNum, long foundedAtMs) {}
+public record Identity(
+    UUID clusterId,
+    String clusterName,
+    int seriesSlotNum,
+    long foundedAtMs,
+    TimePrecision precision) {}

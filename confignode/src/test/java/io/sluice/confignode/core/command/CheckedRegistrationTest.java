@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PipeScope;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.DataNodeMember;
 import io.sluice.confignode.core.metadata.Identity;
@@ -24,7 +25,8 @@ class CheckedRegistrationTest {
   private static final ClusterImage IMAGE =
       ClusterImage.EMPTY.replay(
           List.of(
-              new MetadataRecord.ClusterFounded(new Identity(new UUID(1, 2), "edge", 10, 0)),
+              new MetadataRecord.ClusterFounded(
+                  new Identity(new UUID(1, 2), "edge", 10, 0, TimePrecision.MILLISECOND)),
               new MetadataRecord.DataNodeSet(NODE),
               new MetadataRecord.PipeSet(PIPE)));
 

@@ -5,6 +5,7 @@ import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.credential.Verifier;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PipeScope;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.ConfigNodeMember;
 import io.sluice.confignode.core.metadata.DataNodeMember;
@@ -48,6 +49,7 @@ public final class Images {
                 CLUSTER,
                 "edge",
                 10_000,
+                TimePrecision.MILLISECOND,
                 new ConfigNodeMember(
                     0, new HostPort("127.0.0.1", 10710), new HostPort("h", 10720))));
     for (int i = 0; i < dataNodes; i++) {

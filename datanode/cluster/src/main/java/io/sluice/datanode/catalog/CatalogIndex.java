@@ -10,6 +10,7 @@ import io.sluice.common.rpc.DatabaseInfo;
 import io.sluice.common.rpc.PartingRegion;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.rpc.UserInfo;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.storage.region.SharedLogPlace;
 import java.util.ArrayList;
@@ -121,7 +122,8 @@ public final class CatalogIndex {
             change.isSetConfigNodes() ? change.getConfigNodes() : before.getConfigNodes(),
             databases.values().stream().map(Database::info).toList(),
             List.copyOf(regions.values()));
-    return next.setUsers(change.isSetUsers() ? change.getUsers() : before.getUsers())
+    return next.setTimestampPrecision(before.getTimestampPrecision())
+        .setUsers(change.isSetUsers() ? change.getUsers() : before.getUsers())
         .setJoins(change.isSetJoins() ? change.getJoins() : before.getJoins())
         .setTtlRules(change.isSetTtlRules() ? change.getTtlRules() : before.getTtlRules())
         .setRoles(change.isSetRoles() ? change.getRoles() : before.getRoles())
@@ -134,6 +136,10 @@ public final class CatalogIndex {
         .setTemplatePaths(
             change.isSetTemplatePaths() ? change.getTemplatePaths() : before.getTemplatePaths())
         .setFunctions(change.isSetFunctions() ? change.getFunctions() : before.getFunctions());
+  }
+
+  public TimePrecision precision() {
+    return TimePrecision.ofWord(catalog.getTimestampPrecision());
   }
 
   /** Returns whether a sender is revoked. Its cluster may be null, and its subject empty. */

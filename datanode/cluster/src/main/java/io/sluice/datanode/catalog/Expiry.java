@@ -1,5 +1,6 @@
 package io.sluice.datanode.catalog;
 
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TrustedTime;
 import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.common.ttl.ExpiryCutoffs;
@@ -18,15 +19,19 @@ public record Expiry(Supplier<CatalogIndex> catalog, TrustedTime time) {
    * The first timestamp that has not expired for every device of a database, by the trusted time;
    * Long.MIN_VALUE if there is none.
    */
-  public long firstTimeMs(String database) {
-    return firstTimeMs(ttl(database).longestMs());
+  public long firstTime(String database) {
+    return firstTime(ttl(database).longestMs());
   }
 
   /** The same for a region; for a dropped database, by its last TTL. */
-  public long firstTimeMs(LocalRegion region) {
+  public long firstTime(LocalRegion region) {
     return region.image().droppedIndex() == 0
-        ? firstTimeMs(region.database())
-        : firstTimeMs(catalog.get().ttlOfDroppedMs(region.id()));
+        ? firstTime(region.database())
+        : firstTime(catalog.get().ttlOfDroppedMs(region.id()));
+  }
+
+  public TimePrecision precision() {
+    return catalog.get().precision();
   }
 
   /** The TTLs of a database's devices. */
@@ -38,8 +43,8 @@ public record Expiry(Supplier<CatalogIndex> catalog, TrustedTime time) {
    * The first timestamp that queries show under a TTL; Long.MIN_VALUE without one. Hiding points
    * loses nothing, so an untrusted clock may be used here.
    */
-  public long firstShownMs(long ttlMs) {
-    return DatabaseTtl.firstTimeMs(ttlMs, time.shownMs());
+  public long firstShownTime(long ttlMs) {
+    return DatabaseTtl.firstTime(ttlMs, time.shownMs(), precision());
   }
 
   /** Returns the cutoffs that queries apply to a database now. */
@@ -48,15 +53,17 @@ public record Expiry(Supplier<CatalogIndex> catalog, TrustedTime time) {
   }
 
   /** The first timestamp that queries show of a device. */
-  public long firstShownMs(String database, String device) {
-    return firstShownMs(ttl(database).ofDevice(device));
+  public long firstShownTime(String database, String device) {
+    return firstShownTime(ttl(database).ofDevice(device));
   }
 
-  private long firstTimeMs(long ttlMs) {
+  private long firstTime(long ttlMs) {
     if (ttlMs == 0) {
       return Long.MIN_VALUE;
     }
     long trustedMs = time.trustedMs();
-    return trustedMs == TrustedTime.UNKNOWN ? Long.MIN_VALUE : trustedMs - ttlMs;
+    return trustedMs == TrustedTime.UNKNOWN
+        ? Long.MIN_VALUE
+        : DatabaseTtl.firstTime(ttlMs, trustedMs, precision());
   }
 }

@@ -22,6 +22,6 @@ public record SureExpiry(Expiry expiry, LongSupplier confirmedMsAgo) implements 
     long nowMs = expiry.time().trustedMs();
     return nowMs == TrustedTime.UNKNOWN || confirmedMsAgo.getAsLong() > UNCONFIRMED_MS_MAX
         ? Optional.empty()
-        : Optional.of(new DeviceExpiry(expiry.ttl(database), nowMs));
+        : Optional.of(new DeviceExpiry(expiry.ttl(database), nowMs, expiry.precision()));
   }
 }

@@ -3,6 +3,7 @@ package io.sluice.datanode.membership;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.file.FileTrouble;
+import io.sluice.common.node.PrecisionCheck;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.DataNodeLocation;
 import io.sluice.common.rpc.Endpoint;
@@ -13,6 +14,7 @@ import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.Backoff;
+import io.sluice.common.time.TimePrecision;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,6 +40,7 @@ public final class ClusterMembership {
   /**
    * @param dataFolder holds the membership file
    * @param clusterName as configured
+   * @param precision as configured
    * @param client where clients connect
    * @param internal where other nodes connect
    * @param regionRaft where other replicas' Raft servers connect
@@ -48,6 +51,7 @@ public final class ClusterMembership {
   public record Options(
       Path dataFolder,
       String clusterName,
+      TimePrecision precision,
       Endpoint client,
       Endpoint internal,
       Endpoint regionRaft,
@@ -86,6 +90,9 @@ public final class ClusterMembership {
     if (answer.getStatus().getCode() != StatusCode.SUCCESS) {
       throw new StatusException(answer.getStatus().getCode(), answer.getStatus().getMessage());
     }
+    // A ConfigNode before version 0.4.0 does not check this.
+    PrecisionCheck.require(
+        options.precision(), TimePrecision.ofWord(answer.getCatalog().getTimestampPrecision()));
     MembershipFile.Membership now =
         new MembershipFile.Membership(UUID.fromString(answer.getClusterId()), answer.getNodeId());
     if (known.isPresent() && !known.get().equals(now)) {
@@ -139,6 +146,7 @@ public final class ClusterMembership {
         new RegisterDataNodeReq(
             options.clusterName(),
             new DataNodeLocation(id, options.client(), options.internal(), options.regionRaft()));
+    request.setTimestampPrecision(options.precision().word());
     request.setProcessId(options.processId()).setFeatureLevel(FeatureLevels.SUPPORTED);
     known.ifPresent(membership -> request.setClusterId(membership.clusterId().toString()));
     if (known.isPresent()) {

@@ -26,7 +26,7 @@ public record ChangedTimesRequest(ChangedTimes.Query query) implements RegionReq
   public ChangedTimes answer(LedRegion leader) throws StatusException {
     try (RegionView view = leader.region().view()) {
       return new ChangeScan(view, leader.region().image(), leader.reader(), query)
-          .read(leader.region().expiredBeforeMs());
+          .read(leader.region().expiredBefore());
     } catch (IOException e) {
       throw new StatusException(StatusCode.INTERNAL_ERROR, FileTrouble.textOf(e), e);
     }
@@ -74,7 +74,7 @@ public record ChangedTimesRequest(ChangedTimes.Query query) implements RegionReq
     return new ChangedTimesResp(RegionMessages.OK)
         .setIndex(changes.position().index())
         .setEpoch(changes.position().epoch())
-        .setExpiredBeforeMs(changes.expiredBeforeMs())
+        .setExpiredBeforeMs(changes.expiredBefore())
         .setSeries(
             changes.series().stream()
                 .map(

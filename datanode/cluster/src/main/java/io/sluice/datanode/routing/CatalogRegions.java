@@ -108,11 +108,11 @@ public final class CatalogRegions implements ClusterRegions {
   }
 
   @Override
-  public long firstShownMs(String device) {
+  public long firstShownTime(String device) {
     return cache
         .index()
         .databaseOf(device)
-        .map(database -> expiry.firstShownMs(database.info().getName(), device))
+        .map(database -> expiry.firstShownTime(database.info().getName(), device))
         .orElse(Long.MIN_VALUE);
   }
 

@@ -4,6 +4,7 @@ import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.ttl.ExpiryCutoffs;
 import java.util.List;
 
@@ -32,10 +33,15 @@ public interface ClusterRegions {
    */
   RegionAccess regionForWriting(String device) throws StatusException;
 
-  /** The first time stamp of the device that reads show; Long.MIN_VALUE without a TTL. */
-  long firstShownMs(String device);
+  /** Returns the unit of the cluster's timestamps. */
+  default TimePrecision precision() {
+    return TimePrecision.ofWord(catalog().getTimestampPrecision());
+  }
 
-  /** Returns {@link #firstShownMs} for all devices of a database, as of one moment. */
+  /** The first time stamp of the device that reads show; Long.MIN_VALUE without a TTL. */
+  long firstShownTime(String device);
+
+  /** Returns {@link #firstShownTime} for all devices of a database, as of one moment. */
   ExpiryCutoffs cutoffs(String database);
 
   /** Makes a call for each item, several at a time: see {@link ParallelCalls#each}. */

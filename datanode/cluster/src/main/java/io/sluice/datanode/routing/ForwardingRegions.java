@@ -4,6 +4,7 @@ import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.ttl.ExpiryCutoffs;
 import java.util.List;
 
@@ -46,8 +47,8 @@ public interface ForwardingRegions extends ClusterRegions {
   }
 
   @Override
-  default long firstShownMs(String device) {
-    return regions().firstShownMs(device);
+  default long firstShownTime(String device) {
+    return regions().firstShownTime(device);
   }
 
   @Override
@@ -78,5 +79,10 @@ public interface ForwardingRegions extends ClusterRegions {
   @Override
   default void refreshForDeletion(List<PathPattern> patterns) throws StatusException {
     regions().refreshForDeletion(patterns);
+  }
+
+  @Override
+  default TimePrecision precision() {
+    return regions().precision();
   }
 }

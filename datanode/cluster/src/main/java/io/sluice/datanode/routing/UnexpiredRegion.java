@@ -39,6 +39,6 @@ record UnexpiredRegion(RegionAccess region, DatabaseTtl ttl, Expiry expiry)
     if (ttlsMs.length > 1) {
       throw new IllegalArgumentException("the series of one scan must have the same TTL");
     }
-    return ttlsMs.length == 0 ? request : request.from(expiry.firstShownMs(ttlsMs[0]));
+    return ttlsMs.length == 0 ? request : request.from(expiry.firstShownTime(ttlsMs[0]));
   }
 }

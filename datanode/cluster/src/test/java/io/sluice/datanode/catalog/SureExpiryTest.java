@@ -30,8 +30,8 @@ class SureExpiryTest {
           new TrustedTime(() -> wallMs, () -> elapsedMs, HOUR_MS, TrustedTime.UNKNOWN));
   private final SureExpiry sure = new SureExpiry(expiry, () -> confirmedMsAgo);
 
-  private long firstTimeMs(String name) {
-    return sure.of(name).map(one -> one.firstTimeMs(RegionImage.EMPTY)).orElse(Long.MIN_VALUE);
+  private long firstTime(String name) {
+    return sure.of(name).map(one -> one.firstTime(RegionImage.EMPTY)).orElse(Long.MIN_VALUE);
   }
 
   private void pass(long ms) {
@@ -42,21 +42,21 @@ class SureExpiryTest {
   @Test
   void nothingGoesBeforeTheClockHasRunForAnHour() {
     pass(HOUR_MS - 1);
-    assertThat(firstTimeMs("root.x")).isEqualTo(Long.MIN_VALUE);
-    assertThat(expiry.firstShownMs("root.x", "root.x.d"))
+    assertThat(firstTime("root.x")).isEqualTo(Long.MIN_VALUE);
+    assertThat(expiry.firstShownTime("root.x", "root.x.d"))
         .as("hidden all the same")
         .isEqualTo(wallMs - TTL_MS);
     pass(1);
-    assertThat(firstTimeMs("root.x")).isEqualTo(wallMs - TTL_MS);
-    assertThat(firstTimeMs("root.y")).isEqualTo(Long.MIN_VALUE);
+    assertThat(firstTime("root.x")).isEqualTo(wallMs - TTL_MS);
+    assertThat(firstTime("root.y")).isEqualTo(Long.MIN_VALUE);
   }
 
   @Test
   void nothingGoesByATtlThatMayHaveBeenRaisedMeanwhile() {
     pass(HOUR_MS);
     confirmedMsAgo = SureExpiry.UNCONFIRMED_MS_MAX;
-    assertThat(firstTimeMs("root.x")).isEqualTo(wallMs - TTL_MS);
+    assertThat(firstTime("root.x")).isEqualTo(wallMs - TTL_MS);
     confirmedMsAgo++;
-    assertThat(firstTimeMs("root.x")).isEqualTo(Long.MIN_VALUE);
+    assertThat(firstTime("root.x")).isEqualTo(Long.MIN_VALUE);
   }
 }

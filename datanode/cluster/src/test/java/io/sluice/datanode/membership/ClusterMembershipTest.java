@@ -11,6 +11,7 @@ import io.sluice.common.rpc.ConfigNodeService;
 import io.sluice.common.rpc.Endpoint;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.TimePrecision;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,6 +65,7 @@ class ClusterMembershipTest {
               new ClusterMembership.Options(
                   data,
                   "test",
+                  TimePrecision.MILLISECOND,
                   new Endpoint("127.0.0.1", port),
                   new Endpoint("127.0.0.1", port + 1),
                   new Endpoint("127.0.0.1", port + 2),

@@ -169,7 +169,7 @@ public class FakeDatabases implements ClusterRegions {
   }
 
   @Override
-  public synchronized long firstShownMs(String device) {
+  public synchronized long firstShownTime(String device) {
     return ttls.entrySet().stream()
         .filter(one -> (device + ".").startsWith(one.getKey() + "."))
         .map(one -> NOW_MS - one.getValue())

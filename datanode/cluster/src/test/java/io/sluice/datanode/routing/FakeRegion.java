@@ -242,7 +242,7 @@ public final class FakeRegion implements LocalRegion {
   }
 
   @Override
-  public long expiredBeforeMs() {
+  public long expiredBefore() {
     return Long.MIN_VALUE;
   }
 

@@ -34,7 +34,7 @@ final class SourceChanges {
   private final long lastMs;
 
   private final Map<SeriesKey, ChangedTimes.OfSeries> firstRound = new HashMap<>();
-  private final Map<UUID, Long> expiredBeforeMs = new HashMap<>();
+  private final Map<UUID, Long> expiredBefore = new HashMap<>();
   private List<Pending> pending;
 
   private record Pending(SelectedSeries.Found series, long fromMs) {}
@@ -62,7 +62,8 @@ final class SourceChanges {
             .map(
                 one ->
                     new Pending(
-                        one, Math.max(times.first(), regions.firstShownMs(one.series().device()))))
+                        one,
+                        Math.max(times.first(), regions.firstShownTime(one.series().device()))))
             .toList();
   }
 
@@ -100,14 +101,19 @@ final class SourceChanges {
     return region.ask(
         new ChangedTimesRequest(
             new ChangedTimes.Query(
-                scans, position, allFromMs, lastMs, GAP_WINDOWS * grid.stepMs(), grid.lengthMs())));
+                scans,
+                position,
+                allFromMs,
+                lastMs,
+                GAP_WINDOWS * Math.min(grid.stepTicks(), Long.MAX_VALUE / GAP_WINDOWS),
+                grid.lengthTicks())));
   }
 
   private void take(
       List<Pending> request, ChangedTimes answer, Map<SeriesKey, List<TimeRange>> written) {
     UUID region = request.get(0).series().region().id();
 
-    expiredBeforeMs.put(region, answer.expiredBeforeMs());
+    expiredBefore.put(region, answer.expiredBefore());
     for (int i = 0; i < request.size(); i++) {
       SelectedSeries.Found series = request.get(i).series();
       ChangedTimes.OfSeries changes = answer.series().get(i);
@@ -126,16 +132,20 @@ final class SourceChanges {
 
   /** Returns the times at which a series has lost rows, apart from those that its TTL hides now. */
   Stream<TimeRange> gone(SelectedSeries.Found series) {
-    long removedMs = expiredBeforeMs.get(series.region().id());
-    if (removedMs == Long.MIN_VALUE) {
+    long removedBefore = expiredBefore.get(series.region().id());
+    if (removedBefore == Long.MIN_VALUE) {
       return of(series).gone().stream();
     }
     ExpiryCutoffs cutoffs = regions.cutoffs(series.database());
     boolean ttlWasRaised =
-        removedMs > DatabaseTtl.firstTimeMs(cutoffs.ttl().shortestMs(), cutoffs.nowMs());
+        removedBefore
+            > DatabaseTtl.firstTime(
+                cutoffs.ttl().shortestMs(), cutoffs.nowMs(), regions.precision());
     return Stream.concat(
         of(series).gone().stream(),
-        ttlWasRaised ? Stream.of(new TimeRange(Long.MIN_VALUE, removedMs - 1)) : Stream.empty());
+        ttlWasRaised
+            ? Stream.of(new TimeRange(Long.MIN_VALUE, removedBefore - 1))
+            : Stream.empty());
   }
 
   /**

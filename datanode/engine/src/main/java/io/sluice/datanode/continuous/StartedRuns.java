@@ -9,6 +9,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.internal.server.ContinuousRuns;
 import io.sluice.datanode.query.Paths;
@@ -141,7 +142,8 @@ public final class StartedRuns implements ContinuousRuns, AutoCloseable {
   }
 
   private ContinuousQueryRunResp execute(ContinuousQueryRun run) throws StatusException {
-    ContinuousQueryStatement.Create definition = TimedRun.parse(run, run.getToMs());
+    ContinuousQueryStatement.Create definition =
+        TimedRun.parse(run, regions.precision(), run.getToMs());
     SelectInto query = definition.query();
     UserView user =
         views.allowed(Account.named(run.getUser()), StatementNeeds.of(query, run.getUser()));
@@ -155,7 +157,10 @@ public final class StartedRuns implements ContinuousRuns, AutoCloseable {
     QueryProgress before = QueryProgress.of(run.getProgress());
     // A BOUNDARY that contains now() must give the same windows in every run.
     Optional<WindowGrid> grid =
-        WindowGrid.of(TimedRun.parse(run, 0), run.getFromMs(), context.zone());
+        WindowGrid.of(
+            TimedRun.parse(run, regions.precision(), 0),
+            run.getFromMs(),
+            new TimeBase(context.zone(), regions.precision()));
     QueryProgress after =
         grid.isPresent()
             ? new WindowRun(definition, grid.get(), context, before, run.getToMs()).execute()

@@ -105,13 +105,13 @@ final class StoredResults {
     points.forEach(
         (path, ofSeries) -> {
           var runs = new TimeRuns();
-          long previousMs = Long.MIN_VALUE;
-          for (long timeMs : ofSeries.keySet()) {
-            if (grid.startAtOrBefore(timeMs - 1) != previousMs) {
-              runs.add(timeMs, false);
+          long previous = Long.MIN_VALUE;
+          for (long time : ofSeries.keySet()) {
+            if (grid.startAtOrBefore(time - 1) != previous) {
+              runs.add(time, false);
             }
-            runs.add(timeMs, grid.startAtOrBefore(timeMs) == timeMs && removable.test(timeMs));
-            previousMs = timeMs;
+            runs.add(time, grid.startAtOrBefore(time) == time && removable.test(time));
+            previous = time;
           }
           runs.finish()
               .forEach(

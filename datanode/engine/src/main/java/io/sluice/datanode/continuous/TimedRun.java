@@ -3,7 +3,10 @@ package io.sluice.datanode.continuous;
 import io.sluice.common.continuous.QueryProgress;
 import io.sluice.common.rpc.ContinuousQueryRun;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeBase;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.TimeScale;
 import io.sluice.datanode.query.plan.SelectedSeries;
 import io.sluice.sql.SqlParser;
 import io.sluice.sql.refusal.SqlException;
@@ -22,11 +25,14 @@ record TimedRun(ContinuousQueryRun run, RunContext context) {
   static final int MISSED_MAX = 10_000;
 
   /** Parses the statement such that {@code now()} is the given time. */
-  static ContinuousQueryStatement.Create parse(ContinuousQueryRun run, long nowMs)
-      throws StatusException {
+  static ContinuousQueryStatement.Create parse(
+      ContinuousQueryRun run, TimePrecision precision, long nowMs) throws StatusException {
     try {
       return (ContinuousQueryStatement.Create)
-          SqlParser.parse(run.getStatement(), ZoneId.of(run.getZone()), nowMs);
+          SqlParser.parse(
+              run.getStatement(),
+              new TimeBase(ZoneId.of(run.getZone()), precision),
+              TimePrecision.MILLISECOND.instant(nowMs));
     } catch (SqlException e) {
       throw new StatusException(e.code(), e.getMessage(), e);
     }
@@ -50,9 +56,14 @@ record TimedRun(ContinuousQueryRun run, RunContext context) {
     return new QueryProgress(run.getToMs(), Map.of(), lost, 0, "");
   }
 
-  /** Executes the query for one range. In it, {@code now()} is the end of that range. */
-  void copy(TimeRange times) throws StatusException {
-    SelectInto whole = parse(run, times.last() + 1).query();
+  /**
+   * Executes the query for one range of milliseconds. In it, {@code now()} is the end of that
+   * range.
+   */
+  void copy(TimeRange timesMs) throws StatusException {
+    TimePrecision precision = context.regions().precision();
+    TimeRange times = TimeScale.fromMs(precision).toFine(timesMs);
+    SelectInto whole = parse(run, precision, timesMs.last() + 1).query();
     SelectedSeries series = context.user().queries().seriesOf(whole.query());
     Optional<SelectInto> statement = new PartialQuery(whole, series).on(series, times);
     if (statement.isPresent()) {

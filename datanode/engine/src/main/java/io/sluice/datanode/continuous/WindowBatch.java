@@ -49,18 +49,19 @@ record WindowBatch(
   private TimeRange refreshFirstPart(TimeRange starts, boolean adds) throws StatusException {
     WindowGrid grid = rules.grid();
     long windows =
-        Math.min(RESULTS_MAX / series.size(), (starts.last() - starts.first()) / grid.stepMs() + 1);
-    long lastMs =
-        grid.startAtOrBefore(Math.min(starts.last(), starts.first() + windows * grid.stepMs()));
-    var part = new TimeRange(starts.first(), lastMs);
+        Math.min(
+            RESULTS_MAX / series.size(), (starts.last() - starts.first()) / grid.stepTicks() + 1);
+    long lastStart =
+        grid.startAtOrBefore(Math.min(starts.last(), starts.first() + windows * grid.stepTicks()));
+    var part = new TimeRange(starts.first(), lastStart);
     IntoQueries.Computed computed =
-        context.compute(query, series, new TimeRange(part.first(), grid.end(lastMs) - 1));
+        context.compute(query, series, new TimeRange(part.first(), grid.end(lastStart) - 1));
     if (!computed.targets().isEmpty()) {
       store(computed, part, adds);
     }
-    return lastMs == starts.last()
+    return lastStart == starts.last()
         ? TimeRange.NONE
-        : new TimeRange(grid.firstEndingAfter(grid.end(lastMs)), starts.last());
+        : new TimeRange(grid.firstEndingAfter(grid.end(lastStart)), starts.last());
   }
 
   private void store(IntoQueries.Computed computed, TimeRange starts, boolean adds)
@@ -72,16 +73,16 @@ record WindowBatch(
             series.stream()
                 .map(one -> one.series().device())
                 .distinct()
-                .mapToLong(regions::firstShownMs)
+                .mapToLong(regions::firstShownTime)
                 .max()
                 .orElseThrow());
     var stored = new StoredResults(context, computed.targets(), starts);
-    Map<String, Long> firstShownMs = new HashMap<>();
+    Map<String, Long> firstShownTime = new HashMap<>();
     List<LogEntry.Row> changed = new ArrayList<>();
     for (LogEntry.Row row : computed.rows()) {
       // Overlapping windows after the last one are cut off, and expired results would be invisible.
       if (starts.contains(row.time())
-          && row.time() >= firstShownMs.computeIfAbsent(row.device(), regions::firstShownMs)) {
+          && row.time() >= firstShownTime.computeIfAbsent(row.device(), regions::firstShownTime)) {
         changed.add(
             stored.difference(row, adds && now.mayAdd(row.time()), now.mayChange(row.time())));
       }

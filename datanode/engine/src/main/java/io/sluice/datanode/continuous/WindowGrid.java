@@ -1,5 +1,6 @@
 package io.sluice.datanode.continuous;
 
+import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.scalar.ScalarFunctions;
 import io.sluice.datanode.query.series.SeriesFunctions;
@@ -11,26 +12,25 @@ import io.sluice.sql.statement.Fill;
 import io.sluice.sql.statement.GroupBy;
 import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.Slice;
-import java.time.ZoneId;
+import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /** The windows of a continuous query over all time. A window is named by its start. */
 sealed interface WindowGrid {
   /** Returns the latest start at or before a time. */
-  long startAtOrBefore(long timeMs);
+  long startAtOrBefore(long time);
 
   /** Returns the first window that ends after a time. */
-  long firstEndingAfter(long timeMs);
+  long firstEndingAfter(long time);
 
   /** Returns the time directly after a window. */
-  long end(long startMs);
+  long end(long start);
 
   /** Returns the usual distance between two starts. */
-  long stepMs();
+  long stepTicks();
 
   /** Returns a length that no window exceeds. */
-  long lengthMs();
+  long lengthTicks();
 
   /** Returns the starts of the windows that overlap a range. */
   default TimeRange touching(TimeRange times) {
@@ -38,57 +38,57 @@ sealed interface WindowGrid {
   }
 
   /** Returns the last window that ends at or before a time. */
-  default long lastEndingBy(long timeMs) {
-    return startAtOrBefore(firstEndingAfter(timeMs) - 1);
+  default long lastEndingBy(long time) {
+    return startAtOrBefore(firstEndingAfter(time) - 1);
   }
 
   /** Windows that begin at whole steps from an origin. */
-  record Regular(long originMs, long stepMs, long lengthMs) implements WindowGrid {
+  record Regular(long origin, long stepTicks, long lengthTicks) implements WindowGrid {
     @Override
-    public long startAtOrBefore(long timeMs) {
-      return timeMs - Math.floorMod(timeMs - originMs, stepMs);
+    public long startAtOrBefore(long time) {
+      return time - Math.floorMod(time - origin, stepTicks);
     }
 
     @Override
-    public long firstEndingAfter(long timeMs) {
-      return startAtOrBefore(timeMs - lengthMs) + stepMs;
+    public long firstEndingAfter(long time) {
+      return startAtOrBefore(time - lengthTicks) + stepTicks;
     }
 
     @Override
-    public long end(long startMs) {
-      return startMs + lengthMs;
+    public long end(long start) {
+      return start + lengthTicks;
     }
   }
 
   /** The days, weeks or months of a time zone. */
   record OfCalendar(CalendarWindows calendar) implements WindowGrid {
-    private static final long MONTH_MS_MAX = TimeUnit.DAYS.toMillis(31);
-    private static final long CLOCK_CHANGE_MS_MAX = TimeUnit.HOURS.toMillis(2);
+    private static final Duration MONTH_MAX = Duration.ofDays(31);
+    private static final Duration CLOCK_CHANGE_MAX = Duration.ofHours(2);
 
     @Override
-    public long startAtOrBefore(long timeMs) {
-      return calendar.start(timeMs);
+    public long startAtOrBefore(long time) {
+      return calendar.start(time);
     }
 
     @Override
-    public long firstEndingAfter(long timeMs) {
-      return calendar.start(timeMs);
+    public long firstEndingAfter(long time) {
+      return calendar.start(time);
     }
 
     @Override
-    public long end(long startMs) {
-      return calendar.nextStart(startMs);
+    public long end(long start) {
+      return calendar.nextStart(start);
     }
 
     @Override
-    public long stepMs() {
+    public long stepTicks() {
       CalendarDuration length = calendar.nominalLength();
-      return length.months() * MONTH_MS_MAX + length.millis();
+      return length.months() * calendar.base().precision().ticks(MONTH_MAX) + length.ticks();
     }
 
     @Override
-    public long lengthMs() {
-      return stepMs() + CLOCK_CHANGE_MS_MAX;
+    public long lengthTicks() {
+      return stepTicks() + calendar.base().precision().ticks(CLOCK_CHANGE_MAX);
     }
   }
 
@@ -98,7 +98,7 @@ sealed interface WindowGrid {
    * @param runFromMs the start of the range of any run
    */
   static Optional<WindowGrid> of(
-      ContinuousQueryStatement.Create definition, long runFromMs, ZoneId zone) {
+      ContinuousQueryStatement.Create definition, long runFromMs, TimeBase base) {
     Select query = definition.query().query();
     if (!(query.groupBy().rows() instanceof GroupBy.Windows windows) || relatesWindows(query)) {
       return Optional.empty();
@@ -107,14 +107,15 @@ sealed interface WindowGrid {
     if (windows.calendar() != null) {
       return Optional.of(new OfCalendar(windows.calendar()));
     } else if (windows.length().equals(month) && windows.step().equals(month)) {
-      return Optional.of(new OfCalendar(new CalendarWindows(CalendarWindows.Unit.MONTH, zone)));
+      return Optional.of(new OfCalendar(new CalendarWindows(CalendarWindows.Unit.MONTH, base)));
     } else if (windows.length().months() > 0 || windows.step().months() > 0) {
       return Optional.empty();
     }
-    long stepMs = windows.step().millis();
+    long stepTicks = windows.step().ticks();
     // Up to version 0.3.0, each run began a window. Those windows stay where they form a grid.
-    long originMs = definition.everyMs() % stepMs == 0 ? runFromMs : definition.boundaryMs();
-    return Optional.of(new Regular(originMs, stepMs, windows.length().millis()));
+    boolean runsBegin = base.precision().fromMs(definition.everyMs()) % stepTicks == 0;
+    long origin = base.precision().fromMs(runsBegin ? runFromMs : definition.boundaryMs());
+    return Optional.of(new Regular(origin, stepTicks, windows.length().ticks()));
   }
 
   private static boolean relatesWindows(Select query) {

@@ -13,22 +13,22 @@ import java.util.Set;
  */
 record WindowRules(WindowGrid grid, Set<TimeRange> gone, List<TimeRange> lost) {
   /** Another cluster may have the result of a window that ended in a lost period. */
-  boolean mayAdd(long startMs) {
-    long lastMs = grid.end(startMs) - 1;
-    return lost.stream().noneMatch(period -> period.contains(lastMs));
+  boolean mayAdd(long start) {
+    long last = grid.end(start) - 1;
+    return lost.stream().noneMatch(period -> period.contains(last));
   }
 
   /** Returns whether a stored result may be replaced or removed. */
-  boolean mayChange(long startMs) {
-    var window = new TimeRange(startMs, grid.end(startMs) - 1);
-    return mayAdd(startMs) && gone.stream().noneMatch(window::overlaps);
+  boolean mayChange(long start) {
+    var window = new TimeRange(start, grid.end(start) - 1);
+    return mayAdd(start) && gone.stream().noneMatch(window::overlaps);
   }
 
   /** Returns these rules for series whose points before a time have expired. */
-  WindowRules expiredBefore(long firstShownMs) {
+  WindowRules expiredBefore(long firstShownTime) {
     Set<TimeRange> all = new HashSet<>(gone);
-    if (firstShownMs != Long.MIN_VALUE) {
-      all.add(new TimeRange(Long.MIN_VALUE, firstShownMs - 1));
+    if (firstShownTime != Long.MIN_VALUE) {
+      all.add(new TimeRange(Long.MIN_VALUE, firstShownTime - 1));
     }
     return new WindowRules(grid, all, lost);
   }

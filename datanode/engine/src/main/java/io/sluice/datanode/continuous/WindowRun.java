@@ -3,7 +3,9 @@ package io.sluice.datanode.continuous;
 import io.sluice.common.continuous.LogPosition;
 import io.sluice.common.continuous.QueryProgress;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.TimeScale;
 import io.sluice.datanode.query.Paths;
 import io.sluice.datanode.query.plan.SelectedSeries;
 import io.sluice.sql.statement.ContinuousQueryStatement;
@@ -29,12 +31,13 @@ final class WindowRun {
   /** A clock that shows a time before 2020 has not been set. */
   private static final long CLOCK_SET_MS = 1_577_836_800_000L;
 
-  /** Leaves room for arithmetic on times. */
-  private static final TimeRange TIMES = new TimeRange(Long.MIN_VALUE / 4, Long.MAX_VALUE / 4);
+  /** Leaves room for arithmetic. In nanoseconds, these are the years 1933 to 2189. */
+  private static final TimeRange TIMES = new TimeRange(Long.MIN_VALUE / 8, Long.MAX_VALUE / 4 * 3);
 
   private final ContinuousQueryStatement.Create definition;
   private final WindowGrid grid;
   private final RunContext context;
+  private final TimePrecision precision;
   private final QueryProgress before;
   private final List<TimeRange> lost;
   private final Map<UUID, LogPosition> positions;
@@ -63,6 +66,7 @@ final class WindowRun {
     this.grid = grid;
     this.context = context;
     this.before = before;
+    this.precision = context.regions().precision();
     this.lost = before.lostAt(dueToMs);
     this.positions =
         SourceChanges.positions(context.regions(), Paths.of(definition.query().query()));
@@ -72,12 +76,19 @@ final class WindowRun {
         dueToMs >= CLOCK_SET_MS
             ? dueToMs
             : Math.max(
-                Math.max(dueToMs, before.finishedToMs()), newestRowMs() - definition.endOffsetMs());
-    this.finished = new TimeRange(grid.firstEndingAfter(TIMES.first()), grid.lastEndingBy(toMs));
+                Math.max(dueToMs, before.finishedToMs()),
+                precision.toMs(newestRow()) - definition.endOffsetMs());
+    this.finished =
+        new TimeRange(grid.firstEndingAfter(TIMES.first()), grid.lastEndingBy(timestamp(toMs)));
   }
 
-  private long newestRowMs() throws StatusException {
-    long newestMs = TIMES.first();
+  /** Converts a time of the schedule, which is in milliseconds at every precision. */
+  private long timestamp(long ms) {
+    return Math.max(TIMES.first(), Math.min(TIMES.last(), precision.fromMs(ms)));
+  }
+
+  private long newestRow() throws StatusException {
+    long newest = TIMES.first();
     try (QueryMemory.Share share = context.memory().share();
         RowBlocks rows =
             context
@@ -87,17 +98,17 @@ final class WindowRun {
                 .blocks()) {
       for (TsBlock block = rows.next(); block != null; block = rows.next()) {
         for (int row = 0; row < block.getPositionCount(); row++) {
-          newestMs = Math.max(newestMs, block.getTimeByIndex(row));
+          newest = Math.max(newest, block.getTimeByIndex(row));
         }
       }
     }
-    return Math.min(newestMs, TIMES.last());
+    return Math.min(newest, TIMES.last());
   }
 
   /** Writes the results, and returns the progress that the next run continues from. */
   QueryProgress execute() throws StatusException {
     var units = new RunnableUnits(query, context, new TimeRange(TIMES.first(), TIMES.first()));
-    long firstNewMs = grid.firstEndingAfter(before.finishedToMs());
+    long firstNew = grid.firstEndingAfter(timestamp(before.finishedToMs()));
     var changes =
         new SourceChanges(
             series.regions(),
@@ -106,7 +117,7 @@ final class WindowRun {
             // The changes of a series that was left out have not been read.
             units.leftOut() < before.leftOut() ? Map.of() : before.positions(),
             new TimeRange(TIMES.first(), grid.end(finished.last()) - 1),
-            firstNewMs);
+            firstNew);
     for (boolean first = true; changes.hasNext(); first = false) {
       Map<SeriesKey, List<TimeRange>> written = changes.next();
       Map<Task, List<SelectedSeries.Found>> batches = new LinkedHashMap<>();
@@ -149,7 +160,7 @@ final class WindowRun {
         new WindowRules(
             grid,
             unit.series().stream().flatMap(changes::gone).collect(Collectors.toSet()),
-            local ? lost : List.of());
+            local ? lost.stream().map(TimeScale.fromMs(precision)::toFine).toList() : List.of());
     Set<Long> ttlsMs =
         unit.series().stream()
             .map(one -> one.region().ttlMs(one.series().device()))
@@ -166,10 +177,11 @@ final class WindowRun {
   private TimeRange newWindows() {
     boolean catchesUp =
         !definition.discards()
-            && (toMs - before.finishedToMs()) / grid.stepMs() <= TimedRun.MISSED_MAX;
+            && (timestamp(toMs) - timestamp(before.finishedToMs())) / grid.stepTicks()
+                <= TimedRun.MISSED_MAX;
     long rangeFromMs = toMs - (definition.startOffsetMs() - definition.endOffsetMs());
     long afterMs = catchesUp ? before.finishedToMs() : Math.max(before.finishedToMs(), rangeFromMs);
-    return new TimeRange(grid.firstEndingAfter(afterMs), finished.last());
+    return new TimeRange(grid.firstEndingAfter(timestamp(afterMs)), finished.last());
   }
 
   /** Returns the finished windows among some, as few ranges as possible. */

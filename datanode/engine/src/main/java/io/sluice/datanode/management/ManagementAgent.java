@@ -164,7 +164,10 @@ public final class ManagementAgent implements PipeManagement, AutoCloseable {
     AtomicReference<Outcome> result = new AtomicReference<>();
     Runnable ending;
     try {
-      String text = request.text() + " for the receiver of pipe " + pipe.getName();
+      String text =
+          request.text(ports.directed().precision())
+              + " for the receiver of pipe "
+              + pipe.getName();
       BackgroundTasks.Work work =
           progress -> {
             result.set(
@@ -201,11 +204,11 @@ public final class ManagementAgent implements PipeManagement, AutoCloseable {
         || (failure.getCause() != null && isLinkLost(failure.getCause()));
   }
 
-  private static void log(PipeInfo pipe, Directive directive, String result) {
+  private void log(PipeInfo pipe, Directive directive, String result) {
     LOG.info(
         "pipe {}: {} by the receiver's user {} (ID {}): {}",
         pipe.getName(),
-        directive.text().replaceAll("\\p{Cc}", " "),
+        directive.text(ports.directed().precision()).replaceAll("\\p{Cc}", " "),
         directive.user(),
         directive.id(),
         result);

@@ -8,6 +8,8 @@ import io.sluice.common.file.ByteOrderMarks;
 import io.sluice.common.file.FileTrouble;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeBase;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.provision.ProvisioningProgress.State;
 import io.sluice.datanode.provision.ProvisioningScript.Step;
@@ -86,11 +88,12 @@ public final class Provisioning {
     return pending(
         settings.folder(Parameters.DN_PROVISIONING_SCRIPT),
         settings.folder(Parameters.DN_SYSTEM_DIR).resolve(PROGRESS_FILE),
-        environment);
+        environment,
+        settings.precision());
   }
 
   static Optional<Provisioning> pending(
-      Path scriptFile, Path progressFile, Map<String, String> environment)
+      Path scriptFile, Path progressFile, Map<String, String> environment, TimePrecision precision)
       throws ProvisioningException, IOException {
     Optional<ProvisioningProgress> earlier = ProvisioningProgress.read(progressFile);
     if (earlier.isPresent() && earlier.get().state() == State.COMPLETE) {
@@ -105,11 +108,14 @@ public final class Provisioning {
               .formatted(scriptFile, FileTrouble.textOf(e)));
     }
     ProvisioningScript script = new ProvisioningScript(scriptFile.toString(), text, environment);
-    return Optional.of(new Provisioning(script, progressFile, earlier));
+    return Optional.of(new Provisioning(script, progressFile, earlier, precision));
   }
 
   private Provisioning(
-      ProvisioningScript script, Path progressFile, Optional<ProvisioningProgress> earlier)
+      ProvisioningScript script,
+      Path progressFile,
+      Optional<ProvisioningProgress> earlier,
+      TimePrecision precision)
       throws ProvisioningException {
     this.script = script;
     this.progressFile = progressFile;
@@ -117,7 +123,7 @@ public final class Provisioning {
     ZoneId zone = ZoneId.systemDefault();
     CRC32C checksum = new CRC32C();
     for (Step step : script.steps()) {
-      Statement statement = parse(step, zone);
+      Statement statement = parse(step, new TimeBase(zone, precision));
       zone = statement instanceof ClusterStatement.SetTimeZone set ? set.zone() : zone;
       statements.add(statement);
       zones.add(zone);
@@ -137,12 +143,12 @@ public final class Provisioning {
         && checksums.get(progress.executed()) == progress.checksum();
   }
 
-  private Statement parse(Step step, ZoneId zone) throws ProvisioningException {
+  private Statement parse(Step step, TimeBase base) throws ProvisioningException {
     Statement statement;
     try {
-      statement = SqlParser.parse(step.sql(), zone, WallClock.SYSTEM.nowMs());
+      statement = SqlParser.parse(step.sql(), base, WallClock.SYSTEM.now());
     } catch (SqlException e) {
-      throw script.error(step.line(), syntaxError(step, zone).orElse(e.getMessage()));
+      throw script.error(step.line(), syntaxError(step, base).orElse(e.getMessage()));
     }
     if (statement instanceof TaskStatement.Run) {
       throw script.error(
@@ -154,9 +160,9 @@ public final class Provisioning {
   }
 
   /** The parser quotes parts of a statement, so prefer its error for the text without values. */
-  private static Optional<String> syntaxError(Step step, ZoneId zone) {
+  private static Optional<String> syntaxError(Step step, TimeBase base) {
     try {
-      SqlParser.parse(step.source(), zone, WallClock.SYSTEM.nowMs());
+      SqlParser.parse(step.source(), base, WallClock.SYSTEM.now());
       return Optional.empty();
     } catch (SqlException e) {
       return Optional.of(e.getMessage());

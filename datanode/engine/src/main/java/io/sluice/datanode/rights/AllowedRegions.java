@@ -34,6 +34,7 @@ public record AllowedRegions(ClusterRegions regions, Rights rights, Permission p
             all.getConfigNodes(),
             databases,
             all.getRegions())
+        .setTimestampPrecision(all.getTimestampPrecision())
         .setTtlRules(visibleTtlRules(all));
   }
 

@@ -9,7 +9,7 @@ import org.apache.tsfile.enums.TSDataType;
 final class SessionStatements {
   private SessionStatements() {}
 
-  static StatementResult execute(SessionStatement statement, String user, long nowMs) {
+  static StatementResult execute(SessionStatement statement, String user, long now) {
     if (!(statement instanceof SessionStatement.Show show)) {
       return new StatementResult.Done();
     }
@@ -18,7 +18,7 @@ final class SessionStatements {
         switch (show.what()) {
           case USER -> table.columns(TSDataType.STRING, "CurrentUser").row(user);
           case SQL_DIALECT -> table.columns(TSDataType.STRING, "CurrentSqlDialect").row("TREE");
-          case TIMESTAMP -> table.columns(TSDataType.TIMESTAMP, "CurrentTimestamp").row(nowMs);
+          case TIMESTAMP -> table.columns(TSDataType.TIMESTAMP, "CurrentTimestamp").row(now);
           // Only a session of the table model can have a current database.
           case DATABASE -> table.columns(TSDataType.STRING, "CurrentDatabase").row((Object) null);
         };

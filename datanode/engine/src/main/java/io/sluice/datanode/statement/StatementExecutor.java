@@ -6,6 +6,7 @@ import io.sluice.common.node.NodeConfiguration;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.pipe.SinkProbe;
@@ -215,8 +216,7 @@ public final class StatementExecutor {
             ports.regions()::features,
             pipeSinks,
             clock);
-    this.management =
-        new ManagementStatements(ports.configNode(), ports.regions()::features, clock);
+    this.management = new ManagementStatements(ports.configNode(), ports.regions(), clock);
     var verification = new PipeVerification(sent, ports.verifier());
     this.directed = new DirectedPipes(sent, pipes, pipeSinks, verification, ports.sinkProbe());
     TaskOwners owners = new TaskOwners(new CatalogRights(ports.regions()::catalog));
@@ -329,7 +329,8 @@ public final class StatementExecutor {
       return configuration.execute(settings);
     }
     if (statement instanceof SessionStatement session) {
-      return SessionStatements.execute(session, context.user(), clock.nowMs());
+      return SessionStatements.execute(
+          session, context.user(), regions.precision().timestamp(clock.now()));
     }
     if (statement instanceof ClusterStatement.SetTimeZone set) {
       return new StatementResult.ZoneSet(set.zone());
@@ -414,7 +415,7 @@ public final class StatementExecutor {
       throw new StatusException(StatusCode.SQL_PARSE_ERROR, "there is no statement");
     }
     try {
-      return SqlParser.parse(sql, context.zone(), clock.nowMs());
+      return SqlParser.parse(sql, new TimeBase(context.zone(), regions.precision()), clock.now());
     } catch (SqlException e) {
       throw new StatusException(e.code(), e.getMessage(), e);
     }

@@ -2,13 +2,13 @@ package io.sluice.datanode.write;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeBase;
 import io.sluice.common.value.Conversions;
 import io.sluice.datanode.query.expression.Dates;
 import io.sluice.sql.expression.Literal;
 import io.sluice.sql.time.TimeContext;
 import io.sluice.storage.point.SeriesKey;
 import java.time.DateTimeException;
-import java.time.ZoneId;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -47,10 +47,10 @@ final class LiteralValue {
   /**
    * Converts the constant to {@code type}, in the Java class that log entries use for it.
    *
-   * @param zone of timestamps that are written as text; null to reject such texts
+   * @param base of timestamps that are written as text; null to reject such texts
    * @throws StatusException 507 if it cannot be converted
    */
-  static Object as(TSDataType type, Literal literal, SeriesKey series, ZoneId zone)
+  static Object as(TSDataType type, Literal literal, SeriesKey series, TimeBase base)
       throws StatusException {
     try {
       Object value =
@@ -58,7 +58,7 @@ final class LiteralValue {
             case BOOLEAN -> Conversions.toBoolean(text(literal));
             case INT32 -> Conversions.toInt(numeric(literal));
             case INT64 -> Conversions.toLong(numeric(literal));
-            case TIMESTAMP -> timestamp(literal, zone);
+            case TIMESTAMP -> timestamp(literal, base);
             case FLOAT ->
                 literal instanceof Literal.Exact integer
                     ? Conversions.toFloat(integer.value())
@@ -67,7 +67,7 @@ final class LiteralValue {
                 literal instanceof Literal.Exact integer
                     ? Conversions.toDouble(integer.value())
                     : Conversions.toDouble(numeric(literal));
-            case DATE -> date(literal, zone);
+            case DATE -> date(literal, base);
             case TEXT, STRING -> binary(literal);
             case BLOB -> blob(literal);
             default -> null;
@@ -87,11 +87,11 @@ final class LiteralValue {
         StatusCode.METADATA_ERROR, LeftOut.inconvertible(series, type, text(literal)), cause);
   }
 
-  private static long timestamp(Literal literal, ZoneId zone) {
+  private static long timestamp(Literal literal, TimeBase base) {
     OptionalLong date =
-        zone == null || literal instanceof Literal.Time
+        base == null || literal instanceof Literal.Time
             ? OptionalLong.empty()
-            : new TimeContext(zone, 0).date(text(literal));
+            : new TimeContext(base, 0).date(text(literal));
     return date.orElseGet(() -> Conversions.toLong(numeric(literal)));
   }
 
@@ -103,11 +103,11 @@ final class LiteralValue {
   }
 
   /** A date is taken as it is written, unless {@code now()} or a duration is involved. */
-  private static int date(Literal literal, ZoneId zone) {
+  private static int date(Literal literal, TimeBase base) {
     if (literal instanceof Literal.Time time
-        && zone != null
-        && new TimeContext(zone, 0).date(time.text()).isEmpty()) {
-      return Dates.toValue(Dates.at(time.epochMs(), zone));
+        && base != null
+        && new TimeContext(base, 0).date(time.text()).isEmpty()) {
+      return Dates.toValue(Dates.at(time.epochMs(), base));
     }
     return Dates.toValue(Dates.parse(text(literal)));
   }

@@ -346,7 +346,7 @@ public final class PointWriter {
    */
   public List<WriteOutcome> writeUntyped(List<UntypedRow> rows) {
     WriteOutcome[] outcomes = new WriteOutcome[rows.size()];
-    RowTyping typing = new RowTyping(types, storage, inferred, rows);
+    RowTyping typing = new RowTyping(types, storage, inferred, regions.precision(), rows);
     List<RowTyping.Typed> typed = new ArrayList<>();
     List<Integer> indexes = new ArrayList<>();
     for (int i = 0; i < rows.size(); i++) {

@@ -2,6 +2,8 @@ package io.sluice.datanode.write;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeBase;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.sql.expression.Literal;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
@@ -21,6 +23,7 @@ final class RowTyping {
   private final SeriesTypes types;
   private final DefaultStorage storage;
   private final InferredTypes inferred;
+  private final TimePrecision precision;
   private final Map<String, Device> devices = new HashMap<>();
 
   private static final class Device {
@@ -31,7 +34,12 @@ final class RowTyping {
   }
 
   RowTyping(
-      SeriesTypes types, DefaultStorage storage, InferredTypes inferred, List<UntypedRow> rows) {
+      SeriesTypes types,
+      DefaultStorage storage,
+      InferredTypes inferred,
+      TimePrecision precision,
+      List<UntypedRow> rows) {
+    this.precision = precision;
     this.types = types;
     this.storage = storage;
     this.inferred = inferred;
@@ -68,7 +76,12 @@ final class RowTyping {
         if (hasValue(series, spec, literal)) {
           SeriesSpec column =
               spec == null ? storage.spec(series.measurement(), inferred.of(literal)) : spec;
-          values.add(LiteralValue.as(column.type(), literal, series, row.zone()));
+          values.add(
+              LiteralValue.as(
+                  column.type(),
+                  literal,
+                  series,
+                  row.zone() == null ? null : new TimeBase(row.zone(), precision)));
           columns.add(column);
         }
       } catch (StatusException e) {

@@ -2,6 +2,7 @@ package io.sluice.datanode.write;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.memtable.MalformedTabletException;
@@ -18,7 +19,7 @@ import java.util.stream.Collectors;
  * Checks the time stamps of writes: whether they have the right precision, and whether their points
  * have expired.
  *
- * @param checked whether to refuse time stamps too large for milliseconds
+ * @param checked whether to refuse time stamps too large for the precision
  */
 record WrittenTimes(ClusterRegions regions, AtomicBoolean checked) {
   /** The year 2286 in milliseconds, but April 1970 in microseconds. */
@@ -36,21 +37,27 @@ record WrittenTimes(ClusterRegions regions, AtomicBoolean checked) {
   }
 
   boolean accepts(long timeMs) {
-    return !checked.get() || (timeMs <= TIME_MS_MAX && timeMs >= -TIME_MS_MAX);
+    return accepts(timeMs, regions.precision());
+  }
+
+  private boolean accepts(long time, TimePrecision precision) {
+    long ms = precision.toMs(time);
+    return (ms <= TIME_MS_MAX && ms >= -TIME_MS_MAX) || !checked.get();
   }
 
   /**
    * @throws StatusException 701 for a time stamp that must be of another precision
    */
   void check(long... timesMs) throws StatusException {
+    TimePrecision precision = regions.precision();
     for (long timeMs : timesMs) {
-      if (!accepts(timeMs)) {
+      if (!accepts(timeMs, precision)) {
         throw new StatusException(
             StatusCode.SEMANTIC_ERROR,
-            ("Timestamp %d is too large for milliseconds, the precision of this server."
-                    + " Convert microseconds or nanoseconds to milliseconds, or set"
+            ("Timestamp %d is too large for %2$s, the precision of this server."
+                    + " Convert finer units to %2$s, or set"
                     + " timestamp_precision_check_enabled=false to accept the value.")
-                .formatted(timeMs));
+                .formatted(timeMs, precision.plural()));
       }
     }
   }
@@ -63,7 +70,7 @@ record WrittenTimes(ClusterRegions regions, AtomicBoolean checked) {
     if (!written.done()) {
       return written;
     }
-    long firstMs = regions.firstShownMs(device);
+    long firstMs = regions.firstShownTime(device);
     long expired = Arrays.stream(timesMs).filter(timeMs -> timeMs < firstMs).count();
     return expired == 0 ? written : warning(expired, timesMs.length, device, firstMs);
   }
@@ -75,7 +82,7 @@ record WrittenTimes(ClusterRegions regions, AtomicBoolean checked) {
       LogEntry.Row row = rows.get(i);
       if (outcomes[i].done()
           && !row.values().isEmpty()
-          && row.time() < regions.firstShownMs(row.device())) {
+          && row.time() < regions.firstShownTime(row.device())) {
         expired.computeIfAbsent(row.device(), device -> new ArrayList<>()).add(i);
       }
     }
@@ -87,7 +94,7 @@ record WrittenTimes(ClusterRegions regions, AtomicBoolean checked) {
     expired.forEach(
         (device, indexes) -> {
           WriteOutcome warning =
-              warning(indexes.size(), counts.get(device), device, regions.firstShownMs(device));
+              warning(indexes.size(), counts.get(device), device, regions.firstShownTime(device));
           indexes.forEach(i -> outcomes[i] = warning);
         });
   }

@@ -5,6 +5,7 @@ import io.sluice.common.rpc.ContinuousQueryRun;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.TimeBase;
 import io.sluice.datanode.engine.Engine;
 import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.loopback.RegionNode;
@@ -104,7 +105,8 @@ final class Summaries implements AutoCloseable {
     /** Executes the latest run that is due when the clock shows this second. */
     void runAt(long second) throws Exception {
       var definition =
-          (ContinuousQueryStatement.Create) SqlParser.parse(statement, ZoneOffset.UTC, 0);
+          (ContinuousQueryStatement.Create)
+              SqlParser.parse(statement, TimeBase.UTC_MS, Instant.EPOCH);
       long dueMs =
           ms(second) - Math.floorMod(ms(second) - definition.boundaryMs(), definition.everyMs());
       var run =

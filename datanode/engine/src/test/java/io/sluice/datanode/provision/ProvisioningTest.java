@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.provision.ProvisioningScript.Step;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.sql.statement.PipeSinkStatement;
@@ -42,7 +43,8 @@ class ProvisioningTest {
 
   private Optional<Provisioning> pending(String script) throws ProvisioningException, IOException {
     Path file = Files.writeString(folder.resolve("box.sql"), script);
-    return Provisioning.pending(file, folder.resolve("progress"), ENVIRONMENT);
+    return Provisioning.pending(
+        file, folder.resolve("progress"), ENVIRONMENT, TimePrecision.MILLISECOND);
   }
 
   private StatementResult create(Statement statement) throws StatusException {

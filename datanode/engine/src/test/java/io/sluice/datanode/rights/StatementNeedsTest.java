@@ -6,11 +6,12 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.sluice.common.rights.Grants;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeBase;
 import io.sluice.datanode.statement.FakeCluster;
 import io.sluice.sql.SqlParser;
 import io.sluice.sql.refusal.SqlException;
 import io.sluice.sql.statement.Statement;
-import java.time.ZoneOffset;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
@@ -160,7 +161,7 @@ class StatementNeedsTest {
       Rights.of(List.of(Grants.NONE.with(Grants.EVERYWHERE, Privilege.ALL)), Set.of());
 
   private static Need need(String sql) throws SqlException {
-    return StatementNeeds.of(SqlParser.parse(sql, ZoneOffset.UTC, 0), "ann");
+    return StatementNeeds.of(SqlParser.parse(sql, TimeBase.UTC_MS, Instant.EPOCH), "ann");
   }
 
   private static String refusal(String sql, Rights rights) {
@@ -222,7 +223,7 @@ class StatementNeedsTest {
   void everyStatementIsAmongThem() throws SqlException {
     Set<Class<?>> shown = new HashSet<>();
     for (String line : NEEDS) {
-      shown.add(SqlParser.parse(line.split(" \\| ")[0], ZoneOffset.UTC, 0).getClass());
+      shown.add(SqlParser.parse(line.split(" \\| ")[0], TimeBase.UTC_MS, Instant.EPOCH).getClass());
     }
     assertThat(shown).containsAll(kinds(Statement.class));
   }

@@ -103,10 +103,10 @@ class ClusterAnswersTest extends ExecutedStatements {
   @Test
   void setConfigurationNamesEveryKeyThatItRefuses() {
     refused(
-        "SET CONFIGURATION 'timestamp_precision'='us' 'dn_rpc_port'='1' 'sync_backlog_policy'='x'",
+        "SET CONFIGURATION 'time_partition_origin'='1' 'dn_rpc_port'='1' 'sync_backlog_policy'='x'",
         "301: The configuration was not changed: dn_rpc_port cannot be changed while the node runs"
             + " (set it in iotdb-datanode.properties and restart the node); sync_backlog_policy:"
-            + " 'x' is not one of refuse_writes, drop_oldest; timestamp_precision is not a"
+            + " 'x' is not one of refuse_writes, drop_oldest; time_partition_origin is not a"
             + " parameter of Sluice (see docs/reference/configuration.md)");
   }
 

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeBase;
 import io.sluice.sql.expression.Literal;
 import io.sluice.storage.point.SeriesKey;
 import java.nio.charset.StandardCharsets;
-import java.time.ZoneOffset;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.utils.Binary;
 import org.junit.jupiter.api.Test;
@@ -23,7 +23,7 @@ class LiteralValueTest {
     "DOUBLE,NaN", "TEXT,12", "STRING,true", "DATE,2024-02-29", "TIMESTAMP,1"
   })
   void valuesFitTheirSeries(TSDataType type, String text) throws Exception {
-    assertThat(LiteralValue.as(type, new Literal.Untyped(text), SERIES, ZoneOffset.UTC))
+    assertThat(LiteralValue.as(type, new Literal.Untyped(text), SERIES, TimeBase.UTC_MS))
         .isInstanceOf(
             switch (type) {
               case BOOLEAN -> Boolean.class;
@@ -43,7 +43,7 @@ class LiteralValueTest {
   })
   void othersAreRefusedByName(TSDataType type, String text) {
     assertThatThrownBy(
-            () -> LiteralValue.as(type, new Literal.Untyped(text), SERIES, ZoneOffset.UTC))
+            () -> LiteralValue.as(type, new Literal.Untyped(text), SERIES, TimeBase.UTC_MS))
         .isInstanceOf(StatusException.class)
         .hasMessageContaining("registered " + type + " of root.d.s");
   }
@@ -51,9 +51,10 @@ class LiteralValueTest {
   @Test
   void datesAreTakenAsWritten() throws Exception {
     Literal day = new Literal.Time(0, "2024-05-01");
-    assertThat(LiteralValue.as(TSDataType.DATE, day, SERIES, ZoneOffset.UTC)).isEqualTo(20_240_501);
-    assertThat(LiteralValue.as(TSDataType.INT64, day, SERIES, ZoneOffset.UTC)).isEqualTo(0L);
-    assertThat(LiteralValue.as(TSDataType.TEXT, new Literal.Text("ü"), SERIES, ZoneOffset.UTC))
+    assertThat(LiteralValue.as(TSDataType.DATE, day, SERIES, TimeBase.UTC_MS))
+        .isEqualTo(20_240_501);
+    assertThat(LiteralValue.as(TSDataType.INT64, day, SERIES, TimeBase.UTC_MS)).isEqualTo(0L);
+    assertThat(LiteralValue.as(TSDataType.TEXT, new Literal.Text("ü"), SERIES, TimeBase.UTC_MS))
         .isEqualTo(new Binary("ü", StandardCharsets.UTF_8));
   }
 }

@@ -15,6 +15,7 @@ import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.sync.repair.RowsPart;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.ttl.ExpiryCutoffs;
 import io.sluice.datanode.verify.Receiver;
@@ -37,8 +38,10 @@ import java.util.function.ToLongFunction;
 final class PipeReceivers implements Receiver.Reaching, SinkProbe {
   private final UUID clusterId;
   private final SyncSender sender;
+  private final TimePrecision precision;
 
-  PipeReceivers(UUID clusterId, SyncSender sender) {
+  PipeReceivers(UUID clusterId, SyncSender sender, TimePrecision precision) {
+    this.precision = precision;
     this.clusterId = clusterId;
     this.sender = sender;
   }
@@ -51,7 +54,7 @@ final class PipeReceivers implements Receiver.Reaching, SinkProbe {
       PathPrefix prefix = sender.prefixOf(pipeNumber);
       Frame.Asker asker =
           new Frame.Asker(new Source(clusterId, region), pipeNumber, prefix.map(database));
-      Receiver receiver = new Asked(sender.compare(pipeNumber, alsoAt), asker);
+      Receiver receiver = new Asked(sender.compare(pipeNumber, alsoAt), asker, precision);
       return prefix.isNone() ? receiver : new PrefixedReceiver(receiver, prefix);
     } catch (IOException e) {
       throw refused(e);
@@ -87,7 +90,8 @@ final class PipeReceivers implements Receiver.Reaching, SinkProbe {
         StatusCode.PIPE_ERROR, "cannot query the receiver: " + e.getMessage(), e);
   }
 
-  private record Asked(ReceiverQuestions receiver, Frame.Asker asker) implements Receiver {
+  private record Asked(ReceiverQuestions receiver, Frame.Asker asker, TimePrecision precision)
+      implements Receiver {
     @Override
     public UUID clusterId() {
       return receiver.receiver();
@@ -124,7 +128,7 @@ final class PipeReceivers implements Receiver.Reaching, SinkProbe {
         }
         ExpiryCutoffs cutoffs =
             receiver.ask(new Frame.TtlsWanted(asker), Frame.Ttls.class).cutoffs();
-        return Optional.of(cutoffs::firstShownMs);
+        return Optional.of(device -> cutoffs.firstShownTime(device, precision));
       } catch (IOException e) {
         throw refused(e);
       }

@@ -69,6 +69,7 @@ public final class PipeService implements AutoCloseable {
   private final SwapMonitor swaps;
   private final SelectionCheck selections;
   private final PipeFloors floors;
+  private final PipeReceivers receivers;
   private final Lane watch = Lane.serial("sync-watch");
 
   /**
@@ -109,7 +110,7 @@ public final class PipeService implements AutoCloseable {
         new PipeBaselines(
             options.folder().resolve("baselines"),
             localRegions::all,
-            expiry::firstTimeMs,
+            expiry::firstTime,
             () -> clusterRegions.features().supports(Feature.REPLICATED_BASELINES));
     sources =
         new RegionSources(
@@ -132,9 +133,8 @@ public final class PipeService implements AutoCloseable {
     upload = new HistoryUpload(sender, clusterRegions);
     backlog = new PipeBacklog(sources::led, sender::shipped, clock);
     table = openTable(options, baselines, clock);
-    swaps =
-        new SwapMonitor(
-            localRegions, sender, files, new PipeReceivers(options.clusterId(), sender), clock);
+    receivers = new PipeReceivers(options.clusterId(), sender, clusterRegions.precision());
+    swaps = new SwapMonitor(localRegions, sender, files, receivers, clock);
     floors =
         new PipeRetention(
             localRegions, sender::shipped, table::inForce, table::complete, backlog, swaps);
@@ -180,7 +180,7 @@ public final class PipeService implements AutoCloseable {
 
   /** Connects to receivers, to compare their data. */
   public Receiver.Reaching receivers() {
-    return new PipeReceivers(sources.clusterId(), sender);
+    return receivers;
   }
 
   /** Fetches data back from the receivers. */
@@ -205,7 +205,7 @@ public final class PipeService implements AutoCloseable {
 
   /** Identifies the clusters behind the addresses of sinks. */
   public SinkProbe sinkProbe() {
-    return new PipeReceivers(sources.clusterId(), sender);
+    return receivers;
   }
 
   /** Writes the rows that are sent for receivers' corrupt files. */

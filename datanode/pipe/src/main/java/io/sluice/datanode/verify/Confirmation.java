@@ -92,15 +92,16 @@ final class Confirmation {
   /**
    * Does the remaining reads. Call it once the pipe has shipped what the first read found.
    *
-   * @param firstShownMs a device's current TTL cutoff here; rows that expire meanwhile do not count
+   * @param firstShownTime a device's current TTL cutoff here; rows that expire meanwhile do not
+   *     count
    */
-  List<RowDifference> confirmed(ToLongFunction<String> firstShownMs) throws StatusException {
+  List<RowDifference> confirmed(ToLongFunction<String> firstShownTime) throws StatusException {
     DifferenceRuns runs = new DifferenceRuns(Integer.MAX_VALUE);
     for (Look look : looks) {
       if (look.rows() == null) {
         cuts(look, runs);
       } else {
-        rows(look, runs, firstShownMs);
+        rows(look, runs, firstShownTime);
       }
     }
     return runs.all();
@@ -111,7 +112,7 @@ final class Confirmation {
     return unsettled.all();
   }
 
-  private void rows(Look look, DifferenceRuns runs, ToLongFunction<String> firstShownMs)
+  private void rows(Look look, DifferenceRuns runs, ToLongFunction<String> firstShownTime)
       throws StatusException {
     DigestPart part = look.part();
     Map<Long, Long> theirs = rows(look.span(), times -> there.rows(part, times));
@@ -120,7 +121,7 @@ final class Confirmation {
     times.addAll(theirs.keySet());
     runs.begin(part, look.span());
     unsettled.begin(part, look.span());
-    for (long time : times.tailSet(firstShownMs.applyAsLong(part.device()))) {
+    for (long time : times.tailSet(firstShownTime.applyAsLong(part.device()))) {
       Long before = look.rows().get(time);
       RowDigest our = row(time, ours.get(time));
       RowDigest their = row(time, theirs.get(time));

@@ -89,12 +89,12 @@ public final class PipeVerifier {
 
   /** The earliest time at which rows of some device are sent and have not expired. */
   long firstTimeMs(long startTimeMs, String database) {
-    return Math.max(startTimeMs, expiry.firstShownMs(expiry.ttl(database).longestMs()));
+    return Math.max(startTimeMs, expiry.firstShownTime(expiry.ttl(database).longestMs()));
   }
 
   /** The earliest time from which rows are sent and have not expired for any device. */
   long completeFromMs(long startTimeMs, String database) {
-    return Math.max(startTimeMs, expiry.firstShownMs(expiry.ttl(database).shortestMs()));
+    return Math.max(startTimeMs, expiry.firstShownTime(expiry.ttl(database).shortestMs()));
   }
 
   /** Like {@link #verify}, limited to a time range. */
@@ -144,10 +144,11 @@ public final class PipeVerifier {
                 ROWS_ASKED_MAX);
         while (compared < parts.size() && clock.nowMs() < confirmAtMs) {
           DigestPart part = parts.get(compared++);
-          long firstShownMs = expiry.firstShownMs(database, part.device());
+          long firstShownTime = expiry.firstShownTime(database, part.device());
           TimeRange left =
               cutoffs.unexpired(
-                  part.device(), new TimeRange(Math.max(firstTimeMs, firstShownMs), times.last()));
+                  part.device(),
+                  new TimeRange(Math.max(firstTimeMs, firstShownTime), times.last()));
           if (!left.empty()) {
             comparison.compare(part, left);
           }
@@ -198,7 +199,7 @@ public final class PipeVerifier {
           Confirmation.of(
               cutoffs.unexpired(open), query -> region.ask(new DigestRequest(query)), receiver);
       progress.awaitShipped(region);
-      confirmed.addAll(confirmation.confirmed(device -> expiry.firstShownMs(database, device)));
+      confirmed.addAll(confirmation.confirmed(device -> expiry.firstShownTime(database, device)));
       open = confirmation.unsettled();
     }
     return new Outcome(confirmed, open);

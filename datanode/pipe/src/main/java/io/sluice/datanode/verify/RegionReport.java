@@ -16,7 +16,7 @@ import java.util.List;
  * @param corruptFiles the receiver's corrupt files with rows of this pipe; these rows count as
  *     missing
  * @param unsettled runs of rows that differed, but kept changing here during the comparison
- * @param firstShownMs earlier rows have expired here and were not compared; Long.MIN_VALUE if the
+ * @param firstShownTime earlier rows have expired here and were not compared; Long.MIN_VALUE if the
  *     database has no TTL
  * @param ttlVaries whether some devices have a longer TTL, and were compared from an earlier time
  */
@@ -30,7 +30,7 @@ public record RegionReport(
     boolean exact,
     int corruptFiles,
     int unsettled,
-    long firstShownMs,
+    long firstShownTime,
     boolean ttlVaries,
     ReceiverExpiry receiverExpiry) {
   public RegionReport {

@@ -191,7 +191,7 @@ class ExpiryThroughPipeTest extends ConnectedClusters {
     edge.confirmPipes();
     LocalRegion region = edge.regions().get(0);
     List<PipeFloor> floors = edge.pipes().floors().of(region.id()).orElseThrow();
-    long cutoffMs = edge.expiry.firstTimeMs(DATABASE);
+    long cutoffMs = edge.expiry.firstTime(DATABASE);
     long last = ExpiryPlan.lastUnneeded(region.image(), floors, Long.MAX_VALUE);
     return ExpiryPlan.expired(region.image().files(), cutoffMs, last).size();
   }

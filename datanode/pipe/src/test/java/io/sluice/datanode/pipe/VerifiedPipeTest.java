@@ -278,7 +278,7 @@ class VerifiedPipeTest extends ConnectedClusters {
         .singleElement()
         .satisfies(
             report ->
-                assertThat(report.receiverExpiry().firstShownMs())
+                assertThat(report.receiverExpiry().firstShownTime())
                     .isBetween(nowMs - 3_600_000, nowMs));
 
     delete(cloud, "root.v.d.*", nowMs, nowMs + 1);

@@ -1,5 +1,6 @@
 package io.sluice.datanode.query;
 
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.plan.AggregateCalls;
 import io.sluice.datanode.query.plan.SelectedSeries;
@@ -25,17 +26,20 @@ import java.util.stream.Collectors;
 /** EXPLAIN: which regions are read, and the steps that make the answer, in their order. */
 final class Explanation {
   private final Select select;
+  private final TimePrecision precision;
   private final List<String> steps = new ArrayList<>();
 
-  private Explanation(Select select) {
+  private Explanation(Select select, TimePrecision precision) {
+    this.precision = precision;
     this.select = select;
   }
 
   /**
    * @param columns of the answer, besides time
    */
-  static StatementResult.Rows of(Select select, SelectedSeries series, int columns) {
-    Explanation explanation = new Explanation(select);
+  static StatementResult.Rows of(
+      Select select, SelectedSeries series, int columns, TimePrecision precision) {
+    Explanation explanation = new Explanation(select, precision);
     explanation.scans(series);
     explanation.operators(columns);
     return new ResultTable()
@@ -117,14 +121,15 @@ final class Explanation {
     return rows instanceof GroupBy.Count ? "count of" : "variation of";
   }
 
-  private static String fill(Fill fill) {
+  private String fill(Fill fill) {
     if (fill instanceof Fill.With constant) {
       return ExpressionText.of(new Expression.Constant(constant.value()));
     }
     if (fill instanceof Fill.Previous previous && previous.within() != null) {
       CalendarDuration within = previous.within();
-      return "previous within %s%dms"
-          .formatted(within.months() == 0 ? "" : within.months() + "mo", within.millis());
+      return "previous within %s%d%s"
+          .formatted(
+              within.months() == 0 ? "" : within.months() + "mo", within.ticks(), precision.word());
     }
     return fill instanceof Fill.Linear ? "linear" : "previous";
   }

@@ -3,6 +3,7 @@ package io.sluice.datanode.query;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.NanoClock;
+import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.operator.SortColumn;
@@ -82,7 +83,11 @@ public final class Queries {
     StatementResult.Rows rows = select(select, zone, memory);
     rows.blocks().close();
     SelectedSeries series = SelectedSeries.of(regions, Paths.of(select), columnOrder);
-    return Explanation.of(UserAggregates.marked(select, functions), series, rows.columns().size());
+    return Explanation.of(
+        UserAggregates.marked(select, functions),
+        series,
+        rows.columns().size(),
+        regions.precision());
   }
 
   /** The rows of a SELECT without LAST, with their devices and series. */
@@ -113,7 +118,7 @@ public final class Queries {
   }
 
   private QueryContext context(ZoneId zone) {
-    return new QueryContext(zone, functions, profile);
+    return new QueryContext(new TimeBase(zone, regions.precision()), functions, profile);
   }
 
   private StatementResult.Rows last(Select select, ZoneId zone, QueryMemory.Share memory)

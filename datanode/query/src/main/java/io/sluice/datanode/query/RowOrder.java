@@ -91,14 +91,14 @@ final class RowOrder {
     Profile profile = context.profile();
     if (fill instanceof Fill.Previous previous) {
       TimeBound bound =
-          previous.within() == null ? null : new TimeBound(previous.within(), context.zone());
+          previous.within() == null ? null : new TimeBound(previous.within(), context.timeBase());
       return profile.measure("Fill (previous)", new PreviousFilled(rows, types, null, bound));
     } else if (fill instanceof Fill.Linear) {
       return profile.measure("Fill (linear)", new LinearFilled(rows, types, memory.kept()));
     } else if (fill instanceof Fill.With constant) {
       Column[] values = new Column[types.size()];
       for (int i = 0; i < values.length; i++) {
-        values[i] = Constants.filling(constant.value(), types.get(i), context.zone());
+        values[i] = Constants.filling(constant.value(), types.get(i), context.timeBase());
       }
       return profile.measure("Fill (constant)", new PreviousFilled(rows, types, values, null));
     }

@@ -3,6 +3,8 @@ package io.sluice.datanode.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeBase;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.query.into.IntoQueries;
 import io.sluice.datanode.query.plan.ColumnOrder;
 import io.sluice.datanode.query.user.CatalogFunctions;
@@ -22,6 +24,7 @@ import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.RowBlocks;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.HexFormat;
@@ -54,7 +57,11 @@ public final class QueriedCluster implements AutoCloseable {
   public StatementResult execute(String sql) throws StatusException {
     Statement statement;
     try {
-      statement = SqlParser.parse(sql, zone, FakeDatabases.NOW_MS);
+      statement =
+          SqlParser.parse(
+              sql,
+              new TimeBase(zone, TimePrecision.MILLISECOND),
+              Instant.ofEpochMilli(FakeDatabases.NOW_MS));
     } catch (SqlException e) {
       throw new StatusException(e.code(), e.getMessage(), e);
     }

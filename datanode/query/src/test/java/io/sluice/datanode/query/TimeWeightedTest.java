@@ -6,8 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeBase;
 import io.sluice.sql.SqlParser;
-import java.time.ZoneOffset;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
@@ -201,9 +202,12 @@ class TimeWeightedTest {
   void aContinuousQueryMustNotReadAdjacentWindows() {
     String create =
         "create cq c begin select 2 * time_integral(s%s) into root.b.d(s) from root.a.d group by (1h) end";
-    assertThatThrownBy(() -> SqlParser.parse(create.formatted(""), ZoneOffset.UTC, 0))
+    assertThatThrownBy(() -> SqlParser.parse(create.formatted(""), TimeBase.UTC_MS, Instant.EPOCH))
         .hasMessageContaining("Add 'edges'='extend'");
-    assertThatCode(() -> SqlParser.parse(create.formatted(",'edges'='extend'"), ZoneOffset.UTC, 0))
+    assertThatCode(
+            () ->
+                SqlParser.parse(
+                    create.formatted(",'edges'='extend'"), TimeBase.UTC_MS, Instant.EPOCH))
         .doesNotThrowAnyException();
   }
 }

@@ -1,10 +1,11 @@
 package io.sluice.storage.region.compact;
 
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.storage.region.image.RegionImage;
 
 /** The TTLs of a database and its devices, with a trusted time. */
-public record DeviceExpiry(DatabaseTtl ttl, long nowMs) {
+public record DeviceExpiry(DatabaseTtl ttl, long nowMs, TimePrecision precision) {
   /** Returns the longest TTL among the devices of a region. */
   public long ttlMs(RegionImage region) {
     if (ttl.uniform() || region.schema().isEmpty()) {
@@ -15,7 +16,12 @@ public record DeviceExpiry(DatabaseTtl ttl, long nowMs) {
   }
 
   /** Returns the timestamp before which all points of a region have expired, or Long.MIN_VALUE. */
-  public long firstTimeMs(RegionImage region) {
-    return DatabaseTtl.firstTimeMs(ttlMs(region), nowMs);
+  public long firstTime(RegionImage region) {
+    return firstTime(ttlMs(region));
+  }
+
+  /** Returns the first timestamp that has not expired under a TTL, or Long.MIN_VALUE. */
+  public long firstTime(long ttlMs) {
+    return DatabaseTtl.firstTime(ttlMs, nowMs, precision);
   }
 }

@@ -82,14 +82,14 @@ public final class DeviceExpiryPlan {
     }
     for (Map.Entry<Long, List<SealedFile>> parts : partsByTtl.entrySet()) {
       long ttlMs = parts.getKey();
-      long beforeMs = DatabaseTtl.firstTimeMs(ttlMs, expiry.nowMs());
+      long beforeMs = expiry.firstTime(ttlMs);
       Optional<Due> due =
           ExpiryPlan.expired(parts.getValue(), beforeMs, last).stream()
               .findFirst()
               .map(part -> new Due(byEnd.get(part.end()), ttlMs, beforeMs))
               .or(
                   () ->
-                      ExpiryPlan.rewrite(parts.getValue(), last, ttlMs, expiry.nowMs())
+                      ExpiryPlan.rewrite(parts.getValue(), last, ttlMs, expiry)
                           .map(order -> new Due(byEnd.get(order.last()), ttlMs, order.beforeMs())));
       if (due.isPresent()) {
         return due;
@@ -105,7 +105,7 @@ public final class DeviceExpiryPlan {
       rememberedFor = expiry.ttl();
     }
     timesByTtl.keySet().retainAll(new HashSet<>(files));
-    long beforeMs = DatabaseTtl.firstTimeMs(expiry.ttl().shortestMs(), expiry.nowMs());
+    long beforeMs = expiry.firstTime(expiry.ttl().shortestMs());
     return files.stream().filter(file -> file.times().first() < beforeMs).toList();
   }
 

@@ -53,13 +53,15 @@ public final class ExpiryPlan {
    * is overdue. Repeating it reaches the overdue file.
    */
   public static Optional<LogEntry.ExpirePoints> rewrite(
-      List<SealedFile> files, long last, long ttlMs, long nowMs) {
+      List<SealedFile> files, long last, long ttlMs, DeviceExpiry expiry) {
     if (ttlMs == DatabaseTtl.FOREVER) {
       return Optional.empty();
     }
     long stepMs = Math.max(1, ttlMs / REWRITES_PER_TTL);
     // The cutoff moves in steps, so that a rewritten file is not due again immediately.
-    long beforeMs = nowMs - ttlMs - Math.floorMod(nowMs - ttlMs, stepMs);
+    long cutoffMs = expiry.nowMs() - ttlMs;
+    long beforeMs = expiry.precision().fromMs(cutoffMs - Math.floorMod(cutoffMs, stepMs));
+    long future = expiry.precision().fromMs(expiry.nowMs() + stepMs);
     List<SealedFile> due =
         files.stream()
             .filter(file -> file.end() <= last && file.times().first() < beforeMs)
@@ -67,7 +69,7 @@ public final class ExpiryPlan {
     boolean overdue =
         due.stream()
             .map(file -> file.times().last())
-            .anyMatch(lastMs -> lastMs < beforeMs || lastMs > nowMs + stepMs);
+            .anyMatch(latest -> latest < beforeMs || latest > future);
     return overdue
         ? Optional.of(new LogEntry.ExpirePoints(due.get(0).end() - 1, due.get(0).end(), beforeMs))
         : Optional.empty();

@@ -22,16 +22,16 @@ public record UnsentDropPlan(Excess excess, long after, List<SealedFile> files) 
   /**
    * @param durable the region as {@code FileLayout.planned} describes it
    * @param settledIndex a file above it may still be asked for by another replica
-   * @param expiredBeforeMs points before it have expired; Long.MIN_VALUE when none have
+   * @param expiredBefore points before it have expired; Long.MIN_VALUE when none have
    * @return null when no file may be removed
    */
   public static UnsentDropPlan of(
-      RegionImage durable, long settledIndex, Excess excess, long expiredBeforeMs) {
+      RegionImage durable, long settledIndex, Excess excess, long expiredBefore) {
     Set<SealedFile> removable =
         Set.copyOf(
             excess.expiredOnly()
                 ? ExpiryPlan.droppable(
-                    durable.files(), expiredBeforeMs, settledIndex, excess.sentTo())
+                    durable.files(), expiredBefore, settledIndex, excess.sentTo())
                 : durable.files());
     List<SealedFile> files = new ArrayList<>();
     long bytes = 0;

@@ -13,7 +13,7 @@ public final class BaselineFields {
     out.writeLong(baseline.index());
     out.writeLong(baseline.epoch());
     out.writeLong(baseline.lastDataIndex());
-    out.writeLong(baseline.firstUnexpiredMs());
+    out.writeLong(baseline.firstUnexpiredTime());
     out.writeBoolean(baseline.late());
   }
 

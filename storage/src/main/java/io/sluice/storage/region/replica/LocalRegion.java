@@ -106,7 +106,7 @@ public interface LocalRegion extends AutoCloseable {
    * Returns a timestamp above all points whose files this replica has removed because of a TTL, or
    * {@code Long.MIN_VALUE} if it has removed none.
    */
-  long expiredBeforeMs() throws IOException;
+  long expiredBefore() throws IOException;
 
   /** Returns the end of the newest file that this replica has removed as expired, or 0. */
   long lastExpiredIndex() throws IOException;

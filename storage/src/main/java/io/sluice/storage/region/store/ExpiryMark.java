@@ -53,10 +53,10 @@ final class ExpiryMark {
   }
 
   /** Raises the mark durably above the expired points of these files, before they are removed. */
-  void cover(List<SealedFile> files, long expiredBeforeMs) throws IOException {
+  void cover(List<SealedFile> files, long expiredBefore) throws IOException {
     Mark mark = read();
     for (SealedFile one : files) {
-      mark = mark.max(new Mark(Math.min(one.times().last(), expiredBeforeMs - 1) + 1, one.end()));
+      mark = mark.max(new Mark(Math.min(one.times().last(), expiredBefore - 1) + 1, one.end()));
     }
     raiseTo(mark);
   }

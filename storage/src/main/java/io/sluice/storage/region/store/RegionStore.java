@@ -235,7 +235,7 @@ public final class RegionStore implements AutoCloseable {
   }
 
   /** Returns a timestamp above all points whose files this replica has removed as expired. */
-  public long expiredBeforeMs() throws IOException {
+  public long expiredBefore() throws IOException {
     return new ExpiryMark(folder).beforeMs();
   }
 

@@ -3,7 +3,9 @@ package io.sluice.storage.region.compact;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.sync.Route;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.entry.LogEntry.ExpirePoints;
 import io.sluice.storage.region.image.Change;
@@ -12,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -49,7 +52,12 @@ class ExpiryPlanTest {
   }
 
   private Optional<ExpirePoints> rewrite(long nowMs) {
-    return ExpiryPlan.rewrite(image.files(), Long.MAX_VALUE, 400, nowMs);
+    return ExpiryPlan.rewrite(
+        image.files(),
+        Long.MAX_VALUE,
+        400,
+        new DeviceExpiry(
+            new DatabaseTtl("root.a", 400, new TreeMap<>()), nowMs, TimePrecision.MILLISECOND));
   }
 
   @Test

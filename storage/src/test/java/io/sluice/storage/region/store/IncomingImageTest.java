@@ -183,17 +183,17 @@ class IncomingImageTest {
 
   @Test
   void imageTellsWhichPointsHaveExpired() throws Exception {
-    long expiredBeforeMs;
+    long expiredBefore;
     try (RegionStore store = open(there)) {
       List<SealedFile> oldest = store.durable().files().subList(0, 2);
       new ExpiryMark(new RegionFolder(there)).cover(oldest, Long.MAX_VALUE);
-      expiredBeforeMs = oldest.get(1).times().last() + 1;
+      expiredBefore = oldest.get(1).times().last() + 1;
     }
     copyTo(incoming().begin());
     incoming().publish();
 
     try (RegionStore store = open(here)) {
-      assertThat(store.expiredBeforeMs()).isEqualTo(expiredBeforeMs);
+      assertThat(store.expiredBefore()).isEqualTo(expiredBefore);
     }
   }
 }

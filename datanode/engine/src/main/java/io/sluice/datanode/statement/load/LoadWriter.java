@@ -84,7 +84,7 @@ final class LoadWriter {
           } finally {
             memory.release(largest);
           }
-          if (added.firstTime() < regions.firstShownMs(device.path())) {
+          if (added.firstTime() < regions.firstShownTime(device.path())) {
             incompleteFiles.add(device.file().path());
             expired = true;
           }

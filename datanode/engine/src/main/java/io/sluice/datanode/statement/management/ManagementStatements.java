@@ -1,6 +1,5 @@
 package io.sluice.datanode.statement.management;
 
-import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.path.PatternList;
@@ -15,25 +14,25 @@ import io.sluice.common.time.WallClock;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.result.StatementResult;
+import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.statement.pipe.ManagedSettings;
 import io.sluice.sql.statement.ManagementStatement;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Executes ALTER SENDERS, the requests to senders, and the statements that list them. */
 public record ManagementStatements(
-    ConfigNodeClient configNode, Supplier<ClusterFeatures> features, WallClock clock) {
+    ConfigNodeClient configNode, ClusterRegions regions, WallClock clock) {
   private static final Logger LOG = LoggerFactory.getLogger("sync.receiver");
 
   /** Executes a statement for a user; times are shown in {@code zone}. */
   public StatementResult execute(ManagementStatement statement, String user, ZoneId zone)
       throws StatusException {
-    features.get().require(Feature.SENDER_MANAGEMENT);
+    regions.features().require(Feature.SENDER_MANAGEMENT);
     if (statement instanceof ManagementStatement.Set set) {
       List<Directive> settings = new ArrayList<>();
       ManagedSettings.validate(set.attributes())
@@ -93,7 +92,9 @@ public record ManagementStatements(
                 directives.get(0).user(),
                 senders,
                 answer.getId(),
-                directives.stream().map(Directive::text).collect(Collectors.joining(","))));
+                directives.stream()
+                    .map(one -> one.text(regions.precision()))
+                    .collect(Collectors.joining(","))));
     return ManagementRows.accepted(answer, directives.get(0) instanceof Directive.Request);
   }
 

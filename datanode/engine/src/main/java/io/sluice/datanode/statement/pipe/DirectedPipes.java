@@ -8,6 +8,7 @@ import io.sluice.common.sync.ManagedSelection;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.Outcome;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.pipe.SinkProbe;
 import io.sluice.datanode.pipe.fetch.HistoryUpload;
 import io.sluice.datanode.pipe.fetch.ReceiverHistory;
@@ -136,5 +137,9 @@ public final class DirectedPipes {
           "%s is outside the sender's managed_selection '%s'. Ask for less, or widen that attribute at the sender."
               .formatted(outside.get(), allowed));
     }
+  }
+
+  public TimePrecision precision() {
+    return regions.precision();
   }
 }

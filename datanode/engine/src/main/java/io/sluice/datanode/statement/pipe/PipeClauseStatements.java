@@ -6,6 +6,7 @@ import io.sluice.common.rpc.PipeInfo;
 import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.sql.expression.Attribute;
@@ -14,7 +15,6 @@ import io.sluice.sql.statement.PipeStatement;
 import io.sluice.sql.statement.PipeStatement.Clause;
 import io.sluice.sql.statement.PipeStatement.Part;
 import io.sluice.sql.time.TimeContext;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,12 +41,12 @@ final class PipeClauseStatements {
     this.clock = clock;
   }
 
-  StatementResult create(PipeStatement.CreateFromClauses statement, ZoneId zone)
+  StatementResult create(PipeStatement.CreateFromClauses statement, TimeBase base)
       throws StatusException {
     String name = statement.name();
     Map<Part, ClauseAttributes> clauses = attributes(statement.clauses());
     SourceClause source =
-        SourceClause.DEFAULT.with(clauses.get(Part.SOURCE), new TimeContext(zone, clock.nowMs()));
+        SourceClause.DEFAULT.with(clauses.get(Part.SOURCE), TimeContext.at(base, clock.now()));
     List<Attribute> sink = SinkClause.ofNewSink(clauses.get(Part.SINK));
     StatementResult done = finish(clauses);
     Optional<PipeInfo> existing = pipes.find(name);
@@ -64,13 +64,13 @@ final class PipeClauseStatements {
     try {
       pipes.execute(
           new PipeStatement.Create(name, ownSink(name), selection(source), List.of(deletions)),
-          zone);
+          base.zone());
     } catch (StatusException e) {
       dropOwnSink(name);
       throw e;
     }
     try {
-      pipes.execute(new PipeStatement.Start(name), zone);
+      pipes.execute(new PipeStatement.Start(name), base.zone());
     } catch (StatusException e) {
       throw new StatusException(
           e.code(),
@@ -83,7 +83,8 @@ final class PipeClauseStatements {
     return done;
   }
 
-  StatementResult alter(PipeStatement.AlterClauses statement, ZoneId zone) throws StatusException {
+  StatementResult alter(PipeStatement.AlterClauses statement, TimeBase base)
+      throws StatusException {
     String name = statement.name();
     Optional<PipeInfo> found = pipes.find(name);
     if (found.isEmpty() && statement.ifPresent()) {
@@ -94,7 +95,7 @@ final class PipeClauseStatements {
     var before = new SourceClause(PipeScopeConverter.of(pipe).selection(), pipe.isSyncDeletions());
     SourceClause source =
         (replaces(statement, Part.SOURCE) ? SourceClause.DEFAULT : before)
-            .with(clauses.get(Part.SOURCE), new TimeContext(zone, clock.nowMs()));
+            .with(clauses.get(Part.SOURCE), TimeContext.at(base, clock.now()));
     if (source.deletions() != before.deletions()) {
       throw rejected(
           "Cannot change the SOURCE attribute 'inclusion' of PIPE ["
@@ -122,7 +123,7 @@ final class PipeClauseStatements {
       }
     }
     if (!source.equals(before)) {
-      pipes.execute(new PipeStatement.Alter(name, selection(source)), zone);
+      pipes.execute(new PipeStatement.Alter(name, selection(source)), base.zone());
     }
     return done;
   }

@@ -5,19 +5,19 @@ import io.sluice.common.pipe.PipeScopeConverter;
 import io.sluice.common.rpc.PipeInfo;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.PipeSelection;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Writes the CREATE PIPE statement that describes a pipe as it is now. */
 final class PipeDefinition {
   /** Timestamps outside the years 1970 to 9999 are written as numbers. */
-  private static final TimeRange DATES = new TimeRange(0, 253_402_300_799_999L);
+  private static final TimeRange DATES_MS = new TimeRange(0, 253_402_300_799_999L);
 
   private PipeDefinition() {}
 
-  static String of(PipeInfo pipe) {
+  static String of(PipeInfo pipe, TimePrecision precision) {
     PipeScope scope = PipeScopeConverter.of(pipe);
     String prefix =
         scope.prefix().isNone() ? "" : ", prefix=" + quoted(scope.prefix().toSql(), "'");
@@ -26,7 +26,7 @@ final class PipeDefinition {
         + " TO "
         + quoted(pipe.getSink().getName(), "`")
         + " FROM ("
-        + select(scope.selection())
+        + select(scope.selection(), precision)
         + ") WITH SyncDelOp="
         + pipe.isSyncDeletions()
         + ", SyncProperties="
@@ -34,24 +34,26 @@ final class PipeDefinition {
         + prefix;
   }
 
-  private static String select(PipeSelection selection) {
+  private static String select(PipeSelection selection, TimePrecision precision) {
     List<String> columns = new ArrayList<>();
     for (PathPattern pattern : selection.patterns()) {
       columns.add(String.join(".", pattern.nodes().subList(1, pattern.nodes().size())));
     }
     List<String> conditions = new ArrayList<>();
     if (selection.times().first() > Long.MIN_VALUE) {
-      conditions.add("time >= " + time(selection.times().first()));
+      conditions.add("time >= " + time(selection.times().first(), precision));
     }
     if (selection.times().last() < Long.MAX_VALUE) {
-      conditions.add("time < " + time(selection.times().last() + 1));
+      conditions.add("time < " + time(selection.times().last() + 1, precision));
     }
     String where = conditions.isEmpty() ? "" : " WHERE " + String.join(" AND ", conditions);
     return "SELECT " + String.join(", ", columns) + " FROM root" + where;
   }
 
-  private static String time(long timeMs) {
-    return DATES.contains(timeMs) ? Instant.ofEpochMilli(timeMs).toString() : Long.toString(timeMs);
+  private static String time(long time, TimePrecision precision) {
+    return DATES_MS.contains(precision.toMs(time))
+        ? precision.instant(time).toString()
+        : Long.toString(time);
   }
 
   private static String quoted(String text, String quote) {

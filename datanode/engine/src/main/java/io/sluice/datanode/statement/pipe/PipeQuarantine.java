@@ -5,6 +5,7 @@ import io.sluice.common.rpc.PipeDetailsResp;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.ShownTime;
+import io.sluice.common.time.TimeBase;
 import io.sluice.datanode.request.QuarantineRequest;
 import io.sluice.datanode.request.QuarantinedRange;
 import io.sluice.datanode.result.ResultTable;
@@ -42,7 +43,7 @@ final class PipeQuarantine {
       }
       for (QuarantinedRange part : held(detail, pipe.getPipe().getNumber())) {
         if (!rejoined(part, detail)) {
-          table.row(row(detail, part, zone));
+          table.row(row(detail, part, regions.timeBase(zone)));
         }
       }
     }
@@ -70,17 +71,17 @@ final class PipeQuarantine {
         && detail.getFeed().getPosition() >= part.series().rejoinIndex();
   }
 
-  private static Object[] row(PipeDetail detail, QuarantinedRange part, ZoneId zone) {
+  private static Object[] row(PipeDetail detail, QuarantinedRange part, TimeBase base) {
     boolean points = part.times() != null;
     return new Object[] {
       detail.getRegion(),
       detail.getDatabase(),
       part.series().key().path(),
       part.dropped() ? "DROPPED" : part.series().held() ? "HELD" : "REJOINING",
-      ShownTime.of(part.series().sinceMs(), zone),
+      ShownTime.of(part.series().sinceMs(), base.zone()),
       part.series().sinceIndex(),
-      points ? ShownTime.of(part.times().first(), zone) : null,
-      points ? ShownTime.of(part.times().last(), zone) : null,
+      points ? base.shown(part.times().first()) : null,
+      points ? base.shown(part.times().last()) : null,
       part.series().reason()
     };
   }

@@ -5,10 +5,13 @@ import io.sluice.common.rpc.PipeDetailsResp;
 import io.sluice.common.rpc.ReceivedPipe;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeBase;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
+import java.time.ZoneId;
 import java.util.UUID;
 
 /** Finds the regions that a pipe sends, with the progress of each. Thread-safe. */
@@ -80,5 +83,14 @@ public final class PipeRegions {
         .map(info -> UUID.fromString(info.getUuid()))
         .findFirst()
         .orElse(null);
+  }
+
+  /** Returns how a session in a time zone sees timestamps. */
+  TimeBase timeBase(ZoneId zone) {
+    return new TimeBase(zone, regions.precision());
+  }
+
+  TimePrecision precision() {
+    return regions.precision();
   }
 }

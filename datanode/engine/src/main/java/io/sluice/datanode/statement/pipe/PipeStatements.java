@@ -66,10 +66,10 @@ public final class PipeStatements {
   public StatementResult execute(PipeStatement statement, ZoneId zone) throws StatusException {
     try {
       if (statement instanceof PipeStatement.CreateFromClauses create) {
-        return clauses.create(create, zone);
+        return clauses.create(create, sent.timeBase(zone));
       }
       if (statement instanceof PipeStatement.AlterClauses alter) {
-        return clauses.alter(alter, zone);
+        return clauses.alter(alter, sent.timeBase(zone));
       }
       StatementResult result = executed(statement, zone);
       if (statement instanceof PipeStatement.Drop drop) {
@@ -206,7 +206,7 @@ public final class PipeStatements {
     RemoteFailure.check(answer.getStatus());
     ResultTable table = new ResultTable().text("Name", "Statement");
     for (PipeView view : answer.getPipes()) {
-      table.row(view.getPipe().getName(), PipeDefinition.of(view.getPipe()));
+      table.row(view.getPipe().getName(), PipeDefinition.of(view.getPipe(), sent.precision()));
     }
     return table.result();
   }

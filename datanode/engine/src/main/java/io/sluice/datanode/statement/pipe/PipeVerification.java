@@ -14,7 +14,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.thread.Backoff;
 import io.sluice.common.time.MonotonicClock;
-import io.sluice.common.time.ShownTime;
+import io.sluice.common.time.TimeBase;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.routing.RegionAccess;
@@ -65,7 +65,7 @@ public final class PipeVerification {
 
   public StatementResult.Rows verify(String name, ZoneId zone, TaskProgress task)
       throws StatusException {
-    return table(name, zone, task, verifier::verify, difference -> "");
+    return table(name, regions.timeBase(zone), task, verifier::verify, difference -> "");
   }
 
   /**
@@ -80,13 +80,13 @@ public final class PipeVerification {
     for (PipeDetail detail : regions(pipe)) {
       for (CorruptFileRepair.Outcome outcome :
           on(pipe, detail, task, verifier.corruptFileRepair(force)::repair)) {
-        corrupt.row(corruptRow(detail, outcome, zone));
+        corrupt.row(corruptRow(detail, outcome, regions.timeBase(zone)));
       }
     }
     if (!corrupt.empty()) {
       return corrupt.result();
     }
-    return table(name, zone, task, verifier::repair, PipeVerification::repaired);
+    return table(name, regions.timeBase(zone), task, verifier::repair, PipeVerification::repaired);
   }
 
   /** Waits a while for all feeds to connect, so that their positions are those of the receiver. */
@@ -113,13 +113,13 @@ public final class PipeVerification {
   }
 
   private static Object[] corruptRow(
-      PipeDetail detail, CorruptFileRepair.Outcome outcome, ZoneId zone) {
+      PipeDetail detail, CorruptFileRepair.Outcome outcome, TimeBase base) {
     CorruptFile file = outcome.file();
     return new Object[] {
       detail.getRegion(),
       null,
-      ShownTime.of(file.times().first(), zone),
-      ShownTime.of(file.times().last(), zone),
+      base.shown(file.times().first()),
+      base.shown(file.times().last()),
       null,
       null,
       null,
@@ -135,7 +135,7 @@ public final class PipeVerification {
 
   private StatementResult.Rows table(
       String name,
-      ZoneId zone,
+      TimeBase base,
       TaskProgress task,
       Work<RegionReport> work,
       Function<RowDifference, String> outcome)
@@ -148,9 +148,9 @@ public final class PipeVerification {
     reports.forEach(
         (detail, report) -> {
           for (RowDifference difference : report.differences()) {
-            table.row(row(detail, difference, outcome.apply(difference), zone));
+            table.row(row(detail, difference, outcome.apply(difference), base));
           }
-          table.row(detail.getRegion(), null, null, null, null, null, null, summary(report, zone));
+          table.row(detail.getRegion(), null, null, null, null, null, null, summary(report, base));
         });
     return table.result();
   }
@@ -257,17 +257,15 @@ public final class PipeVerification {
   }
 
   private static Object[] row(
-      PipeDetail detail, RowDifference difference, String outcome, ZoneId zone) {
+      PipeDetail detail, RowDifference difference, String outcome, TimeBase base) {
     String coarse = difference.exact() ? "" : "at least; not compared row by row";
     String note =
         outcome.isEmpty() || coarse.isEmpty() ? outcome + coarse : outcome + "; " + coarse;
     return new Object[] {
       detail.getRegion(),
       difference.part().device(),
-      ShownTime.of(difference.span().first(), zone),
-      difference.span().last() == Long.MAX_VALUE
-          ? null
-          : ShownTime.of(difference.span().last(), zone),
+      base.shown(difference.span().first()),
+      difference.span().last() == Long.MAX_VALUE ? null : base.shown(difference.span().last()),
       difference.missing(),
       difference.changed(),
       difference.extra(),
@@ -275,7 +273,7 @@ public final class PipeVerification {
     };
   }
 
-  static String summary(RegionReport report, ZoneId zone) {
+  static String summary(RegionReport report, TimeBase base) {
     StringBuilder text = new StringBuilder();
     int differences = report.differences().size();
     String verdict = differences == 0 ? "incomplete" : differences + " difference(s)";
@@ -297,31 +295,31 @@ public final class PipeVerification {
           .append(report.unsettled())
           .append(" run(s) of rows kept changing and were not compared: run VERIFY PIPE again");
     }
-    if (report.firstShownMs() != Long.MIN_VALUE) {
+    if (report.firstShownTime() != Long.MIN_VALUE) {
       text.append("; rows before ")
-          .append(ShownTime.of(report.firstShownMs(), zone))
+          .append(base.shown(report.firstShownTime()))
           .append(" have expired here and were not compared")
           .append(report.ttlVaries() ? ", except on devices with a longer TTL" : "");
     }
-    text.append(receiverExpiry(report, zone));
+    text.append(receiverExpiry(report, base));
     if (!report.exact()) {
       text.append("; so much differs that not all of it was compared row by row");
     }
     return text.toString();
   }
 
-  private static String receiverExpiry(RegionReport report, ZoneId zone) {
+  private static String receiverExpiry(RegionReport report, TimeBase base) {
     ReceiverExpiry expiry = report.receiverExpiry();
     if (!expiry.known() && report.differences().stream().anyMatch(RowDifference::repairable)) {
       return "; missing rows may have expired at the receiver, which is older than version 0.4.0"
           + " and does not report its TTL";
     }
-    if (expiry.firstShownMs() == Long.MIN_VALUE) {
+    if (expiry.firstShownTime() == Long.MIN_VALUE) {
       return "";
     }
     return "; rows before %s have expired at the receiver and were not compared%s"
         .formatted(
-            ShownTime.of(expiry.firstShownMs(), zone),
+            base.shown(expiry.firstShownTime()),
             expiry.varies() ? ", except on devices with a longer TTL there" : "");
   }
 

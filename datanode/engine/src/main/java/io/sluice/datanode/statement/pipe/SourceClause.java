@@ -80,7 +80,7 @@ record SourceClause(PipeSelection selection, boolean deletions) {
     }
     String text = given.get();
     if (text.equalsIgnoreCase("now")) {
-      return Optional.of(moment.nowMs());
+      return Optional.of(moment.now());
     }
     try {
       return Optional.of(Long.parseLong(text));
@@ -92,7 +92,7 @@ record SourceClause(PipeSelection selection, boolean deletions) {
                   () ->
                       clause.rejected(
                           name,
-                          "its value is not a time. Use milliseconds, 'now' or a date such as 2024-01-31T08:00:00+01:00")));
+                          "its value is not a time. Use a timestamp, 'now' or a date such as 2024-01-31T08:00:00+01:00")));
     }
   }
 

@@ -3,6 +3,8 @@ package io.sluice.datanode.statement.sender;
 import io.sluice.common.rpc.SenderInfo;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeBase;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.query.expression.TextMatch;
 import io.sluice.sql.expression.Comparison;
 import io.sluice.sql.expression.Expression;
@@ -27,7 +29,7 @@ final class SenderFilter {
   private final TimeContext dates;
 
   private SenderFilter(ZoneId zone) {
-    this.dates = new TimeContext(zone, 0);
+    this.dates = new TimeContext(new TimeBase(zone, TimePrecision.MILLISECOND), 0);
   }
 
   static Predicate<SenderInfo> of(Expression where, ZoneId zone) throws StatusException {

@@ -3,9 +3,9 @@ package io.sluice.datanode.statement.sender;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.BoxName;
+import io.sluice.common.time.TimeBase;
 import io.sluice.sql.expression.Attribute;
 import io.sluice.sql.time.DurationText;
-import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -72,7 +72,7 @@ record TokenAttributes(
   private static long expiry(String duration, long nowMs) throws StatusException {
     long atMs =
         duration.matches("([0-9]{1,6}(y|mo|w|d|h|m|s)){1,4}")
-            ? DurationText.shift(nowMs, false, duration, ZoneOffset.UTC)
+            ? DurationText.shift(nowMs, false, duration, TimeBase.UTC_MS)
             : nowMs;
     if (atMs <= nowMs || atMs - nowMs > VALID_MS_MAX) {
       throw invalid("expires must be a duration from 1s to 10y, such as '30m', '24h' or '7d'.");

@@ -3,11 +3,11 @@ package io.sluice.datanode.statement.pipe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.sync.digest.DigestPart;
+import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.verify.ReceiverExpiry;
 import io.sluice.datanode.verify.RegionReport;
 import io.sluice.datanode.verify.RowDifference;
-import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +31,7 @@ class PipeVerificationTest {
             Long.MIN_VALUE,
             false,
             expiry),
-        ZoneOffset.UTC);
+        TimeBase.UTC_MS);
   }
 
   @Test

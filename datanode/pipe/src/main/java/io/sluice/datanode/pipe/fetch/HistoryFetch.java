@@ -51,8 +51,8 @@ public final class HistoryFetch implements ReceiverHistory {
       FetchedPoints points = new FetchedPoints(regions, writer, scratch, receiver.receiver());
       int done = 0;
       for (Map.Entry<StoredSeries, StoredSeries> series : remoteByLocal.entrySet()) {
-        long firstUnexpiredMs = regions.firstShownMs(series.getKey().device());
-        TimeRange left = times.intersect(new TimeRange(firstUnexpiredMs, Long.MAX_VALUE));
+        long firstUnexpiredTime = regions.firstShownTime(series.getKey().device());
+        TimeRange left = times.intersect(new TimeRange(firstUnexpiredTime, Long.MAX_VALUE));
         while (!left.empty()) {
           progress.report(done + " of " + remoteByLocal.size() + " series");
           left = fetchPage(receiver, series.getValue(), left, series.getKey(), points);

@@ -76,7 +76,7 @@ public final class HistoryUpload {
           StoredSeries local = info.stored();
           // The request also finds series by alias, which a selection does not match.
           if (selection.patterns().stream().anyMatch(pattern -> pattern.matches(local.path()))) {
-            var unexpired = new TimeRange(regions.firstShownMs(local.device()), Long.MAX_VALUE);
+            var unexpired = new TimeRange(regions.firstShownTime(local.device()), Long.MAX_VALUE);
             send(database, region, local, selection.times().intersect(unexpired));
             series++;
           }

@@ -31,18 +31,18 @@ import java.util.function.ToLongFunction;
 final class CatalogDigests implements TargetDigests {
   private final ClusterRegions regions;
   private final UUID sender;
-  private volatile ToLongFunction<String> firstShownMs;
+  private volatile ToLongFunction<String> firstShownTime;
 
   CatalogDigests(ClusterRegions regions, UUID sender) {
     this.regions = regions;
     this.sender = sender;
-    this.firstShownMs = regions::firstShownMs;
+    this.firstShownTime = regions::firstShownTime;
   }
 
   @Override
   public ExpiryCutoffs fixCutoffs(String database) {
     ExpiryCutoffs cutoffs = regions.cutoffs(database);
-    firstShownMs = cutoffs::firstShownMs;
+    firstShownTime = device -> cutoffs.firstShownTime(device, regions.precision());
     return cutoffs;
   }
 
@@ -83,7 +83,7 @@ final class CatalogDigests implements TargetDigests {
 
   /** Removes the expired times from ascending spans, so that only leading spans can vanish. */
   private List<TimeRange> unexpired(DigestPart part, List<TimeRange> spans) {
-    long firstMs = firstShownMs.applyAsLong(part.device());
+    long firstMs = firstShownTime.applyAsLong(part.device());
     return spans.stream()
         .filter(span -> span.last() >= firstMs)
         .map(span -> new TimeRange(Math.max(span.first(), firstMs), span.last()))

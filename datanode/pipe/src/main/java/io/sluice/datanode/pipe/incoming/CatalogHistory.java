@@ -57,7 +57,7 @@ public final class CatalogHistory implements TargetHistory {
         return refused(series, "it was deleted or replaced during the transfer. Try again.");
       }
       TimeRange unexpired =
-          times.intersect(new TimeRange(regions.firstShownMs(series.device()), Long.MAX_VALUE));
+          times.intersect(new TimeRange(regions.firstShownTime(series.device()), Long.MAX_VALUE));
       PointPage page = new PointPage(series.type());
       try (RowBlocks rows = scan(region, series, unexpired)) {
         boolean complete = page.fill(rows);

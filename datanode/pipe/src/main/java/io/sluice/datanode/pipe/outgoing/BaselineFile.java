@@ -61,7 +61,7 @@ final class BaselineFile {
                     baseline.index(),
                     baseline.epoch(),
                     baseline.lastDataIndex(),
-                    baseline.firstUnexpiredMs(),
+                    baseline.firstUnexpiredTime(),
                     baseline.late())));
     Path directory = Files.createDirectories(file.toAbsolutePath().getParent());
     DurableFiles.syncFolder(directory.getParent());

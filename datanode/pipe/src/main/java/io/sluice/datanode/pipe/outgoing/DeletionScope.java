@@ -62,7 +62,7 @@ final class DeletionScope {
         // The timestamps of their points are unknown, so no range is safe to delete.
         return new Deletion(TimeRange.NONE, false, deletion.devices());
       }
-      long firstMs = Math.max(baseline.firstUnexpiredMs(), region.expiredBeforeMs());
+      long firstMs = Math.max(baseline.firstUnexpiredTime(), region.expiredBefore());
       times = times.intersect(new TimeRange(firstMs, Long.MAX_VALUE));
     }
     // An earlier pipe or selection may have sent the points in these files and memtables.
@@ -88,7 +88,7 @@ final class DeletionScope {
       throws IOException {
     Deletion points = new Deletion(at.deletion().range(), false, at.deletion().devices());
     Baseline history =
-        new Baseline(index, EpochHistory.NONE, index, baseline.firstUnexpiredMs(), false);
+        new Baseline(index, EpochHistory.NONE, index, baseline.firstUnexpiredTime(), false);
     return of(view, new DeletionAt(at.index(), at.route(), points), history, added, 0);
   }
 

@@ -35,7 +35,7 @@ public final class PipeBaselines {
 
   private final Path directory;
   private final Supplier<List<LocalRegion>> regions;
-  private final ToLongFunction<LocalRegion> firstUnexpiredMs;
+  private final ToLongFunction<LocalRegion> firstUnexpiredTime;
   private final BooleanSupplier replicable;
   private final Map<Long, Map<UUID, Baseline>> byPipe = new ConcurrentHashMap<>();
 
@@ -46,18 +46,18 @@ public final class PipeBaselines {
    * Creates an instance that keeps one file per pipe in a directory.
    *
    * @param regions the replicas on this node
-   * @param firstUnexpiredMs the current TTL cutoff of a region; Long.MIN_VALUE for none
+   * @param firstUnexpiredTime the current TTL cutoff of a region; Long.MIN_VALUE for none
    * @param replicable whether all nodes of the cluster accept a baseline in a log
    */
   public PipeBaselines(
       Path directory,
       Supplier<List<LocalRegion>> regions,
-      ToLongFunction<LocalRegion> firstUnexpiredMs,
+      ToLongFunction<LocalRegion> firstUnexpiredTime,
       BooleanSupplier replicable) {
     this.replicable = replicable;
     this.directory = directory;
     this.regions = regions;
-    this.firstUnexpiredMs = firstUnexpiredMs;
+    this.firstUnexpiredTime = firstUnexpiredTime;
   }
 
   /**
@@ -90,7 +90,7 @@ public final class PipeBaselines {
       RegionImage image = region.image();
       if (image.lastDataIndex() > 0) {
         long epoch = image.epochs().numberAt(image.index());
-        long cutoffMs = firstUnexpiredMs.applyAsLong(region);
+        long cutoffMs = firstUnexpiredTime.applyAsLong(region);
         baselines.put(
             region.id(), new Baseline(image.index(), epoch, image.lastDataIndex(), cutoffMs, late));
       }
@@ -109,7 +109,7 @@ public final class PipeBaselines {
     CompletableFuture<?>[] seals =
         replicas.stream()
             .filter(LocalRegion::leads)
-            .filter(region -> firstUnexpiredMs.applyAsLong(region) != Long.MIN_VALUE)
+            .filter(region -> firstUnexpiredTime.applyAsLong(region) != Long.MIN_VALUE)
             .map(LocalRegion::flush)
             .toArray(CompletableFuture<?>[]::new);
     NodeRuntime.orAfter(SEAL_WAIT_MS, null, CompletableFuture.allOf(seals)).join();
@@ -170,8 +170,8 @@ public final class PipeBaselines {
    */
   long skippedBeforeMs(Baseline baseline, LocalRegion region) {
     // A TTL that was raised or removed has made some of these points visible again.
-    boolean stillExpired = firstUnexpiredMs.applyAsLong(region) >= baseline.firstUnexpiredMs();
-    return stillExpired ? baseline.firstUnexpiredMs() : Long.MIN_VALUE;
+    boolean stillExpired = firstUnexpiredTime.applyAsLong(region) >= baseline.firstUnexpiredTime();
+    return stillExpired ? baseline.firstUnexpiredTime() : Long.MIN_VALUE;
   }
 
   private Map<UUID, Baseline> baselines(long pipeNumber) {

@@ -102,7 +102,7 @@ final class Outlook {
         selected(end)
             .within(
                 new TimeRange(
-                    end <= historyEnd ? facts.expiredBeforeMs() : Long.MIN_VALUE, Long.MAX_VALUE));
+                    end <= historyEnd ? facts.expiredBefore() : Long.MIN_VALUE, Long.MAX_VALUE));
     return new Omissions(
         narrowed.apply(filter),
         wanted.deletions() ? Long.MAX_VALUE : Math.max(historyEnd, selections.selectedAt()),

@@ -19,7 +19,7 @@ import java.util.OptionalLong;
  * @param heldStart the start of the next closed range that the pipe has begun to stream
  * @param unsentPoints the points in memory after the pipe's position
  * @param newestMs the latest timestamp in the open range, or Long.MIN_VALUE
- * @param expiredBeforeMs the pipe skips the history of its baseline before this timestamp
+ * @param expiredBefore the pipe skips the history of its baseline before this timestamp
  * @param canDefer whether all nodes of the cluster accept a {@link Deferral} in the log
  */
 public record RegionFacts(
@@ -32,7 +32,7 @@ public record RegionFacts(
     long newestMs,
     RegionImage image,
     Baseline baseline,
-    long expiredBeforeMs,
+    long expiredBefore,
     boolean canDefer) {
 
   /**

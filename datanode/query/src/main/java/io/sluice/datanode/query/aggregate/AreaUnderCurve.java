@@ -24,7 +24,7 @@ final class AreaUnderCurve implements Accumulator {
   /** The point before {@link #first} among the rows of the query; null if there is none. */
   private Point previous;
 
-  /** In values times milliseconds. */
+  /** In values times ticks. */
   private double area;
 
   private double coveredMs;

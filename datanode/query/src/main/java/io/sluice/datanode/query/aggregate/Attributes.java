@@ -2,7 +2,7 @@ package io.sluice.datanode.query.aggregate;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import java.time.ZoneId;
+import io.sluice.common.time.TimeBase;
 import java.util.Locale;
 import java.util.Map;
 
@@ -11,9 +11,9 @@ import java.util.Map;
  *
  * @param function for messages
  * @param byKey keys in lower case
- * @param zone of the session
+ * @param timeBase of the session
  */
-public record Attributes(String function, Map<String, String> byKey, ZoneId zone) {
+public record Attributes(String function, Map<String, String> byKey, TimeBase timeBase) {
   /** The key of a second argument that is a constant. */
   public static final String SECOND = "2";
 

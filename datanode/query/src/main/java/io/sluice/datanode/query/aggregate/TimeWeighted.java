@@ -3,7 +3,6 @@ package io.sluice.datanode.query.aggregate;
 import io.sluice.common.status.StatusException;
 import io.sluice.sql.time.DurationText;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.apache.tsfile.enums.TSDataType;
 
 /** {@code time_integral} and {@code time_weighted_avg}: checks their arguments and attributes. */
@@ -48,14 +47,14 @@ final class TimeWeighted implements AggregateFunction {
       throw attributes.refusal(
           "requires 'edges'='extend' if its argument or the WHERE clause contains a function of several rows or a user-defined function");
     }
-    long gapMsMax = millis(attributes, "maxGap", Long.MAX_VALUE);
+    long gapMsMax = ticks(attributes, "maxGap", Long.MAX_VALUE);
     AreaUnderCurve.Options options =
         new AreaUnderCurve.Options(
             average,
             linear,
             extend,
             (double) gapMsMax,
-            millis(attributes, "unit", TimeUnit.SECONDS.toMillis(1)));
+            ticks(attributes, "unit", attributes.timeBase().precision().perSecond()));
     AdjacentPoints adjacent = new AdjacentPoints(lookup, gapMsMax);
     return new Aggregation(TSDataType.DOUBLE, () -> new AreaUnderCurve(options, adjacent), true);
   }
@@ -71,13 +70,13 @@ final class TimeWeighted implements AggregateFunction {
     return other.equalsIgnoreCase(value);
   }
 
-  private static long millis(Attributes attributes, String key, long byDefault)
+  private static long ticks(Attributes attributes, String key, long byDefault)
       throws StatusException {
     String value = attributes.get(key);
     if (value == null) {
       return byDefault;
     }
-    return DurationText.fixedMillis(value)
+    return DurationText.fixedTicks(value, attributes.timeBase().precision())
         .orElseThrow(
             () ->
                 attributes.refusal(

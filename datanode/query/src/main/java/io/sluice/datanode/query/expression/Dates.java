@@ -1,8 +1,7 @@
 package io.sluice.datanode.query.expression;
 
-import java.time.Instant;
+import io.sluice.common.time.TimeBase;
 import java.time.LocalDate;
-import java.time.ZoneId;
 
 /** Converts DATE values, which are stored as the integer yyyymmdd. */
 public final class Dates {
@@ -22,8 +21,8 @@ public final class Dates {
   }
 
   /** Returns the date of a timestamp in a time zone. */
-  public static LocalDate at(long timeMs, ZoneId zone) {
-    return Instant.ofEpochMilli(timeMs).atZone(zone).toLocalDate();
+  public static LocalDate at(long timeMs, TimeBase timeBase) {
+    return timeBase.dateTime(timeMs).toLocalDate();
   }
 
   /**

@@ -1,13 +1,13 @@
 package io.sluice.datanode.query.into;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.storage.read.NoRows;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.region.entry.LogEntry;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -42,6 +42,7 @@ final class CopiedRows implements RowBlocks {
 
   private final List<LogEntry.Row> batch = new ArrayList<>();
   private long batchBytes;
+  private final TimePrecision precision;
   private long written;
 
   /** Null until the rows are copied. */
@@ -58,7 +59,9 @@ final class CopiedRows implements RowBlocks {
       boolean timed,
       boolean byDevice,
       Targets targets,
-      TargetWriter writer) {
+      TargetWriter writer,
+      TimePrecision precision) {
+    this.precision = precision;
     this.copies = copies;
     this.rows = rows;
     this.timed = timed;
@@ -165,7 +168,7 @@ final class CopiedRows implements RowBlocks {
     }
     if (failed >= 0) {
       LogEntry.Row row = batch.get(failed);
-      String where = " at %s, %s".formatted(row.device(), Instant.ofEpochMilli(row.time()));
+      String where = " at %s, %s".formatted(row.device(), precision.instant(row.time()));
       throw stopped(where, refusals.get(failed).get());
     }
     batch.clear();

@@ -79,7 +79,13 @@ public final class IntoQueries {
       Targets targets = new Targets(copies, regions, writer);
       var kept = new KeptRows(writer, new ArrayList<>());
       new CopiedRows(
-              copies, rows, source.rows().withTime(), statement.query().byDevice(), targets, kept)
+              copies,
+              rows,
+              source.rows().withTime(),
+              statement.query().byDevice(),
+              targets,
+              kept,
+              regions.precision())
           .next();
       return new Computed(targets.paths(), kept.rows());
     }
@@ -138,7 +144,8 @@ public final class IntoQueries {
     if (source.devices().size() > 1 && targets.paths().stream().anyMatch(source::reads)) {
       rows = new RowsReadFirst(rows, memory.kept());
     }
-    return new CopiedRows(copies, rows, source.rows().withTime(), byDevice, targets, writer)
+    return new CopiedRows(
+            copies, rows, source.rows().withTime(), byDevice, targets, writer, regions.precision())
         .result();
   }
 }

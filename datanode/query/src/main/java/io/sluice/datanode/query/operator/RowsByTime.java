@@ -1,13 +1,14 @@
 package io.sluice.datanode.query.operator;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeBase;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.aggregate.Accumulator;
 import io.sluice.sql.statement.GroupBy;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.series.Panes;
 import java.math.BigInteger;
-import java.time.ZoneId;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.apache.tsfile.read.common.block.TsBlock;
@@ -43,38 +44,40 @@ public final class RowsByTime extends RowsOver {
   /**
    * @param rows in ascending order of time
    * @param times the range that is read, which can be narrower than the windows
-   * @param zone whose months are meant
+   * @param timeBase whose months are meant
    */
   public RowsByTime(
-      RowBlocks rows, Groups groups, GroupBy.Windows windows, TimeRange times, ZoneId zone) {
+      RowBlocks rows, Groups groups, GroupBy.Windows windows, TimeRange times, TimeBase timeBase) {
     super(rows);
     this.groups = groups;
     this.times = times;
     this.endsIncluded = windows.endsIncluded();
-    this.windows = new TimeWindows(windows, zone);
-    this.borders = new Borders(new TimeWindows(windows, zone), new TimeWindows(windows, zone));
+    this.windows = new TimeWindows(windows, timeBase);
+    this.borders =
+        new Borders(new TimeWindows(windows, timeBase), new TimeWindows(windows, timeBase));
   }
 
   /**
    * @throws StatusException when there are more windows than are possible
    */
-  public static void check(GroupBy.Windows windows) throws StatusException {
-    TimeWindows.check(windows);
+  public static void check(GroupBy.Windows windows, TimePrecision precision)
+      throws StatusException {
+    TimeWindows.check(windows, precision);
   }
 
   /**
    * Time intervals that lie completely inside or outside of each window; null if a window would
    * have too many of them.
    *
-   * @param zone whose months are meant
+   * @param timeBase whose months are meant
    */
-  public static Panes panes(GroupBy.Windows windows, ZoneId zone) {
-    long stepMs = windows.step().millis();
-    long lengthMs = windows.length().millis();
+  public static Panes panes(GroupBy.Windows windows, TimeBase timeBase) {
+    long stepMs = windows.step().ticks();
+    long lengthMs = windows.length().ticks();
     if (windows.calendar() != null
         || windows.step().months() != 0
         || windows.length().months() != 0) {
-      return ofCalendar(windows, zone);
+      return ofCalendar(windows, timeBase);
     }
     long paneMs = common(stepMs, lengthMs);
     return Math.max(stepMs, lengthMs) / paneMs > PANES_MAX
@@ -86,8 +89,8 @@ public final class RowsByTime extends RowsOver {
    * Panes of one hour, since days and months begin at full hours in each zone, also with daylight
    * saving time.
    */
-  private static Panes ofCalendar(GroupBy.Windows windows, ZoneId zone) {
-    TimeWindows all = new TimeWindows(windows, zone);
+  private static Panes ofCalendar(GroupBy.Windows windows, TimeBase timeBase) {
+    TimeWindows all = new TimeWindows(windows, timeBase);
     long originMs = windows.times().first();
     long longestMs = 1;
     long paneMs = 0;

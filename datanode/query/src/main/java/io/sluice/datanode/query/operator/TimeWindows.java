@@ -2,16 +2,16 @@ package io.sluice.datanode.query.operator;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeBase;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.sql.statement.CalendarDuration;
 import io.sluice.sql.statement.GroupBy;
 import java.time.DateTimeException;
-import java.time.Instant;
-import java.time.ZoneId;
+import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.time.temporal.TemporalAdjusters;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The windows of GROUP BY time, in order. All are computed from the start of the first one, so that
@@ -25,22 +25,22 @@ final class TimeWindows implements Iterator<TimeWindow> {
   private static final long OVERLAPPING_MAX = 10_000;
 
   /** The shortest month, so that the number of windows is never underestimated. */
-  private static final long MONTH_MS_MIN = TimeUnit.DAYS.toMillis(28);
+  private static final Duration MONTH_MIN = Duration.ofDays(28);
 
-  private static final long MONTH_MS_MAX = TimeUnit.DAYS.toMillis(31);
+  private static final Duration MONTH_MAX = Duration.ofDays(31);
 
   private final GroupBy.Windows windows;
-  private final ZoneId zone;
+  private final TimeBase timeBase;
   private final long originMs;
   private long index;
   private TimeWindow next;
 
   /**
-   * @param zone whose months are meant
+   * @param timeBase whose months are meant
    */
-  TimeWindows(GroupBy.Windows windows, ZoneId zone) {
+  TimeWindows(GroupBy.Windows windows, TimeBase timeBase) {
     this.windows = windows;
-    this.zone = zone;
+    this.timeBase = timeBase;
     this.originMs = windows.endsIncluded() ? windows.times().first() - 1 : windows.times().first();
     this.next =
         windows.times().empty() ? null : windows.calendar() == null ? at(0) : around(originMs);
@@ -49,9 +49,11 @@ final class TimeWindows implements Iterator<TimeWindow> {
   /**
    * @throws StatusException when there are too many of them
    */
-  static void check(GroupBy.Windows windows) throws StatusException {
-    double stepMs = (double) windows.step().months() * MONTH_MS_MIN + windows.step().millis();
-    double lengthMs = (double) windows.length().months() * MONTH_MS_MAX + windows.length().millis();
+  static void check(GroupBy.Windows windows, TimePrecision precision) throws StatusException {
+    double stepMs =
+        (double) windows.step().months() * precision.ticks(MONTH_MIN) + windows.step().ticks();
+    double lengthMs =
+        (double) windows.length().months() * precision.ticks(MONTH_MAX) + windows.length().ticks();
     double spanMs = (double) windows.times().last() - windows.times().first();
     if (spanMs / stepMs > WINDOWS_MAX || Math.min(lengthMs, spanMs) / stepMs > OVERLAPPING_MAX) {
       throw new StatusException(
@@ -108,7 +110,7 @@ final class TimeWindows implements Iterator<TimeWindow> {
       long months =
           Math.addExact(Math.multiplyExact(steps, step.months()), lengths * length.months());
       long millis =
-          Math.addExact(Math.multiplyExact(steps, step.millis()), lengths * length.millis());
+          Math.addExact(Math.multiplyExact(steps, step.ticks()), lengths * length.ticks());
       return Math.addExact(months == 0 ? fromMs : monthsLater(fromMs, months), millis);
     } catch (ArithmeticException | DateTimeException beyondTime) {
       return Long.MAX_VALUE;
@@ -117,10 +119,10 @@ final class TimeWindows implements Iterator<TimeWindow> {
 
   /** Adds months; the last day of a month leads to the last day of the other, as in IoTDB. */
   private long monthsLater(long fromMs, long months) {
-    ZonedDateTime from = Instant.ofEpochMilli(fromMs).atZone(zone);
+    ZonedDateTime from = timeBase.dateTime(fromMs);
     boolean lastDay = from.getDayOfMonth() == from.toLocalDate().lengthOfMonth();
     ZonedDateTime to = from.plusMonths(months);
-    return (lastDay ? to.with(TemporalAdjusters.lastDayOfMonth()) : to).toInstant().toEpochMilli();
+    return timeBase.timestamp(lastDay ? to.with(TemporalAdjusters.lastDayOfMonth()) : to);
   }
 
   @Override

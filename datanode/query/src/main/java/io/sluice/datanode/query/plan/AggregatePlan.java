@@ -51,7 +51,7 @@ final class AggregatePlan implements RowSource {
     this.wanted = wanted;
     this.scans = scans;
     if (wanted.groups() instanceof GroupBy.Windows windows) {
-      RowsByTime.check(windows);
+      RowsByTime.check(windows, wanted.timeBase().precision());
     }
     boolean grouped = wanted.groups() != null;
     if (grouped) {
@@ -118,7 +118,7 @@ final class AggregatePlan implements RowSource {
         ? scans.userCalls().aggregation(call, types)
         : builtIn.of(
             types,
-            Constants.attributes(call, wanted.zone()),
+            Constants.attributes(call, wanted.timeBase()),
             ArgumentLookup.of(scans, call.arguments().get(0), wanted.where()));
   }
 
@@ -168,7 +168,7 @@ final class AggregatePlan implements RowSource {
 
   /** The answer from regions' summaries; null when some aggregate needs points. */
   private RowBlocks summarized(GroupBy.Windows windows) throws StatusException {
-    Panes panes = RowsByTime.panes(windows, wanted.zone());
+    Panes panes = RowsByTime.panes(windows, wanted.timeBase());
     if (wanted.where() != null || panes == null) {
       return null;
     }
@@ -179,14 +179,15 @@ final class AggregatePlan implements RowSource {
       }
     }
     RowBlocks rows = plan.open(wanted.times(), panes);
-    return new RowsByTime(rows, plan.groups(), windows, wanted.times(), wanted.zone());
+    return new RowsByTime(rows, plan.groups(), windows, wanted.times(), wanted.timeBase());
   }
 
   private RowBlocks grouped() throws StatusException {
     RowSource scan = source(inputs.stream().map(Input::call));
     Groups groups = groups(inputs, scan.compiler());
     if (wanted.groups() instanceof GroupBy.Windows windows) {
-      return new RowsByTime(scan.open(false, 0), groups, windows, wanted.times(), wanted.zone());
+      return new RowsByTime(
+          scan.open(false, 0), groups, windows, wanted.times(), wanted.timeBase());
     }
     Grouping grouping = Groupings.of(wanted.groups(), wanted.groupedBy(), scan.compiler());
     return new RowsByNeighbours(scan.open(false, 0), groups, grouping);

@@ -2,13 +2,13 @@ package io.sluice.datanode.query.plan;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeBase;
 import io.sluice.datanode.query.expression.Choice;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.expression.Constant;
 import io.sluice.datanode.query.expression.Order;
 import io.sluice.datanode.query.scalar.ScalarFunctions;
 import io.sluice.sql.expression.Expression;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -29,7 +29,7 @@ final class CaseResults {
       List<ColumnExpression> conditions,
       List<Expression> results,
       List<ColumnExpression> compiled,
-      ZoneId zone)
+      TimeBase timeBase)
       throws StatusException {
     TSDataType temporal =
         compiled.stream()
@@ -40,7 +40,8 @@ final class CaseResults {
     List<ColumnExpression> converted = new ArrayList<>();
     TSDataType type = TSDataType.UNKNOWN;
     for (int i = 0; i < results.size(); i++) {
-      converted.add(ComparedConstants.temporal(temporal, results.get(i), compiled.get(i), zone));
+      converted.add(
+          ComparedConstants.temporal(temporal, results.get(i), compiled.get(i), timeBase));
       type = common(type, converted.get(i).type());
     }
     // A condition may protect a CAST from values that it would reject.

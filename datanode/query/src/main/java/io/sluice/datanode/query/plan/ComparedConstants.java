@@ -2,6 +2,7 @@ package io.sluice.datanode.query.plan;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeBase;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.expression.Constant;
 import io.sluice.datanode.query.expression.Order;
@@ -11,7 +12,6 @@ import io.sluice.sql.expression.Literal;
 import io.sluice.sql.time.TimeContext;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.time.ZoneId;
 import org.apache.tsfile.enums.TSDataType;
 
 /** Converts a constant to the type of the value that it is compared or combined with. */
@@ -30,11 +30,11 @@ final class ComparedConstants {
       Comparison comparison,
       Expression operand,
       ColumnExpression compiled,
-      ZoneId zone)
+      TimeBase timeBase)
       throws StatusException {
     if (!(operand instanceof Expression.Constant constant
         && constant.value() instanceof Literal.Number number)) {
-      return temporal(other.type(), operand, compiled, zone);
+      return temporal(other.type(), operand, compiled, timeBase);
     }
     if (other.holdsIntegers() || Order.integer(other.type())) {
       return compiled.type() == TSDataType.DOUBLE
@@ -53,21 +53,22 @@ final class ComparedConstants {
 
   /** Reads a constant as a DATE or TIMESTAMP if that is the type of the other value. */
   static ColumnExpression temporal(
-      TSDataType other, Expression operand, ColumnExpression compiled, ZoneId zone)
+      TSDataType other, Expression operand, ColumnExpression compiled, TimeBase timeBase)
       throws StatusException {
     Literal literal = operand instanceof Expression.Constant constant ? constant.value() : null;
     if (other == TSDataType.DATE
         && (literal instanceof Literal.Text || literal instanceof Literal.Time)) {
-      return Constant.ofDate(Constants.day(literal, zone));
+      return Constant.ofDate(Constants.day(literal, timeBase));
     }
     if (other == TSDataType.TIMESTAMP && literal instanceof Literal.Text text) {
       return Constant.ofTimestamp(
-          new TimeContext(zone, 0)
+          new TimeContext(timeBase, 0)
               .date(text.value())
               .orElseThrow(
                   () ->
                       new StatusException(
-                          StatusCode.SEMANTIC_ERROR, TimeContext.noDate(text.value()))));
+                          StatusCode.SEMANTIC_ERROR,
+                          new TimeContext(timeBase, 0).noDate(text.value()))));
     }
     if (other == TSDataType.TIMESTAMP
         && compiled instanceof Constant number

@@ -2,6 +2,7 @@ package io.sluice.datanode.query.plan;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeBase;
 import io.sluice.datanode.query.aggregate.Attributes;
 import io.sluice.datanode.query.expression.Builders;
 import io.sluice.datanode.query.expression.Constant;
@@ -13,7 +14,6 @@ import io.sluice.sql.expression.ExpressionText;
 import io.sluice.sql.expression.Literal;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
-import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -98,7 +98,7 @@ public final class Constants {
    * The constant of FILL for a column of that type, as one position; null when it does not fit the
    * type.
    */
-  public static Column filling(Literal literal, TSDataType type, ZoneId zone)
+  public static Column filling(Literal literal, TSDataType type, TimeBase timeBase)
       throws StatusException {
     Constant constant = of(literal);
     ColumnBuilder filling = Builders.column(1, type);
@@ -119,7 +119,7 @@ public final class Constants {
       filling.writeFloat((float) value.getDouble(0));
     } else if (type == TSDataType.DATE
         && (literal instanceof Literal.Time || DATE.matcher(text(literal)).matches())) {
-      filling.writeInt(day(literal, zone));
+      filling.writeInt(day(literal, timeBase));
     } else if ((type == TSDataType.INT64 || type == TSDataType.TIMESTAMP) && whole) {
       filling.writeLong(value.getLong(0));
     } else if (type == TSDataType.INT32 && whole && (int) value.getLong(0) == value.getLong(0)) {
@@ -131,10 +131,10 @@ public final class Constants {
   }
 
   /** The DATE of a text or timestamp. A date is taken as it is written, whatever its offset. */
-  static int day(Literal literal, ZoneId zone) throws StatusException {
+  static int day(Literal literal, TimeBase timeBase) throws StatusException {
     String text = literal instanceof Literal.Time time ? time.text() : text(literal);
     if (literal instanceof Literal.Time time && !DATE.matcher(text).lookingAt()) {
-      return Dates.toValue(Dates.at(time.epochMs(), zone));
+      return Dates.toValue(Dates.at(time.epochMs(), timeBase));
     }
     try {
       return Dates.toValue(Dates.parse(text));
@@ -145,7 +145,7 @@ public final class Constants {
   }
 
   /** The attributes of a call: those given by name, and constants by their position from 1 on. */
-  static Attributes attributes(Expression.Call call, ZoneId zone) {
+  static Attributes attributes(Expression.Call call, TimeBase timeBase) {
     Map<String, String> byKey = new HashMap<>();
     for (Attribute attribute : call.attributes()) {
       byKey.put(attribute.name().toLowerCase(Locale.ROOT), attribute.value());
@@ -160,7 +160,7 @@ public final class Constants {
                 : ExpressionText.of(argument));
       }
     }
-    return new Attributes(call.name(), byKey, zone);
+    return new Attributes(call.name(), byKey, timeBase);
   }
 
   /** The arguments of a call that are no attributes. */

@@ -2,6 +2,7 @@ package io.sluice.datanode.query.plan;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeBase;
 import io.sluice.datanode.query.expression.Arithmetic;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.expression.Compared;
@@ -19,7 +20,6 @@ import io.sluice.sql.expression.Comparison;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.expression.ExpressionText;
 import io.sluice.sql.expression.Literal;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.PatternSyntaxException;
@@ -29,7 +29,7 @@ import org.apache.tsfile.enums.TSDataType;
 public final class ExpressionCompiler {
   private final Inputs inputs;
   private final UserCalls userCalls;
-  private final ZoneId zone;
+  private final TimeBase timeBase;
 
   /** The expressions that are columns already: series of a scan, aggregates of groups. */
   @FunctionalInterface
@@ -40,7 +40,7 @@ public final class ExpressionCompiler {
 
   public ExpressionCompiler(Inputs inputs, UserCalls userCalls) {
     this.userCalls = userCalls;
-    this.zone = userCalls.zone();
+    this.timeBase = userCalls.timeBase();
     this.inputs = inputs;
   }
 
@@ -77,7 +77,9 @@ public final class ExpressionCompiler {
             : (values, attributes) -> userCalls.scalar(call, values);
     List<ColumnExpression> arguments = each(Constants.columns(call));
     boolean missing = arguments.stream().anyMatch(one -> one.type() == TSDataType.UNKNOWN);
-    return missing ? Constant.missing() : function.of(arguments, Constants.attributes(call, zone));
+    return missing
+        ? Constant.missing()
+        : function.of(arguments, Constants.attributes(call, timeBase));
   }
 
   private List<ColumnExpression> each(List<Expression> expressions) throws StatusException {
@@ -192,8 +194,8 @@ public final class ExpressionCompiler {
       throws StatusException {
     ColumnExpression a = compile(left);
     ColumnExpression b = compile(right);
-    a = ComparedConstants.beside(b, comparison.turned(), left, a, zone);
-    b = ComparedConstants.beside(a, comparison, right, b, zone);
+    a = ComparedConstants.beside(b, comparison.turned(), left, a, timeBase);
+    b = ComparedConstants.beside(a, comparison, right, b, timeBase);
     if (a.type() == TSDataType.UNKNOWN || b.type() == TSDataType.UNKNOWN) {
       return Constant.missing(TSDataType.BOOLEAN);
     }
@@ -235,6 +237,6 @@ public final class ExpressionCompiler {
     boolean complete = branches.size() % 2 == 1;
     results.add(
         complete ? branches.get(branches.size() - 1) : new Expression.Constant(new Literal.Null()));
-    return CaseResults.combine(conditions, results, each(results), zone);
+    return CaseResults.combine(conditions, results, each(results), timeBase);
   }
 }

@@ -1,13 +1,13 @@
 package io.sluice.datanode.query.plan;
 
+import io.sluice.common.time.TimeBase;
 import io.sluice.datanode.query.profile.Profile;
 import io.sluice.datanode.query.user.UserFunctions;
-import java.time.ZoneId;
 
 /**
  * What all parts of one query share.
  *
- * @param zone in which months and dates without an offset are meant
+ * @param timeBase in which months and dates without an offset are meant
  * @param profile measures the operators
  */
-public record QueryContext(ZoneId zone, UserFunctions functions, Profile profile) {}
+public record QueryContext(TimeBase timeBase, UserFunctions functions, Profile profile) {}

@@ -1,10 +1,10 @@
 package io.sluice.datanode.query.plan;
 
+import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.profile.Profile;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.statement.GroupBy;
-import java.time.ZoneId;
 import java.util.List;
 
 /**
@@ -36,8 +36,8 @@ public record RowsWanted(
         : null;
   }
 
-  ZoneId zone() {
-    return context.zone();
+  TimeBase timeBase() {
+    return context.timeBase();
   }
 
   Profile profile() {

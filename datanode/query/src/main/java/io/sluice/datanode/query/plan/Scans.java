@@ -1,6 +1,7 @@
 package io.sluice.datanode.query.plan;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.expression.Constant;
@@ -10,7 +11,6 @@ import io.sluice.datanode.query.profile.Profile;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.sql.expression.Expression;
 import io.sluice.storage.read.RowBlocks;
-import java.time.ZoneId;
 import java.util.function.Function;
 
 /** Creates the scans of a query, each with the WHERE applied. */
@@ -31,8 +31,8 @@ final class Scans {
     return userCalls;
   }
 
-  ZoneId zone() {
-    return wanted.zone();
+  TimeBase timeBase() {
+    return wanted.timeBase();
   }
 
   Profile profile() {

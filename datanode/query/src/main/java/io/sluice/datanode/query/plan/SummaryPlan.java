@@ -44,7 +44,7 @@ final class SummaryPlan {
     SelectedSeries.Found found = scans.found(one);
     TSDataType type = found.series().spec().type();
     StatisticAggregate aggregate =
-        StatisticAggregate.of(call.name(), type, Constants.attributes(call, scans.zone()));
+        StatisticAggregate.of(call.name(), type, Constants.attributes(call, scans.timeBase()));
     if (aggregate == null) {
       return false;
     }

@@ -117,7 +117,7 @@ final class TransformedSeries implements RowSource {
     List<TSDataType> types = series.stream().map(ColumnExpression::type).toList();
     RowFunction builtIn = SeriesFunctions.named(call.name());
     if (builtIn != null) {
-      return builtIn.of(types, Constants.attributes(call, scans.zone()));
+      return builtIn.of(types, Constants.attributes(call, scans.timeBase()));
     }
     return scans.userCalls().transform(call, types);
   }

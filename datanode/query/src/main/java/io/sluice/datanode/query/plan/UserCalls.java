@@ -2,6 +2,7 @@ package io.sluice.datanode.query.plan;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeBase;
 import io.sluice.datanode.query.aggregate.AggregateFunctions;
 import io.sluice.datanode.query.aggregate.Aggregation;
 import io.sluice.datanode.query.expression.ColumnExpression;
@@ -16,7 +17,6 @@ import io.sluice.datanode.query.user.UserTransform;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.expression.ExpressionText;
 import io.sluice.storage.read.RowBlocks;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -41,8 +41,8 @@ public final class UserCalls {
         || AggregateFunctions.named(name) != null;
   }
 
-  ZoneId zone() {
-    return context.zone();
+  TimeBase timeBase() {
+    return context.timeBase();
   }
 
   /** Refuses a name that is neither built in nor registered. */
@@ -56,7 +56,7 @@ public final class UserCalls {
   ColumnExpression scalar(Expression.Call call, List<ColumnExpression> arguments)
       throws StatusException {
     UserCall bound = transformCall(call, arguments.stream().map(ColumnExpression::type).toList());
-    UserMapping mapping = UserMapping.of(bound, bound.startTransform(zone()));
+    UserMapping mapping = UserMapping.of(bound, bound.startTransform(timeBase().zone()));
     if (mapping == null) {
       throw ScalarFunctions.ofWholeSeries(call.name());
     }
@@ -64,7 +64,8 @@ public final class UserCalls {
   }
 
   RowTransform transform(Expression.Call call, List<TSDataType> types) throws StatusException {
-    return new UserTransform(transformCall(call, types), zone(), context.functions().windowRows());
+    return new UserTransform(
+        transformCall(call, types), timeBase().zone(), context.functions().windowRows());
   }
 
   Aggregation aggregation(Expression.Call call, List<TSDataType> types) throws StatusException {
@@ -89,7 +90,14 @@ public final class UserCalls {
     Map<String, String> attributes = new HashMap<>();
     call.attributes().forEach(one -> attributes.put(one.name(), one.value()));
     List<String> arguments = call.arguments().stream().map(ExpressionText::of).toList();
-    UserCall bound = new UserCall(call.name(), instance(call.name()), arguments, types, attributes);
+    UserCall bound =
+        new UserCall(
+            call.name(),
+            instance(call.name()),
+            arguments,
+            types,
+            attributes,
+            timeBase().precision());
     started.add(bound);
     return bound;
   }

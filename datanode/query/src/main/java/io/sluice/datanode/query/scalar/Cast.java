@@ -2,6 +2,7 @@ package io.sluice.datanode.query.scalar;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeBase;
 import io.sluice.common.value.Conversions;
 import io.sluice.datanode.query.aggregate.Arguments;
 import io.sluice.datanode.query.aggregate.Attributes;
@@ -14,7 +15,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -25,7 +25,8 @@ import org.apache.tsfile.read.common.block.TsBlock;
 import org.apache.tsfile.utils.Binary;
 
 /** {@code CAST(x AS type)}. A value that does not fit the type ends the query with an error. */
-record Cast(ColumnExpression value, TSDataType type, ZoneId zone) implements ColumnExpression {
+record Cast(ColumnExpression value, TSDataType type, TimeBase timeBase)
+    implements ColumnExpression {
   /** The range of years that clients can read. */
   private static final int YEAR_MIN = 1000;
 
@@ -49,7 +50,7 @@ record Cast(ColumnExpression value, TSDataType type, ZoneId zone) implements Col
           case "TIMESTAMP" -> TSDataType.TIMESTAMP;
           default -> throw attributes.refusal("knows no type " + name);
         };
-    return new Cast(arguments.get(0), type, attributes.zone());
+    return new Cast(arguments.get(0), type, attributes.timeBase());
   }
 
   @Override
@@ -119,7 +120,7 @@ record Cast(ColumnExpression value, TSDataType type, ZoneId zone) implements Col
   private int date(Column column, int row) {
     LocalDate date =
         switch (value.type()) {
-          case TIMESTAMP -> Dates.at(column.getLong(row), zone);
+          case TIMESTAMP -> Dates.at(column.getLong(row), timeBase);
           case TEXT, STRING, BLOB -> Dates.parse(text(column, row));
           default -> {
             int digits = Math.toIntExact(whole(column, row));
@@ -134,9 +135,13 @@ record Cast(ColumnExpression value, TSDataType type, ZoneId zone) implements Col
 
   private long timestamp(Column column, int row) {
     return switch (value.type()) {
-      case DATE -> Dates.toDate(column.getInt(row)).atStartOfDay(zone).toInstant().toEpochMilli();
+      case DATE ->
+          timeBase
+              .precision()
+              .nearestTimestamp(
+                  Dates.toDate(column.getInt(row)).atStartOfDay(timeBase.zone()).toInstant());
       case TEXT, STRING ->
-          new TimeContext(zone, 0).date(text(column, row)).orElseGet(() -> whole(column, row));
+          new TimeContext(timeBase, 0).date(text(column, row)).orElseGet(() -> whole(column, row));
       default -> whole(column, row);
     };
   }

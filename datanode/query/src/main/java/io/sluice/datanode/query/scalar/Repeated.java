@@ -44,7 +44,8 @@ record Repeated(List<ColumnExpression> arguments, TSDataType type, Column value)
           default -> throw attributes.refusal("the given value type is not supported.");
         };
     if (type == TSDataType.DATE || type == TSDataType.TIMESTAMP) {
-      return new Cast(of(arguments, attributes, TSDataType.TEXT, value), type, attributes.zone());
+      return new Cast(
+          of(arguments, attributes, TSDataType.TEXT, value), type, attributes.timeBase());
     }
     return of(arguments, attributes, type, value);
   }

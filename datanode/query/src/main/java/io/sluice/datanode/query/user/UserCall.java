@@ -2,6 +2,7 @@ package io.sluice.datanode.query.user;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.query.expression.Builders;
 import java.time.ZoneId;
 import java.util.Arrays;
@@ -53,7 +54,8 @@ public final class UserCall {
       UserFunctions.Instance instance,
       List<String> arguments,
       List<TSDataType> columns,
-      Map<String, String> attributes) {
+      Map<String, String> attributes,
+      TimePrecision precision) {
     this.name = name;
     this.function = instance.function();
     this.columns = columns;
@@ -63,7 +65,8 @@ public final class UserCall {
                 type -> Type.valueOf((instance.olderTypes() ? Builders.stored(type) : type).name()))
             .toList();
     this.parameters =
-        new UDFParameters(arguments, types, attributes, Map.of("timestampPrecision", "ms"));
+        new UDFParameters(
+            arguments, types, attributes, Map.of("timestampPrecision", precision.word()));
   }
 
   public UDF function() {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.sluice.common.status.StatusException;
-import java.time.ZoneOffset;
+import io.sluice.common.time.TimeBase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A group's result does not depend on the parts it was taken in by. */
 class AccumulatorsTest {
   private static final int ROWS = 60;
-  private static final Attributes NONE = new Attributes("f", Map.of(), ZoneOffset.UTC);
+  private static final Attributes NONE = new Attributes("f", Map.of(), TimeBase.UTC_MS);
 
   @ParameterizedTest
   @ValueSource(

@@ -93,7 +93,7 @@ public final class UnusedRegion implements LocalRegion {
   }
 
   @Override
-  public long expiredBeforeMs() {
+  public long expiredBefore() {
     return Long.MIN_VALUE;
   }
 

@@ -21,7 +21,6 @@ import io.sluice.storage.tsfile.cut.TsFileCutter;
 import io.sluice.storage.tsfile.write.SealOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +58,7 @@ final class OrderPlanner {
     if (durable.files().isEmpty()) {
       return false;
     }
-    long beforeMs = expiry.firstTimeMs(durable);
+    long beforeMs = expiry.firstTime(durable);
     return durable.files().stream().anyMatch(file -> file.times().first() < beforeMs)
         || (!expiry.ttl().uniform() && expiredDevices.mayHaveOrder(durable.files(), expiry));
   }
@@ -79,7 +78,7 @@ final class OrderPlanner {
   Optional<LogEntry.FileOrder> next(RegionStore store, long settledIndex) throws IOException {
     RegionImage planned = store.layout().planned();
     Optional<DeviceExpiry> expiry = expiry(store);
-    long beforeMs = expiry.map(one -> one.firstTimeMs(planned)).orElse(Long.MIN_VALUE);
+    long beforeMs = expiry.map(one -> one.firstTime(planned)).orElse(Long.MIN_VALUE);
     Optional<UnsentDropPlan> drop =
         tools
             .floors()
@@ -138,7 +137,7 @@ final class OrderPlanner {
       return Optional.empty();
     }
     Optional<LogEntry.ExpirePoints> overdue =
-        ExpiryPlan.rewrite(planned.files(), last, expiry.ttlMs(planned), expiry.nowMs());
+        ExpiryPlan.rewrite(planned.files(), last, expiry.ttlMs(planned), expiry);
     if (overdue.isPresent()) {
       warnOfFuturePoints(planned.firstFileAfter(overdue.get().after()).orElseThrow(), expiry);
       return Optional.of(overdue.get());
@@ -149,13 +148,13 @@ final class OrderPlanner {
   }
 
   private void warnOfFuturePoints(SealedFile file, DeviceExpiry expiry) {
-    if (file.times().last() > expiry.nowMs()) {
+    if (file.times().last() > expiry.precision().fromMs(expiry.nowMs())) {
       LOG.warn(
           "Region {} of {} has a point at {}, which is in the future. Its file is rewritten so that the"
               + " other points can expire. Check the clocks of the sensors, and delete the point.",
           id,
           expiry.ttl().database(),
-          Instant.ofEpochMilli(file.times().last()));
+          expiry.precision().instant(file.times().last()));
     }
   }
 

@@ -404,8 +404,8 @@ public final class RegionReplica implements LocalRegion {
   }
 
   @Override
-  public long expiredBeforeMs() throws IOException {
-    return store.expiredBeforeMs();
+  public long expiredBefore() throws IOException {
+    return store.expiredBefore();
   }
 
   @Override

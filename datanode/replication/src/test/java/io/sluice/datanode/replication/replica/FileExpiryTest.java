@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.datanode.replication.RegionHost;
 import io.sluice.datanode.replication.RegionHostOptions;
@@ -73,7 +74,9 @@ class FileExpiryTest {
     PipeFloor needsNoExpiredFile = new PipeFloor(0, 0, false, Long.MAX_VALUE, Set.of());
     host.mergeAsAllowedBy(any -> Optional.of(List.of(needsNoExpiredFile)));
     DatabaseTtl ttl = new DatabaseTtl("root.x", TTL_MS, new TreeMap<>());
-    host.expireBy(database -> Optional.of(new DeviceExpiry(ttl, firstTimeMs + TTL_MS)));
+    host.expireBy(
+        database ->
+            Optional.of(new DeviceExpiry(ttl, firstTimeMs + TTL_MS, TimePrecision.MILLISECOND)));
   }
 
   @AfterEach
@@ -154,10 +157,10 @@ class FileExpiryTest {
         any -> Optional.of(List.of(new PipeFloor(0, 0, false, delivered, Set.of()))));
     DatabaseTtl ttl =
         new DatabaseTtl("root.x", 500, new TreeMap<>(Map.of("root.x.kept", DatabaseTtl.FOREVER)));
-    host.expireBy(database -> Optional.of(new DeviceExpiry(ttl, 1_000)));
+    host.expireBy(database -> Optional.of(new DeviceExpiry(ttl, 1_000, TimePrecision.MILLISECOND)));
     await().atMost(PATIENCE).until(() -> !points().contains("root.x.d.s 100"));
     assertThat(points()).as("not delivered yet").contains("root.x.d.s 200");
-    assertThat(region.expiredBeforeMs()).isEqualTo(101);
+    assertThat(region.expiredBefore()).isEqualTo(101);
 
     host.mergeAsAllowedBy(any -> Optional.of(List.of()));
     await().atMost(PATIENCE).until(() -> !points().contains("root.x.d.s 200"));
@@ -181,7 +184,8 @@ class FileExpiryTest {
       DatabaseTtl ttl =
           new DatabaseTtl(
               "root.x", TTL_MS, new TreeMap<>(Map.of("root.x.kept", DatabaseTtl.FOREVER)));
-      host.expireBy(database -> Optional.of(new DeviceExpiry(ttl, 1_000)));
+      host.expireBy(
+          database -> Optional.of(new DeviceExpiry(ttl, 1_000, TimePrecision.MILLISECOND)));
       staying.add("root.x.kept.s 50");
     }
     firstTimeMs = 600;

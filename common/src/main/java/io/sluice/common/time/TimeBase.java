@@ -1,0 +1,31 @@
+package io.sluice.common.time;
+
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+
+/** Relates timestamps to the calendar of a time zone. */
+public record TimeBase(ZoneId zone, TimePrecision precision) {
+  /** For the readings of clocks. */
+  public static final TimeBase UTC_MS = new TimeBase(ZoneOffset.UTC, TimePrecision.MILLISECOND);
+
+  public ZonedDateTime dateTime(long timestamp) {
+    return precision.instant(timestamp).atZone(zone);
+  }
+
+  /**
+   * Returns the timestamp at or before a time.
+   *
+   * @throws ArithmeticException if the precision has none
+   */
+  public long timestamp(ZonedDateTime time) {
+    return precision.timestamp(time.toInstant());
+  }
+
+  /** Formats a timestamp as SHOW statements do, with all digits of its precision. */
+  public String shown(long timestamp) {
+    return DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss." + "S".repeat(precision.digits()))
+        .format(dateTime(timestamp));
+  }
+}
