@@ -1232,6 +1232,9 @@ struct RegionDigestReq {
   8: optional string withoutRottenOf
   /** The TsFile code of the type as which each measurement is hashed; absent: the stored types. */
   9: optional list<i8> types
+  /** The timestamp precision of the asker, and that of this cluster. Absent if they are equal. */
+  10: optional string askerPrecision
+  11: optional string storedPrecision
 }
 struct RegionDigestResp {
   1: required Status status

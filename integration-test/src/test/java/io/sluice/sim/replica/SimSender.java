@@ -5,6 +5,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.sync.Linger;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.rows.SeriesPoints;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.pipe.outgoing.PipeBaselines;
 import io.sluice.datanode.pipe.outgoing.RegionSource;
 import io.sluice.datanode.pipe.outgoing.ReleasedChangeset;
@@ -166,7 +167,8 @@ final class SimSender implements PipeFloors {
               null,
               outgoing,
               cluster.scenario::streams,
-              () -> true);
+              () -> true,
+              TimePrecision.MILLISECOND);
       source.holdRows(PIPE);
     }
 

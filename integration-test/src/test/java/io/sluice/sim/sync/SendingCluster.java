@@ -5,6 +5,7 @@ import io.sluice.common.sync.BacklogOrder;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.sim.SimWorld;
 import io.sluice.sim.sync.Point.Place;
@@ -137,7 +138,7 @@ final class SendingCluster {
         DATABASE,
         Long.MIN_VALUE,
         deletions,
-        Frame.Hello.PRECISION_MS,
+        TimePrecision.MILLISECOND.code(),
         epochs,
         feed.region().logEnd());
   }

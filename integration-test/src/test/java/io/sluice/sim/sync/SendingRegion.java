@@ -4,6 +4,7 @@ import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.pipe.plan.Planner;
 import io.sluice.datanode.pipe.plan.RegionFacts;
@@ -423,6 +424,7 @@ final class SendingRegion {
             .mapToLong(point -> point.place().time() + 3_000)
             .findFirst()
             .orElse(Long.MIN_VALUE),
+        TimePrecision.MILLISECOND,
         now,
         Baseline.NONE,
         Long.MIN_VALUE,

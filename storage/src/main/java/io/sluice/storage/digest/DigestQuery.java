@@ -1,7 +1,9 @@
 package io.sluice.storage.digest;
 
 import io.sluice.common.sync.digest.DigestPart;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.TimeScale;
 import java.util.List;
 import java.util.UUID;
 
@@ -11,6 +13,8 @@ import java.util.UUID;
  * @param withoutOrigin leaves out what that cluster's pipes brought; null: everything counts
  * @param withoutCorruptOf leaves out corrupt files with rows that this cluster's pipes brought;
  *     null: a query that needs such a file fails
+ * @param scale the spans and the hashed timestamps are coarse, and the stored ones fine. Rows
+ *     between two coarse timestamps are left out.
  */
 public record DigestQuery(
     DigestPart part,
@@ -18,7 +22,10 @@ public record DigestQuery(
     Cut cut,
     int rowsPerCut,
     UUID withoutOrigin,
-    UUID withoutCorruptOf) {
+    UUID withoutCorruptOf,
+    TimeScale scale) {
+  private static final TimeScale UNSCALED = TimeScale.fromMs(TimePrecision.MILLISECOND);
+
   /** Which rows share one hash. The ids are part of the internal protocol. */
   public enum Cut {
     /** One hash for each span. */
@@ -65,24 +72,30 @@ public record DigestQuery(
   }
 
   public static DigestQuery asAsked(DigestPart part, List<TimeRange> spans) {
-    return new DigestQuery(part, spans, Cut.AS_ASKED, 0, null, null);
+    return new DigestQuery(part, spans, Cut.AS_ASKED, 0, null, null, UNSCALED);
   }
 
   public static DigestQuery everyRows(DigestPart part, TimeRange span, int rows) {
-    return new DigestQuery(part, List.of(span), Cut.EVERY_ROWS, rows, null, null);
+    return new DigestQuery(part, List.of(span), Cut.EVERY_ROWS, rows, null, null, UNSCALED);
   }
 
   public static DigestQuery rows(DigestPart part, TimeRange span) {
-    return new DigestQuery(part, List.of(span), Cut.ROWS, 0, null, null);
+    return new DigestQuery(part, List.of(span), Cut.ROWS, 0, null, null, UNSCALED);
   }
 
   /** The same query without rows that this cluster's pipes brought. */
   public DigestQuery without(UUID origin) {
-    return new DigestQuery(part, spans, cut, rowsPerCut, origin, withoutCorruptOf);
+    return new DigestQuery(part, spans, cut, rowsPerCut, origin, withoutCorruptOf, scale);
   }
 
   /** The same query without corrupt files of rows that this cluster's pipes brought. */
   public DigestQuery withoutCorruptOf(UUID origin) {
-    return new DigestQuery(part, spans, cut, rowsPerCut, withoutOrigin, origin);
+    return new DigestQuery(part, spans, cut, rowsPerCut, withoutOrigin, origin, scale);
+  }
+
+  /** Returns the same query for an asker whose timestamps need this conversion. */
+  public DigestQuery scaled(TimeScale conversion) {
+    return new DigestQuery(
+        part, spans, cut, rowsPerCut, withoutOrigin, withoutCorruptOf, conversion);
   }
 }

@@ -54,7 +54,12 @@ public final class RegionDigests {
       }
     }
     this.rowBytes =
-        new RowBytes(keys.stream().map(SeriesKey::measurement).toList(), types, hashedTypes, hash);
+        new RowBytes(
+            keys.stream().map(SeriesKey::measurement).toList(),
+            types,
+            hashedTypes,
+            query.scale(),
+            hash);
   }
 
   /**
@@ -72,8 +77,16 @@ public final class RegionDigests {
   }
 
   private RowBlocks scan(TimeRange span) throws StatusException {
-    TimeRange times = span;
-    return reader.scan(view, new ScanRequest(keys, types, times, false, 0));
+    return reader.scan(view, new ScanRequest(keys, types, query.scale().toFine(span), false, 0));
+  }
+
+  /** Returns the first row from this one on whose timestamp the asker can have. */
+  private int from(TsBlock block, int first) {
+    int row = first;
+    while (row < block.getPositionCount() && !query.scale().isCoarse(block.getTimeByIndex(row))) {
+      row++;
+    }
+    return row;
   }
 
   private boolean nothingKnown() {
@@ -104,10 +117,10 @@ public final class RegionDigests {
     long before = points;
     try (RowBlocks blocks = scan(span)) {
       for (TsBlock block = blocks.next(); block != null; block = blocks.next()) {
-        for (int row = 0; row < block.getPositionCount(); row++) {
+        for (int row = from(block, 0); row < block.getPositionCount(); row = from(block, row + 1)) {
           points += rowBytes.write(block, row);
+          rows++;
         }
-        rows += block.getPositionCount();
         if (points - before > DigestLimits.SPAN_POINTS_MAX) {
           hash.hash();
           digests.add(new SpanDigest(span, RangeHash.tooMany()));
@@ -125,7 +138,9 @@ public final class RegionDigests {
     if (!nothingKnown()) {
       try (RowBlocks blocks = scan(span)) {
         for (TsBlock block = blocks.next(); block != null; block = blocks.next()) {
-          for (int row = 0; row < block.getPositionCount(); row++) {
+          for (int row = from(block, 0);
+              row < block.getPositionCount();
+              row = from(block, row + 1)) {
             if (rows == rowsPerCut) {
               add(new TimeRange(from, last), rows);
               from = last + 1;
@@ -136,7 +151,7 @@ public final class RegionDigests {
               }
             }
             points += rowBytes.write(block, row);
-            last = block.getTimeByIndex(row);
+            last = query.scale().toCoarse(block.getTimeByIndex(row));
             rows++;
           }
         }
@@ -152,11 +167,11 @@ public final class RegionDigests {
     }
     try (RowBlocks blocks = scan(span)) {
       for (TsBlock block = blocks.next(); block != null; block = blocks.next()) {
-        for (int row = 0; row < block.getPositionCount(); row++) {
+        for (int row = from(block, 0); row < block.getPositionCount(); row = from(block, row + 1)) {
           if (digests.size() == DigestLimits.PAGE_ROWS_MAX) {
             return new DigestAnswer(digests, false);
           }
-          long time = block.getTimeByIndex(row);
+          long time = query.scale().toCoarse(block.getTimeByIndex(row));
           rowBytes.write(block, row);
           digests.add(
               new SpanDigest(

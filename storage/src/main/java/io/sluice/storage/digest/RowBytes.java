@@ -1,5 +1,6 @@
 package io.sluice.storage.digest;
 
+import io.sluice.common.time.TimeScale;
 import io.sluice.storage.point.ExactConversion;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ final class RowBytes {
   private final List<byte[]> names;
   private final List<TSDataType> types;
   private final List<TSDataType> hashedTypes = new ArrayList<>();
+  private final TimeScale scale;
   private final HashInput out;
 
   /**
@@ -25,7 +27,13 @@ final class RowBytes {
    * @param types of the columns
    * @param wanted for each column, the type as which a value is hashed if that does not change it
    */
-  RowBytes(List<String> names, List<TSDataType> types, List<TSDataType> wanted, HashInput out) {
+  RowBytes(
+      List<String> names,
+      List<TSDataType> types,
+      List<TSDataType> wanted,
+      TimeScale scale,
+      HashInput out) {
+    this.scale = scale;
     for (int i = 0; i < types.size(); i++) {
       boolean comparable =
           ExactConversion.convertible(types.get(i), wanted.get(i))
@@ -43,7 +51,7 @@ final class RowBytes {
     for (int i = 0; i < types.size(); i++) {
       points += block.getColumn(i).isNull(row) ? 0 : 1;
     }
-    out.putLong(block.getTimeByIndex(row));
+    out.putLong(scale.toCoarse(block.getTimeByIndex(row)));
     out.putInt(points);
     for (int i = 0; i < types.size(); i++) {
       Column column = block.getColumn(i);
@@ -59,11 +67,17 @@ final class RowBytes {
   }
 
   private void value(TSDataType type, Object value) {
+    if (type == TSDataType.TIMESTAMP && !scale.isCoarse((Long) value)) {
+      // The asker cannot have this value, so any bytes that differ from its own will do.
+      value(TSDataType.INT64, value);
+      return;
+    }
     out.putByte(type.serialize());
     switch (type) {
       case BOOLEAN -> out.putByte((byte) ((Boolean) value ? 1 : 0));
       case INT32, DATE -> out.putInt((Integer) value);
-      case INT64, TIMESTAMP -> out.putLong((Long) value);
+      case INT64 -> out.putLong((Long) value);
+      case TIMESTAMP -> out.putLong(scale.toCoarse((Long) value));
       // All NaNs have the same bytes.
       case FLOAT -> out.putInt(Float.floatToIntBits((Float) value));
       case DOUBLE -> out.putLong(Double.doubleToLongBits((Double) value));

@@ -22,7 +22,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -215,10 +214,10 @@ public final class CorruptFileReplacement {
         brought.stream().mapToLong(BroughtRows::sentFromMs).max().orElse(Long.MIN_VALUE);
     String lost =
         sentFromMs > corrupt.times().first()
-            ? "; the sender has or sends nothing before "
-                + Instant.ofEpochMilli(sentFromMs)
+            ? "; the sender has or sends nothing before timestamp "
+                + sentFromMs
                 + ", and the file went back to "
-                + Instant.ofEpochMilli(corrupt.times().first())
+                + corrupt.times().first()
             : "";
     return "%,d points from the sender have taken the place of rotten file %s%s; what it held and the sender has not any more is gone (the rotten file is kept as %s)"
         .formatted(points, corrupt.path(), lost, kept);

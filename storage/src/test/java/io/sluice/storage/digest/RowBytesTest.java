@@ -2,6 +2,8 @@ package io.sluice.storage.digest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.time.TimePrecision;
+import io.sluice.common.time.TimeScale;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -70,7 +72,8 @@ class RowBytesTest {
   void whatIsHashedIsAsTheFormatPageSays() throws Exception {
     byte[] golden = HexFormat.of().parseHex(GOLDEN);
     HashInput input = new HashInput();
-    RowBytes rows = new RowBytes(NAMES, TYPES, TYPES, input);
+    RowBytes rows =
+        new RowBytes(NAMES, TYPES, TYPES, TimeScale.fromMs(TimePrecision.MILLISECOND), input);
     assertThat(rows.write(block(), 0)).isEqualTo(6);
     ByteBuffer hash = input.hash();
     MessageDigest sha = MessageDigest.getInstance("SHA-256");

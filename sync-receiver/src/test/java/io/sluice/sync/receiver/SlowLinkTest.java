@@ -9,6 +9,7 @@ import io.sluice.common.sync.Source;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.sync.receiver.port.FakeTargetCluster;
 import io.sluice.sync.sender.SyncSender;
 import io.sluice.sync.sender.config.PipeSpec;
@@ -36,7 +37,7 @@ class SlowLinkTest extends LoopbackPair {
           "root.a",
           0,
           false,
-          Frame.Hello.PRECISION_MS,
+          TimePrecision.MILLISECOND.code(),
           EpochHistory.EMPTY.with(1, 77),
           10);
 

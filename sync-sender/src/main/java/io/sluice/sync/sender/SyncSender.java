@@ -214,6 +214,7 @@ public final class SyncSender implements AutoCloseable {
             spec.terms(), spec.receiverCluster(), meters.of(spec.sinkName()), contexts, handshakes);
 
     terms.repeat(new PipeDrops(regions.clusterId(), spec.number(), spec.scope().prefix(), drops));
+    terms.announce(regions.precision());
     process.ifPresent(terms::identifyAs);
     var sink = new HostPort(spec.host(), spec.port());
     var iotdb =

@@ -23,6 +23,7 @@ import io.sluice.common.sync.manage.SenderStatus;
 import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.sync.repair.RowsPart;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.ttl.ExpiryCutoffs;
 import java.nio.ByteBuffer;
@@ -42,7 +43,7 @@ public sealed interface Frame {
    *
    * @param database the sender's database, whose equal or ancestor takes the rows
    * @param startTimeMs points before it are not sent
-   * @param precision of time stamps: {@link #PRECISION_MS}
+   * @param precision the {@link TimePrecision#code} of the timestamps
    * @param logEnd last log index the sender's region has; no record of its epoch history is above
    *     it
    */
@@ -57,9 +58,7 @@ public sealed interface Frame {
       int precision,
       EpochHistory epochs,
       long logEnd)
-      implements FromSender {
-    public static final int PRECISION_MS = 1;
-  }
+      implements FromSender {}
 
   /** A frame that replicates tags, attributes and aliases. Since version 4. */
   sealed interface OfProperties extends Frame {}
@@ -211,6 +210,12 @@ public sealed interface Frame {
       open = List.copyOf(open);
     }
   }
+
+  /**
+   * Names the unit of all timestamps on this connection, unless it is milliseconds. Since version
+   * 5.
+   */
+  record Precision(TimePrecision precision) implements FromSender {}
 
   /** The frames by which a receiver tells two running copies of a sender apart (ADR 77). */
   sealed interface OfProcess extends Frame {}

@@ -6,6 +6,7 @@ import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.credential.Verifier;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.SyncBytes;
+import io.sluice.common.time.TimePrecision;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -42,6 +43,7 @@ final class FrameBody {
   private static final int LOST_AFTER = 0x42;
   private static final int DELIVERED_TO = 0x60;
   private static final int WRITTEN_AFTER = 0x61;
+  private static final int PRECISION = 0x7C;
 
   private static final int RECEIVERS_MAX = 1_000;
 
@@ -75,6 +77,8 @@ final class FrameBody {
       return HeartbeatBody.type(heartbeat.condition());
     } else if (frame instanceof Frame.HeartbeatAck) {
       return HeartbeatBody.HEARTBEAT_ACK;
+    } else if (frame instanceof Frame.Precision) {
+      return PRECISION;
     } else if (frame instanceof Frame.OfProcess process) {
       return ProcessBody.type(process);
     } else if (frame instanceof Frame.OfManagement management) {
@@ -178,6 +182,8 @@ final class FrameBody {
       out.writeLong(ping.token());
     } else if (frame instanceof Frame.Introduction introduction) {
       HeartbeatBody.write(introduction, out);
+    } else if (frame instanceof Frame.Precision named) {
+      out.writeByte(named.precision().code());
     } else if (frame instanceof Frame.SenderProcess process) {
       ProcessBody.write(process, out);
     } else if (frame instanceof Frame.Heartbeat heartbeat) {
@@ -313,6 +319,10 @@ final class FrameBody {
       case HeartbeatBody.HEARTBEAT -> HeartbeatBody.readHeartbeat(in, false);
       case HeartbeatBody.GAP_HEARTBEAT -> HeartbeatBody.readHeartbeat(in, true);
       case HeartbeatBody.HEARTBEAT_ACK -> new Frame.HeartbeatAck(readReceivers(in));
+      case PRECISION ->
+          new Frame.Precision(
+              TimePrecision.ofCode(in.readUnsignedByte())
+                  .orElseThrow(() -> new IOException("unknown timestamp precision")));
       case ProcessBody.SENDER_PROCESS -> ProcessBody.readProcess(in);
       case ProcessBody.LIVENESS_CHECK -> new Frame.LivenessCheck();
       case ProcessBody.ALIVE -> new Frame.Alive();

@@ -1,5 +1,7 @@
 package io.sluice.common.sync.frame;
 
+import io.sluice.common.time.TimePrecision;
+
 /** Why a receiver ends a connection. The ids stand on the wire and never change. */
 public enum Refusal {
   WHITE_LIST(1),
@@ -47,5 +49,13 @@ public enum Refusal {
       }
     }
     return null;
+  }
+
+  /** Returns the refusal of a sender whose timestamps the receiver would have to round. */
+  public static Frame.Refused tooFine(TimePrecision sender, TimePrecision receiver) {
+    return new Frame.Refused(
+        PRECISION,
+        "the sender stores timestamps in %s, but the receiver stores them in %s and would merge different points. Send to a cluster that was first started with timestamp_precision=%s."
+            .formatted(sender.plural(), receiver.plural(), sender.word()));
   }
 }

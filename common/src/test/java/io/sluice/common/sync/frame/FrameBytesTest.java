@@ -32,6 +32,7 @@ import io.sluice.common.sync.manage.SenderStatus;
 import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
 import io.sluice.common.sync.repair.RowsPart;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.common.ttl.ExpiryCutoffs;
@@ -162,6 +163,7 @@ class FrameBytesTest {
         new Frame.Heartbeat(new PipeCondition(PipeCondition.State.BEHIND, "x", backlog)));
     frames.put("heartbeat_ack", new Frame.HeartbeatAck(List.of(new HostPort("a", 6667))));
     var position = new PropertyPosition(3, 7, 99, -5);
+    frames.put("precision", new Frame.Precision(TimePrecision.NANOSECOND));
     frames.put("sender_process", new Frame.SenderProcess(CLUSTER, 1, 99, true));
     frames.put("liveness_check", new Frame.LivenessCheck());
     frames.put("alive", new Frame.Alive());

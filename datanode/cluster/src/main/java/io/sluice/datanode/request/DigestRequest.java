@@ -6,7 +6,9 @@ import io.sluice.common.rpc.RegionDigestResp;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.digest.DigestPart;
 import io.sluice.common.sync.digest.RangeHash;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.TimeScale;
 import io.sluice.storage.digest.DigestAnswer;
 import io.sluice.storage.digest.DigestQuery;
 import io.sluice.storage.digest.RegionDigests;
@@ -69,6 +71,10 @@ public record DigestRequest(DigestQuery query) implements RegionRequest<DigestAn
     if (query.withoutCorruptOf() != null) {
       req.setWithoutRottenOf(query.withoutCorruptOf().toString());
     }
+    if (!query.scale().isIdentity()) {
+      req.setAskerPrecision(query.scale().coarse().word())
+          .setStoredPrecision(query.scale().fine().word());
+    }
     return req;
   }
 
@@ -95,7 +101,10 @@ public record DigestRequest(DigestQuery query) implements RegionRequest<DigestAn
             DigestQuery.Cut.ofId(req.getCut()),
             req.getRowsPerCut(),
             req.isSetWithoutOrigin() ? UUID.fromString(req.getWithoutOrigin()) : null,
-            req.isSetWithoutRottenOf() ? UUID.fromString(req.getWithoutRottenOf()) : null));
+            req.isSetWithoutRottenOf() ? UUID.fromString(req.getWithoutRottenOf()) : null,
+            new TimeScale(
+                TimePrecision.ofWord(req.getAskerPrecision()),
+                TimePrecision.ofWord(req.getStoredPrecision()))));
   }
 
   public static RegionDigestResp toWire(DigestAnswer answer) {

@@ -9,7 +9,6 @@ import io.sluice.common.rpc.Endpoint;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
-import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TrustedTime;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.catalog.CatalogCache;
@@ -154,7 +153,7 @@ public abstract class LoopbackNode {
                 new ClusterMembership.Options(
                     systemFolder,
                     "test",
-                    TimePrecision.MILLISECOND,
+                    cluster.configNode.precision(),
                     new Endpoint("127.0.0.1", clientPort()),
                     internal,
                     internal,

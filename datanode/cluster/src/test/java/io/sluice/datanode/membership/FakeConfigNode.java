@@ -50,6 +50,7 @@ import io.sluice.common.rpc.TemplateInfo;
 import io.sluice.common.rpc.UserInfo;
 import io.sluice.common.rpc.VariablesResp;
 import io.sluice.common.status.StatusCode;
+import io.sluice.common.time.TimePrecision;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -527,5 +528,9 @@ public class FakeConfigNode implements ConfigNodeService.Iface {
   @Override
   public SenderEventsResp getSenderOutages(String senders) {
     throw new UnsupportedOperationException();
+  }
+
+  public synchronized TimePrecision precision() {
+    return TimePrecision.ofWord(catalog.getTimestampPrecision());
   }
 }

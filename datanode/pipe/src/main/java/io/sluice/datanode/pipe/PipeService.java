@@ -12,7 +12,6 @@ import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.pipe.fetch.HistoryFetch;
 import io.sluice.datanode.pipe.fetch.HistoryUpload;
 import io.sluice.datanode.pipe.fetch.ReceiverHistory;
-import io.sluice.datanode.pipe.fetch.UploadedPoints;
 import io.sluice.datanode.pipe.incoming.CatalogTargets;
 import io.sluice.datanode.pipe.incoming.TsFileSplitter;
 import io.sluice.datanode.pipe.outgoing.ConfigNodePipes;
@@ -95,12 +94,7 @@ public final class PipeService implements AutoCloseable {
             options.receiver(),
             options.rules(),
             options.folder().resolve("staging"),
-            new CatalogTargets(
-                clusterRegions,
-                configNode,
-                clock,
-                parts,
-                new UploadedPoints(clusterRegions, files.writer(), parts)),
+            new CatalogTargets(clusterRegions, configNode, clock, parts, files.writer()),
             new TsFileSplitter(clusterRegions, files.cutter(), parts, loaders),
             users,
             clock);
@@ -124,7 +118,8 @@ public final class PipeService implements AutoCloseable {
             new ConfigNodePipes(configNode),
             outgoing,
             () -> options.streaming() && clusterRegions.features().supports(Feature.STREAMED_ROWS),
-            () -> clusterRegions.features().supports(Feature.DEFERRED_BACKLOGS));
+            () -> clusterRegions.features().supports(Feature.DEFERRED_BACKLOGS),
+            clusterRegions.precision());
     sources.poll();
     sender = new SyncSender(options.sender(), sources, options.contexts(), clock);
     sender.repeatDrops(new CatalogDrops(clusterRegions::catalog));

@@ -17,6 +17,7 @@ import io.sluice.common.rpc.DatabaseInfo;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.catalog.SureExpiry;
 import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.loopback.LoopbackNode;
@@ -266,7 +267,8 @@ public final class PipeNode extends LoopbackNode {
         null,
         folder,
         () -> true,
-        () -> true);
+        () -> true,
+        TimePrecision.MILLISECOND);
   }
 
   /** Confirms the pipe table as a heartbeat would, so that files may be merged and removed. */
@@ -332,6 +334,13 @@ public final class PipeNode extends LoopbackNode {
   void decide(Consumer<Catalog> change) throws Exception {
     cluster.configNode.change(change);
     clusterRegions.refresh();
+  }
+
+  /** Restarts the node, which must be empty, in a cluster that has this timestamp precision. */
+  void restartWith(TimePrecision precision) throws Exception {
+    stop();
+    cluster.configNode.change(catalog -> catalog.setTimestampPrecision(precision.word()));
+    start();
   }
 
   /** Restarts the node in a cluster that has this feature level. */

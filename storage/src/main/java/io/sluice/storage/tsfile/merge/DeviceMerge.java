@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -136,9 +136,9 @@ final class DeviceMerge {
   /**
    * Writes the device of the only source with the types and the alignment of the schema.
    *
-   * @param omitted receives the points whose values would change, which are not written
+   * @param conversion gives the points of a series that type, and keeps their order
    */
-  void convert(BiConsumer<SeriesKey, ExactConversion.Misfit> omitted) throws IOException {
+  void convert(BiFunction<SeriesInfo, PointBatch, PointBatch> conversion) throws IOException {
     OpenTsFile file = sources.get(0).file();
     DeviceIndex index = DeviceIndex.read(file, id);
     RowTimes rows = index.aligned() ? new RowTimes(file, index) : null;
@@ -152,6 +152,7 @@ final class DeviceMerge {
       Optional<SeriesInfo> wanted = schema.apply(key);
       SeriesSpec spec = wanted.isPresent() ? wanted.get().spec() : series.spec(file);
       aligned = wanted.map(SeriesInfo::aligned).orElse(aligned);
+      var info = new SeriesInfo(device, aligned, spec);
       var cursor =
           new SeriesCursor(
               0,
@@ -159,8 +160,7 @@ final class DeviceMerge {
               rows,
               series.chunks(),
               DeletedRanges.NONE,
-              page ->
-                  ExactConversion.points(page, spec.type(), point -> omitted.accept(key, point)));
+              page -> conversion.apply(info, page));
       columns.put(series.measurement(), column(spec, List.of(cursor)));
     }
     write(List.copyOf(columns.values()), aligned && !columns.isEmpty());

@@ -1,6 +1,9 @@
 package io.sluice.storage.tsfile.merge;
 
+import io.sluice.common.time.TimeScale;
 import io.sluice.storage.point.ExactConversion;
+import io.sluice.storage.point.FinerTimes;
+import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.tsfile.read.FileKey;
@@ -14,10 +17,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apache.tsfile.file.metadata.IDeviceID;
 
-/** Rewrites a TsFile with other types or another alignment, with the memory of a merge. */
+/**
+ * Rewrites a TsFile with other types, another alignment or finer timestamps, with the memory of a
+ * merge.
+ */
 public final class TsFileConverter {
   private TsFileConverter() {}
 
@@ -36,13 +43,42 @@ public final class TsFileConverter {
       Function<SeriesKey, Optional<SeriesInfo>> wanted,
       BiConsumer<SeriesKey, ExactConversion.Misfit> omitted)
       throws IOException {
+    return rewrite(
+        source,
+        target,
+        wanted,
+        (series, page) ->
+            ExactConversion.points(
+                page, series.spec().type(), point -> omitted.accept(series.key(), point)));
+  }
+
+  /** Like {@link #convert}, for {@link FinerTimes}. */
+  public static Optional<SealedFileWriter.Facts> withFinerTimes(
+      FileKey source,
+      Path target,
+      TimeScale scale,
+      BiConsumer<SeriesKey, ExactConversion.Misfit> omitted)
+      throws IOException {
+    return rewrite(
+        source,
+        target,
+        key -> Optional.empty(),
+        (series, page) -> FinerTimes.of(page, scale, point -> omitted.accept(series.key(), point)));
+  }
+
+  private static Optional<SealedFileWriter.Facts> rewrite(
+      FileKey source,
+      Path target,
+      Function<SeriesKey, Optional<SeriesInfo>> wanted,
+      BiFunction<SeriesInfo, PointBatch, PointBatch> conversion)
+      throws IOException {
     try (OpenTsFile in = OpenTsFile.open(source.path());
         NewTsFile out = new NewTsFile(target)) {
       in.check(source);
       var sources = List.of(new DeviceMerge.Source(in, series -> List.of(), 0, series -> false));
       for (IDeviceID device : new TreeSet<>(in.devices())) {
         new DeviceMerge(device, sources, List.of(out), wanted, SealOptions.DEFAULT, () -> {})
-            .convert(omitted);
+            .convert(conversion);
         out.spillIndex();
       }
       return out.points() == 0 ? Optional.empty() : Optional.of(out.commit());

@@ -118,8 +118,6 @@ public final class SessionCore {
     } else if (hello.pipeName().length() > NAME_CHARS_MAX
         || hello.database().length() > NAME_CHARS_MAX) {
       out.refuse(Refusal.PROTOCOL, "a name of more than " + NAME_CHARS_MAX + " characters");
-    } else if (hello.precision() != Frame.Hello.PRECISION_MS) {
-      out.refuse(Refusal.PRECISION, "time stamp precision " + hello.precision() + ", ours is ms");
     } else {
       phase = SessionPhase.OPENING;
       source = hello.source();

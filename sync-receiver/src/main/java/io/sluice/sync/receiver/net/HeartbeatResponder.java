@@ -17,6 +17,7 @@ final class HeartbeatResponder {
   private final Replies replies;
   private final ReceiverSession session;
   private final Frame.Introduction sender;
+  private final SenderPrecision precision;
   private boolean holdsSlot;
 
   HeartbeatResponder(
@@ -24,7 +25,9 @@ final class HeartbeatResponder {
       Channel channel,
       Replies replies,
       ReceiverSession session,
-      Frame.Introduction sender) {
+      Frame.Introduction sender,
+      SenderPrecision precision) {
+    this.precision = precision;
     this.host = host;
     this.channel = channel;
     this.replies = replies;
@@ -62,7 +65,8 @@ final class HeartbeatResponder {
     if (sender.pipeName().isEmpty()) {
       return new Frame.Refused(Refusal.PROTOCOL, "the INTRODUCTION names no pipe");
     }
-    return session.missingCredentials();
+    Frame.Refused missing = session.missingCredentials();
+    return missing == null ? precision.refusal() : missing;
   }
 
   private void extendIdleTimeout() {

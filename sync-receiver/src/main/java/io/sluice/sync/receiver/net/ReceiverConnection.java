@@ -13,6 +13,7 @@ import io.sluice.common.sync.PingToken;
 import io.sluice.common.sync.frame.BadFrameException;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.FrameDecoder;
+import io.sluice.common.sync.frame.FrameEncoder;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
 import java.io.IOException;
@@ -53,6 +54,7 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
   private final SessionHost host;
   private final Admission admission;
   private final PendingBytes pending;
+  private final SenderPrecision precision;
   private final WireActivity wire = new WireActivity();
   private final AtomicBoolean ticking = new AtomicBoolean();
 
@@ -118,6 +120,7 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
   public ReceiverConnection(SessionHost host, Admission admission) {
     this.host = host;
     this.admission = admission;
+    this.precision = new SenderPrecision(host.cluster().precision());
     this.pending = new PendingBytes(host.pendingBytes());
   }
 
@@ -125,6 +128,7 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
   public void handlerAdded(ChannelHandlerContext ctx) {
     channel = ctx.channel();
     ctx.pipeline().addFirst(wire);
+    ctx.pipeline().addAfter(ctx.pipeline().context(FrameEncoder.class).name(), null, precision);
     deafSinceMs = host.clock().nowMs();
     wellAtMs = deafSinceMs;
     deadline =
@@ -198,7 +202,7 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
   private void heartbeatFrame(Object frame) {
     boolean unused = heartbeats == null && !shaken && version >= Opening.VERSION_4;
     if (unused && frame instanceof Frame.Introduction sender) {
-      heartbeats = new HeartbeatResponder(host, channel, this, session, sender);
+      heartbeats = new HeartbeatResponder(host, channel, this, session, sender, precision);
     } else if (heartbeats != null
         && frame instanceof Frame.Status
         && version >= Opening.VERSION_5) {
@@ -250,7 +254,14 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
     }
     version = negotiated.getAsInt();
     lane = new SerialTasks(host.workers(), host.tasksEnded());
-    session = new ReceiverSession(host, lane, this, sender, admission.subject(channel));
+    session =
+        new ReceiverSession(
+            host.converting(precision::scale),
+            lane,
+            this,
+            sender,
+            admission.subject(channel),
+            precision);
     turn = new ReadTurn(lane, channel.alloc(), session::content, this::workedOff);
     ticks =
         channel

@@ -41,6 +41,7 @@ public final class ReceiverSession {
   private final String subject;
   private final String senderAddress;
   private final SenderIdentity identity;
+  private final SenderPrecision precision;
   private final DigestHandler digests;
   private final RepairHandler repairs;
   private final SessionCore core;
@@ -86,7 +87,13 @@ public final class ReceiverSession {
    * @param subject of the sender's certificate; empty for none
    */
   ReceiverSession(
-      SessionHost host, Executor lane, Replies replies, InetSocketAddress sender, String subject) {
+      SessionHost host,
+      Executor lane,
+      Replies replies,
+      InetSocketAddress sender,
+      String subject,
+      SenderPrecision precision) {
+    this.precision = precision;
     UUID cluster = host.cluster().clusterId();
     this.host = host;
     this.lane = lane;
@@ -123,8 +130,13 @@ public final class ReceiverSession {
       say(identity.identify(identify));
     } else if (frame instanceof Frame.Proof proof) {
       say(identity.prove(proof));
-    } else if (refusing(identity.missing(frame))) {
+    } else if (refusing(identity.missing(frame)) || refusing(precision.refusal())) {
       return;
+    } else if (frame instanceof Frame.Hello hello && hello.precision() != precision.get().code()) {
+      say(
+          new Frame.Refused(
+              Refusal.PRECISION,
+              "HELLO names another timestamp precision than " + precision.get().word()));
     } else if (frame instanceof Frame.CurrentPipes current) {
       currentPipes = current.pipes();
     } else if (frame instanceof Frame.LogHistory sent) {

@@ -2,6 +2,8 @@ package io.sluice.sync.receiver.net;
 
 import io.sluice.common.sync.Source;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.TimePrecision;
+import io.sluice.common.time.TimeScale;
 import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import io.sluice.sync.receiver.core.Displacements;
 import io.sluice.sync.receiver.core.LogDivergences;
@@ -16,6 +18,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /**
  * What all sessions of a receiver share. Thread-safe.
@@ -87,5 +90,30 @@ public record SessionHost(
         new Semaphore(REPAIRING_MAX),
         new Semaphore(options.connectionsMax() / 2),
         new RowMemory());
+  }
+
+  /** Returns this host as seen by a sender whose timestamps need this conversion. */
+  SessionHost converting(Supplier<TimeScale> scale) {
+    return cluster.precision() == TimePrecision.MILLISECOND
+        ? this
+        : new SessionHost(
+            options,
+            cluster.converting(scale),
+            splitter.converting(scale),
+            staging,
+            workers,
+            clock,
+            sessionNumbers,
+            users,
+            feeding,
+            divergences,
+            displacements,
+            pendingBytes,
+            tasksEnded,
+            appliedPoints,
+            comparing,
+            repairing,
+            heartbeatSlots,
+            rowMemory);
   }
 }

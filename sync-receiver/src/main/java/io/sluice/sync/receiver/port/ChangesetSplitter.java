@@ -1,11 +1,13 @@
 package io.sluice.sync.receiver.port;
 
 import io.sluice.common.sync.rows.SeriesPoints;
+import io.sluice.common.time.TimeScale;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Knows which region of a database each device's points belong to. Thread-safe. */
 public interface ChangesetSplitter {
@@ -53,4 +55,9 @@ public interface ChangesetSplitter {
    * @throws IOException if the file cannot be read
    */
   List<DeviceSeries> seriesOf(Path file) throws IOException;
+
+  /** Returns a splitter for the same sender as {@link TargetCluster#converting}. */
+  default ChangesetSplitter converting(Supplier<TimeScale> scale) {
+    throw new UnsupportedOperationException("this cluster stores milliseconds");
+  }
 }

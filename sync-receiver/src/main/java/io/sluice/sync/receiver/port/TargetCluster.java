@@ -2,14 +2,30 @@ package io.sluice.sync.receiver.port;
 
 import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.Source;
+import io.sluice.common.time.TimePrecision;
+import io.sluice.common.time.TimeScale;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 /** The receiving cluster, as a session sees it. Calls may block. Thread-safe. */
 public interface TargetCluster {
   /** Compared with the sender's: a cluster does not send to itself. */
   UUID clusterId();
+
+  /** Returns the unit of this cluster's timestamps. */
+  default TimePrecision precision() {
+    return TimePrecision.MILLISECOND;
+  }
+
+  /**
+   * Returns this cluster for a sender with coarser timestamps. All timestamps that it takes and
+   * returns are the sender's. Only a cluster that is finer than milliseconds is asked.
+   */
+  default TargetCluster converting(Supplier<TimeScale> scale) {
+    throw new UnsupportedOperationException("this cluster stores milliseconds");
+  }
 
   /** Client addresses of the DataNodes, for senders that lose this one. */
   List<HostPort> clientAddresses();

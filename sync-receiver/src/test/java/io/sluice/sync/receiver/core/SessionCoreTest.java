@@ -79,8 +79,6 @@ class SessionCoreTest {
             refused(Refusal.SAME_CLUSTER, "sender and receiver are one cluster, " + HERE), leave());
     assertThat(new SessionScript().hear(hello("p".repeat(4_097), SOURCE, 1)))
         .containsExactly(refused(Refusal.PROTOCOL, "a name of more than 4096 characters"), leave());
-    assertThat(new SessionScript().hear(hello("p", SOURCE, 2)))
-        .containsExactly(refused(Refusal.PRECISION, "time stamp precision 2, ours is ms"), leave());
   }
 
   @Test

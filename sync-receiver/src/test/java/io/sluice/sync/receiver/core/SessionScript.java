@@ -8,6 +8,7 @@ import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import io.sluice.sync.receiver.core.SessionPositions.Step;
 import io.sluice.sync.receiver.port.LoadOutcome;
@@ -55,7 +56,7 @@ final class SessionScript {
   }
 
   static Frame.Hello hello() {
-    return hello("p", SOURCE, Frame.Hello.PRECISION_MS);
+    return hello("p", SOURCE, TimePrecision.MILLISECOND.code());
   }
 
   static Frame.Hello hello(String pipe, Source source, int precision) {

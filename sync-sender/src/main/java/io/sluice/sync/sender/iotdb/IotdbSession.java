@@ -74,9 +74,10 @@ final class IotdbSession {
     check(opened.getStatus(), "the login of user " + user);
     this.sessionId = opened.getSessionId();
     this.statementId = client.call(CALL_MS_MAX, service -> service.requestStatementId(sessionId));
-    TSStatus handshake = transfer(PipeRequests.handshake(clusterId, user, password), CALL_MS_MAX);
+    TSStatus handshake =
+        transfer(PipeRequests.handshake(clusterId, user, password, terms.precision()), CALL_MS_MAX);
     if (handshake.getCode() == PIPE_TYPE_ERROR) {
-      handshake = transfer(PipeRequests.oldHandshake(), CALL_MS_MAX);
+      handshake = transfer(PipeRequests.oldHandshake(terms.precision()), CALL_MS_MAX);
     }
     check(handshake, "the handshake");
   }

@@ -3,6 +3,7 @@ package io.sluice.sync.sender.iotdb;
 import com.github.luben.zstd.Zstd;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.rows.RowBatch;
+import io.sluice.common.time.TimePrecision;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -25,7 +26,6 @@ final class PipeRequests {
   private static final short COMPRESSED = 300;
   private static final byte LZ4 = 2;
   private static final byte ZSTD = 3;
-  private static final String PRECISION = "ms";
 
   private PipeRequests() {}
 
@@ -35,12 +35,12 @@ final class PipeRequests {
   }
 
   /** Returns a handshake that forbids IoTDB to convert values to the type of an existing series. */
-  static TPipeTransferReq handshake(UUID clusterId, String user, String password)
-      throws IOException {
+  static TPipeTransferReq handshake(
+      UUID clusterId, String user, String password, TimePrecision precision) throws IOException {
     Map<String, String> parameters =
         Map.of(
             "timestampPrecision",
-            PRECISION,
+            precision.word(),
             "clusterID",
             clusterId.toString(),
             "username",
@@ -55,8 +55,8 @@ final class PipeRequests {
   }
 
   /** Returns the only handshake that the first releases of IoTDB 1.3 know. */
-  static TPipeTransferReq oldHandshake() throws IOException {
-    return request(HANDSHAKE_V1, out -> ReadWriteIOUtils.write(PRECISION, out));
+  static TPipeTransferReq oldHandshake(TimePrecision precision) throws IOException {
+    return request(HANDSHAKE_V1, out -> ReadWriteIOUtils.write(precision.word(), out));
   }
 
   static TPipeTransferReq piece(String fileName, long offset, byte[] bytes) throws IOException {

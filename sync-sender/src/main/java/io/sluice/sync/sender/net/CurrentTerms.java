@@ -1,6 +1,7 @@
 package io.sluice.sync.sender.net;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.sync.sender.budget.BudgetState;
 import io.sluice.sync.sender.budget.LinkGovernor;
 import io.sluice.sync.sender.budget.Restriction;
@@ -32,6 +33,7 @@ public final class CurrentTerms {
   private final Map<UUID, HandshakeRecovery> recoveries = new ConcurrentHashMap<>();
   private final AtomicLong acceptedSessions = new AtomicLong();
   private volatile Optional<OwnProcess> process = Optional.empty();
+  private volatile TimePrecision precision = TimePrecision.MILLISECOND;
   private volatile SinkTerms terms;
   private volatile boolean iotdb;
   private volatile Optional<PipeDrops> drops = Optional.empty();
@@ -110,6 +112,15 @@ public final class CurrentTerms {
 
   Optional<OwnProcess> process() {
     return process;
+  }
+
+  /** Makes new connections announce this unit of timestamps. */
+  public void announce(TimePrecision own) {
+    precision = own;
+  }
+
+  public TimePrecision precision() {
+    return precision;
   }
 
   void sessionAccepted() {

@@ -16,6 +16,7 @@ import io.sluice.common.sync.frame.FrameDecoder;
 import io.sluice.common.sync.frame.FrameEncoder;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.tls.TlsFailure;
 import io.sluice.sync.sender.core.FeedEvent;
 import io.sluice.sync.sender.core.SendWindow;
@@ -101,6 +102,9 @@ final class FeedConnection {
             made.pipeline().addLast(exchange);
           }
           terms.process().ifPresent(own -> made.pipeline().addLast(own.newHandler()));
+          if (terms.precision() != TimePrecision.MILLISECOND) {
+            made.pipeline().addLast(new PrecisionAnnouncement(terms.precision()));
+          }
           terms.drops().ifPresent(drops -> made.pipeline().addLast(new DropExchange(drops)));
           made.pipeline().addLast(new Inbound(address));
         },

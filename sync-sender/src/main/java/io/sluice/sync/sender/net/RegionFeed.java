@@ -445,7 +445,7 @@ public final class RegionFeed implements Feed {
             databaseAtReceiver(),
             pipe.scope().startTimeMs(),
             pipe.syncDeletions(),
-            Frame.Hello.PRECISION_MS,
+            terms.precision().code(),
             epochs,
             region.logEnd()));
   }

@@ -1,5 +1,6 @@
 package io.sluice.sync.sender.port;
 
+import io.sluice.common.time.TimePrecision;
 import java.util.List;
 import java.util.UUID;
 
@@ -7,6 +8,11 @@ import java.util.UUID;
 public interface SourceRegions {
   /** The sending cluster. */
   UUID clusterId();
+
+  /** Returns the unit of this cluster's timestamps. */
+  default TimePrecision precision() {
+    return TimePrecision.MILLISECOND;
+  }
 
   /** Those led here now; they come and go while pipes run. */
   List<SourceRegion> led();

@@ -5,9 +5,12 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.StoredSeries;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
+import io.sluice.common.time.TimeScale;
 import io.sluice.datanode.pipe.incoming.PointPage;
 import io.sluice.datanode.pipe.incoming.TsFileSplitter;
 import io.sluice.datanode.routing.ClusterRegions;
+import io.sluice.storage.point.ExactConversion;
+import io.sluice.storage.point.FinerTimes;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.tsfile.write.SealedFileWriter;
 import io.sluice.sync.receiver.port.CorruptChangesetException;
@@ -15,7 +18,9 @@ import io.sluice.sync.receiver.port.TargetUnavailableException;
 import io.sluice.sync.receiver.port.TargetUploads;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -23,7 +28,8 @@ import java.util.Map;
  *
  * @param scratch the directory for temporary files
  */
-public record UploadedPoints(ClusterRegions regions, SealedFileWriter writer, Path scratch)
+public record UploadedPoints(
+    ClusterRegions regions, SealedFileWriter writer, Path scratch, TimeScale scale)
     implements TargetUploads {
   @Override
   public Frame.FromReceiver store(Frame.Upload upload) throws TargetUnavailableException {
@@ -50,7 +56,13 @@ public record UploadedPoints(ClusterRegions regions, SealedFileWriter writer, Pa
           return new Frame.Refused(
               Refusal.DAMAGED, "the pages of " + series.path() + " are empty or inconsistent");
         }
-        points.add(series, batch);
+        List<ExactConversion.Misfit> omitted = new ArrayList<>();
+        PointBatch converted = FinerTimes.of(batch, scale, omitted::add);
+        if (!omitted.isEmpty()) {
+          return new Frame.Refused(
+              Refusal.PRECISION, series.path() + ": " + FinerTimes.reason(omitted.get(0), scale));
+        }
+        points.add(series, converted);
       }
       points.flush();
       return new Frame.Uploaded(points.stored(), points.skipped());

@@ -1,17 +1,25 @@
 package io.sluice.datanode.pipe.incoming;
 
+import io.sluice.common.file.DurableFiles;
+import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.sync.repair.Repaired;
+import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.TimeScale;
 import io.sluice.datanode.request.BroughtSeriesRequest;
 import io.sluice.datanode.request.CorruptFilesRequest;
 import io.sluice.datanode.request.RepairRequest;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.storage.repair.BroughtRows;
+import io.sluice.storage.tsfile.merge.TsFileConverter;
+import io.sluice.storage.tsfile.read.FileKey;
 import io.sluice.sync.receiver.port.CorruptFiles;
 import io.sluice.sync.receiver.port.TargetUnavailableException;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,8 +29,10 @@ import java.util.UUID;
 final class CatalogCorruptFiles implements CorruptFiles {
   private final ClusterRegions regions;
   private final Path scratch;
+  private final TimeScale scale;
 
-  CatalogCorruptFiles(ClusterRegions regions, Path scratch) {
+  CatalogCorruptFiles(ClusterRegions regions, Path scratch, TimeScale scale) {
+    this.scale = scale;
     this.regions = regions;
     this.scratch = scratch;
   }
@@ -32,7 +42,15 @@ final class CatalogCorruptFiles implements CorruptFiles {
     List<CorruptFile> files = new ArrayList<>();
     try {
       for (RegionAccess region : regions.regions(database)) {
-        files.addAll(region.ask(new CorruptFilesRequest(origin)));
+        for (CorruptFile file : region.ask(new CorruptFilesRequest(origin))) {
+          files.add(
+              new CorruptFile(
+                  file.region(),
+                  file.end(),
+                  file.lengthBytes(),
+                  file.crc32c(),
+                  scale.toCoarse(file.times())));
+        }
       }
     } catch (StatusException e) {
       throw unavailable(database, e);
@@ -71,17 +89,48 @@ final class CatalogCorruptFiles implements CorruptFiles {
       for (RegionAccess region : regions.regions(database)) {
         if (region.id().equals(file.region())) {
           if (name != null && !again) {
-            region.stage(rows, name);
+            stage(region, rows, name);
           }
           return region.ask(
               new RepairRequest(
-                  new BroughtRows(file.end(), file.crc32c(), source, name, sentFromMs)));
+                  new BroughtRows(
+                      file.end(),
+                      file.crc32c(),
+                      source,
+                      name,
+                      scale.toFine(new TimeRange(sentFromMs, Long.MAX_VALUE)).first())));
         }
       }
     } catch (StatusException e) {
       throw unavailable(database, e);
     }
     return Repaired.not("there is no such region any more");
+  }
+
+  private void stage(RegionAccess region, Path rows, String name) throws StatusException {
+    if (scale.isIdentity()) {
+      region.stage(rows, name);
+      return;
+    }
+    Path converted = scratch();
+    try {
+      try {
+        // A point that cannot be converted has never arrived, so the corrupt file lacks it too.
+        TsFileConverter.withFinerTimes(
+            new FileKey(rows, Files.size(rows), DurableFiles.crc32c(rows)),
+            converted,
+            scale,
+            (series, point) -> {});
+        region.stage(converted, name);
+      } finally {
+        Files.deleteIfExists(converted);
+      }
+    } catch (IOException e) {
+      throw new StatusException(
+          StatusCode.INTERNAL_ERROR,
+          "cannot convert the timestamps of the rows: " + e.getMessage(),
+          e);
+    }
   }
 
   /** The name of the staged rows; a later attempt for the same file replaces them. */

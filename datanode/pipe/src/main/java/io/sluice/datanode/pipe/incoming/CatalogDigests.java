@@ -9,6 +9,7 @@ import io.sluice.common.sync.digest.RangeHash;
 import io.sluice.common.sync.digest.RowDigest;
 import io.sluice.common.sync.digest.RowPage;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.TimeScale;
 import io.sluice.common.ttl.ExpiryCutoffs;
 import io.sluice.datanode.request.DigestRequest;
 import io.sluice.datanode.routing.ClusterRegions;
@@ -31,18 +32,22 @@ import java.util.function.ToLongFunction;
 final class CatalogDigests implements TargetDigests {
   private final ClusterRegions regions;
   private final UUID sender;
+  private final TimeScale scale;
   private volatile ToLongFunction<String> firstShownTime;
 
-  CatalogDigests(ClusterRegions regions, UUID sender) {
+  CatalogDigests(ClusterRegions regions, UUID sender, TimeScale scale) {
+    this.scale = scale;
     this.regions = regions;
     this.sender = sender;
-    this.firstShownTime = regions::firstShownTime;
+    this.firstShownTime =
+        device ->
+            scale.toCoarse(new TimeRange(regions.firstShownTime(device), Long.MAX_VALUE)).first();
   }
 
   @Override
   public ExpiryCutoffs fixCutoffs(String database) {
     ExpiryCutoffs cutoffs = regions.cutoffs(database);
-    firstShownTime = device -> cutoffs.firstShownTime(device, regions.precision());
+    firstShownTime = device -> cutoffs.firstShownTime(device, scale.coarse());
     return cutoffs;
   }
 
@@ -83,10 +88,10 @@ final class CatalogDigests implements TargetDigests {
 
   /** Removes the expired times from ascending spans, so that only leading spans can vanish. */
   private List<TimeRange> unexpired(DigestPart part, List<TimeRange> spans) {
-    long firstMs = firstShownTime.applyAsLong(part.device());
+    long first = firstShownTime.applyAsLong(part.device());
     return spans.stream()
-        .filter(span -> span.last() >= firstMs)
-        .map(span -> new TimeRange(Math.max(span.first(), firstMs), span.last()))
+        .filter(span -> span.last() >= first)
+        .map(span -> new TimeRange(Math.max(span.first(), first), span.last()))
         .toList();
   }
 
@@ -104,7 +109,7 @@ final class CatalogDigests implements TargetDigests {
       return Optional.of(
           regions
               .regionOf(query.part().device())
-              .ask(new DigestRequest(query.withoutCorruptOf(sender))));
+              .ask(new DigestRequest(query.withoutCorruptOf(sender).scaled(scale))));
     } catch (StatusException e) {
       if (e.code() == StatusCode.DATABASE_NOT_EXIST) {
         return Optional.empty();

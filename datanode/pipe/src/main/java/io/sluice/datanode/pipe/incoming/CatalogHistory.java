@@ -6,6 +6,7 @@ import io.sluice.common.sync.StoredSeries;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.TimeScale;
 import io.sluice.datanode.request.SeriesRequest;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
@@ -23,7 +24,15 @@ import java.util.List;
 public final class CatalogHistory implements TargetHistory {
   private final ClusterRegions regions;
 
+  private final TimeScale scale;
+
+  /** Reads for a reader with this cluster's precision. */
   public CatalogHistory(ClusterRegions regions) {
+    this(regions, new TimeScale(regions.precision(), regions.precision()));
+  }
+
+  CatalogHistory(ClusterRegions regions, TimeScale scale) {
+    this.scale = scale;
     this.regions = regions;
   }
 
@@ -57,8 +66,10 @@ public final class CatalogHistory implements TargetHistory {
         return refused(series, "it was deleted or replaced during the transfer. Try again.");
       }
       TimeRange unexpired =
-          times.intersect(new TimeRange(regions.firstShownTime(series.device()), Long.MAX_VALUE));
-      PointPage page = new PointPage(series.type());
+          scale
+              .toFine(times)
+              .intersect(new TimeRange(regions.firstShownTime(series.device()), Long.MAX_VALUE));
+      PointPage page = new PointPage(series.type(), scale);
       try (RowBlocks rows = scan(region, series, unexpired)) {
         boolean complete = page.fill(rows);
         return new Frame.Points(page.encode(), complete);

@@ -12,9 +12,13 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.Source;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.TimePrecision;
+import io.sluice.common.time.TimeScale;
 import io.sluice.datanode.membership.ConfigNodeClient;
+import io.sluice.datanode.pipe.fetch.UploadedPoints;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
+import io.sluice.storage.tsfile.write.SealedFileWriter;
 import io.sluice.sync.receiver.port.CorruptFiles;
 import io.sluice.sync.receiver.port.DatabaseImpossibleException;
 import io.sluice.sync.receiver.port.TargetCluster;
@@ -33,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,7 +55,8 @@ public final class CatalogTargets implements TargetCluster {
   private final ConfigNodeClient configNode;
   private final TargetCalls calls;
   private final Path scratch;
-  private final TargetUploads uploads;
+  private final SealedFileWriter writer;
+  private final Supplier<TimeScale> scale;
 
   /**
    * @param scratch folder for rows that senders bring for corrupt files
@@ -60,12 +66,39 @@ public final class CatalogTargets implements TargetCluster {
       ConfigNodeClient configNode,
       MonotonicClock clock,
       Path scratch,
-      TargetUploads uploads) {
-    this.uploads = uploads;
+      SealedFileWriter writer) {
+    this(
+        regions,
+        configNode,
+        new TargetCalls(clock),
+        scratch,
+        writer,
+        () -> new TimeScale(regions.precision(), regions.precision()));
+  }
+
+  private CatalogTargets(
+      ClusterRegions regions,
+      ConfigNodeClient configNode,
+      TargetCalls calls,
+      Path scratch,
+      SealedFileWriter writer,
+      Supplier<TimeScale> scale) {
+    this.writer = writer;
+    this.scale = scale;
     this.scratch = scratch;
     this.regions = regions;
     this.configNode = configNode;
-    this.calls = new TargetCalls(clock);
+    this.calls = calls;
+  }
+
+  @Override
+  public TimePrecision precision() {
+    return regions.precision();
+  }
+
+  @Override
+  public TargetCluster converting(Supplier<TimeScale> senders) {
+    return new CatalogTargets(regions, configNode, calls, scratch, writer, senders);
   }
 
   @Override
@@ -87,7 +120,7 @@ public final class CatalogTargets implements TargetCluster {
 
   @Override
   public TargetDigests digests(UUID sender) {
-    return new CatalogDigests(regions, sender);
+    return new CatalogDigests(regions, sender, scale.get());
   }
 
   @Override
@@ -102,17 +135,17 @@ public final class CatalogTargets implements TargetCluster {
 
   @Override
   public TargetHistory history() {
-    return new CatalogHistory(regions);
+    return new CatalogHistory(regions, scale.get());
   }
 
   @Override
   public TargetUploads uploads() {
-    return uploads;
+    return new UploadedPoints(regions, writer, scratch, scale.get());
   }
 
   @Override
   public CorruptFiles corrupt() {
-    return new CatalogCorruptFiles(regions, scratch);
+    return new CatalogCorruptFiles(regions, scratch, scale.get());
   }
 
   @Override

@@ -1,6 +1,8 @@
 package io.sluice.datanode.pipe.incoming;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimePrecision;
+import io.sluice.common.time.TimeScale;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.read.RowBlocks;
 import java.io.ByteArrayInputStream;
@@ -30,6 +32,7 @@ public final class PointPage {
   private static final int SMALL_DIVISOR = 6;
 
   private final TSDataType type;
+  private final TimeScale scale;
   private final int pointsMax;
   private final int valuesBytesMax;
   private final ByteArrayOutputStream timeBytes = new ByteArrayOutputStream();
@@ -39,11 +42,12 @@ public final class PointPage {
   private int count;
   private long lastTime;
 
-  PointPage(TSDataType type) {
-    this(type, POINTS_MAX, VALUES_BYTES);
+  PointPage(TSDataType type, TimeScale scale) {
+    this(type, scale, POINTS_MAX, VALUES_BYTES);
   }
 
-  private PointPage(TSDataType type, int pointsMax, int valuesBytesMax) {
+  private PointPage(TSDataType type, TimeScale scale, int pointsMax, int valuesBytesMax) {
+    this.scale = scale;
     this.type = type;
     this.pointsMax = pointsMax;
     this.valuesBytesMax = valuesBytesMax;
@@ -51,7 +55,11 @@ public final class PointPage {
 
   /** Returns an empty page for an UPLOAD frame. */
   public static PointPage small(TSDataType type) {
-    return new PointPage(type, POINTS_MAX / SMALL_DIVISOR, VALUES_BYTES / SMALL_DIVISOR);
+    return new PointPage(
+        type,
+        TimeScale.fromMs(TimePrecision.MILLISECOND),
+        POINTS_MAX / SMALL_DIVISOR,
+        VALUES_BYTES / SMALL_DIVISOR);
   }
 
   /** Returns the number of points. */
@@ -82,7 +90,8 @@ public final class PointPage {
     return true;
   }
 
-  private boolean add(long time, Column column, int row) throws IOException {
+  private boolean add(long stored, Column column, int row) throws IOException {
+    long time = scale.toCoarse(stored);
     int length = type.isBinary() ? column.getBinary(row).getLength() : 0;
     if (count == pointsMax || (count > 0 && (long) values.size() + length > valuesBytesMax)) {
       return false;
@@ -92,13 +101,20 @@ public final class PointPage {
           "its value at time %d has %d bytes, and at most %d can be fetched. Fetch the times before and after it."
               .formatted(time, length, VALUE_BYTES_MAX));
     }
+    if (!scale.isCoarse(stored)
+        || (type == TSDataType.TIMESTAMP && !scale.isCoarse(column.getLong(row)))) {
+      throw new IOException(
+          "its point at time %d cannot be expressed in %s, the precision of the sender. Fetch the times before and after it."
+              .formatted(time, scale.coarse().plural()));
+    }
     times.writeLong(time - lastTime);
     lastTime = time;
     count++;
     switch (type) {
       case BOOLEAN -> values.writeBoolean(column.getBoolean(row));
       case INT32, DATE -> values.writeInt(column.getInt(row));
-      case INT64, TIMESTAMP -> values.writeLong(column.getLong(row));
+      case INT64 -> values.writeLong(column.getLong(row));
+      case TIMESTAMP -> values.writeLong(scale.toCoarse(column.getLong(row)));
       case FLOAT -> values.writeFloat(column.getFloat(row));
       case DOUBLE -> values.writeDouble(column.getDouble(row));
       default -> {

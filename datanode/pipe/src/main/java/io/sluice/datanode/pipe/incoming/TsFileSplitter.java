@@ -6,6 +6,8 @@ import io.sluice.common.path.SeriesSlot;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.StoredSeries;
 import io.sluice.common.sync.rows.SeriesPoints;
+import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.TimeScale;
 import io.sluice.datanode.pipe.outgoing.DeletionChangeset;
 import io.sluice.datanode.pipe.outgoing.TypeChangeset;
 import io.sluice.datanode.routing.ClusterRegions;
@@ -35,6 +37,8 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Splits a TsFile by the regions its devices belong to, chunk by chunk without decoding; a file of
@@ -80,9 +84,44 @@ public final class TsFileSplitter implements ChangesetSplitter {
       requireWhole(file, lengthBytes, crc32c);
       return cut(file, shares, dealing, wanted);
     } catch (CorruptFileException e) {
-      requireWhole(file, lengthBytes, crc32c);
-      throw new CorruptChangesetException(e.getMessage(), e);
+      throw corrupt(new FileKey(file, lengthBytes, crc32c), e);
     }
+  }
+
+  @Override
+  public ChangesetSplitter converting(Supplier<TimeScale> scale) {
+    return new ConvertingSplitter(this, parts, scale);
+  }
+
+  /**
+   * Splits a file that this node has written. The parts remain valid when the caller deletes it.
+   */
+  List<ChangesetPart> splitTemporary(
+      Path file, SealedFileWriter.Facts facts, String database, Predicate<UUID> wanted)
+      throws CorruptChangesetException, TargetUnavailableException, IOException {
+    Dealing dealing = dealing(database);
+    Map<UUID, Share> shares = shares(cutter.series(file), database, dealing);
+    Share only = shares.values().iterator().next();
+    if (shares.size() > 1 || !wanted.test(only.region.id())) {
+      return cut(file, shares, dealing, wanted);
+    }
+    Path part = Files.move(file, newPart(only));
+    return List.of(new TsFilePart(only.region, part, facts, only.series, true, loaders));
+  }
+
+  UUID targetOf(String device, String database) throws TargetUnavailableException {
+    return dealing(database).regionOf(device).id();
+  }
+
+  private Path newPart(Share share) {
+    return parts.resolve(share.region.id() + "-" + UUID.randomUUID() + ".tsfile");
+  }
+
+  /** Blames the sender for an unreadable file, unless the file has changed since it arrived. */
+  static CorruptChangesetException corrupt(FileKey file, CorruptFileException cause)
+      throws IOException {
+    requireWhole(file.path(), file.lengthBytes(), file.crc32c());
+    return new CorruptChangesetException(cause.getMessage(), cause);
   }
 
   /**
@@ -107,6 +146,16 @@ public final class TsFileSplitter implements ChangesetSplitter {
   @Override
   public List<ChangesetPart> splitDeletion(
       Path file, int crc32c, String database, Predicate<UUID> wanted)
+      throws CorruptChangesetException, TargetUnavailableException, IOException {
+    return splitDeletion(file, crc32c, database, wanted, UnaryOperator.identity());
+  }
+
+  List<ChangesetPart> splitDeletion(
+      Path file,
+      int crc32c,
+      String database,
+      Predicate<UUID> wanted,
+      UnaryOperator<TimeRange> conversion)
       throws CorruptChangesetException, TargetUnavailableException, IOException {
     Dealing dealing = dealing(database);
     // Each region's part is one entry of its log.
@@ -141,7 +190,9 @@ public final class TsFileSplitter implements ChangesetSplitter {
         (id, part) ->
             parts.add(
                 new DeletionPart(
-                    targets.get(id), new Deletion(all.range(), all.series(), part), loaders)));
+                    targets.get(id),
+                    new Deletion(conversion.apply(all.range()), all.series(), part),
+                    loaders)));
     return List.copyOf(parts);
   }
 
@@ -287,7 +338,7 @@ public final class TsFileSplitter implements ChangesetSplitter {
         if (!wanted.test(share.region.id())) {
           continue;
         }
-        Path target = parts.resolve(share.region.id() + "-" + UUID.randomUUID() + ".tsfile");
+        Path target = newPart(share);
         Optional<SealedFileWriter.Facts> facts =
             cutter.cut(
                 file,

@@ -7,6 +7,7 @@ import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.pipe.plan.Plan;
 import io.sluice.datanode.pipe.plan.Planner;
@@ -64,6 +65,7 @@ public final class RegionSource implements SourceRegion {
   private final RowChangesets rows;
   private final BooleanSupplier streaming;
   private final BooleanSupplier deferring;
+  private final TimePrecision precision;
 
   /** The pipes for which {@link #holdRows} has been called. */
   private final Set<Long> holding = ConcurrentHashMap.newKeySet();
@@ -85,7 +87,9 @@ public final class RegionSource implements SourceRegion {
       ConfigNodePipes pipes,
       Path outgoing,
       BooleanSupplier streaming,
-      BooleanSupplier deferring) {
+      BooleanSupplier deferring,
+      TimePrecision precision) {
+    this.precision = precision;
     this.region = region;
     this.selections = new SelectionLog(region);
     this.baselines = baselines;
@@ -247,6 +251,7 @@ public final class RegionSource implements SourceRegion {
         heldStart,
         unsentPoints,
         region.memoryRows().newestMs(),
+        precision,
         image,
         baseline,
         baselines.skippedBeforeMs(baseline, region),

@@ -1,5 +1,6 @@
 package io.sluice.datanode.pipe.outgoing;
 
+import io.sluice.common.time.TimePrecision;
 import io.sluice.storage.read.RegionReader;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.region.replica.LocalRegions;
@@ -33,6 +34,7 @@ public final class RegionSources implements SourceRegions {
   private final Path outgoing;
   private final BooleanSupplier streaming;
   private final BooleanSupplier deferring;
+  private final TimePrecision precision;
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
   /** Replicas with a listener for their advances. */
@@ -62,7 +64,9 @@ public final class RegionSources implements SourceRegions {
       ConfigNodePipes pipes,
       Path outgoing,
       BooleanSupplier streaming,
-      BooleanSupplier deferring) {
+      BooleanSupplier deferring,
+      TimePrecision precision) {
+    this.precision = precision;
     this.deferring = deferring;
     this.clusterId = clusterId;
     this.regions = regions;
@@ -101,7 +105,7 @@ public final class RegionSources implements SourceRegions {
                 ? known
                 : new RegionSource(
                     region, cutter, reader, rejoins, baselines, order, pipes, outgoing, streaming,
-                    deferring));
+                    deferring, precision));
       }
     }
     heard.retainAll(Set.copyOf(all));
@@ -149,5 +153,10 @@ public final class RegionSources implements SourceRegions {
   @Override
   public void listen(Listener listener) {
     listeners.add(listener);
+  }
+
+  @Override
+  public TimePrecision precision() {
+    return precision;
   }
 }

@@ -138,11 +138,12 @@ final class GapRules {
 
   /** Rows that were written while the link was returning must not wait for the whole backlog. */
   private long freshFromMs() {
-    long newestMs = Math.max(outlook.facts.newestMs(), Long.MIN_VALUE + FRESH_MS);
+    long fresh = outlook.facts.precision().fromMs(FRESH_MS);
+    long newest = Math.max(outlook.facts.newestTime(), Long.MIN_VALUE + fresh);
     return deferrals
         .extendedFrom(position)
         .map(gap -> gap.series().freshFromMs())
-        .orElse(newestMs - FRESH_MS);
+        .orElse(newest - fresh);
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.sluice.datanode.pipe.plan;
 
 import io.sluice.common.sync.Route;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
@@ -18,7 +19,7 @@ import java.util.OptionalLong;
  * @param rows what the pipe can stream next
  * @param heldStart the start of the next closed range that the pipe has begun to stream
  * @param unsentPoints the points in memory after the pipe's position
- * @param newestMs the latest timestamp in the open range, or Long.MIN_VALUE
+ * @param newestTime the latest timestamp in the open range, or Long.MIN_VALUE
  * @param expiredBefore the pipe skips the history of its baseline before this timestamp
  * @param canDefer whether all nodes of the cluster accept a {@link Deferral} in the log
  */
@@ -29,7 +30,8 @@ public record RegionFacts(
     Optional<Rows> rows,
     OptionalLong heldStart,
     long unsentPoints,
-    long newestMs,
+    long newestTime,
+    TimePrecision precision,
     RegionImage image,
     Baseline baseline,
     long expiredBefore,

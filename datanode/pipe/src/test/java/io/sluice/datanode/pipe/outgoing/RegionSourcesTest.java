@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.RegionInfo;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.region.replica.LocalRegions;
 import io.sluice.sync.sender.port.SourceRegion;
@@ -71,7 +72,8 @@ class RegionSourcesTest {
             null,
             folder,
             () -> true,
-            () -> true);
+            () -> true,
+            TimePrecision.MILLISECOND);
     sources.listen(
         new SourceRegions.Listener() {
           @Override
