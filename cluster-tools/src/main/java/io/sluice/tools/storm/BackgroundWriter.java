@@ -63,7 +63,7 @@ final class BackgroundWriter implements Runnable {
   @Override
   public void run() {
     try (retriedWrite) {
-      long nextMs = StormScript.ALWAYS_SENT_MS;
+      long nextMs = model.ticks(StormScript.ALWAYS_SENT_MS);
       while (!stopping) {
         WriteCall call = CALLS.get(random.nextInt(CALLS.size()));
         Interval times =

@@ -1,6 +1,8 @@
 package io.sluice.tools.storm;
 
 import io.sluice.cli.time.ElapsedClock;
+import io.sluice.common.time.TimePrecision;
+import io.sluice.common.time.TimeScale;
 import io.sluice.tools.local.LocalNode;
 import io.sluice.tools.local.ScratchFolder;
 import io.sluice.tools.proxy.ProxyNetwork;
@@ -125,6 +127,17 @@ public final class Storm implements Callable<Integer> {
   private boolean protocols;
 
   @CommandLine.Option(
+      names = "--precision",
+      defaultValue = "ms",
+      description = "of timestamps: ms, us or ns; default ${DEFAULT-VALUE}")
+  private String precision;
+
+  @CommandLine.Option(
+      names = "--cloud-precision",
+      description = "a finer one for the cloud; default: that of --precision")
+  private String cloudPrecision;
+
+  @CommandLine.Option(
       names = "--folder",
       description = "the nodes' folders are made in it; default: where temporary files go")
   private Path parent;
@@ -184,7 +197,8 @@ public final class Storm implements Callable<Integer> {
     }
     return new StormPlan(
         drawn,
-        standalone ? Topology.STANDALONE : new Topology(configNodes, dataNodes, replicas),
+        (standalone ? Topology.STANDALONE : new Topology(configNodes, dataNodes, replicas))
+            .with(precisions()),
         activities(drawn),
         steps,
         kills,
@@ -193,6 +207,17 @@ public final class Storm implements Callable<Integer> {
         statementClients,
         moves,
         protocols);
+  }
+
+  private TimeScale precisions() {
+    try {
+      return new TimeScale(
+          TimePrecision.ofWord(precision),
+          TimePrecision.ofWord(cloudPrecision == null ? precision : cloudPrecision));
+    } catch (IllegalArgumentException e) {
+      throw usageError(
+          "A precision is ms, us or ns, and that of the cloud cannot be coarser than that of the edge.");
+    }
   }
 
   private Set<Activity> activities(long drawn) {

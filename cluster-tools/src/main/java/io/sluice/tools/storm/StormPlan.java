@@ -1,5 +1,6 @@
 package io.sluice.tools.storm;
 
+import io.sluice.common.time.TimePrecision;
 import io.sluice.tools.storm.cluster.Topology;
 import io.sluice.tools.storm.operation.Activity;
 import java.util.Set;
@@ -33,7 +34,7 @@ record StormPlan(
   /** Returns the command that runs the same steps again. */
   String replayCommand() {
     String nodes =
-        topology.equals(Topology.STANDALONE)
+        topology.configNodes() == 0
             ? " --standalone"
             : " --config-nodes="
                 + topology.configNodes()
@@ -52,6 +53,11 @@ record StormPlan(
         + " --writers="
         + writers
         + nodes
+        + (topology.precisions().fine() == TimePrecision.MILLISECOND
+            ? ""
+            : " --precision=%s --cloud-precision=%s"
+                .formatted(
+                    topology.precisions().coarse().word(), topology.precisions().fine().word()))
         + (statementClients > 0 ? " --statement-clients=" + statementClients : "")
         + (moves ? " --moves" : "")
         + (protocols ? " --protocols" : "")

@@ -3,6 +3,7 @@ package io.sluice.tools.storm;
 import io.sluice.tools.local.LocalNode;
 import io.sluice.tools.storm.cluster.Deployment;
 import io.sluice.tools.storm.cluster.Refusals;
+import io.sluice.tools.storm.model.Side;
 import io.sluice.tools.storm.model.StormModel;
 import io.sluice.tools.storm.model.ViolationException;
 import io.sluice.tools.storm.operation.Activity;
@@ -74,7 +75,7 @@ final class StormRun {
           InterruptedException,
           IoTDBConnectionException,
           StatementExecutionException {
-    StormModel model = new StormModel();
+    StormModel model = new StormModel(plan.topology().precisionOf(Side.EDGE));
     // Fair, so that busy writers cannot starve a comparison.
     ReadWriteLock writes = new ReentrantReadWriteLock(true);
     try (BackgroundClients clients =

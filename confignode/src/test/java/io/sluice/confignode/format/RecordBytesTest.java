@@ -456,6 +456,17 @@ class RecordBytesTest {
   }
 
   @Test
+  void aClusterWithAFinerPrecisionIsTheGoldenBytes() throws IOException {
+    var founded =
+        new MetadataRecord.ClusterFounded(
+            new Identity(ID, "edge", 10, 7, TimePrecision.MICROSECOND));
+    Proposal proposal = new Proposal(ID, 5, 30, List.of(founded));
+    assertThat(hex(proposal.toBytes())).isEqualTo(golden("precision-v1.hex"));
+    assertThat(Proposal.fromBytes(ByteBuffer.wrap(proposal.toBytes()), "entry"))
+        .isEqualTo(proposal);
+  }
+
+  @Test
   void recordsOfQuotasAreTheGoldenBytes() throws IOException {
     Proposal proposal = new Proposal(ID, 5, 80, QUOTAS);
     assertThat(hex(proposal.toBytes())).isEqualTo(golden("quotas-v1.hex"));

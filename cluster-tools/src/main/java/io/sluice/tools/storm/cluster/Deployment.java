@@ -51,9 +51,13 @@ public final class Deployment implements AutoCloseable {
     this.folder = folder;
     this.network = partitionable ? Optional.of(new ProxyNetwork()) : Optional.empty();
     Place.Network places = partitionable ? network() : Place.LOOPBACK;
-    Map<String, String> settings =
-        Map.of("data_replication_factor", Integer.toString(topology.replicas()));
     for (Side side : Side.values()) {
+      Map<String, String> settings =
+          Map.of(
+              "data_replication_factor",
+              Integer.toString(topology.replicas()),
+              "timestamp_precision",
+              topology.precisionOf(side).word());
       clusters.put(side, new LocalCluster(side.toString(), folder, launcher, settings, places));
     }
   }

@@ -1,5 +1,6 @@
 package io.sluice.tools.storm.model;
 
+import io.sluice.common.time.TimePrecision;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -38,7 +39,8 @@ public final class StormModel {
           TSDataType.DOUBLE,
           TSDataType.TEXT);
 
-  private static final Interval EXPIRING = Interval.before(FUTURE_MS);
+  private final TimePrecision precision;
+  private final Interval expiring;
 
   private final Map<String, SeriesModel> seriesByPath = new TreeMap<>();
 
@@ -57,6 +59,17 @@ public final class StormModel {
 
   /** Whether every DELETE TIMESERIES so far also removes the series at the cloud. */
   private boolean cloudFollowsSchema = true;
+
+  /** Creates the model of an edge with this precision. */
+  public StormModel(TimePrecision precision) {
+    this.precision = precision;
+    this.expiring = Interval.before(precision.fromMs(FUTURE_MS));
+  }
+
+  /** Converts milliseconds to the precision of the model. */
+  public long ticks(long ms) {
+    return precision.fromMs(ms);
+  }
 
   /** Returns rows with the current types of their series. This is not yet a write. */
   public synchronized WriteBatch newBatch(
@@ -84,7 +97,7 @@ public final class StormModel {
       updateBySelection(
           path, batch.times(), (state, sent) -> state.write(column.version(), acknowledged, sent));
       if (hasTtl(path)) {
-        series(path).update(batch.times().intersect(EXPIRING), PointState::expire);
+        series(path).update(batch.times().intersect(expiring), PointState::expire);
       }
     }
   }
@@ -138,7 +151,7 @@ public final class StormModel {
   /** Applies SET TTL to an existing database, or to a device in it. */
   public synchronized void setTtl(String path) {
     pathsWithTtl.add(path);
-    update(path + ".**", EXPIRING, PointState::expire);
+    update(path + ".**", expiring, PointState::expire);
   }
 
   /** Applies UNSET TTL. */

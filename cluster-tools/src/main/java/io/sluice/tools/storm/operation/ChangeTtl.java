@@ -25,7 +25,7 @@ record ChangeTtl(NodeName via, String database, String path, boolean set)
     if (!change.set()) {
       return List.of(change);
     }
-    long fromMs = StormModel.PAST_MS + mix.offsetMs();
+    long fromMs = mix.topology().ticks(StormModel.PAST_MS) + mix.offsetMs();
     return List.of(WritePoints.draw(mix, mix.edgeNode(), WriteCall.TABLET, device, fromMs), change);
   }
 

@@ -68,7 +68,7 @@ record CompareSides(AwaitPipe await) implements Operation {
       Driver driver, Map<String, SeriesFingerprint> edge, Map<String, SeriesFingerprint> cloud)
       throws ViolationException, InterruptedException {
     StormModel model = driver.model();
-    SeriesFingerprint empty = new SeriesFingerprint(Interval.ALL);
+    SeriesFingerprint empty = new SeriesFingerprint(Interval.ALL, model);
     Set<String> required = new TreeSet<>();
     Set<String> allowed = new TreeSet<>();
     for (String path : model.seriesMatching(Side.EDGE, "root.**")) {

@@ -1,7 +1,9 @@
 package io.sluice.tools.storm.operation;
 
 import io.sluice.tools.storm.cluster.NodeName;
+import io.sluice.tools.storm.cluster.Topology;
 import io.sluice.tools.storm.model.Interval;
+import io.sluice.tools.storm.model.Side;
 import io.sluice.tools.storm.model.StormModel;
 import io.sluice.tools.storm.model.ViolationException;
 import java.util.List;
@@ -11,15 +13,15 @@ record CompareSummary(NodeName via) implements Operation {
   private static final String SOURCE = "root.summarized.plain_raw";
   private static final String TARGET = "root.summary.sums";
   private static final int QUERY_EXISTS = 1402;
-  private static final int WINDOW_MS = 100;
+  private static final int WINDOW_TICKS = 100;
 
   /** The rows are in the distant past, so all of them arrive late. */
-  private static final int SPAN_MS = 20_000;
+  private static final int SPAN_TICKS = 20_000;
 
   /** Empty windows get no result, so that the pipe can become idle. */
-  private static String select(String into, String range) {
-    return "SELECT count(m0), last_value(m0) %s FROM %s GROUP BY (%s%dms) HAVING count(m0) > 0"
-        .formatted(into, SOURCE, range, WINDOW_MS);
+  private static String select(String into, String range, Topology topology) {
+    return "SELECT count(m0), last_value(m0) %s FROM %s GROUP BY (%s%d%s) HAVING count(m0) > 0"
+        .formatted(into, SOURCE, range, WINDOW_TICKS, topology.precisionOf(Side.EDGE).word());
   }
 
   /** Draws changes of the source before and during a kill, and the comparison. */
@@ -27,7 +29,7 @@ record CompareSummary(NodeName via) implements Operation {
     Disruption kill = Disruption.drawKill(mix);
     var deletion = new DeletePoints(mix.edgeNode(), SOURCE + ".m0", times(mix));
     return List.of(
-        new Create(mix.edgeNode()),
+        new Create(mix.edgeNode(), mix.topology()),
         write(mix),
         new Disruption(
             kill.fault(), kill.delayMs(), kill.durationMs(), List.of(write(mix), deletion)),
@@ -37,7 +39,8 @@ record CompareSummary(NodeName via) implements Operation {
 
   private static Interval times(Mix mix) {
     return Interval.of(
-        StormModel.PAST_MS + mix.between(0, SPAN_MS / 2), mix.logUniform(SPAN_MS / 2));
+        mix.topology().ticks(StormModel.PAST_MS) + mix.between(0, SPAN_TICKS / 2),
+        mix.logUniform(SPAN_TICKS / 2));
   }
 
   private static Operation write(Mix mix) {
@@ -57,11 +60,11 @@ record CompareSummary(NodeName via) implements Operation {
     return path.contains(TARGET.substring(TARGET.indexOf('.')));
   }
 
-  private record Create(NodeName via) implements StatementOperation {
+  private record Create(NodeName via, Topology topology) implements StatementOperation {
     @Override
     public String statement() {
       return "CREATE CQ sums RESAMPLE EVERY 1s BEGIN "
-          + select("INTO " + TARGET + "(n, latest)", "")
+          + select("INTO " + TARGET + "(n, latest)", "", topology)
           + " END";
     }
 
@@ -78,8 +81,9 @@ record CompareSummary(NodeName via) implements Operation {
 
   @Override
   public void run(Driver driver) throws ViolationException, InterruptedException {
+    long past = driver.model().ticks(StormModel.PAST_MS);
     String direct =
-        select("", "[%d, %d), ".formatted(StormModel.PAST_MS, StormModel.PAST_MS + SPAN_MS));
+        select("", "[%d, %d), ".formatted(past, past + SPAN_TICKS), driver.deployment().topology());
     driver.await(
         via,
         "the results of " + direct + " in " + TARGET,

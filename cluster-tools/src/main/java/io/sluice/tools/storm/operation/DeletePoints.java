@@ -1,5 +1,6 @@
 package io.sluice.tools.storm.operation;
 
+import io.sluice.common.time.TimeRange;
 import io.sluice.tools.storm.cluster.NodeName;
 import io.sluice.tools.storm.model.Interval;
 import io.sluice.tools.storm.model.Side;
@@ -22,7 +23,16 @@ record DeletePoints(NodeName via, String pattern, Interval times) implements Sta
 
     if (via.side() == Side.CLOUD) {
       String atCloud = driver.model().pipe().prefix().atCloud(pattern);
-      driver.execute(via, new DeletePoints(via, atCloud, times).statement());
+      TimeRange fine =
+          driver
+              .deployment()
+              .topology()
+              .precisions()
+              .toFine(new TimeRange(times.fromMs(), times.toMs() - 1));
+      Interval stored =
+          new Interval(
+              fine.first(), times.toMs() == Long.MAX_VALUE ? Long.MAX_VALUE : fine.last() + 1);
+      driver.execute(via, new DeletePoints(via, atCloud, stored).statement());
       driver.model().deleteAtCloud(pattern, times);
     } else {
       boolean acknowledged = driver.attempt(via, client -> client.execute(statement()));

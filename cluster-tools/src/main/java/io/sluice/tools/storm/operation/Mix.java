@@ -180,7 +180,8 @@ public final class Mix {
   }
 
   long timeMs() {
-    return (percent(pastPercent) ? StormModel.PAST_MS : StormModel.FUTURE_MS) + offsetMs();
+    return topology.ticks(percent(pastPercent) ? StormModel.PAST_MS : StormModel.FUTURE_MS)
+        + offsetMs();
   }
 
   int offsetMs() {

@@ -1,9 +1,11 @@
 package io.sluice.tools.storm.operation;
 
+import io.sluice.common.time.TimeScale;
 import io.sluice.tools.storm.cluster.NodeName;
 import io.sluice.tools.storm.cluster.StormClient;
 import io.sluice.tools.storm.model.Interval;
 import io.sluice.tools.storm.model.SeriesComparison;
+import io.sluice.tools.storm.model.Side;
 import io.sluice.tools.storm.model.StormModel;
 import io.sluice.tools.storm.model.ViolationException;
 import java.util.ArrayList;
@@ -67,10 +69,11 @@ record ReadPoints(NodeName via, String pattern) implements Operation {
   /** Runs the comparison and returns a fingerprint of each series that exists. */
   Map<String, SeriesFingerprint> read(Driver driver)
       throws ViolationException, InterruptedException {
-    return driver.ask(via, client -> read(client, driver.model()));
+    return driver.ask(
+        via, client -> read(client, driver.model(), driver.deployment().topology().precisions()));
   }
 
-  private Map<String, SeriesFingerprint> read(StormClient client, StormModel model)
+  private Map<String, SeriesFingerprint> read(StormClient client, StormModel model, TimeScale scale)
       throws IoTDBConnectionException, StatementExecutionException, ViolationException {
     Map<String, SeriesFingerprint> found = new HashMap<>();
     List<SeriesComparison> comparisons = new ArrayList<>();
@@ -78,11 +81,11 @@ record ReadPoints(NodeName via, String pattern) implements Operation {
       List<String> paths = result.getColumnNames().stream().skip(1).toList();
       for (String path : paths) {
         comparisons.add(model.compare(via.side(), path));
-        found.put(path, new SeriesFingerprint(model.pipe().timesOf(via.side(), path)));
+        found.put(path, new SeriesFingerprint(model.pipe().timesOf(via.side(), path), model));
       }
       SessionDataSet.DataIterator row = result.iterator();
       while (row.next()) {
-        long timeMs = row.getLong(1);
+        long timeMs = via.side() == Side.EDGE ? row.getLong(1) : atEdge(row.getLong(1), scale);
         for (int i = 0; i < paths.size(); i++) {
           if (!row.isNull(FIRST_VALUE_COLUMN + i)) {
             Object value = value(row, FIRST_VALUE_COLUMN + i);
@@ -101,6 +104,14 @@ record ReadPoints(NodeName via, String pattern) implements Operation {
       comparison.end();
     }
     return found;
+  }
+
+  private static long atEdge(long atCloud, TimeScale scale) throws ViolationException {
+    if (!scale.isCoarse(atCloud)) {
+      throw new ViolationException(
+          "the cloud has a row at " + atCloud + ", which the edge cannot have");
+    }
+    return scale.toCoarse(atCloud);
   }
 
   private static Object value(SessionDataSet.DataIterator row, int column)

@@ -8,17 +8,19 @@ final class SeriesFingerprint {
   private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
   private final Interval times;
+  private final long future;
   private long all;
   private long neverExpiring;
 
-  SeriesFingerprint(Interval times) {
+  SeriesFingerprint(Interval times, StormModel model) {
+    this.future = model.ticks(StormModel.FUTURE_MS);
     this.times = times;
   }
 
   void add(long timeMs, Object value) {
     if (times.contains(timeMs)) {
       all = extend(all, timeMs, value);
-      if (timeMs >= StormModel.FUTURE_MS) {
+      if (timeMs >= future) {
         neverExpiring = extend(neverExpiring, timeMs, value);
       }
     }

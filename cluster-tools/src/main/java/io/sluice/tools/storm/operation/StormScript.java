@@ -70,7 +70,7 @@ public final class StormScript {
               WriteCall.TABLET,
               "root.bulk." + kind + "_" + writes.size(),
               BACKLOG_MEASUREMENTS,
-              Interval.of(ALWAYS_SENT_MS, rows),
+              Interval.of(mix.topology().ticks(ALWAYS_SENT_MS), rows),
               WritePoints.SHORT_TEXT_LENGTH));
     }
     return writes;

@@ -3,6 +3,7 @@ package io.sluice.tools.storm.operation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
+import io.sluice.common.time.TimePrecision;
 import io.sluice.tools.local.LocalNode;
 import io.sluice.tools.mqtt.MqttPublisher;
 import io.sluice.tools.storm.model.WriteBatch;
@@ -44,12 +45,12 @@ enum TextProtocol {
   }
 
   /** Returns normally if all rows are acknowledged, and fails as the Thrift client does. */
-  void send(LocalNode node, WriteBatch batch)
+  void send(LocalNode node, WriteBatch batch, TimePrecision precision)
       throws IoTDBConnectionException, StatementExecutionException {
     try {
       switch (this) {
         case MQTT -> publish(node, batch);
-        case LINE_PROTOCOL -> post(node, batch);
+        case LINE_PROTOCOL -> post(node, batch, precision);
       }
     } catch (IOException e) {
       throw new IoTDBConnectionException(e);
@@ -71,7 +72,7 @@ enum TextProtocol {
     }
   }
 
-  private static void post(LocalNode node, WriteBatch batch)
+  private static void post(LocalNode node, WriteBatch batch, TimePrecision precision)
       throws IOException, StatementExecutionException {
     String database = Mix.databaseOf(batch.device());
     String name = batch.device().substring(database.length() + 1);
@@ -81,8 +82,12 @@ enum TextProtocol {
             .collect(joining("\n"));
     URI uri =
         URI.create(
-            "http://%s:%d/write?u=root&p=root&precision=ms&db=%s"
-                .formatted(node.place().address(), node.port("rest_service_port"), database));
+            "http://%s:%d/write?u=root&p=root&precision=%s&db=%s"
+                .formatted(
+                    node.place().address(),
+                    node.port("rest_service_port"),
+                    precision.word(),
+                    database));
     HttpURLConnection request = (HttpURLConnection) uri.toURL().openConnection();
     try {
       byte[] body = lines.getBytes(UTF_8);

@@ -63,9 +63,11 @@ public enum WriteCall {
         long timeMs = batch.times().fromMs();
         List<Object> values = values(batch, timeMs);
         if (batch.aligned()) {
-          session.insertAlignedRecord(batch.device(), timeMs, names(batch), types(batch), values);
+          session.insertAlignedRecord(
+              batch.device(), batch.stored(timeMs), names(batch), types(batch), values);
         } else {
-          session.insertRecord(batch.device(), timeMs, names(batch), types(batch), values);
+          session.insertRecord(
+              batch.device(), batch.stored(timeMs), names(batch), types(batch), values);
         }
       }
       case SQL -> client.execute(sql(batch));
@@ -82,6 +84,7 @@ public enum WriteCall {
     List<List<String>> names = Collections.nCopies(times.size(), names(batch));
     List<List<TSDataType>> types = Collections.nCopies(times.size(), types(batch));
     List<List<Object>> values = times.stream().map(timeMs -> values(batch, timeMs)).toList();
+    times.replaceAll(batch::stored);
     if (this == RECORDS && batch.aligned()) {
       session.insertAlignedRecords(devices, times, names, types, values);
     } else if (this == RECORDS) {
@@ -101,7 +104,7 @@ public enum WriteCall {
     Tablet tablet = new Tablet(batch.device(), schemas, batch.times().count());
     for (int row = 0; row < batch.times().count(); row++) {
       long timeMs = batch.times().fromMs() + row;
-      tablet.addTimestamp(row, timeMs);
+      tablet.addTimestamp(row, batch.stored(timeMs));
       for (WriteBatch.Column column : batch.columns()) {
         Object value = column.version().valueAt(timeMs);
         tablet.addValue(
@@ -120,7 +123,7 @@ public enum WriteCall {
                 timeMs ->
                     values(batch, timeMs).stream()
                         .map(value -> value instanceof String ? "'" + value + "'" : "" + value)
-                        .collect(Collectors.joining(",", "(" + timeMs + ",", ")")))
+                        .collect(Collectors.joining(",", "(" + batch.stored(timeMs) + ",", ")")))
             .collect(Collectors.joining(","));
     String columns = "(time," + String.join(",", names(batch)) + ")";
     String aligned = batch.aligned() ? " ALIGNED" : "";

@@ -115,7 +115,15 @@ record WritePoints(
     driver.note("sent through " + protocol);
     createSeries(driver, batch);
     LocalNode node = driver.deployment().node(via);
-    driver.model().write(batch, driver.attempt(via, unused -> protocol.send(node, batch)));
+    driver
+        .model()
+        .write(
+            batch,
+            driver.attempt(
+                via,
+                unused ->
+                    protocol.send(
+                        node, batch, driver.deployment().topology().precisionOf(Side.EDGE))));
   }
 
   private void writeAtCloud(Driver driver, WriteBatch batch)
@@ -125,7 +133,15 @@ record WritePoints(
     driver.execute(
         via, "CREATE DATABASE " + Mix.databaseOf(atCloud), Statuses.DATABASE_ALREADY_EXISTS);
     driver.ensure(
-        via, client -> call.send(client, new WriteBatch(atCloud, batch.columns(), times)));
+        via,
+        client ->
+            call.send(
+                client,
+                new WriteBatch(
+                    atCloud,
+                    batch.columns(),
+                    times,
+                    driver.deployment().topology().precisions().toFine(1))));
     driver.model().writeAtCloud(batch);
   }
 

@@ -7,6 +7,7 @@ import static io.sluice.tools.storm.model.StormModel.PAST_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.common.time.TimePrecision;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ class StormModelTest {
   private static final Selection OTHER_SERIES =
       new Selection(List.of("s1"), List.of("root.**"), Interval.ALL);
 
-  private final StormModel model = new StormModel();
+  private final StormModel model = new StormModel(TimePrecision.MILLISECOND);
   private final Map<Character, WriteVersion> versions = new HashMap<>();
   private long firstMs = PAST_MS;
   private String cloudSeries = SERIES;
