@@ -31,6 +31,7 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import io.sluice.sync.receiver.port.LoadOutcome;
 import io.sluice.sync.sender.config.SyncSenderOptions;
+import java.time.Instant;
 import java.util.Date;
 import java.util.Random;
 import java.util.Timer;
@@ -111,6 +112,30 @@ class LayersTest {
   @Test
   void theDataNodeReachesTheConfigNodeOverTheWireOnly() {
     never("io.sluice.datanode..", "io.sluice.confignode..", "io.sluice.cli..", "io.sluice.tools..");
+  }
+
+  /** These packages handle the timestamps of points, which need not be milliseconds. */
+  @Test
+  void timestampsAreConvertedOnlyByTheirPrecision() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(
+            "io.sluice.sql..",
+            "io.sluice.storage..",
+            "io.sluice.datanode.query..",
+            "io.sluice.datanode.continuous..",
+            "io.sluice.datanode.write..",
+            "io.sluice.datanode.pipe..",
+            "io.sluice.datanode.verify..",
+            "io.sluice.datanode.replication..",
+            "io.sluice.datanode.lineprotocol..",
+            "io.sluice.datanode.mqtt..")
+        .should()
+        .callMethod(Instant.class, "ofEpochMilli", long.class)
+        .orShould()
+        .callMethod(Instant.class, "toEpochMilli")
+        .because("TimePrecision converts between timestamps and instants")
+        .check(SLUICE);
   }
 
   @Test

@@ -76,6 +76,8 @@ public final class LocalNode implements AutoCloseable {
     this.home = home;
     this.place = place;
     this.settings = new TreeMap<>(settings);
+    // The tools write milliseconds, whatever the installation is configured for.
+    this.settings.putIfAbsent("timestamp_precision", "ms");
   }
 
   /** Starts the process and returns when it serves. */

@@ -99,7 +99,7 @@ public record SessionHost(
         : new SessionHost(
             options,
             cluster.converting(scale),
-            splitter.converting(scale),
+            splitter.convertingTimes(scale),
             staging,
             workers,
             clock,

@@ -57,7 +57,7 @@ public interface ChangesetSplitter {
   List<DeviceSeries> seriesOf(Path file) throws IOException;
 
   /** Returns a splitter for the same sender as {@link TargetCluster#converting}. */
-  default ChangesetSplitter converting(Supplier<TimeScale> scale) {
+  default ChangesetSplitter convertingTimes(Supplier<TimeScale> scale) {
     throw new UnsupportedOperationException("this cluster stores milliseconds");
   }
 }

@@ -89,7 +89,7 @@ public final class TsFileSplitter implements ChangesetSplitter {
   }
 
   @Override
-  public ChangesetSplitter converting(Supplier<TimeScale> scale) {
+  public ChangesetSplitter convertingTimes(Supplier<TimeScale> scale) {
     return new ConvertingSplitter(this, parts, scale);
   }
 
