@@ -158,6 +158,24 @@ class PrecisionIT {
 
   @Test
   @Order(6)
+  void verifyAndRepairStayWithinTheirTimeRange() throws Exception {
+    try (Sql sender = Sql.at(edge);
+        Sql receiver = Sql.at(cloud)) {
+      receiver.run("DELETE FROM root.mill.bearing.g WHERE time >= 2024-03-01T00:00:00Z");
+
+      sender.table("REPAIR PIPE p WHERE " + TWO_SAMPLES);
+
+      assertThat(
+              values(
+                  receiver, "SELECT g FROM root.mill.bearing WHERE time >= 2024-03-01T00:00:00Z"))
+          .containsExactly("1.0", "2.0");
+      assertThat(sender.table("VERIFY PIPE p WHERE " + TWO_SAMPLES).only("Note"))
+          .startsWith("equal: 2 rows");
+    }
+  }
+
+  @Test
+  @Order(7)
   void aFinerSenderIsRefusedAndBothEndsSayWhy() throws Exception {
     String cause =
         "the sender stores timestamps in nanoseconds, but the receiver stores them in microseconds";
@@ -182,7 +200,7 @@ class PrecisionIT {
   }
 
   @Test
-  @Order(7)
+  @Order(8)
   void thePrecisionCannotBeChanged() throws Exception {
     try (Sql sql = Sql.at(edge)) {
       assertThat(sql.table("SHOW VARIABLES").rows()).contains(List.of("TimestampPrecision", "us"));

@@ -93,9 +93,10 @@ statement
   | SHOW PIPE identifier DETAILS (OF DATABASE? path (COMMA path)*)? limits                # showPipeDetails
   | SHOW PIPE identifier QUARANTINE                                                       # showPipeQuarantine
   | RETRY PIPE identifier QUARANTINE                                                      # retryPipeQuarantine
-  | VERIFY PIPE identifier DETACHED?                                                      # verifyPipe
+  | VERIFY PIPE identifier (WHERE condition)? DETACHED?                                   # verifyPipe
   | REPAIR PIPE identifier
-      ({"FORCE".equalsIgnoreCase(getCurrentToken().getText())}? force=ID)? DETACHED?      # repairPipe
+      ({"FORCE".equalsIgnoreCase(getCurrentToken().getText())}? force=ID)?
+      (WHERE condition)? DETACHED?                                                        # repairPipe
   | SHOW SENDERS (WHERE condition)? limits                                                # showSenders
   | DROP SENDER (sender=identifier | STRING) (PIPE pipe=identifier)?                      # dropSender
   | REVOKE SENDER (sender=identifier | STRING)                                            # revokeSender

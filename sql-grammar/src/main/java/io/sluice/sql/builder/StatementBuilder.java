@@ -2,6 +2,7 @@ package io.sluice.sql.builder;
 
 import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimePrecision;
+import io.sluice.common.time.TimeRange;
 import io.sluice.sql.grammar.SqlGrammar;
 import io.sluice.sql.refusal.ParseRefusal;
 import io.sluice.sql.statement.ContinuousQueryStatement;
@@ -318,25 +319,40 @@ public final class StatementBuilder extends ClusterBuilder {
   @Override
   public Statement visitVerifyPipe(SqlGrammar.VerifyPipeContext context) {
     return new TaskStatement.VerifyPipe(
-        Words.name(context.identifier()), context.DETACHED() != null);
+        Words.name(context.identifier()),
+        times(context.condition(), "VERIFY PIPE"),
+        context.DETACHED() != null);
   }
 
   @Override
   public Statement visitRepairPipe(SqlGrammar.RepairPipeContext context) {
     return new TaskStatement.RepairPipe(
-        Words.name(context.identifier()), context.force != null, context.DETACHED() != null);
+        Words.name(context.identifier()),
+        context.force != null,
+        times(context.condition(), "REPAIR PIPE"),
+        context.DETACHED() != null);
   }
 
   @Override
   public Statement visitFetchPipe(SqlGrammar.FetchPipeContext context) {
-    Where where = Where.of(new ExpressionBuilder(moment).of(context.condition()));
+    return new TaskStatement.FetchPipe(
+        Words.name(context.identifier()),
+        times(context.condition(), "FETCH PIPE"),
+        context.DETACHED() != null);
+  }
+
+  private TimeRange times(SqlGrammar.ConditionContext condition, String statement) {
+    if (condition == null) {
+      return TimeRange.ALL;
+    }
+    Where where = Where.of(new ExpressionBuilder(moment).of(condition));
     if (where.rows() != null || where.times().empty()) {
       throw ParseRefusal.semantic(
-          "The condition of FETCH PIPE must be one time range that is not empty, such as"
-              + " time >= 2026-01-01 AND time < 2026-02-01");
+          "The condition of "
+              + statement
+              + " must be one time range that is not empty, such as time >= 2026-01-01 AND time < 2026-02-01");
     }
-    return new TaskStatement.FetchPipe(
-        Words.name(context.identifier()), where.times(), context.DETACHED() != null);
+    return where.times();
   }
 
   @Override

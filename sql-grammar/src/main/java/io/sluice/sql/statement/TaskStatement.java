@@ -14,19 +14,19 @@ public sealed interface TaskStatement extends Statement {
     String text();
   }
 
-  /** VERIFY PIPE name [DETACHED]. */
-  record VerifyPipe(String name, boolean detached) implements Run {
+  /** VERIFY PIPE name [WHERE condition] [DETACHED]. */
+  record VerifyPipe(String name, TimeRange times, boolean detached) implements Run {
     @Override
     public String text() {
-      return "VERIFY PIPE " + name;
+      return "VERIFY PIPE " + name + where(times);
     }
   }
 
-  /** REPAIR PIPE name [FORCE] [DETACHED]. */
-  record RepairPipe(String name, boolean force, boolean detached) implements Run {
+  /** REPAIR PIPE name [FORCE] [WHERE condition] [DETACHED]. */
+  record RepairPipe(String name, boolean force, TimeRange times, boolean detached) implements Run {
     @Override
     public String text() {
-      return "REPAIR PIPE " + name + (force ? " FORCE" : "");
+      return "REPAIR PIPE " + name + (force ? " FORCE" : "") + where(times);
     }
   }
 
@@ -34,7 +34,7 @@ public sealed interface TaskStatement extends Statement {
   record FetchPipe(String name, TimeRange times, boolean detached) implements Run {
     @Override
     public String text() {
-      return "FETCH PIPE " + name + " WHERE time BETWEEN " + times.first() + " AND " + times.last();
+      return "FETCH PIPE " + name + " WHERE " + between(times);
     }
   }
 
@@ -62,4 +62,12 @@ public sealed interface TaskStatement extends Statement {
 
   /** STOP TASK number. */
   record Stop(int task) implements TaskStatement {}
+
+  private static String where(TimeRange times) {
+    return times.equals(TimeRange.ALL) ? "" : " WHERE " + between(times);
+  }
+
+  private static String between(TimeRange times) {
+    return "time BETWEEN " + times.first() + " AND " + times.last();
+  }
 }

@@ -84,10 +84,10 @@ final class TaskStatements {
   private StatementResult.Rows work(TaskStatement.Run run, ZoneId zone, TaskProgress progress)
       throws StatusException {
     if (run instanceof TaskStatement.VerifyPipe verify) {
-      return verification.verify(verify.name(), zone, progress);
+      return verification.verify(verify.name(), verify.times(), zone, progress);
     }
     if (run instanceof TaskStatement.RepairPipe repair) {
-      return verification.repair(repair.name(), repair.force(), zone, progress);
+      return verification.repair(repair.name(), repair.force(), repair.times(), zone, progress);
     }
     if (run instanceof TaskStatement.FetchPipe history) {
       return fetch.execute(history, progress);

@@ -71,7 +71,7 @@ public final class PipeVerifier {
    */
   public RegionReport verify(VerifiedPipe pipe, RegionAccess region, String database)
       throws StatusException {
-    return within(pipe.scope().selection().times(), pipe, region, database);
+    return within(pipe.times(), pipe, region, database);
   }
 
   Progress progress(Progress.Feeds feeds) {

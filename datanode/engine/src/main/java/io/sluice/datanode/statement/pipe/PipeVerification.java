@@ -15,6 +15,7 @@ import io.sluice.common.sync.repair.CorruptFile;
 import io.sluice.common.thread.Backoff;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TimeBase;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.result.ResultTable;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.routing.RegionAccess;
@@ -63,9 +64,14 @@ public final class PipeVerification {
     this.verifier = verifier;
   }
 
-  public StatementResult.Rows verify(String name, ZoneId zone, TaskProgress task)
+  public StatementResult.Rows verify(String name, TimeRange times, ZoneId zone, TaskProgress task)
       throws StatusException {
-    return table(name, regions.timeBase(zone), task, verifier::verify, difference -> "");
+    return table(
+        name,
+        regions.timeBase(zone),
+        task,
+        (pipe, region, database) -> verifier.verify(pipe.within(times), region, database),
+        difference -> "");
   }
 
   /**
@@ -73,7 +79,8 @@ public final class PipeVerification {
    * repaired files keep their place in the order of writing, so that later writes and deletions by
    * the receiver's own clients stay valid.
    */
-  public StatementResult.Rows repair(String name, boolean force, ZoneId zone, TaskProgress task)
+  public StatementResult.Rows repair(
+      String name, boolean force, TimeRange times, ZoneId zone, TaskProgress task)
       throws StatusException {
     PipeDetailsResp pipe = running(name);
     ResultTable corrupt = table();
@@ -86,7 +93,12 @@ public final class PipeVerification {
     if (!corrupt.empty()) {
       return corrupt.result();
     }
-    return table(name, regions.timeBase(zone), task, verifier::repair, PipeVerification::repaired);
+    return table(
+        name,
+        regions.timeBase(zone),
+        task,
+        (all, region, database) -> verifier.repair(all.within(times), region, database),
+        PipeVerification::repaired);
   }
 
   /** Waits a while for all feeds to connect, so that their positions are those of the receiver. */
