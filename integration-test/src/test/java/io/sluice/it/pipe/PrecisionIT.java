@@ -80,6 +80,10 @@ class PrecisionIT {
         Sql receiver = Sql.at(cloud)) {
       assertThat(sender.table("VERIFY PIPE p").only("Note")).startsWith("equal");
       assertThat(receiver.table("SELECT g FROM root.mill.bearing").rows()).isEqualTo(expected);
+      soon(
+          () ->
+              assertThat(receiver.table("SHOW SENDERS WHERE LastContact > now() - 1h").rows())
+                  .hasSize(1));
     }
   }
 

@@ -328,7 +328,7 @@ final class ReceivingRegion {
               own.stream()
                   .filter(place -> place.key().equals(key))
                   .forEach(place -> times.add(place.time()));
-              refilled.put(key, times.ranges());
+              refilled.put(key, times.ranges(Integer.MAX_VALUE));
             });
     refilled.values().removeIf(List::isEmpty);
     return refilled;

@@ -7,6 +7,7 @@ import io.sluice.common.sync.StoredSeries;
 import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.common.value.Conversions;
 import io.sluice.storage.point.ExactConversion;
+import io.sluice.storage.point.FinerTimes;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
@@ -42,6 +43,7 @@ import java.util.function.Function;
  */
 public final class ChangesetConversion {
   private final LocalRegion region;
+  private final boolean rescaled;
 
   /** Why series cannot be converted. */
   private final Map<SeriesKey, String> reasons = new HashMap<>();
@@ -49,7 +51,9 @@ public final class ChangesetConversion {
   /** The region's definitions of the series that need a conversion. */
   private Map<SeriesKey, SeriesInfo> wanted = Map.of();
 
-  public ChangesetConversion(LocalRegion region) {
+  /** Creates a conversion; {@code rescaled} is that of {@link LogEntry.Received}. */
+  public ChangesetConversion(LocalRegion region, boolean rescaled) {
+    this.rescaled = rescaled;
     this.region = region;
   }
 
@@ -90,6 +94,7 @@ public final class ChangesetConversion {
       SeriesSpec here = device == null ? null : device.spec(sent.spec().measurement());
       if (here != null
           && needsWiderType(here, sent)
+          && !isAmbiguous(sent, here)
           && device.onlyFrom(load.source().clusterId())) {
         var change = new TypeChange(sent.device(), sent.spec(), load.route());
         ApplyResult result = region.propose(new LogEntry.SetDataType(change)).join();
@@ -101,6 +106,10 @@ public final class ChangesetConversion {
     return Optional.empty();
   }
 
+  private boolean isAmbiguous(SeriesInfo sent, SeriesSpec here) {
+    return rescaled && FinerTimes.ambiguous(sent.spec().type(), here.type());
+  }
+
   private static boolean needsWiderType(SeriesSpec here, SeriesInfo sent) {
     return ExactConversion.widens(here.type(), sent.spec().type())
         && !ExactConversion.widens(sent.spec().type(), here.type());
@@ -109,7 +118,8 @@ public final class ChangesetConversion {
   /** Returns the changeset unchanged if it cannot be converted, so that the region rejects it. */
   private LogEntry.LoadPoints convert(LogEntry.LoadPoints load) throws IOException {
     for (SeriesInfo sent : load.series()) {
-      if (!ExactConversion.convertible(sent.spec().type(), definition(sent).spec().type())) {
+      if (!ExactConversion.convertible(sent.spec().type(), definition(sent).spec().type())
+          || isAmbiguous(sent, definition(sent).spec())) {
         reasons.putIfAbsent(sent.key(), mismatch(sent));
       }
     }

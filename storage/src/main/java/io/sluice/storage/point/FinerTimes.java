@@ -52,4 +52,12 @@ public final class FinerTimes {
             point.time(),
             scale.fine().plural());
   }
+
+  /**
+   * Returns whether a value that is converted between two types would be a timestamp in only one of
+   * them. Between precisions, it then has no single meaning.
+   */
+  public static boolean ambiguous(TSDataType sent, TSDataType stored) {
+    return (sent == TSDataType.TIMESTAMP) != (stored == TSDataType.TIMESTAMP);
+  }
 }

@@ -43,8 +43,11 @@ public final class ReceivedChangesets {
     SourceProgress progress = region.image().sourceProgress().get(load.source());
     boolean isNew =
         progress != null && progress.deliveredTo() <= overlap.deliveredTo() && !overlap.repeats();
+    var conversion = new ChangesetConversion(region, received.rescaled());
     try {
-      return isNew ? proposeWhole(load, write) : proposeChecked(load, overlap, write);
+      return isNew
+          ? proposeWhole(load, conversion, write)
+          : proposeChecked(load, overlap, conversion, write);
     } catch (IOException | StatusException e) {
       return CompletableFuture.completedFuture(
           new ApplyResult.Unavailable(
@@ -57,7 +60,7 @@ public final class ReceivedChangesets {
   }
 
   private CompletableFuture<ApplyResult> proposeChecked(
-      LogEntry.LoadChangeset load, Overlap overlap, WriteId write)
+      LogEntry.LoadChangeset load, Overlap overlap, ChangesetConversion conversion, WriteId write)
       throws IOException, StatusException {
     ApplyResult current = region.readBarrier().join();
     if (current instanceof ApplyResult.Applied) {
@@ -78,19 +81,23 @@ public final class ReceivedChangesets {
             image.sourceProgress().get(load.source()), overlap.writtenAfter(), load.set().index());
     if (overlap.repeats() && load instanceof LogEntry.LoadDeletion deletion) {
       try (RegionView view = region.view()) {
-        return region.propose(
-            new RepeatFilter(reader, view, rules).filter(deletion, image.hidden()), write);
+        LogEntry.LoadDeletion late =
+            new RepeatFilter(reader, view, rules).filter(deletion, image.hidden());
+        return late.refilled().isEmpty()
+            ? region.propose(late, write)
+            : region.proposeUnlessEdited(late, view.appliedIndex(), write);
       }
     }
     return overlap.repeats() && rules.mayHavePoints()
-        ? proposeRepeat(load, rules, write)
-        : proposeWhole(load, write);
+        ? proposeRepeat(load, rules, conversion, write)
+        : proposeWhole(load, conversion, write);
   }
 
-  private CompletableFuture<ApplyResult> proposeWhole(LogEntry.LoadChangeset load, WriteId write)
+  private CompletableFuture<ApplyResult> proposeWhole(
+      LogEntry.LoadChangeset load, ChangesetConversion conversion, WriteId write)
       throws IOException {
     return load instanceof LogEntry.LoadPoints points
-        ? new ChangesetConversion(region).propose(points, entry -> region.propose(entry, write))
+        ? conversion.propose(points, entry -> region.propose(entry, write))
         : region.propose(load, write);
   }
 
@@ -103,7 +110,7 @@ public final class ReceivedChangesets {
   }
 
   private CompletableFuture<ApplyResult> proposeRepeat(
-      LogEntry.LoadChangeset load, RepeatRules rules, WriteId write)
+      LogEntry.LoadChangeset load, RepeatRules rules, ChangesetConversion conversion, WriteId write)
       throws IOException, StatusException {
     Optional<LogEntry.LoadPoints> rest;
     long readIndex;
@@ -128,8 +135,7 @@ public final class ReceivedChangesets {
               load.source(), load.via(), load.expect(), load.set(), Deletion.NONE),
           write);
     }
-    return new ChangesetConversion(region)
-        .propose(rest.get(), entry -> proposeUnlessEdited(entry, readIndex, write));
+    return conversion.propose(rest.get(), entry -> proposeUnlessEdited(entry, readIndex, write));
   }
 
   private CompletableFuture<ApplyResult> proposeUnlessEdited(

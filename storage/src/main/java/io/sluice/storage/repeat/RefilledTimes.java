@@ -18,7 +18,7 @@ import java.util.TreeSet;
  * deletion may have followed the repair.
  */
 public final class RefilledTimes {
-  static final int EXACT_POINTS_MAX = 100;
+  private static final int EXACT_POINTS_MAX = 100;
 
   private final DeletedRanges deleted;
   private final TimeRange span;
@@ -56,7 +56,9 @@ public final class RefilledTimes {
     }
   }
 
-  public List<TimeRange> ranges() {
-    return List.copyOf(points.size() <= EXACT_POINTS_MAX ? points : spans.values());
+  /** Returns the ranges, which are single points only if there are at most {@code exactMax}. */
+  public List<TimeRange> ranges(int exactMax) {
+    return List.copyOf(
+        points.size() <= Math.min(exactMax, EXACT_POINTS_MAX) ? points : spans.values());
   }
 }

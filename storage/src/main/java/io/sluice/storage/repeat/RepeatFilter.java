@@ -49,11 +49,15 @@ final class RepeatFilter {
   private static final Logger LOG = LoggerFactory.getLogger("sync.receiver");
   private static final TsFileCutter CUTTER = new ChunkCutter(SealOptions.DEFAULT);
 
+  /** Keeps a late deletion of many series within one log entry. */
+  private static final int EXACT_RANGES_MAX = 100_000;
+
   private final RegionReader reader;
   private final RegionView view;
   private final Predicate<Route> ofSender;
   private final RepeatRules rules;
   private long editedPoints;
+  private int refilledRanges;
 
   RepeatFilter(RegionReader reader, RegionView view, RepeatRules rules) {
     this.reader = reader;
@@ -137,7 +141,9 @@ final class RepeatFilter {
       while (own.next()) {
         refilled.add(own.time());
       }
-      return refilled.ranges();
+      List<TimeRange> ranges = refilled.ranges(EXACT_RANGES_MAX - refilledRanges);
+      refilledRanges += ranges.size();
+      return ranges;
     } catch (StatusException e) {
       // A corrupt file may have points at any of these times.
       LOG.warn("Cannot read {} before a late deletion: {}", series.key().path(), e.getMessage());

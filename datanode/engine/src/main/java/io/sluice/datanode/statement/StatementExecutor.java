@@ -203,7 +203,7 @@ public final class StatementExecutor {
             new SinkMove(ports.configNode(), ports.regions(), ports.sinkProbe()),
             ports.sinkProbe());
     PipeRegions sent = new PipeRegions(ports.configNode(), ports.regions(), ports.received());
-    this.senders = new SenderStatements(ports.configNode(), ports.regions()::features);
+    this.senders = new SenderStatements(ports.configNode(), ports.regions());
     this.joins = new JoinStatements(ports.configNode(), ports.regions(), clock);
     this.receipts = new ReceiptLedger(ports.configNode(), ports.regions()::features);
     this.policies = new RetentionPolicies(regions, receipts);

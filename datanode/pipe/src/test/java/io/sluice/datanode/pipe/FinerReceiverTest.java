@@ -4,10 +4,12 @@ import static io.sluice.storage.region.Writes.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.verify.RowDifference;
 import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.region.TypeChange;
 import io.sluice.storage.region.entry.LogEntry;
 import java.util.List;
 import org.apache.tsfile.enums.TSDataType;
@@ -94,6 +96,31 @@ class FinerReceiverTest extends SelectingClusters {
     assertAtCloud("rpm 1000000", "rpm 2000000");
     assertThat(line(edge).image().quarantine().of(1).toString())
         .contains("the point at time 9300000000000 is out of range for nanoseconds");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aNumberThatBecomesATimestampIsQuarantinedUntilItIsSentWhole(boolean alsoAsFile)
+      throws Exception {
+    run(1);
+    write(edge, "at", 7L, 1);
+    awaitCaughtUp();
+    edge.write(
+        new LogEntry.SetDataType(
+            new TypeChange(DEVICE, spec("at", TSDataType.TIMESTAMP), Route.HERE)),
+        DEVICE);
+    writeTimestampValue(2, 8);
+    if (alsoAsFile) {
+      edge.flush();
+    }
+    assertValuesAtCloud("at 1000000=7");
+    assertThat(line(edge).image().quarantine().of(1)).hasSize(1);
+
+    deleteSeries(cloud, "at");
+    edge.write(new LogEntry.Rejoin(1), DEVICE);
+
+    await().atMost(PATIENCE).until(() -> pointsAtCloud().size() == 2);
+    assertValuesAtCloud("at 1000000=7000000", "at 2000000=8000000");
   }
 
   @Test

@@ -137,7 +137,8 @@ final class EntryBodyReader {
       case RESTRICTED:
         return new LogEntry.Restricted(EntryFields.readPatterns(in), readInner(in));
       case RECEIVED:
-        return new LogEntry.Received(new Overlap(in.getLong(), in.getLong()), readInner(in));
+        return new LogEntry.Received(
+            new Overlap(in.getLong(), in.getLong()), EntryFields.readFlag(in), readInner(in));
       case CHANGE_DEFERRALS:
         return new LogEntry.ChangeDeferrals(in.getLong(), DeferralFields.readChange(in));
       case TRACK_SOURCE:

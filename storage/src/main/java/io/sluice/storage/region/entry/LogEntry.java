@@ -132,8 +132,10 @@ public sealed interface LogEntry {
   /**
    * A {@link LoadChangeset} from a pipe. The leader removes what would undo later changes, and logs
    * only the inner entry (ADR 74).
+   *
+   * @param rescaled whether its timestamps were converted from a coarser precision
    */
-  record Received(Overlap overlap, LogEntry entry) implements LogEntry {}
+  record Received(Overlap overlap, boolean rescaled, LogEntry entry) implements LogEntry {}
 
   /**
    * Begins to record a source's {@link SourceProgress}, or lowers it because the sender was

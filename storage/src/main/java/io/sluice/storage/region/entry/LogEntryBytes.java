@@ -398,6 +398,7 @@ public final class LogEntryBytes {
     } else if (entry instanceof LogEntry.Received received) {
       out.writeLong(received.overlap().deliveredTo());
       out.writeLong(received.overlap().writtenAfter());
+      out.writeBoolean(received.rescaled());
       out.write(encode(received.entry()));
     } else if (entry instanceof LogEntry.TrackSource track) {
       SyncBytes.write(out, track.source());

@@ -57,7 +57,7 @@ record SwingingDoor(double deviation, long shortestMs, long longestMs) {
     double lower = Double.POSITIVE_INFINITY;
     for (int i = count; i <= last; i++) {
       int from = kept[count - 1];
-      double passedMs = (double) points.times()[i] - points.times()[from];
+      double passedMs = between(points, from, i);
       if (passedMs <= shortestMs) {
         continue;
       }
@@ -77,7 +77,7 @@ record SwingingDoor(double deviation, long shortestMs, long longestMs) {
       lower = Math.min(lower, (rise + deviation) / passedMs);
       if (upper >= lower && before > from) {
         kept[count++] = before;
-        passedMs = (double) points.times()[i] - points.times()[before];
+        passedMs = between(points, before, i);
         rise = value(points, i) - value(points, before);
         upper = (rise - deviation) / passedMs;
         lower = (rise + deviation) / passedMs;
@@ -88,6 +88,12 @@ record SwingingDoor(double deviation, long shortestMs, long longestMs) {
       kept[count++] = last;
     }
     return chosen(points, Arrays.copyOf(kept, count));
+  }
+
+  /** Subtracts before it converts, because a double cannot hold a timestamp in nanoseconds. */
+  private static double between(PointBatch points, int earlier, int later) {
+    long ticks = points.times()[later] - points.times()[earlier];
+    return ticks >= 0 ? ticks : (double) points.times()[later] - points.times()[earlier];
   }
 
   private static double value(PointBatch points, int at) {

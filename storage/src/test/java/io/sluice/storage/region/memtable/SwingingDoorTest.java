@@ -58,6 +58,19 @@ class SwingingDoorTest {
   }
 
   @Test
+  void aSpikeOf100NanosecondsStays() {
+    long start = 1_772_000_000_000_000_000L;
+    var spike =
+        new PointBatch(
+            TSDataType.DOUBLE,
+            new long[] {start, start + 100, start + 200},
+            new double[] {0, 1000, 0},
+            3);
+    assertThat(new SwingingDoor(1, 0, Long.MAX_VALUE).kept(Long.MIN_VALUE, spike).count())
+        .isEqualTo(3);
+  }
+
+  @Test
   void aWaveKeepsItsShape() {
     double[] wave = new double[100];
     Arrays.setAll(wave, i -> 10 * Math.sin(Math.toRadians(i)));

@@ -11,7 +11,6 @@ import io.sluice.sql.expression.Expression;
 import io.sluice.sql.expression.Literal;
 import io.sluice.sql.time.TimeContext;
 import java.math.BigDecimal;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -28,12 +27,16 @@ import java.util.stream.Collectors;
 final class SenderFilter {
   private final TimeContext dates;
 
-  private SenderFilter(ZoneId zone) {
-    this.dates = new TimeContext(new TimeBase(zone, TimePrecision.MILLISECOND), 0);
+  /** The unit of parsed dates. The columns are in milliseconds. */
+  private final TimePrecision precision;
+
+  private SenderFilter(TimeBase base) {
+    this.precision = base.precision();
+    this.dates = new TimeContext(new TimeBase(base.zone(), TimePrecision.MILLISECOND), 0);
   }
 
-  static Predicate<SenderInfo> of(Expression where, ZoneId zone) throws StatusException {
-    return where == null ? row -> true : new SenderFilter(zone).rows(where, true);
+  static Predicate<SenderInfo> of(Expression where, TimeBase base) throws StatusException {
+    return where == null ? row -> true : new SenderFilter(base).rows(where, true);
   }
 
   /** Returns the rows for which a condition has the given truth value. */
@@ -126,7 +129,7 @@ final class SenderFilter {
           ? new BigDecimal(number.text())
           : BigDecimal.valueOf(Double.parseDouble(number.text()));
     } else if (time && literal instanceof Literal.Time moment) {
-      return BigDecimal.valueOf(moment.epochMs());
+      return BigDecimal.valueOf(precision.toMs(moment.epochMs()));
     }
     OptionalLong date =
         time && literal instanceof Literal.Text text

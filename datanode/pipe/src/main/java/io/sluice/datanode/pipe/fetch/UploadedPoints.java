@@ -7,6 +7,7 @@ import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
 import io.sluice.common.time.TimeScale;
 import io.sluice.datanode.pipe.incoming.PointPage;
+import io.sluice.datanode.pipe.incoming.RescaledRegion;
 import io.sluice.datanode.pipe.incoming.TsFileSplitter;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.storage.point.ExactConversion;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Stores the points that senders bring for FETCH SENDERS.
@@ -61,6 +63,13 @@ public record UploadedPoints(
         if (!omitted.isEmpty()) {
           return new Frame.Refused(
               Refusal.PRECISION, series.path() + ": " + FinerTimes.reason(omitted.get(0), scale));
+        }
+        Optional<String> objection =
+            scale.isIdentity()
+                ? Optional.empty()
+                : new RescaledRegion(regions.regionOf(series.device())).objection(series);
+        if (objection.isPresent()) {
+          return new Frame.Refused(Refusal.PRECISION, objection.get());
         }
         points.add(series, converted);
       }

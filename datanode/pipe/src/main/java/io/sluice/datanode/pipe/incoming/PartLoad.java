@@ -36,7 +36,9 @@ final class PartLoad {
       Preparation preparation,
       Executor loaders) {
     LogEntry entry =
-        overlap.<LogEntry>map(known -> new LogEntry.Received(known, load)).orElse(load);
+        overlap
+            .<LogEntry>map(known -> new LogEntry.Received(known, /* rescaled= */ false, load))
+            .orElse(load);
     try {
       return CompletableFuture.supplyAsync(() -> proposed(region, entry, preparation), loaders)
           .thenCompose(result -> result)

@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -51,12 +52,23 @@ public final class TsFileSplitter implements ChangesetSplitter {
   private final TsFileCutter cutter;
   private final Path parts;
   private final Executor loaders;
+  private final BooleanSupplier rescaled;
 
   /**
    * @param parts folder for parts, emptied at start
    * @param loaders stage parts and propose them
    */
   public TsFileSplitter(ClusterRegions regions, TsFileCutter cutter, Path parts, Executor loaders) {
+    this(regions, cutter, parts, loaders, () -> false);
+  }
+
+  private TsFileSplitter(
+      ClusterRegions regions,
+      TsFileCutter cutter,
+      Path parts,
+      Executor loaders,
+      BooleanSupplier rescaled) {
+    this.rescaled = rescaled;
     this.regions = regions;
     this.cutter = cutter;
     this.parts = parts;
@@ -90,7 +102,10 @@ public final class TsFileSplitter implements ChangesetSplitter {
 
   @Override
   public ChangesetSplitter convertingTimes(Supplier<TimeScale> scale) {
-    return new ConvertingSplitter(this, parts, scale);
+    return new ConvertingSplitter(
+        new TsFileSplitter(regions, cutter, parts, loaders, () -> !scale.get().isIdentity()),
+        parts,
+        scale);
   }
 
   /**
@@ -323,6 +338,9 @@ public final class TsFileSplitter implements ChangesetSplitter {
   private Dealing dealing(String database) throws TargetUnavailableException {
     try {
       List<RegionAccess> dealt = regions.regions(database);
+      if (rescaled.getAsBoolean()) {
+        dealt = dealt.stream().<RegionAccess>map(RescaledRegion::new).toList();
+      }
       return new Dealing(dealt, regions.catalog().getSeriesSlotNum());
     } catch (StatusException e) {
       throw new TargetUnavailableException("database " + database + ": " + e.getMessage(), e);

@@ -136,10 +136,7 @@ record Cast(ColumnExpression value, TSDataType type, TimeBase timeBase)
   private long timestamp(Column column, int row) {
     return switch (value.type()) {
       case DATE ->
-          timeBase
-              .precision()
-              .nearestTimestamp(
-                  Dates.toDate(column.getInt(row)).atStartOfDay(timeBase.zone()).toInstant());
+          timeBase.timestamp(Dates.toDate(column.getInt(row)).atStartOfDay(timeBase.zone()));
       case TEXT, STRING ->
           new TimeContext(timeBase, 0).date(text(column, row)).orElseGet(() -> whole(column, row));
       default -> whole(column, row);

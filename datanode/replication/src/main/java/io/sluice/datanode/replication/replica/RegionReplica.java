@@ -253,7 +253,7 @@ public final class RegionReplica implements LocalRegion {
 
   @Override
   public CompletableFuture<ApplyResult> proposeUnlessEdited(
-      LogEntry.LoadPoints load, long readIndex, WriteId write) {
+      LogEntry.LoadChangeset load, long readIndex, WriteId write) {
     return propose(load, write, OptionalLong.of(readIndex));
   }
 
