@@ -141,7 +141,9 @@ public final class DataNode implements AutoCloseable {
             users, node.options.clients().sessions(), memory, node.metrics.registry(), node.clock);
     ClientServer clients =
         serveClients(sessions, pipes, serveBoxes(engine.statements(), pipes, senders));
-    LineWriter lines = new LineWriter(node.metrics.registry(), WallClock.SYSTEM, node.clock);
+    LineWriter lines =
+        new LineWriter(
+            node.settings.precision(), node.metrics.registry(), WallClock.SYSTEM, node.clock);
     HistorySampler sampler = new HistorySampler(cluster.nodeId(), regions.host, pipes, node.clock);
     HttpService.start(node, cluster, problems, sessions, lines, sampler, resources);
     MqttStartup.start(node, cluster, sessions, lines, problems, resources);

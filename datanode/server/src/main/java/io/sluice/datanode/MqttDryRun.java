@@ -6,6 +6,7 @@ import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
 import io.sluice.common.file.FileTrouble;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.lineprotocol.LineWriter;
 import io.sluice.datanode.mqtt.payload.Payload;
@@ -21,7 +22,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -71,7 +71,7 @@ public final class MqttDryRun {
       out.accept("The message is ignored.");
       return true;
     }
-    print(payload, out);
+    print(payload, settings.precision(), out);
     if (payload.problem() != null) {
       out.accept(
           (payload.rowCount() == 0 ? "Rejected: " : "Partly rejected: ") + payload.problem());
@@ -91,7 +91,11 @@ public final class MqttDryRun {
     PayloadParser parser =
         MqttStartup.parser(
             settings,
-            new LineWriter(new SimpleMeterRegistry(), WallClock.SYSTEM, MonotonicClock.SYSTEM));
+            new LineWriter(
+                settings.precision(),
+                new SimpleMeterRegistry(),
+                WallClock.SYSTEM,
+                MonotonicClock.SYSTEM));
     if (!SparkplugTopic.isSparkplug(topic)) {
       return parser.parse(topic, message, rules.match(topic).mapping(), () -> ARRIVAL);
     }
@@ -102,7 +106,7 @@ public final class MqttDryRun {
             rules);
   }
 
-  private static void print(Payload payload, Consumer<String> out) {
+  private static void print(Payload payload, TimePrecision precision, Consumer<String> out) {
     Set<String> seen = new HashSet<>();
     BiConsumer<String, String> print =
         (point, value) ->
@@ -112,7 +116,7 @@ public final class MqttDryRun {
       for (int i = 0; i < row.values().size(); i++) {
         if (row.values().get(i) != null) {
           print.accept(
-              point(row.device(), row.measurements().get(i), row.timeMs()),
+              point(row.device(), row.measurements().get(i), row.time(), precision),
               row.types().get(i) + "  " + row.values().get(i));
         }
       }
@@ -120,15 +124,15 @@ public final class MqttDryRun {
     for (TextRow row : payload.texts()) {
       for (int i = 0; i < row.values().size(); i++) {
         print.accept(
-            point(row.device(), row.measurements().get(i), row.timeMs()),
+            point(row.device(), row.measurements().get(i), row.time(), precision),
             "inferred  " + row.values().get(i));
       }
     }
   }
 
-  private static String point(String device, String measurement, long timeMs) {
+  private static String point(
+      String device, String measurement, long time, TimePrecision precision) {
     return "%s.%s  %s"
-        .formatted(
-            device, measurement, timeMs == ARRIVAL ? "arrival" : Instant.ofEpochMilli(timeMs));
+        .formatted(device, measurement, time == ARRIVAL ? "arrival" : precision.instant(time));
   }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.common.node.NodeProblems;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.http.OpenApi;
 import io.sluice.datanode.http.Route;
@@ -39,7 +40,11 @@ class OpenApiTest {
 
   private static List<Route> routes() {
     LineWriter lines =
-        new LineWriter(new SimpleMeterRegistry(), WallClock.SYSTEM, MonotonicClock.SYSTEM);
+        new LineWriter(
+            TimePrecision.MILLISECOND,
+            new SimpleMeterRegistry(),
+            WallClock.SYSTEM,
+            MonotonicClock.SYSTEM);
     return HttpService.routes(
         0,
         lines,

@@ -78,7 +78,8 @@ public final class Engine {
       MeterRegistry registry,
       MonotonicClock clock) {
     return new Sessions(
-        new Sessions.Services(credentials, statements, views, storage, running, limit, memory),
+        new Sessions.Services(
+            credentials, statements, views, storage, running, limit, memory, regions::precision),
         options,
         registry,
         clock);

@@ -6,6 +6,7 @@ import io.sluice.common.rights.Privilege;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.rights.Account;
@@ -105,6 +106,11 @@ public final class Session implements AutoCloseable {
   /** Returns the time zone in which the session reads and shows dates. */
   public ZoneId zone() {
     return zone;
+  }
+
+  /** Returns the unit of all timestamps and TIMESTAMP values that the session reads or writes. */
+  public TimePrecision precision() {
+    return services.precision().get();
   }
 
   /** Changes the time zone for the following statements. */
@@ -246,18 +252,18 @@ public final class Session implements AutoCloseable {
   }
 
   /**
-   * Selects the last point of each series, unless it is older than {@code fromMs}.
+   * Selects the last point of each series, unless it is older than {@code from}.
    *
    * @param paths of series; wildcards are allowed
    * @param timeoutMs as for {@link #execute}
    */
-  public Result selectLast(List<String> paths, long fromMs, long timeoutMs) throws StatusException {
+  public Result selectLast(List<String> paths, long from, long timeoutMs) throws StatusException {
     return run(
         () -> "last points of " + paths,
         timeoutMs,
         memory -> {
           List<PathPattern> patterns = LegalPath.patterns(paths);
-          return authorize(Need.reading(() -> patterns)).queries().last(patterns, fromMs, memory);
+          return authorize(Need.reading(() -> patterns)).queries().last(patterns, from, memory);
         });
   }
 

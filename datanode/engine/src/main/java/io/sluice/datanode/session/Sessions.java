@@ -5,6 +5,7 @@ import io.sluice.common.memory.HeapBudget;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.access.Credentials;
 import io.sluice.datanode.rights.Account;
 import io.sluice.datanode.statement.StatementExecutor;
@@ -16,6 +17,7 @@ import io.sluice.datanode.write.DefaultStorage;
 import io.sluice.storage.read.QueryMemory;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +43,8 @@ public final class Sessions {
       DefaultStorage storage,
       RunningQueries running,
       QueryLimit limit,
-      QueryMemory memory) {}
+      QueryMemory memory,
+      Supplier<TimePrecision> precision) {}
 
   /**
    * The limits of sessions.
@@ -129,6 +132,11 @@ public final class Sessions {
         rejectedWrites.of(account.name(), address),
         onClose,
         clock);
+  }
+
+  /** Returns the unit of the cluster's timestamps. */
+  public TimePrecision precision() {
+    return services.precision().get();
   }
 
   /** Returns the memory for what a protocol builds from a request before it calls a session. */

@@ -10,4 +10,4 @@ import java.util.List;
  * @param values one for each measurement; null for no point
  */
 public record TextRow(
-    String device, boolean aligned, long timeMs, List<String> measurements, List<String> values) {}
+    String device, boolean aligned, long time, List<String> measurements, List<String> values) {}

@@ -15,7 +15,7 @@ import org.apache.tsfile.enums.TSDataType;
 public record TypedRow(
     String device,
     boolean aligned,
-    long timeMs,
+    long time,
     List<String> measurements,
     List<TSDataType> types,
     List<Object> values) {}

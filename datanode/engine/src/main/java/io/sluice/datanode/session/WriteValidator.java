@@ -41,13 +41,13 @@ final class WriteValidator {
         values.add(value);
       }
     }
-    return new LogEntry.Row(device(row.device()), row.aligned(), row.timeMs(), columns, values);
+    return new LogEntry.Row(device(row.device()), row.aligned(), row.time(), columns, values);
   }
 
   UntypedRow validate(TextRow row) throws StatusException {
     List<String> measurements = measurements(row.measurements(), row.values().size(), "values");
     return UntypedRow.ofTexts(
-        device(row.device()), row.aligned(), row.timeMs(), measurements, row.values(), zone.get());
+        device(row.device()), row.aligned(), row.time(), measurements, row.values(), zone.get());
   }
 
   LogEntry.InsertTablet validate(Tablet tablet) throws StatusException {

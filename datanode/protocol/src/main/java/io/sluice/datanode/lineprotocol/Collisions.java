@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Finds points that replace a point with a different timestamp, because both timestamps lie in one
- * millisecond. It compares the lines of a batch with each other and with the latest line that the
- * device has had before; it does not read stored points. Thread-safe.
+ * Finds points that replace a point with a different timestamp, because both timestamps are equal
+ * in the cluster's precision. It compares the lines of a batch with each other and with the latest
+ * line that the device has had before; it does not read stored points. Thread-safe.
  */
 final class Collisions {
   private static final int REMEMBERED_BYTES_MAX = 4 << 20;
@@ -24,9 +24,9 @@ final class Collisions {
           .<String, Stamp>weigher(Collisions::bytes)
           .build();
 
-  private record Stamp(long timeMs, int nanosOfMilli, List<String> fields) {
+  private record Stamp(long time, int droppedNanos, List<String> fields) {
     static Stamp of(Line line) {
-      return new Stamp(line.timeMs, line.nanosOfMilli, line.fields.names());
+      return new Stamp(line.time, line.droppedNanos, line.fields.names());
     }
   }
 
@@ -43,10 +43,10 @@ final class Collisions {
     String device = lines.get(0).device;
     Stamp before = latest.getIfPresent(device);
     boolean ascending = true;
-    long previousMs = before == null ? Long.MIN_VALUE : before.timeMs();
+    long previous = before == null ? Long.MIN_VALUE : before.time();
     for (Line line : lines) {
-      ascending &= line.timeMs > previousMs;
-      previousMs = line.timeMs;
+      ascending &= line.time > previous;
+      previous = line.time;
     }
     latest.put(device, Stamp.of(lines.get(lines.size() - 1)));
     return ascending ? 0 : countSorted(before, lines);
@@ -58,15 +58,15 @@ final class Collisions {
       stamps.add(before);
     }
     lines.forEach(line -> stamps.add(Stamp.of(line)));
-    stamps.sort(Comparator.comparingLong(Stamp::timeMs));
+    stamps.sort(Comparator.comparingLong(Stamp::time));
     int collisions = 0;
     Map<String, Stamp> byField = new HashMap<>();
     for (Stamp stamp : stamps) {
       for (String field : stamp.fields()) {
         Stamp replaced = byField.put(field, stamp);
         if (replaced != null
-            && replaced.timeMs() == stamp.timeMs()
-            && replaced.nanosOfMilli() != stamp.nanosOfMilli()) {
+            && replaced.time() == stamp.time()
+            && replaced.droppedNanos() != stamp.droppedNanos()) {
           collisions++;
         }
       }

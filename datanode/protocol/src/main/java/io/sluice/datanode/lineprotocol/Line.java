@@ -17,10 +17,10 @@ final class Line {
   final int number;
 
   final String device;
-  final long timeMs;
+  final long time;
 
   /** The part of the timestamp that is not stored. */
-  final int nanosOfMilli;
+  final int droppedNanos;
 
   final Fields fields;
 
@@ -33,15 +33,15 @@ final class Line {
   Line(
       int number,
       String device,
-      long timeMs,
-      int nanosOfMilli,
+      long time,
+      int droppedNanos,
       Fields fields,
       long[] numbers,
       Binary[] texts) {
     this.number = number;
     this.device = device;
-    this.timeMs = timeMs;
-    this.nanosOfMilli = nanosOfMilli;
+    this.time = time;
+    this.droppedNanos = droppedNanos;
     this.fields = fields;
     this.numbers = numbers;
     this.texts = texts;
@@ -50,8 +50,7 @@ final class Line {
   TypedRow toRow() {
     Object[] values = new Object[numbers.length];
     Arrays.setAll(values, this::value);
-    return new TypedRow(
-        device, false, timeMs, fields.names(), fields.types(), Arrays.asList(values));
+    return new TypedRow(device, false, time, fields.names(), fields.types(), Arrays.asList(values));
   }
 
   private Object value(int field) {

@@ -1,8 +1,10 @@
 package io.sluice.datanode.lineprotocol;
 
+import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.lineprotocol.LineScanner.MalformedLineException;
 import io.sluice.datanode.session.LogText;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,7 +32,8 @@ final class LineParser {
   private final FieldSet fields;
   private final String prefix;
   private final Precision precision;
-  private final LongSupplier defaultTimeMs;
+  private final TimePrecision stored;
+  private final LongSupplier defaultTime;
   private final Errors errors;
 
   /** The devices of the current batch, by the bytes of their measurement and tags. */
@@ -59,20 +62,24 @@ final class LineParser {
   /**
    * Creates a parser for the first {@code length} bytes of {@code text}.
    *
-   * @param defaultTimeMs the time of lines that have no timestamp
+   * @param precision the unit of the text's timestamps
+   * @param stored the unit to which they are converted, rounding down
+   * @param defaultTime the time of lines that have no timestamp
    */
   LineParser(
       byte[] text,
       int length,
       String prefix,
       Precision precision,
-      LongSupplier defaultTimeMs,
+      TimePrecision stored,
+      LongSupplier defaultTime,
       Errors errors) {
     this.in = new LineScanner(text, length);
     this.fields = new FieldSet(in);
     this.prefix = prefix;
     this.precision = precision;
-    this.defaultTimeMs = defaultTimeMs;
+    this.stored = stored;
+    this.defaultTime = defaultTime;
     this.errors = errors;
   }
 
@@ -141,21 +148,23 @@ final class LineParser {
     fields.parse();
     int fieldsEnd = in.position();
     in.skipBlanks();
-    long timeMs;
-    int nanosOfMilli = 0;
+    long time;
+    int droppedNanos = 0;
     if (in.peek() != '\n' && in.position() > fieldsEnd) {
       int from = in.position();
       in.skipValue();
       long timestamp = in.integer(from, in.position());
       try {
-        timeMs = precision.toMillis(timestamp);
+        Duration sinceEpoch = precision.sinceEpoch(timestamp);
+        time = stored.ticks(sinceEpoch);
+        droppedNanos = sinceEpoch.getNano() - stored.instant(time).getNano();
       } catch (ArithmeticException e) {
-        throw in.malformed(from, in.position(), "is too large for the precision of the request");
+        throw in.malformed(
+            from, in.position(), "is too large for the precision of the request" + rangeOf(stored));
       }
-      nanosOfMilli = precision.nanosOfMilli(timestamp);
       in.skipBlanks();
     } else {
-      timeMs = defaultTimeMs.getAsLong();
+      time = defaultTime.getAsLong();
     }
     int end = in.position();
     if (in.peek() != '\n') {
@@ -168,11 +177,18 @@ final class LineParser {
     return new Line(
         lineNumber,
         device.path,
-        timeMs,
-        nanosOfMilli,
+        time,
+        droppedNanos,
         device.layout.fields,
         fields.numbers(),
         fields.texts());
+  }
+
+  /** Only in nanoseconds can a plausible date be out of range. */
+  private static String rangeOf(TimePrecision stored) {
+    return stored == TimePrecision.NANOSECOND
+        ? ", because this cluster stores nanoseconds, which cover the years 1677 to 2262"
+        : "";
   }
 
   /** Returns the device of a series key, with the layout of the fields that were just parsed. */

@@ -19,7 +19,7 @@ final class LineTablets {
     for (int i = 1; suits && i < lines.size(); i++) {
       Line previous = lines.get(i - 1);
       Line line = lines.get(i);
-      suits = line.timeMs > previous.timeMs && line.fields.equals(previous.fields);
+      suits = line.time > previous.time && line.fields.equals(previous.fields);
     }
     return suits;
   }
@@ -28,7 +28,7 @@ final class LineTablets {
     Line first = lines.get(0);
     List<TSDataType> types = first.fields.types();
     ByteBuffer times = ByteBuffer.allocate(lines.size() * Long.BYTES);
-    lines.forEach(line -> times.putLong(line.timeMs));
+    lines.forEach(line -> times.putLong(line.time));
     int bytes = 0;
     for (int field = 0; field < types.size(); field++) {
       bytes += columnBytes(lines, field, types.get(field));

@@ -6,6 +6,7 @@ import io.sluice.common.net.RefusalLog;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.session.LogText;
 import io.sluice.datanode.session.SessionWriter;
@@ -28,21 +29,30 @@ public final class LineWriter {
   private final Collisions collisions = new Collisions();
   private final Counter writtenLines;
   private final Counter collidedPoints;
+  private final TimePrecision stored;
   private final WallClock wallClock;
   private final RefusalLog logged;
 
   /** Creates the writer and registers its metrics. */
-  public LineWriter(MeterRegistry registry, WallClock wallClock, MonotonicClock clock) {
+  public LineWriter(
+      TimePrecision stored, MeterRegistry registry, WallClock wallClock, MonotonicClock clock) {
     this.writtenLines =
         Counter.builder("sluice.line.protocol.lines")
             .description("Lines of line protocol that were written")
             .register(registry);
     this.collidedPoints =
         Counter.builder("sluice.line.protocol.collisions")
-            .description("Points that replaced another when timestamps were cut to milliseconds")
+            .description(
+                "Points that replaced another when timestamps were cut to " + stored.plural())
             .register(registry);
+    this.stored = stored;
     this.wallClock = wallClock;
     this.logged = new RefusalLog(clock);
+  }
+
+  /** Returns the unit to which timestamps are converted. */
+  public TimePrecision precision() {
+    return stored;
   }
 
   /**
@@ -54,14 +64,15 @@ public final class LineWriter {
   public LineReport write(
       SessionWriter writer, String prefix, Precision precision, byte[] text, int length) {
     LineOutcomes outcomes = new LineOutcomes();
-    long nowMs = wallClock.nowMs();
+    long now = stored.nearestTimestamp(wallClock.now());
     LineParser parser =
         new LineParser(
             text,
             length,
             prefix,
             precision,
-            () -> nowMs,
+            stored,
+            () -> now,
             (number, problem) -> {
               int code = StatusCode.ILLEGAL_PARAMETER;
               writer.reportMalformed(
@@ -90,10 +101,9 @@ public final class LineWriter {
    * Parses a text without writing it, for a caller that writes many short texts together.
    * Collisions are counted and logged.
    *
-   * @param defaultTimeMs asked for each line that has no timestamp
+   * @param defaultTime asked for each line that has no timestamp
    */
-  public LineRows parse(
-      String prefix, Precision precision, byte[] text, LongSupplier defaultTimeMs) {
+  public LineRows parse(String prefix, Precision precision, byte[] text, LongSupplier defaultTime) {
     List<String> problems = new ArrayList<>(1);
     LineParser parser =
         new LineParser(
@@ -101,7 +111,8 @@ public final class LineWriter {
             text.length,
             prefix,
             precision,
-            defaultTimeMs,
+            stored,
+            defaultTime,
             (number, problem) -> {
               if (problems.isEmpty()) {
                 problems.add("line " + number + ": " + problem);
@@ -161,12 +172,10 @@ public final class LineWriter {
       int count = collisions.count(lines);
       if (count > 0 && logged.isNews("collision")) {
         LOG.warn(
-            "{} points of {} replaced other points, because their timestamps differ by less than a"
-                + " millisecond. Add a tag that tells them apart, or send at most one point per"
-                + " millisecond. (logged at most once a minute;"
-                + " sluice_line_protocol_collisions_total counts all)",
+            "{} points of {} replaced other points, because their timestamps are equal in {}, the precision of this cluster. Add a tag that tells them apart, or send fewer points. (logged at most once a minute; sluice_line_protocol_collisions_total counts all)",
             count,
-            LogText.sanitize(lines.get(0).device, LOGGED_CHARS_MAX));
+            LogText.sanitize(lines.get(0).device, LOGGED_CHARS_MAX),
+            stored.plural());
       }
       total += count;
     }

@@ -2,25 +2,25 @@ package io.sluice.datanode.lineprotocol;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 
 /** The unit of the timestamps in a text. */
 public enum Precision {
-  NANOSECONDS(1),
-  MICROSECONDS(1_000),
-  MILLISECONDS(1_000_000),
-  SECONDS(1_000_000_000),
-  MINUTES(60_000_000_000L),
-  HOURS(3_600_000_000_000L),
+  NANOSECONDS(ChronoUnit.NANOS),
+  MICROSECONDS(ChronoUnit.MICROS),
+  MILLISECONDS(ChronoUnit.MILLIS),
+  SECONDS(ChronoUnit.SECONDS),
+  MINUTES(ChronoUnit.MINUTES),
+  HOURS(ChronoUnit.HOURS),
 
   /** For transports that cannot state a unit: see {@link #guess}. */
-  GUESSED(0);
+  GUESSED(null);
 
-  private static final long NANOS_PER_MS = 1_000_000;
+  private final ChronoUnit unit;
 
-  private final long nanos;
-
-  Precision(long nanos) {
-    this.nanos = nanos;
+  Precision(ChronoUnit unit) {
+    this.unit = unit;
   }
 
   /**
@@ -57,23 +57,11 @@ public enum Precision {
     return timestamp >= 100_000_000L && timestamp < 100_000_000_000L ? SECONDS : MILLISECONDS;
   }
 
-  /** Rounds down to milliseconds. Throws {@link ArithmeticException} on overflow. */
-  public long toMillis(long timestamp) {
-    if (this == GUESSED) {
-      return guess(timestamp).toMillis(timestamp);
-    }
-    return nanos < NANOS_PER_MS
-        ? Math.floorDiv(timestamp, NANOS_PER_MS / nanos)
-        : Math.multiplyExact(timestamp, nanos / NANOS_PER_MS);
-  }
-
-  /** Returns the nanoseconds that {@link #toMillis} cuts off. */
-  int nanosOfMilli(long timestamp) {
-    if (this == GUESSED) {
-      return guess(timestamp).nanosOfMilli(timestamp);
-    }
-    return nanos < NANOS_PER_MS
-        ? (int) (Math.floorMod(timestamp, NANOS_PER_MS / nanos) * nanos)
-        : 0;
+  /**
+   * Returns the time since 1970 that a number denotes. Throws {@link ArithmeticException} on
+   * overflow.
+   */
+  public Duration sinceEpoch(long timestamp) {
+    return Duration.of(timestamp, (this == GUESSED ? guess(timestamp) : this).unit);
   }
 }

@@ -8,7 +8,7 @@
  * <p>{@code LineParser} reads the text in batches of limited size. The lines of a batch are grouped
  * by device and written as tablets where they are regular, and as rows otherwise.
  *
- * <p>Invariants: a bad line rejects only itself. Of two values for one series and millisecond, the
+ * <p>Invariants: a bad line rejects only itself. Of two values for one series and timestamp, the
  * one that comes later in the text is kept. Writing a text with timestamps again changes nothing.
  *
  * <p>Never imports Netty or the types of HTTP or MQTT.

@@ -1,11 +1,12 @@
 package io.sluice.datanode.mqtt;
 
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.WallClock;
 import java.util.Arrays;
 
 /**
  * Assigns timestamps to messages that contain none. The timestamps of one topic increase strictly,
- * so that two messages within a millisecond do not overwrite each other. Thread-safe.
+ * so that two messages within one tick of the clock do not overwrite each other. Thread-safe.
  */
 final class ArrivalClock {
   /**
@@ -21,59 +22,65 @@ final class ArrivalClock {
   private static final int SLOTS = 1 << 14;
 
   private final WallClock clock;
-  private final long[] lastMs = new long[SLOTS];
-  private long latestReadingMs;
+  private final TimePrecision precision;
+  private final long[] last = new long[SLOTS];
+  private long latestReading;
 
-  ArrivalClock(WallClock clock) {
+  ArrivalClock(WallClock clock, TimePrecision precision) {
     this.clock = clock;
+    this.precision = precision;
   }
 
   /** Records that a message arrives now. */
   Arrival arrive() {
-    return new Arrival(clock.nowMs());
+    return new Arrival(now());
   }
 
-  private synchronized long next(String topic, long receivedMs) {
-    long nowMs = clock.nowMs();
-    if (nowMs < latestReadingMs - LEAD_MS_MAX) {
-      Arrays.fill(lastMs, 0); // The clock was set back.
-      latestReadingMs = nowMs;
+  private long now() {
+    return precision.nearestTimestamp(clock.now());
+  }
+
+  private synchronized long next(String topic, long received) {
+    long now = now();
+    if (precision.toMs(latestReading - now) > LEAD_MS_MAX) {
+      Arrays.fill(last, 0); // The clock was set back.
+      latestReading = now;
     }
-    latestReadingMs = Math.max(latestReadingMs, nowMs);
+    latestReading = Math.max(latestReading, now);
     int slot = Math.floorMod(topic.hashCode(), SLOTS);
-    lastMs[slot] = Math.max(Math.min(receivedMs, nowMs), lastMs[slot] + 1);
-    return lastMs[slot];
+    last[slot] = Math.max(Math.min(received, now), last[slot] + 1);
+    return last[slot];
   }
 
   /** The arrival of one message. Retries and redeliveries share it, which makes them idempotent. */
   final class Arrival {
-    private final long receivedMs;
+    private final long received;
 
     /** Zero until it is needed. */
-    private volatile long assignedMs;
+    private volatile long assigned;
 
-    private Arrival(long receivedMs) {
-      this.receivedMs = receivedMs;
+    private Arrival(long received) {
+      this.received = received;
     }
 
     /** Returns the message's timestamp. The first call assigns it. */
-    long timeMs(String topic) {
-      if (assignedMs == 0) {
-        assignedMs = next(topic, receivedMs);
+    long time(String topic) {
+      if (assigned == 0) {
+        assigned = next(topic, received);
       }
-      return assignedMs;
+      return assigned;
     }
 
     /** Returns whether a row has needed the timestamp. */
     boolean isAssigned() {
-      return assignedMs != 0;
+      return assigned != 0;
     }
 
     /** Returns how long the acknowledgement must wait to observe {@link #LEAD_MS_MAX}. */
     long delayMs() {
-      return assignedMs == 0
+      return assigned == 0
           ? 0
-          : Math.max(0, Math.min(DELAY_MS_MAX, assignedMs - clock.nowMs() - LEAD_MS_MAX));
+          : Math.max(0, Math.min(DELAY_MS_MAX, precision.toMs(assigned - now()) - LEAD_MS_MAX));
     }
   }
 }

@@ -163,7 +163,7 @@ final class MessageWriter {
             message.topic,
             message.payload,
             rule.mapping(),
-            () -> message.arrival.timeMs(message.topic));
+            () -> message.arrival.time(message.topic));
   }
 
   private SparkplugReader.Effect read(
@@ -176,7 +176,7 @@ final class MessageWriter {
             ByteBuffer.wrap(message.payload),
             oversized(message),
             queued,
-            message.arrival::timeMs),
+            message.arrival::time),
         queued ? message.packetId : 0,
         queued ? 31 * message.topicHash() + message.payloadHash() : 0,
         bytes -> reserve(lease, bytes));

@@ -41,7 +41,7 @@ public final class MqttService implements AutoCloseable {
             new RetainedMessages(),
             new MqttThreads(options.handlers()),
             new InFlightBytes(options.budgetBytes()),
-            new ArrivalClock(wallClock),
+            new ArrivalClock(wallClock, parser.precision()),
             new Redeliveries(),
             new ReplacedReadings(metrics.replacedPoints()),
             new TopicLog(clock),

@@ -33,9 +33,9 @@ final class ReplacedReadings {
           .build();
 
   /** The values of one device at one time, as hash codes by measurement. */
-  private record Moment(long timeMs, Map<String, Long> values) {}
+  private record Moment(long time, Map<String, Long> values) {}
 
-  private record Row(String device, long timeMs, List<String> names, List<?> values) {}
+  private record Row(String device, long time, List<String> names, List<?> values) {}
 
   ReplacedReadings(Counter replacedPoints) {
     this.replacedPoints = replacedPoints;
@@ -52,9 +52,9 @@ final class ReplacedReadings {
     Map<String, List<Row>> devices = new LinkedHashMap<>();
     Stream.concat(
             payload.typed().stream()
-                .map(row -> new Row(row.device(), row.timeMs(), row.measurements(), row.values())),
+                .map(row -> new Row(row.device(), row.time(), row.measurements(), row.values())),
             payload.texts().stream()
-                .map(row -> new Row(row.device(), row.timeMs(), row.measurements(), row.values())))
+                .map(row -> new Row(row.device(), row.time(), row.measurements(), row.values())))
         .forEach(row -> devices.computeIfAbsent(row.device(), first -> new ArrayList<>()).add(row));
     List<SeriesKey> replaced = new ArrayList<>(0);
     devices.forEach(
@@ -69,13 +69,13 @@ final class ReplacedReadings {
 
   /** Adds the replaced series to a list, and returns the latest moment of the rows. */
   private static Moment compare(Moment before, List<Row> rows, List<SeriesKey> replaced) {
-    rows.sort(Comparator.comparingLong(Row::timeMs));
+    rows.sort(Comparator.comparingLong(Row::time));
     Moment current = null;
     Set<String> inMessage = new HashSet<>();
     for (Row row : rows) {
-      if (current == null || current.timeMs() != row.timeMs()) {
-        boolean continues = before != null && before.timeMs() == row.timeMs();
-        current = new Moment(row.timeMs(), new HashMap<>(continues ? before.values() : Map.of()));
+      if (current == null || current.time() != row.time()) {
+        boolean continues = before != null && before.time() == row.time();
+        current = new Moment(row.time(), new HashMap<>(continues ? before.values() : Map.of()));
         inMessage = new HashSet<>();
       }
       for (int i = 0; i < row.names().size(); i++) {

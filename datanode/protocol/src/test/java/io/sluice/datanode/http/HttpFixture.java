@@ -73,7 +73,11 @@ public abstract class HttpFixture {
       List<Route> routes = new ArrayList<>(extraRoutes);
       routes.addAll(new RestApi(ROW_LIMIT).routes());
       LineWriter lines =
-          new LineWriter(cluster.meters, () -> FakeCluster.NOW_MS, MonotonicClock.SYSTEM);
+          new LineWriter(
+              sessions.precision(),
+              cluster.meters,
+              () -> FakeCluster.NOW_MS,
+              MonotonicClock.SYSTEM);
       routes.addAll(new InfluxApi(lines).routes());
       server =
           new HttpServer(

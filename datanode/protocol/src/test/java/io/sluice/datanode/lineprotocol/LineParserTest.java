@@ -3,6 +3,7 @@ package io.sluice.datanode.lineprotocol;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.session.TypedRow;
 import io.sluice.datanode.statement.schema.LegalPath;
 import java.util.ArrayList;
@@ -29,7 +30,14 @@ class LineParserTest {
   private List<Line> parse(byte[] text) {
     errors.clear();
     LineParser parser =
-        new LineParser(text, text.length, "root.db", Precision.NANOSECONDS, () -> 77, errors::put);
+        new LineParser(
+            text,
+            text.length,
+            "root.db",
+            Precision.NANOSECONDS,
+            TimePrecision.MILLISECOND,
+            () -> 77,
+            errors::put);
     List<Line> lines = new ArrayList<>();
     for (List<Line> batch = parser.nextBatch(); !batch.isEmpty(); batch = parser.nextBatch()) {
       assertThat(batch.size()).isLessThanOrEqualTo(LineParser.BATCH_LINES);
@@ -99,7 +107,7 @@ class LineParserTest {
     List<Line> lines = parse("# a \"note\r\n\r\n  m s=\"a\nb\" -1\r\nm  v=1  \r\n");
     assertThat(errors).isEmpty();
     assertThat(lines).map(line -> line.number).containsExactly(3, 5);
-    assertThat(lines).map(line -> line.timeMs).containsExactly(-1L, 77L);
+    assertThat(lines).map(line -> line.time).containsExactly(-1L, 77L);
   }
 
   @Test

@@ -2,19 +2,20 @@ package io.sluice.datanode.mqtt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.time.TimePrecision;
 import org.junit.jupiter.api.Test;
 
 class ArrivalClockTest {
   private static final long START_MS = 1_700_000_000_000L;
 
   private long nowMs = START_MS;
-  private final ArrivalClock clock = new ArrivalClock(() -> nowMs);
+  private final ArrivalClock clock = new ArrivalClock(() -> nowMs, TimePrecision.MILLISECOND);
 
   @Test
   void topicsAdvanceIndependently() {
-    assertThat(clock.arrive().timeMs("a")).isEqualTo(START_MS);
-    assertThat(clock.arrive().timeMs("a")).isEqualTo(START_MS + 1);
-    assertThat(clock.arrive().timeMs("b")).isEqualTo(START_MS);
+    assertThat(clock.arrive().time("a")).isEqualTo(START_MS);
+    assertThat(clock.arrive().time("a")).isEqualTo(START_MS + 1);
+    assertThat(clock.arrive().time("b")).isEqualTo(START_MS);
   }
 
   @Test
@@ -22,7 +23,7 @@ class ArrivalClockTest {
     ArrivalClock.Arrival last = null;
     for (int i = 0; i <= 1_200; i++) {
       last = clock.arrive();
-      assertThat(last.timeMs("a")).isEqualTo(START_MS + i);
+      assertThat(last.time("a")).isEqualTo(START_MS + i);
     }
 
     assertThat(last.delayMs()).isEqualTo(200);
@@ -32,12 +33,24 @@ class ArrivalClockTest {
 
   @Test
   void followsAClockThatIsSetBack() {
-    assertThat(clock.arrive().timeMs("a")).isEqualTo(START_MS);
+    assertThat(clock.arrive().time("a")).isEqualTo(START_MS);
     ArrivalClock.Arrival queued = clock.arrive();
 
     nowMs -= 3_600_000;
 
-    assertThat(queued.timeMs("a")).isEqualTo(nowMs);
-    assertThat(clock.arrive().timeMs("a")).isEqualTo(nowMs + 1);
+    assertThat(queued.time("a")).isEqualTo(nowMs);
+    assertThat(clock.arrive().time("a")).isEqualTo(nowMs + 1);
+  }
+
+  @Test
+  void aBurstInMicrosecondsIsNotHeldBack() {
+    ArrivalClock fine = new ArrivalClock(() -> nowMs, TimePrecision.MICROSECOND);
+    for (int i = 0; i < 10_000; i++) {
+      ArrivalClock.Arrival arrival = fine.arrive();
+      assertThat(arrival.time("a")).isEqualTo(START_MS * 1_000 + i);
+      assertThat(arrival.delayMs()).isZero();
+    }
+    nowMs -= 500;
+    assertThat(fine.arrive().time("a")).isEqualTo(START_MS * 1_000 + 10_000);
   }
 }

@@ -55,7 +55,8 @@ abstract class MqttFixture {
   }
 
   MqttService service(long timeoutMs) throws StatusException {
-    LineWriter lines = new LineWriter(cluster.meters, nowMs::get, elapsedMs::get);
+    LineWriter lines =
+        new LineWriter(sessions.precision(), cluster.meters, nowMs::get, elapsedMs::get);
     return opened(
         new MqttService(
             new MqttOptions(4, MESSAGE_BYTES_MAX, 2L * MESSAGE_BYTES_MAX, timeoutMs),

@@ -7,6 +7,8 @@ import io.sluice.common.rpc.CreateDatabaseReq;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimePrecision;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
 import io.sluice.datanode.routing.ClusterRegions;
@@ -20,6 +22,8 @@ import io.sluice.storage.tsfile.read.CorruptFileException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -30,6 +34,9 @@ import java.util.Set;
 public final class FileLoads {
   /** Suffix of the file that IoTDB keeps beside each TsFile. */
   private static final String RESOURCE = ".resource";
+
+  private static final Instant END_OF_1970 = Instant.parse("1971-01-01T00:00:00Z");
+  private static final Instant END_OF_2000 = Instant.parse("2001-01-01T00:00:00Z");
 
   private final ClusterRegions regions;
   private final ConfigNodeClient configNode;
@@ -91,7 +98,8 @@ public final class FileLoads {
     write(files, deletions, differing, points);
     sources.requireUnchanged();
 
-    if (Objects.requireNonNullElse(statement.deleted(), !installation)) {
+    String warning = warningOfCoarserUnit(check.times(), regions.precision());
+    if (Objects.requireNonNullElse(statement.deleted(), !installation && warning.isEmpty())) {
       for (Path path : files) {
         if (points.storedAllOf(path)) {
           delete(path, deletions);
@@ -102,7 +110,27 @@ public final class FileLoads {
     return sources.summary(points.writtenPoints())
         + (installation && statement.deleted() == null
             ? " The files were kept, because they belong to an IoTDB installation."
-            : "");
+            : "")
+        + warning;
+  }
+
+  /**
+   * A TsFile does not record its precision. Timestamps in a finer unit are rejected as too large.
+   * Those in a coarser one cannot be told from the readings of a clock that was never set.
+   */
+  private static String warningOfCoarserUnit(TimeRange times, TimePrecision precision) {
+    boolean suspect =
+        !times.empty()
+            && precision.instant(times.last()).isBefore(END_OF_1970)
+            && Arrays.stream(TimePrecision.values())
+                .anyMatch(
+                    unit ->
+                        precision.isFinerThan(unit)
+                            && unit.instant(times.last()).isAfter(END_OF_2000));
+    return suspect
+        ? " Warning: all points lie in 1970, because this cluster reads timestamps as %s. If the files have a coarser unit, delete these points and load the files into a cluster with their timestamp_precision."
+            .formatted(precision.plural())
+        : "";
   }
 
   /**

@@ -13,7 +13,10 @@ import io.sluice.datanode.http.Route;
 import io.sluice.datanode.session.Session;
 import java.util.function.BooleanSupplier;
 
-/** Tells a user what they may do, so that the console can hide the rest. Thread-safe. */
+/**
+ * Tells a user what they may do, so that the console can hide the rest, and the unit of timestamps.
+ * Thread-safe.
+ */
 public final class UserAccess {
   private final BooleanSupplier defaultRootPassword;
 
@@ -36,6 +39,7 @@ public final class UserAccess {
         privileges.add(privilege.name());
       }
     }
+    json.put("timestampPrecision", session.precision().word());
     // Other users would learn how to become root.
     if (session.has(Privilege.GRANT_USER_PRIVILEGE)) {
       json.put("defaultRootPassword", defaultRootPassword.getAsBoolean());

@@ -4,6 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimePrecision;
+import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.TimeScale;
 import io.sluice.datanode.http.HttpException;
 import io.sluice.datanode.http.Json;
 import io.sluice.datanode.http.Request;
@@ -22,30 +25,50 @@ final class Grafana {
 
   private Grafana() {}
 
-  /** Runs a panel's query. The request consists of pieces of SQL, which the user has written. */
+  /**
+   * Runs a panel's query. The request consists of pieces of SQL, which the user has written. Its
+   * time range and the timestamps of the response are in milliseconds at every precision.
+   */
   static Response expression(Request request, ApiVersion version)
       throws HttpException, StatusException {
     JsonNode body = Json.parse(request);
     String pathsField = version.field("prefix_path");
     String condition = JsonFields.optionalText(body.path("condition"), "condition");
+    TimeRange timesMs =
+        new TimeRange(
+            timeMs(body, version.field("start_time")), timeMs(body, version.field("end_time")));
+    TimePrecision precision = request.session().precision();
+    TimeRange times = TimeScale.fromMs(precision).toFine(timesMs);
     String sql =
         "select %s from %s where time >= %s and time <= %s%s %s"
             .formatted(
                 String.join(",", JsonFields.texts(body.path("expression"), "expression")),
                 String.join(",", JsonFields.texts(body.path(pathsField), pathsField)),
-                time(body, version.field("start_time")),
-                time(body, version.field("end_time")),
+                times.first(),
+                times.last(),
                 condition.isBlank() ? "" : " and " + condition,
-                JsonFields.optionalText(body.path("control"), "control"));
+                convertWindows(
+                    JsonFields.optionalText(body.path("control"), "control"), timesMs, precision));
     Cursor cursor = Statements.read(request.session(), sql);
-    return QueryResult.read(request, cursor, 0).toResponse(version, true);
+    return QueryResult.read(request, cursor, 0, precision::toMs).toResponse(version, true);
   }
 
-  private static String time(JsonNode body, String field) throws StatusException {
+  /** The data source writes the panel's range into the GROUP BY clauses that it generates. */
+  private static String convertWindows(String control, TimeRange timesMs, TimePrecision precision) {
+    return control.replace(
+        "group by([" + timesMs.first() + "," + timesMs.last() + ")",
+        "group by(["
+            + precision.fromMs(timesMs.first())
+            + ","
+            + precision.fromMs(timesMs.last())
+            + ")");
+  }
+
+  private static long timeMs(JsonNode body, String field) throws StatusException {
     if (!body.path(field).isNumber()) {
       throw JsonFields.invalid(field, "a number");
     }
-    return Long.toString(body.path(field).longValue());
+    return body.path(field).longValue();
   }
 
   /** Returns the first column of a query, as the values of a dashboard variable. */

@@ -13,17 +13,20 @@ import io.sluice.datanode.result.ResultColumn;
 import io.sluice.datanode.session.Cursor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongUnaryOperator;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.read.common.block.TsBlock;
 
 /** The rows of a query in the columnar JSON of the REST API. */
 final class QueryResult {
   private final Cursor cursor;
+  private final LongUnaryOperator shownTime;
   private final JsonColumn timestamps;
   private final List<JsonColumn> values;
   private long rows;
 
-  private QueryResult(Request request, Cursor cursor) {
+  private QueryResult(Request request, Cursor cursor, LongUnaryOperator shownTime) {
+    this.shownTime = shownTime;
     this.cursor = cursor;
     this.timestamps = new JsonColumn(request);
     this.values = cursor.columns().stream().map(column -> new JsonColumn(request)).toList();
@@ -41,7 +44,13 @@ final class QueryResult {
    * @param rowLimit the query fails with status 708 if it has more rows; 0 or less for no limit
    */
   static QueryResult read(Request request, Cursor cursor, int rowLimit) throws StatusException {
-    QueryResult result = new QueryResult(request, cursor);
+    return read(request, cursor, rowLimit, LongUnaryOperator.identity());
+  }
+
+  /** Like {@link #read(Request, Cursor, int)}, and converts the timestamps of the rows. */
+  static QueryResult read(Request request, Cursor cursor, int rowLimit, LongUnaryOperator shownTime)
+      throws StatusException {
+    QueryResult result = new QueryResult(request, cursor, shownTime);
     readBlocks(cursor, block -> result.append(block, rowLimit));
     return result;
   }
@@ -73,7 +82,8 @@ final class QueryResult {
               .formatted(rowLimit));
     }
     if (cursor.withTime()) {
-      timestamps.append(count, row -> Long.toString(block.getTimeByIndex(row)));
+      timestamps.append(
+          count, row -> Long.toString(shownTime.applyAsLong(block.getTimeByIndex(row))));
     }
     for (int i = 0; i < values.size(); i++) {
       ResultColumn described = cursor.columns().get(i);

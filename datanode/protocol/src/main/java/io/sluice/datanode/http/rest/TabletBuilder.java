@@ -21,8 +21,8 @@ final class TabletBuilder {
     this.times = ByteBuffer.allocate(rows * Long.BYTES);
   }
 
-  void addTime(long timeMs) {
-    times.putLong(timeMs);
+  void addTime(long time) {
+    times.putLong(time);
   }
 
   /** Adds one value for each row, in the classes of {@link LogEntry.Row}; null for no point. */

@@ -39,10 +39,11 @@ final class Handshake {
     UUID cluster = clusterId(parameters.getOrDefault("clusterID", sender.address()));
     sender.admit(new ForeignPipe(cluster, PIPE_NAME, 0, ForeignPipe.PRODUCT), user, password);
     String precision = parameters.get(PRECISION);
-    if (!"ms".equals(precision)) {
+    String own = sender.session().precision().word();
+    if (!own.equals(precision)) {
       String cause =
-          "the sender's timestamp_precision is %s, but Sluice supports only ms"
-              .formatted(precision);
+          "the sender's timestamp_precision is %s, but this cluster's is %s. An IoTDB sender needs a receiver with the same precision"
+              .formatted(precision, own);
       sender.refused(PRECISION, cause);
       sender.close();
       throw new StatusException(StatusCode.UNSUPPORTED, cause);

@@ -126,8 +126,8 @@ final class InsertDecoder {
   }
 
   private void readPlanRow(String device) throws StatusException {
-    long timeMs = in.readLong();
-    RowDecoder.readPlanNode(in, device == null ? in.readString() : device, timeMs, out);
+    long time = in.readLong();
+    RowDecoder.readPlanNode(in, device == null ? in.readString() : device, time, out);
   }
 
   /** Skips the positions that the elements had in the client's statement. */

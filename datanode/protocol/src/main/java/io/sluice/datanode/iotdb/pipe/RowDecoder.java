@@ -30,20 +30,20 @@ final class RowDecoder {
   }
 
   /** Reads what follows the timestamp and the device. */
-  static void readPlanNode(WireReader in, String device, long timeMs, Writes out)
+  static void readPlanNode(WireReader in, String device, long time, Writes out)
       throws StatusException {
     RowDecoder row = new RowDecoder(in);
     row.readValues(readNames(in, in.readListSize(), in.readBoolean()));
     in.readBoolean(); // whether the values are untyped, which each of them has told
-    row.addTo(out, device, in.readBoolean(), timeMs);
+    row.addTo(out, device, in.readBoolean(), time);
   }
 
   static void readWalEntry(WireReader in, Writes out) throws StatusException {
-    long timeMs = in.readLong();
+    long time = in.readLong();
     String device = in.readString();
     RowDecoder row = new RowDecoder(in);
     row.readValues(readNames(in, in.readListSize(), true));
-    row.addTo(out, device, in.readBoolean(), timeMs);
+    row.addTo(out, device, in.readBoolean(), time);
   }
 
   /** Reads the measurements of a row or a tablet, as schemas or as bare names. */
@@ -87,12 +87,11 @@ final class RowDecoder {
     };
   }
 
-  private void addTo(Writes out, String device, boolean aligned, long timeMs)
-      throws StatusException {
+  private void addTo(Writes out, String device, boolean aligned, long time) throws StatusException {
     if (texts.isEmpty()) {
-      out.add(new TypedRow(device, aligned, timeMs, measurements, types, values));
+      out.add(new TypedRow(device, aligned, time, measurements, types, values));
     } else if (values.isEmpty()) {
-      out.add(new TextRow(device, aligned, timeMs, measurements, texts));
+      out.add(new TextRow(device, aligned, time, measurements, texts));
     } else {
       throw malformed("a row has both typed and untyped values");
     }

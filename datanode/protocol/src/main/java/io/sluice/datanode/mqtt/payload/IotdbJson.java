@@ -3,6 +3,7 @@ package io.sluice.datanode.mqtt.payload;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.value.Conversions;
 import io.sluice.datanode.session.TextRow;
 import io.sluice.datanode.session.TypedRow;
@@ -27,11 +28,13 @@ final class IotdbJson {
   private final List<TypedRow> typed = new ArrayList<>();
   private final List<TextRow> texts = new ArrayList<>();
   private final List<String> confinement;
+  private final TimePrecision precision;
 
   /** What the rows of one object share. The types are empty if the object declares none. */
   private record Columns(String device, List<String> names, List<TSDataType> types) {}
 
-  private IotdbJson(List<String> confinement) {
+  private IotdbJson(List<String> confinement, TimePrecision precision) {
+    this.precision = precision;
     this.confinement = confinement;
   }
 
@@ -45,16 +48,17 @@ final class IotdbJson {
    *
    * @param confinement the nodes with which every device must begin
    */
-  static Payload read(JsonNode json, List<String> confinement, LongSupplier arrivalMs)
+  static Payload read(
+      JsonNode json, List<String> confinement, TimePrecision precision, LongSupplier arrival)
       throws MalformedPayloadException {
-    IotdbJson reader = new IotdbJson(confinement);
+    IotdbJson reader = new IotdbJson(confinement, precision);
     if (json.isArray()) {
       for (JsonNode element : json) {
         // Without timestamps, two elements for one series would overwrite each other.
         reader.readObject(element, null);
       }
     } else {
-      reader.readObject(json, arrivalMs);
+      reader.readObject(json, arrival);
     }
     if (!reader.typed.isEmpty() && !reader.texts.isEmpty()) {
       throw new MalformedPayloadException(
@@ -63,20 +67,19 @@ final class IotdbJson {
     return new Payload(reader.typed, reader.texts, null);
   }
 
-  private void readObject(JsonNode object, LongSupplier arrivalMs)
-      throws MalformedPayloadException {
+  private void readObject(JsonNode object, LongSupplier arrival) throws MalformedPayloadException {
     Columns columns = columns(object);
     checkConfined(columns.device());
     if (object.hasNonNull("timestamp")) {
-      addRow(columns, timeMs(object.get("timestamp")), object.path("values"));
+      addRow(columns, time(object.get("timestamp")), object.path("values"));
     } else if (object.hasNonNull("timestamps")) {
       JsonNode times = array(object.get("timestamps"), "timestamps");
       JsonNode rows = array(object.path("values"), "values", times.size(), "timestamps");
       for (int i = 0; i < times.size(); i++) {
-        addRow(columns, timeMs(times.get(i)), rows.get(i));
+        addRow(columns, time(times.get(i)), rows.get(i));
       }
-    } else if (arrivalMs != null) {
-      addRow(columns, arrivalMs.getAsLong(), object.path("values"));
+    } else if (arrival != null) {
+      addRow(columns, arrival.getAsLong(), object.path("values"));
     } else {
       throw new MalformedPayloadException(
           "each element of the array needs \"timestamp\" or \"timestamps\"");
@@ -120,7 +123,7 @@ final class IotdbJson {
     return new Columns(Limits.checkPath(object.get("device").textValue()), names, types);
   }
 
-  private void addRow(Columns columns, long timeMs, JsonNode row) throws MalformedPayloadException {
+  private void addRow(Columns columns, long time, JsonNode row) throws MalformedPayloadException {
     array(row, "values", columns.names().size(), "measurements");
     Limits.checkRows(typed.size() + texts.size() + 1);
     if (columns.types().isEmpty()) {
@@ -133,14 +136,14 @@ final class IotdbJson {
           values.add(text(row.get(i)));
         }
       }
-      texts.add(new TextRow(columns.device(), false, timeMs, names, values));
+      texts.add(new TextRow(columns.device(), false, time, names, values));
     } else {
       List<Object> values = new ArrayList<>();
       for (int i = 0; i < row.size(); i++) {
         values.add(row.get(i).isNull() ? null : value(columns.types().get(i), row.get(i)));
       }
       typed.add(
-          new TypedRow(columns.device(), false, timeMs, columns.names(), columns.types(), values));
+          new TypedRow(columns.device(), false, time, columns.names(), columns.types(), values));
     }
   }
 
@@ -163,14 +166,15 @@ final class IotdbJson {
     }
   }
 
-  private static long timeMs(JsonNode json) throws MalformedPayloadException {
+  /** As in IoTDB, a timestamp is in the unit of the cluster. */
+  private long time(JsonNode json) throws MalformedPayloadException {
     try {
       // Python's time.time() * 1000 has a fraction.
       return json.isFloatingPointNumber() && json.canConvertToLong()
           ? json.longValue()
           : Long.parseLong(json.asText());
     } catch (NumberFormatException e) {
-      throw new MalformedPayloadException(json, "a timestamp in milliseconds", e);
+      throw new MalformedPayloadException(json, "a timestamp in " + precision.plural(), e);
     }
   }
 

@@ -1,10 +1,12 @@
 package io.sluice.datanode.mqtt.payload;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.common.time.TimeBase;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.lineprotocol.Precision;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
-import java.time.ZoneId;
+import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
@@ -56,26 +58,36 @@ final class JsonTimestamps {
   /**
    * Converts a date and time, or a number.
    *
-   * @param zone of a text without an offset
+   * @param base has the zone of a text without an offset, and the unit of the result
    */
-  static long toMillis(JsonNode value, ZoneId zone, Precision declared)
+  static long read(JsonNode value, TimeBase base, Precision declared)
       throws MalformedPayloadException {
     String text = value.asText();
     try {
-      if (value.isTextual() && !NUMBER.matcher(text).matches()) {
-        return ZonedDateTime.parse(text.replace(' ', 'T'), ISO_8601.withZone(zone))
-            .toInstant()
-            .toEpochMilli();
-      }
-      BigDecimal number = new BigDecimal(text);
-      long whole = number.toBigInteger().longValueExact();
-      Precision unit = declared == Precision.GUESSED ? Precision.guess(whole) : declared;
-      return unit == Precision.SECONDS
-          ? number.movePointRight(3).toBigInteger().longValueExact()
-          : unit.toMillis(whole);
+      return value.isTextual() && !NUMBER.matcher(text).matches()
+          ? base.timestamp(
+              ZonedDateTime.parse(text.replace(' ', 'T'), ISO_8601.withZone(base.zone())))
+          : ofNumber(new BigDecimal(text), declared, base.precision());
     } catch (DateTimeException | ArithmeticException | NumberFormatException e) {
       throw new MalformedPayloadException(
-          value, "a timestamp. Send the time since 1970 or a text like 2025-06-01T12:00:00Z", e);
+          value,
+          "a timestamp%s. Send the time since 1970 or a text like 2025-06-01T12:00:00Z"
+              .formatted(
+                  e instanceof ArithmeticException && base.precision() != TimePrecision.MILLISECOND
+                      ? " in the range of " + base.precision().plural()
+                      : ""),
+          e);
     }
+  }
+
+  private static long ofNumber(BigDecimal number, Precision declared, TimePrecision stored) {
+    long whole = number.toBigInteger().longValueExact();
+    Precision unit = declared == Precision.GUESSED ? Precision.guess(whole) : declared;
+    BigDecimal fraction = number.subtract(BigDecimal.valueOf(whole));
+    long nanos =
+        fraction.abs().multiply(BigDecimal.valueOf(unit.sinceEpoch(1).toNanos())).longValue();
+    return Math.addExact(
+        stored.ticks(unit.sinceEpoch(whole)),
+        fraction.signum() * stored.ticks(Duration.ofNanos(nanos)));
   }
 }

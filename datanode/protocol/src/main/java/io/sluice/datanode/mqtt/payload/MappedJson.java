@@ -2,10 +2,10 @@ package io.sluice.datanode.mqtt.payload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.sluice.common.time.TimeBase;
 import io.sluice.datanode.lineprotocol.LinePaths;
 import io.sluice.datanode.mqtt.rule.JsonKey;
 import io.sluice.datanode.mqtt.rule.Mapping;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongSupplier;
@@ -24,8 +24,8 @@ final class MappedJson {
   private final List<JsonKey> pathKeys;
   private final TopicPaths paths;
   private final String topic;
-  private final ZoneId zone;
-  private final LongSupplier arrivalMs;
+  private final TimeBase base;
+  private final LongSupplier arrival;
   private final PlainJson values;
 
   MappedJson(
@@ -33,15 +33,17 @@ final class MappedJson {
       Mapping mapping,
       TopicPaths paths,
       String topic,
-      ZoneId nodeZone,
-      LongSupplier arrivalMs) {
+      TimeBase ofNode,
+      LongSupplier arrival) {
     this.message = message;
     this.mapping = mapping;
     this.pathKeys = mapping.path() == null ? List.of() : mapping.path().keys();
     this.paths = paths;
     this.topic = topic;
-    this.zone = Objects.requireNonNullElse(mapping.time().zone(), nodeZone);
-    this.arrivalMs = arrivalMs;
+    this.base =
+        new TimeBase(
+            Objects.requireNonNullElse(mapping.time().zone(), ofNode.zone()), ofNode.precision());
+    this.arrival = arrival;
     this.values = new PlainJson(mapping);
   }
 
@@ -80,24 +82,23 @@ final class MappedJson {
             ? paths.nodes(topic)
             : paths.nodes(mapping.path(), topic, key -> nodeName(reading, key));
     JsonKey timeKey = timeKey(reading);
-    LongSupplier timeMs =
-        timeKey == null ? timeMs(message, timeKey(message)) : timeMs(reading, timeKey);
+    LongSupplier time = timeKey == null ? time(message, timeKey(message)) : time(reading, timeKey);
     pathKeys.forEach(key -> remove(reading, key));
     if (timeKey != null) {
       remove(reading, timeKey);
     }
     List<JsonKey> keys = mapping.valueKeys();
     if (keys.isEmpty()) {
-      values.readAt(reading, path, timeMs);
+      values.readAt(reading, path, time);
     } else if (keys.stream().allMatch(key -> find(reading, key).isMissingNode())) {
       throw new MalformedPayloadException(
           "a reading has none of the keys %s, which the rule's value_keys names".formatted(keys));
     } else if (keys.size() == 1) {
-      values.readAt(find(reading, keys.get(0)), path, timeMs);
+      values.readAt(find(reading, keys.get(0)), path, time);
     } else {
       for (JsonKey key : keys) {
         JsonNode value = find(reading, key);
-        values.readAt(value, value.isValueNode() ? below(path, key) : path, timeMs);
+        values.readAt(value, value.isValueNode() ? below(path, key) : path, time);
       }
     }
   }
@@ -129,12 +130,12 @@ final class MappedJson {
     return customary == null ? null : new JsonKey(List.of(customary));
   }
 
-  private LongSupplier timeMs(JsonNode json, JsonKey key) throws MalformedPayloadException {
+  private LongSupplier time(JsonNode json, JsonKey key) throws MalformedPayloadException {
     if (key == null) {
-      return arrivalMs;
+      return arrival;
     }
-    long timeMs = JsonTimestamps.toMillis(find(json, key), zone, mapping.time().unit());
-    return timeMs < mapping.time().notBeforeMs() ? arrivalMs : () -> timeMs;
+    long time = JsonTimestamps.read(find(json, key), base, mapping.time().unit());
+    return base.precision().toMs(time) < mapping.time().notBeforeMs() ? arrival : () -> time;
   }
 
   private static JsonNode find(JsonNode json, JsonKey key) {

@@ -3,6 +3,8 @@ package io.sluice.datanode.mqtt.payload;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeBase;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.lineprotocol.LineRows;
 import io.sluice.datanode.lineprotocol.LineWriter;
 import io.sluice.datanode.lineprotocol.Precision;
@@ -62,24 +64,29 @@ public final class PayloadParser {
    * Reads a message. An empty payload, which clears a retained message, has no rows.
    *
    * @param mapping of the topic's rule; null to recognize the format
-   * @param arrivalMs asked only if a row has no timestamp
+   * @param arrival asked only if a row has no timestamp
    */
-  public Payload parse(String topic, byte[] payload, Mapping mapping, LongSupplier arrivalMs) {
+  public Payload parse(String topic, byte[] payload, Mapping mapping, LongSupplier arrival) {
     try {
       if (mapping != null) {
-        return read(readValue(payload, mapping), mapping, topic, arrivalMs);
+        return read(readValue(payload, mapping), mapping, topic, arrival);
       }
       if (format == Format.LINE || (format == Format.AUTO && isLineProtocol(payload))) {
-        LineRows rows = lines.parse(paths.linePrefix(topic), Precision.GUESSED, payload, arrivalMs);
+        LineRows rows = lines.parse(paths.linePrefix(topic), Precision.GUESSED, payload, arrival);
         return new Payload(rows.rows(), List.of(), rows.problem());
       }
       JsonNode json = readValue(payload);
       return IotdbJson.matches(json)
-          ? IotdbJson.read(json, paths.confinement(topic), arrivalMs)
-          : read(json, Mapping.DEFAULT, topic, arrivalMs);
+          ? IotdbJson.read(json, paths.confinement(topic), precision(), arrival)
+          : read(json, Mapping.DEFAULT, topic, arrival);
     } catch (MalformedPayloadException e) {
       return Payload.malformed(e.getMessage());
     }
+  }
+
+  /** Returns the unit of the timestamps in rows. */
+  public TimePrecision precision() {
+    return lines.precision();
   }
 
   /** Returns the path of a template that uses no keys of a payload. */
@@ -101,11 +108,12 @@ public final class PayloadParser {
     return bytes;
   }
 
-  private Payload read(JsonNode json, Mapping mapping, String topic, LongSupplier arrivalMs)
+  private Payload read(JsonNode json, Mapping mapping, String topic, LongSupplier arrival)
       throws MalformedPayloadException {
     return json.isMissingNode()
         ? Payload.EMPTY
-        : new MappedJson(json, mapping, paths, topic, zone, arrivalMs).read();
+        : new MappedJson(json, mapping, paths, topic, new TimeBase(zone, precision()), arrival)
+            .read();
   }
 
   /** C programs often send the terminator of their string. */

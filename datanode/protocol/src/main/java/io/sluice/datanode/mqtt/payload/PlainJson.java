@@ -35,18 +35,18 @@ final class PlainJson {
   }
 
   /** Reads the values of a container below a path, or a single value as the series at the path. */
-  void readAt(JsonNode json, List<String> path, LongSupplier timeMs)
+  void readAt(JsonNode json, List<String> path, LongSupplier time)
       throws MalformedPayloadException {
     if (json.isValueNode()) {
       // A series needs a device below root.
       int deviceNodes = Math.max(2, path.size() - 1);
       Row row = new Row();
       row.add(path.size() > 2 ? path.get(deviceNodes) : UNNAMED, json);
-      add(row, String.join(".", path.subList(0, deviceNodes)), timeMs);
+      add(row, String.join(".", path.subList(0, deviceNodes)), time);
     } else {
       String device = String.join(".", path);
       lastDevice = device.equals(lastDevice) ? lastDevice : device;
-      readContainer(json, lastDevice, timeMs);
+      readContainer(json, lastDevice, time);
     }
   }
 
@@ -55,7 +55,7 @@ final class PlainJson {
     return new Payload(rows, List.of(), problem);
   }
 
-  private void readContainer(JsonNode json, String device, LongSupplier timeMs)
+  private void readContainer(JsonNode json, String device, LongSupplier time)
       throws MalformedPayloadException {
     Row row = new Row();
     Iterator<Map.Entry<String, JsonNode>> members = json.properties().iterator();
@@ -63,12 +63,12 @@ final class PlainJson {
       Map.Entry<String, JsonNode> member =
           json.isArray() ? Map.entry(Integer.toString(i), json.get(i)) : members.next();
       try {
-        readMember(member.getKey(), member.getValue(), row, device, timeMs);
+        readMember(member.getKey(), member.getValue(), row, device, time);
       } catch (MalformedPayloadException e) {
         leaveOut(e);
       }
     }
-    add(row, device, timeMs);
+    add(row, device, time);
   }
 
   /** Continues after a part that cannot be read, unless the whole message is too large. */
@@ -78,26 +78,26 @@ final class PlainJson {
   }
 
   /** An empty key adds no level, like an empty level of a topic. */
-  private void readMember(String key, JsonNode value, Row row, String device, LongSupplier timeMs)
+  private void readMember(String key, JsonNode value, Row row, String device, LongSupplier time)
       throws MalformedPayloadException {
     if (mapping.omitted().contains(key)) {
       return;
     }
     String node = key.isEmpty() ? "" : Limits.checkPath(LinePaths.node(key));
     if (value.isContainerNode()) {
-      readContainer(value, key.isEmpty() ? device : Limits.checkPath(device + "." + node), timeMs);
+      readContainer(value, key.isEmpty() ? device : Limits.checkPath(device + "." + node), time);
     } else if (key.isEmpty()) {
       Row own = new Row();
       own.add(UNNAMED, value);
-      add(own, device, timeMs);
+      add(own, device, time);
     } else {
       row.add(node, value);
     }
   }
 
-  private void add(Row row, String device, LongSupplier timeMs) throws MalformedPayloadException {
+  private void add(Row row, String device, LongSupplier time) throws MalformedPayloadException {
     if (!row.names.isEmpty()) {
-      rows.add(new TypedRow(device, false, timeMs.getAsLong(), row.names, row.types, row.values));
+      rows.add(new TypedRow(device, false, time.getAsLong(), row.names, row.types, row.values));
       Limits.checkRows(rows.size());
     }
   }

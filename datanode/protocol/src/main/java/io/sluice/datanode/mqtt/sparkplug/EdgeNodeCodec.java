@@ -124,7 +124,7 @@ final class EdgeNodeCodec {
     writeValue(out, metric.name());
     out.writeUTF(metric.member());
     out.writeInt(metric.datatype());
-    out.writeLong(metric.timeMs());
+    out.writeLong(metric.time());
     out.writeInt(metric.quality());
     writeValue(out, metric.value());
   }

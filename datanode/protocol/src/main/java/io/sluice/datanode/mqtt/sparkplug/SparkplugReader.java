@@ -35,14 +35,14 @@ public final class SparkplugReader {
    *
    * @param unreadable why the payload is not available, or null
    * @param queued whether it has QoS 1
-   * @param arrivalMs returns a timestamp that increases for each edge node
+   * @param arrival returns a timestamp that increases for each edge node
    */
   public record Delivery(
       String topic,
       ByteBuffer payload,
       String unreadable,
       boolean queued,
-      ToLongFunction<String> arrivalMs) {}
+      ToLongFunction<String> arrival) {}
 
   /**
    * What a message leads to.
@@ -74,7 +74,9 @@ public final class SparkplugReader {
   /** The state in which a message is read. */
   record Known(Function<String, EdgeNode> nodes, boolean full, long nowMs) {}
 
-  /** Creates a reader that takes the prefix of its paths from a parser. */
+  /**
+   * Creates a reader that takes the prefix of its paths and the unit of timestamps from a parser.
+   */
   public SparkplugReader(PayloadParser paths, int messageBytesMax) {
     this.paths = paths;
     this.messageBytesMax = messageBytesMax;
@@ -130,7 +132,7 @@ public final class SparkplugReader {
             rule.fixedAliases(),
             known.full(),
             known.nowMs(),
-            () -> delivery.arrivalMs().applyAsLong(id));
+            () -> delivery.arrival().applyAsLong(id));
     Transition.Result result;
     try {
       SparkplugPayload payload = decode(delivery, memory);
@@ -157,7 +159,7 @@ public final class SparkplugReader {
     if (refusal != null) {
       throw new MalformedPayloadException(refusal);
     }
-    return payload;
+    return payload.in(paths.precision());
   }
 
   private Payload rows(String edgeNode, Rule rule, Transition.Result result) {
@@ -165,7 +167,7 @@ public final class SparkplugReader {
     try {
       String path =
           paths.path(ownPath ? rule.mapping().path() : DEFAULT_PATH, birthTopic(edgeNode));
-      return SparkplugRows.of(path, result.points(), result.problem());
+      return SparkplugRows.of(path, result.points(), paths.precision(), result.problem());
     } catch (MalformedPayloadException e) {
       return Payload.malformed(e.getMessage());
     }

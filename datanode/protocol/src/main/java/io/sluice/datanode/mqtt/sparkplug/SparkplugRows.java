@@ -1,5 +1,7 @@
 package io.sluice.datanode.mqtt.sparkplug;
 
+import io.sluice.common.time.TimePrecision;
+import io.sluice.common.time.TimeScale;
 import io.sluice.datanode.lineprotocol.LinePaths;
 import io.sluice.datanode.mqtt.payload.Limits;
 import io.sluice.datanode.mqtt.payload.MalformedPayloadException;
@@ -12,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.tsfile.enums.TSDataType;
 
 /** Groups the points of an edge node into rows. */
 final class SparkplugRows {
@@ -19,15 +22,19 @@ final class SparkplugRows {
   private final Map<Key, Open> open = new HashMap<>();
   private final Map<String, String> devices = new HashMap<>();
 
-  private record Key(String device, long timeMs) {}
+  private final TimeScale scale;
+
+  private record Key(String device, long time) {}
 
   private record Open(TypedRow row, Set<String> names) {}
 
-  private SparkplugRows() {}
+  private SparkplugRows(TimeScale scale) {
+    this.scale = scale;
+  }
 
   /** Returns the rows below the path of the edge node. */
-  static Payload of(String nodePath, List<Point> points, String problem) {
-    SparkplugRows rows = new SparkplugRows();
+  static Payload of(String nodePath, List<Point> points, TimePrecision precision, String problem) {
+    SparkplugRows rows = new SparkplugRows(TimeScale.fromMs(precision));
     String cause = problem;
     for (Point point : points) {
       try {
@@ -40,6 +47,7 @@ final class SparkplugRows {
   }
 
   private void add(String nodePath, Point point) throws MalformedPayloadException {
+    Object value = value(point);
     StringBuilder path = new StringBuilder(nodePath);
     String measurement = null;
     for (String level : (point.device() + "/" + point.name()).split("/", -1)) {
@@ -51,7 +59,7 @@ final class SparkplugRows {
       }
     }
     String device = devices.computeIfAbsent(Limits.checkPath(path.toString()), first -> first);
-    Key key = new Key(device, point.timeMs());
+    Key key = new Key(device, point.time());
     Open row = open.get(key);
     // A row cannot have two values of one series.
     if (row == null || row.names().contains(measurement)) {
@@ -60,7 +68,7 @@ final class SparkplugRows {
               new TypedRow(
                   device,
                   false,
-                  point.timeMs(),
+                  point.time(),
                   new ArrayList<>(2),
                   new ArrayList<>(2),
                   new ArrayList<>(2)),
@@ -71,6 +79,18 @@ final class SparkplugRows {
     row.names().add(measurement);
     row.row().measurements().add(measurement);
     row.row().types().add(point.type());
-    row.row().values().add(point.value());
+    row.row().values().add(value);
+  }
+
+  private Object value(Point point) throws MalformedPayloadException {
+    try {
+      return point.type() == TSDataType.TIMESTAMP
+          ? scale.toFine((Long) point.value())
+          : point.value();
+    } catch (ArithmeticException e) {
+      throw new MalformedPayloadException(
+          "the DateTime of %s is outside the range of %s"
+              .formatted(point.name(), scale.fine().plural()));
+    }
   }
 }

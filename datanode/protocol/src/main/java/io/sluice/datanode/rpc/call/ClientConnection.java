@@ -89,7 +89,7 @@ public final class ClientConnection {
     this.clock = clock;
     this.session = new ClientSession(sessionIds);
     this.sender = sender;
-    this.handler = new ClientRpcHandler(login, sessions.definitions(), session, this, waiting);
+    this.handler = new ClientRpcHandler(login, sessions, session, this, waiting);
     this.processor = new CallProcessor(handler);
   }
 

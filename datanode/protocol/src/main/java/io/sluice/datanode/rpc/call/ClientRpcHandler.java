@@ -5,6 +5,7 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.iotdb.pipe.PipeTransfers;
 import io.sluice.datanode.rpc.call.QueryCalls.Form;
 import io.sluice.datanode.session.SessionSchema;
+import io.sluice.datanode.session.Sessions;
 import io.sluice.datanode.statement.schema.SeriesDefinitions;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -86,13 +87,14 @@ final class ClientRpcHandler implements IClientRPCService.Iface {
    */
   ClientRpcHandler(
       ClientConnection.Login login,
-      SeriesDefinitions definitions,
+      Sessions node,
       ClientSession session,
       ClientConnection connection,
       Executor waiting) {
+    SeriesDefinitions definitions = node.definitions();
     this.session = session;
     this.guard = new CallGuard(session, connection);
-    this.sessions = new SessionCalls(login, session, connection);
+    this.sessions = new SessionCalls(login, session, connection, node::precision);
     this.queries = new QueryCalls(session);
     this.classic = new ClassicCalls(connection, guard);
     this.writes = new WriteCalls(session, definitions, waiting);

@@ -3,6 +3,7 @@ package io.sluice.datanode.rpc.call;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.result.ResultColumn;
 import io.sluice.datanode.session.Cursor;
@@ -96,11 +97,19 @@ final class QueryCalls {
   TSExecuteStatementResp aggregate(TSAggregationQueryReq request, Form form)
       throws StatusException {
     Wishes wishes = new Wishes(request.statementId, request.fetchSize, request.timeout, form);
-    return answer(session.current().execute(select(request), wishes.timeoutMs()), wishes);
+    return answer(
+        session
+            .current()
+            .execute(select(request, session.current().precision()), wishes.timeoutMs()),
+        wishes);
   }
 
-  /** Each path with its aggregate, of windows of time if the request has an interval. */
-  private static String select(TSAggregationQueryReq request) throws StatusException {
+  /**
+   * Each path with its aggregate, of windows of time if the request has an interval. As in IoTDB,
+   * the interval is in the unit of timestamps.
+   */
+  private static String select(TSAggregationQueryReq request, TimePrecision precision)
+      throws StatusException {
     List<PathPattern> paths = LegalPath.patterns(request.paths);
     if (request.aggregations.size() != paths.size()) {
       throw new StatusException(
@@ -113,10 +122,16 @@ final class QueryCalls {
     }
     String select = "SELECT " + columns + " FROM root";
     if (request.isSetInterval()) {
-      long stepMs = request.isSetSlidingStep() ? request.slidingStep : request.interval;
+      long step = request.isSetSlidingStep() ? request.slidingStep : request.interval;
       return select
-          + " GROUP BY ([%d, %d), %dms, %dms)"
-              .formatted(request.startTime, request.endTime, request.interval, stepMs);
+          + " GROUP BY ([%d, %d), %d%s, %d%s)"
+              .formatted(
+                  request.startTime,
+                  request.endTime,
+                  request.interval,
+                  precision.word(),
+                  step,
+                  precision.word());
     }
     StringJoiner times = new StringJoiner(" AND ", " WHERE ", "").setEmptyValue("");
     if (request.isSetStartTime()) {

@@ -36,7 +36,7 @@ final class RecordRequests {
   }
 
   TypedRow row(
-      String device, boolean aligned, long timeMs, List<String> measurements, ByteBuffer values)
+      String device, boolean aligned, long time, List<String> measurements, ByteBuffer values)
       throws StatusException {
     if (values == null) {
       throw illegal("a record without values");
@@ -58,7 +58,7 @@ final class RecordRequests {
     if (in.hasRemaining()) {
       throw illegal(in.remaining() + " bytes follow the values of a record");
     }
-    return new TypedRow(device, aligned, timeMs, measurements, types, row);
+    return new TypedRow(device, aligned, time, measurements, types, row);
   }
 
   /** Returns the common length of the lists. */

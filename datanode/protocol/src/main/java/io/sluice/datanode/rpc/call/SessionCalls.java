@@ -2,11 +2,13 @@ package io.sluice.datanode.rpc.call;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.statement.cluster.ServerVersion;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.apache.iotdb.common.rpc.thrift.TSStatus;
 import org.apache.iotdb.service.rpc.thrift.ServerProperties;
 import org.apache.iotdb.service.rpc.thrift.TSGetTimeZoneResp;
@@ -20,14 +22,20 @@ final class SessionCalls {
   private static final int NO_SUCH_ZONE = 703;
   private static final long NO_SESSION = -1;
   private static final String DIALECT = "sql_dialect";
-  private static final String PRECISION = "ms";
+
   private static final ServerVersion VERSION = ServerVersion.ofBuild();
 
   private final ClientConnection.Login login;
   private final ClientSession session;
   private final ClientConnection connection;
+  private final Supplier<TimePrecision> precision;
 
-  SessionCalls(ClientConnection.Login login, ClientSession session, ClientConnection connection) {
+  SessionCalls(
+      ClientConnection.Login login,
+      ClientSession session,
+      ClientConnection connection,
+      Supplier<TimePrecision> precision) {
+    this.precision = precision;
     this.login = login;
     this.session = session;
     this.connection = connection;
@@ -57,7 +65,7 @@ final class SessionCalls {
         dialect != null);
     TSOpenSessionResp answer = opened(Answers.success());
     answer.setSessionId(session.id());
-    answer.setConfiguration(Map.of("timestamp_precision", PRECISION));
+    answer.setConfiguration(Map.of("timestamp_precision", precision.get().word()));
     return answer;
   }
 
@@ -94,7 +102,7 @@ final class SessionCalls {
 
   ServerProperties properties() {
     ServerProperties properties =
-        new ServerProperties(VERSION.version(), List.of("count"), PRECISION, 0);
+        new ServerProperties(VERSION.version(), List.of("count"), precision.get().word(), 0);
     properties.setBuildInfo(VERSION.build());
     // Senders tell Sluice from IoTDB by the empty logo.
     properties.setLogo("");

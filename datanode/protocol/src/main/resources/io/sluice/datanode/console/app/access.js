@@ -1,13 +1,18 @@
 /** @file Knows what the user may do. This only hides controls; the node checks every request. */
+import { setPrecision } from "../sql/timestamps.js";
 import { fetchAccess } from "./api.js";
 
 /** @type {string[]} */
 let granted = [];
 
-/** @param {AbortSignal} signal */
+/**
+ * Also learns the precision of timestamps. No page is shown before this has succeeded.
+ * @param {AbortSignal} signal
+ */
 export async function loadAccess(signal) {
   const access = await fetchAccess(signal);
   granted = access.privileges;
+  setPrecision(access.timestampPrecision);
   return access;
 }
 

@@ -145,7 +145,13 @@ export function fetchHistory(pipe, signal) {
 }
 
 /**
- * @typedef {{privileges: string[], defaultRootPassword?: boolean}} Access
+ * @typedef {object} Access
+ * @property {string[]} privileges
+ * @property {import("../sql/timestamps.js").Precision} timestampPrecision
+ * @property {boolean} [defaultRootPassword]
+ */
+
+/**
  * @param {AbortSignal} signal
  * @returns {Promise<Access>}
  */

@@ -2,6 +2,7 @@
 import { execute } from "../app/api.js";
 import { downloadCsv } from "../query/csv.js";
 import { quoteSuffix } from "../sql/quote.js";
+import { timeCondition } from "../sql/timestamps.js";
 import { showMessage } from "../ui/dialog.js";
 
 import { formatCount } from "../ui/format.js";
@@ -14,10 +15,10 @@ const VALUES_MAX = 500_000;
  * @param {string[]} paths at least one
  * @param {import("../ui/chart.js").Interval} interval both ends are included
  */
-export async function downloadPoints(paths, { from, to }) {
+export async function downloadPoints(paths, interval) {
   try {
     const result = await execute(
-      `SELECT ${paths.map(quoteSuffix).join(", ")} FROM root WHERE time >= ${from} AND time <= ${to}`,
+      `SELECT ${paths.map(quoteSuffix).join(", ")} FROM root WHERE ${timeCondition(interval)}`,
       { rowLimit: Math.min(ROWS_MAX, Math.floor(VALUES_MAX / paths.length)) },
     );
     downloadCsv(result, "series");

@@ -6,16 +6,17 @@
  */
 import { execute } from "../app/api.js";
 import { quoteSuffix } from "../sql/quote.js";
+import { durationText, fromMs, toMs } from "../sql/timestamps.js";
 
 /**
  * The points of one bucket. The values are text, to keep the precision of 64-bit integers.
- * @typedef {{time: number, start: number, count: number, min: string, max: string}} Bucket
+ * @typedef {{time: number, timestamp: string, start: number, count: number, min: string, max: string}} Bucket
  */
 
-const BUCKETS = 1000;
+const BUCKETS = 1000n;
 
 /**
- * Returns the buckets that have points. A bucket's time is that of its first point.
+ * Returns the buckets that have points. A bucket's time, in milliseconds, and its timestamp are those of its first point.
  * @param {string} path
  * @param {string} type
  * @param {import("../ui/chart.js").Interval} interval both ends are included
@@ -25,29 +26,32 @@ const BUCKETS = 1000;
 export async function loadBuckets(path, type, { from, to }, signal) {
   const series = quoteSuffix(path);
   const value = type === "BOOLEAN" ? `cast(${series} AS INT32)` : series;
-  const step = Math.max(1, Math.ceil((to - from) / BUCKETS));
+  const first = fromMs(from);
+  const step = (fromMs(to) - first + BUCKETS - 1n) / BUCKETS || 1n;
   // Buckets keep their boundaries while a live interval moves, so that the line does not flicker.
-  const start = Math.floor(from / step) * step;
+  const start = first - (((first % step) + step) % step);
   const { rows } = await execute(
     `SELECT min_time(${series}), count(${series}), min_value(${value}), max_value(${value}) FROM root` +
-      ` WHERE time >= ${from} GROUP BY ([${start}, ${to + 1}), ${step}ms)`,
+      ` WHERE time >= ${first} GROUP BY ([${start}, ${fromMs(to + 1)}), ${durationText(step)})`,
     { signal },
   );
   return rows.flatMap(([bucket, time, count, min, max]) =>
-    min && max
-      ? [{ time: Number(time), start: Number(bucket), count: Number(count), min, max }]
+    bucket && time && min && max
+      ? [{ time: toMs(time), timestamp: time, start: toMs(bucket), count: Number(count), min, max }]
       : [],
   );
 }
 
 /**
- * Returns the times of the first and the last point of the given series, or null if they have none.
+ * Returns the whole milliseconds around the first and the last point of the given series, or null if they have none.
  * @param {string[]} paths
  * @param {AbortSignal} signal
  */
 export async function loadExtent(paths, signal) {
   const calls = paths.map(quoteSuffix).map((series) => `min_time(${series}), max_time(${series})`);
   const { rows } = await execute(`SELECT ${calls.join(", ")} FROM root`, { signal });
-  const times = (rows[0] ?? []).filter((time) => time !== null).map(Number);
-  return times.length === 0 ? null : { from: Math.min(...times), to: Math.max(...times) };
+  const times = (rows[0] ?? []).filter((time) => time !== null).map(toMs);
+  return times.length === 0
+    ? null
+    : { from: Math.floor(Math.min(...times)), to: Math.ceil(Math.max(...times)) };
 }

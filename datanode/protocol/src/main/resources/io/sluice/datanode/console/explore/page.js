@@ -2,6 +2,7 @@
 import { saveParameters } from "../app/route.js";
 import { isPlottable } from "../query/values.js";
 import { splitPath } from "../sql/quote.js";
+import { toMs } from "../sql/timestamps.js";
 import { button, pageHeader, segments } from "../ui/controls.js";
 import { h, render } from "../ui/dom.js";
 import { Poller } from "../ui/poller.js";
@@ -71,7 +72,7 @@ export function explorePage(parameters, signal) {
     const now = await selection.load(request);
     const recentMs = PRESETS.get(RECENT) ?? 0;
     const isRecent = selection.series.every(
-      ({ last }) => !last || Math.abs(now - Number(last.time)) < recentMs,
+      ({ last }) => !last || Math.abs(now - toMs(last.time)) < recentMs,
     );
     const range = chosen ?? (isRecent ? RECENT : ALL);
     const shown = await resolve(range, selection.readablePaths, now, request);

@@ -2,11 +2,12 @@
 import { execute } from "../app/api.js";
 import { isPlottable, plotValue } from "../query/values.js";
 import { quoteSuffix, splitPath } from "../sql/quote.js";
+import { timeCondition, toMs } from "../sql/timestamps.js";
 import { alignSeries } from "../ui/align.js";
 import { Chart, swatch } from "../ui/chart.js";
 import { iconButton } from "../ui/controls.js";
 import { h, render } from "../ui/dom.js";
-import { formatAge, formatElapsed, formatTime, formatValue, plural } from "../ui/format.js";
+import { formatAge, formatElapsed, formatTimestamp, formatValue, plural } from "../ui/format.js";
 import { errorNotice, loadingState } from "../ui/states.js";
 import { Table } from "../ui/table.js";
 import { loadBuckets } from "./downsample.js";
@@ -115,10 +116,10 @@ export class SeriesPanel {
       h("span", { class: "tag" }, last?.type),
       h(
         "span",
-        { class: "last", title: last && `${last.value} at ${formatTime(last.time)}` },
+        { class: "last", title: last && `${last.value} at ${formatTimestamp(last.time)}` },
         last && [
           h("strong", { class: "truncate" }, valueText(series, last.value, last.value)),
-          this.#now > 0 && h("span", { class: "muted" }, formatAge(this.#now - Number(last.time))),
+          this.#now > 0 && h("span", { class: "muted" }, formatAge(this.#now - toMs(last.time))),
         ],
       ),
       this.#closeButton(path),
@@ -153,7 +154,8 @@ export class SeriesPanel {
     const lines = all.map((series, i) =>
       toLine(series, isOverlay ? shortName(series) : "", aligned[i] ?? []),
     );
-    this.#chart.draw(times, lines, interval);
+    const timestamps = new Map(loaded.flat().map(({ time, timestamp }) => [time, timestamp]));
+    this.#chart.draw(times, lines, interval, timestamps);
     render(
       this.#legend,
       isOverlay && all.map((series, i) => this.#legendEntry(series, loaded[i] ?? [])),
@@ -183,9 +185,9 @@ export class SeriesPanel {
    * @param {Interval} interval
    * @param {AbortSignal} signal
    */
-  async #list(path, { from, to }, signal) {
+  async #list(path, interval, signal) {
     const { rows } = await execute(
-      `SELECT ${quoteSuffix(path)} FROM root WHERE time >= ${from} AND time <= ${to}` +
+      `SELECT ${quoteSuffix(path)} FROM root WHERE ${timeCondition(interval)}` +
         ` ORDER BY time DESC LIMIT ${LISTED_POINTS_MAX}`,
       { signal },
     );
@@ -193,7 +195,7 @@ export class SeriesPanel {
     const table = new Table({
       label: path,
       columns: [
-        { title: "Time", style: "muted", cell: ([time]) => formatTime(time ?? "") },
+        { title: "Time", style: "muted", cell: ([time]) => formatTimestamp(time ?? "") },
         { title: "Value", style: "wide", cell: ([, value]) => h("span", { title: value }, value) },
       ],
       redraw: () => {},

@@ -3,7 +3,7 @@ import { ifForbidden } from "../app/api.js";
 import { swatch } from "../ui/chart.js";
 import { button, iconButton, searchField } from "../ui/controls.js";
 import { h, render } from "../ui/dom.js";
-import { formatTime, formatValue } from "../ui/format.js";
+import { formatTimestamp, formatValue } from "../ui/format.js";
 import { icon } from "../ui/icons.js";
 import { Poller } from "../ui/poller.js";
 import { emptyState, pollerState } from "../ui/states.js";
@@ -143,7 +143,7 @@ export class SeriesTree {
         "aria-expanded": kind === "branch" && String(expanded),
         "aria-selected": kind === "series" && String(color !== undefined),
         tabindex: keyOf(row) === this.#current ? 0 : -1,
-        title: last ? `${path}\n${last.type}, last point at ${formatTime(last.time)}` : path,
+        title: last ? `${path}\n${last.type}, last point at ${formatTimestamp(last.time)}` : path,
         onclick: () => this.#activate(row),
         onfocus: () => this.#makeCurrent(row),
       },

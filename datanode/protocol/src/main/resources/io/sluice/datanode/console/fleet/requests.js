@@ -3,6 +3,7 @@ import { may } from "../app/access.js";
 import { execute } from "../app/api.js";
 import { parseTypedRange, TYPED_RANGE_HELP } from "../explore/typed-range.js";
 import { quotePattern } from "../sql/quote.js";
+import { timeCondition } from "../sql/timestamps.js";
 import { badge, button, field } from "../ui/controls.js";
 import { confirmAction, openForm } from "../ui/dialog.js";
 import { h } from "../ui/dom.js";
@@ -157,7 +158,7 @@ function fetchData(sender, onSent) {
       if (!times) {
         throw new Error(TYPED_RANGE_HELP);
       }
-      const query = `SELECT ** FROM ${quotePattern(path.value.trim())} WHERE time >= ${times.from} AND time <= ${times.to}`;
+      const query = `SELECT ** FROM ${quotePattern(path.value.trim())} WHERE ${timeCondition(times)}`;
       await target.send(`FETCH SENDERS ${target.quoted()} FROM (${query})`, onSent);
     },
   });

@@ -1,4 +1,5 @@
 /** @file Converts a result to CSV that is safe to open in a spreadsheet. */
+import { splitTimestamp } from "../sql/timestamps.js";
 import { isNumeric } from "./values.js";
 
 /** Tells spreadsheets that the file is UTF-8. */
@@ -23,8 +24,9 @@ function valueField(value, type) {
     return "";
   }
   if (type === "TIMESTAMP") {
-    const date = new Date(Number(value));
-    return Number.isNaN(date.getTime()) ? value : date.toISOString();
+    const { ms, digits } = splitTimestamp(value);
+    const date = new Date(ms);
+    return Number.isNaN(date.getTime()) ? value : date.toISOString().replace("Z", `${digits}Z`);
   }
   return (isNumeric(type) && /^-?\d/.test(value)) || type === "BOOLEAN" ? value : textField(value);
 }

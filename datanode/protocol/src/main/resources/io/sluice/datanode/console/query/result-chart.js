@@ -1,12 +1,16 @@
 /** @file Shows the numeric columns of a result over time. */
 import { loadUnit } from "../explore/catalog.js";
 import { splitPath } from "../sql/quote.js";
+import { toMs } from "../sql/timestamps.js";
 import { alignSeries } from "../ui/align.js";
 import { Chart, COLORS, swatch } from "../ui/chart.js";
 import { h } from "../ui/dom.js";
 import { formatValue } from "../ui/format.js";
 import { emptyState } from "../ui/states.js";
 import { isPlottable, plotValue } from "./values.js";
+
+/** Points that are further apart have a window between them. The margin allows for rounded times. */
+const GAP_WINDOWS = 1.5;
 
 /** A series, or an aggregate of one whose result has the unit of the series. */
 const SERIES_COLUMN =
@@ -18,12 +22,10 @@ const SERIES_COLUMN =
  */
 export function resultChart({ columns, rows }, signal) {
   const plottable = [...columns.entries()].filter(([, { type }]) => isPlottable(type));
-  const sorted = rows.toSorted(([a], [b]) => Number(a) - Number(b));
-  const rowTimes = sorted.map(([time]) => Number(time));
   if (
     columns[0]?.type !== "TIMESTAMP" ||
     plottable.length === 0 ||
-    new Set(rowTimes).size < rowTimes.length
+    new Set(rows.map(([time]) => time)).size < rows.length
   ) {
     return emptyState(
       "explore",
@@ -32,28 +34,38 @@ export function resultChart({ columns, rows }, signal) {
     );
   }
   const drawn = plottable.slice(0, COLORS);
-  const distances = new Set(rowTimes.slice(1).map((time, i) => time - (rowTimes[i] ?? 0)));
+  const sorted = rows
+    .map((row) => ({ row, ticks: BigInt(row[0] ?? 0), time: toMs(row[0] ?? 0n) }))
+    .sort((a, b) => Number(a.ticks - b.ticks));
+  const timestamps = new Map(sorted.map(({ time, ticks }) => [time, String(ticks)]));
+  const distances = new Set(
+    sorted.slice(1).map(({ ticks }, i) => ticks - (sorted[i]?.ticks ?? 0n)),
+  );
   // Each null of GROUP BY is a gap. A raw series is also null in the rows of other series.
   const isWindows =
     distances.size === 1 && drawn.every(([, { name }]) => !name.startsWith("root."));
   const { times, aligned } = alignSeries(
     drawn.map(([column]) =>
-      sorted.flatMap((row) => (row[column] ? [{ time: Number(row[0]), text: row[column] }] : [])),
+      sorted.flatMap(({ row, time }) => (row[column] ? [{ time, text: row[column] }] : [])),
     ),
-    isWindows ? [...distances][0] : undefined,
+    isWindows ? GAP_WINDOWS * toMs([...distances][0] ?? 0n) : undefined,
   );
-  const [first = 0, last = 0] = [rowTimes[0], rowTimes.at(-1)];
+  const first = Math.floor(sorted[0]?.time ?? 0);
+  const last = Math.ceil(sorted.at(-1)?.time ?? 0);
   const whole = first < last ? { from: first, to: last } : { from: first - 1000, to: last + 1000 };
   /** @type {import("../ui/chart.js").Line[]} */
   let lines = [];
   const chart = new Chart(
-    { label: "Chart of the result", onZoom: (zoomed) => chart.draw(times, lines, zoomed ?? whole) },
+    {
+      label: "Chart of the result",
+      onZoom: (zoomed) => chart.draw(times, lines, zoomed ?? whole, timestamps),
+    },
     signal,
   );
   Promise.all(drawn.map(([, column], i) => toLine(column, i, aligned[i] ?? [], signal))).then(
     (loaded) => {
       lines = loaded;
-      chart.draw(times, lines, whole);
+      chart.draw(times, lines, whole, timestamps);
     },
     () => {},
   );

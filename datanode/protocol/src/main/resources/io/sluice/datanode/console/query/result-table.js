@@ -1,6 +1,6 @@
 /** @file Shows any result as a table. */
 import { h, render } from "../ui/dom.js";
-import { formatCount, formatTime, formatValue } from "../ui/format.js";
+import { formatCount, formatTimestamp, formatValue } from "../ui/format.js";
 import { Table } from "../ui/table.js";
 import { isNumeric } from "./values.js";
 
@@ -51,6 +51,6 @@ function cell(value, type) {
   if (value === null) {
     return h("span", { class: "null" }, "null");
   }
-  const shown = type === "TIMESTAMP" ? formatTime(value) : formatValue(value, type);
+  const shown = type === "TIMESTAMP" ? formatTimestamp(value) : formatValue(value, type);
   return shown === value ? value : h("span", { title: value }, shown);
 }

@@ -2,7 +2,7 @@
 import { THEME_CHANGED } from "../app/theme.js";
 import uPlot from "../lib/uplot.js";
 import { h, render } from "./dom.js";
-import { formatTime } from "./format.js";
+import { formatTime, formatTimestamp } from "./format.js";
 
 /**
  * @typedef {{from: number, to: number}} Interval Milliseconds since 1970.
@@ -76,6 +76,8 @@ export class Chart {
   #lines = [];
   /** @type {Interval} */
   #interval = { from: 0, to: 1 };
+  /** @type {Map<number, string>} */
+  #timestamps = new Map();
 
   /**
    * @param {ChartOptions} options
@@ -97,8 +99,9 @@ export class Chart {
    * @param {number[]} times ascending
    * @param {Line[]} given
    * @param {Interval} interval the part of the time axis to show
+   * @param {Map<number, string>} [timestamps] the exact ones for which the times stand
    */
-  draw(times, given, interval) {
+  draw(times, given, interval, timestamps = new Map()) {
     const quantities = new Set(
       given.filter(({ unit, binary }) => !unit && !binary).map(({ quantity }) => quantity),
     );
@@ -110,6 +113,7 @@ export class Chart {
     }
     this.#lines = lines;
     this.#interval = interval;
+    this.#timestamps = timestamps;
     /** @type {uPlot.AlignedData} */
     const data = [
       times,
@@ -220,9 +224,10 @@ export class Chart {
     if (omitted > 0) {
       entries.sort((a, b) => a.distance - b.distance).splice(TOOLTIP_LINES_MAX);
     }
+    const timestamp = this.#timestamps.get(time);
     render(
       this.#tooltip,
-      h("time", {}, formatTime(Math.floor(time))),
+      h("time", {}, timestamp ? formatTimestamp(timestamp) : formatTime(Math.floor(time))),
       entries.map(({ line: { color, label, text }, at }) =>
         h("div", {}, swatch(color), h("span", {}, label), h("strong", {}, text(at))),
       ),

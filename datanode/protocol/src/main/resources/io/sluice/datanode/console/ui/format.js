@@ -1,4 +1,5 @@
 /** @file Formats numbers, sizes and times for display. An unknown value is shown as a dash. */
+import { splitTimestamp } from "../sql/timestamps.js";
 
 /** @typedef {number | null | undefined} Amount */
 
@@ -92,16 +93,25 @@ export function formatElapsed(ms) {
 }
 
 /**
- * Formats a timestamp in the browser's time zone, as in `2026-03-01 08:00:00.250`. A timestamp that is
+ * Formats a time in the browser's time zone, as in `2026-03-01 08:00:00.250`. A time that is
  * outside the calendar remains a number.
- * @param {number | string} timestamp milliseconds since 1970
+ * @param {number} ms since 1970
  */
-export function formatTime(timestamp) {
-  const ms = Number(timestamp);
+export function formatTime(ms) {
   const local = new Date(ms - new Date(ms).getTimezoneOffset() * 60_000);
   return Number.isNaN(local.getTime())
-    ? String(timestamp)
+    ? String(ms)
     : local.toISOString().replace("T", " ").replace("Z", "");
+}
+
+/**
+ * Like {@link formatTime}, for a timestamp of a result, with all digits of the cluster's precision.
+ * @param {string} timestamp
+ */
+export function formatTimestamp(timestamp) {
+  const { ms, digits } = splitTimestamp(timestamp);
+  const shown = formatTime(ms);
+  return shown === String(ms) ? timestamp : shown + digits;
 }
 
 /**

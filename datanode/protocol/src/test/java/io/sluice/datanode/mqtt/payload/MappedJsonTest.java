@@ -3,6 +3,7 @@ package io.sluice.datanode.mqtt.payload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.lineprotocol.LineWriter;
 import io.sluice.datanode.mqtt.rule.Rule;
 import io.sluice.datanode.mqtt.rule.Rules;
@@ -21,7 +22,8 @@ class MappedJsonTest {
   private List<String> points(String settings, String message) throws Exception {
     String topic = "a/b//c d";
     Rule rule = Rules.parse("[a/#]\n" + settings.replace(';', '\n')).match(topic);
-    LineWriter lines = new LineWriter(new SimpleMeterRegistry(), () -> 0, () -> 0);
+    LineWriter lines =
+        new LineWriter(TimePrecision.MILLISECOND, new SimpleMeterRegistry(), () -> 0, () -> 0);
     Payload payload =
         new PayloadParser(PayloadParser.Format.AUTO, "root.site", true, ZoneOffset.UTC, lines)
             .parse(
@@ -37,7 +39,7 @@ class MappedJsonTest {
             "%s @%d %s %s"
                 .formatted(
                     LegalPath.of(row.device() + "." + row.measurements().get(i)),
-                    row.timeMs(),
+                    row.time(),
                     row.types().get(i),
                     row.values().get(i)));
       }

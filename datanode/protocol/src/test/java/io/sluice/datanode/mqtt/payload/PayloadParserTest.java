@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.lineprotocol.LineWriter;
 import io.sluice.datanode.mqtt.payload.PayloadParser.Format;
 import io.sluice.datanode.session.TextRow;
@@ -21,7 +22,7 @@ class PayloadParserTest {
   private static final long ARRIVAL_MS = 99;
 
   private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-  private final LineWriter lines = new LineWriter(meters, () -> 0, () -> 0);
+  private LineWriter lines = new LineWriter(TimePrecision.MILLISECOND, meters, () -> 0, () -> 0);
   private Format format = Format.AUTO;
   private String prefix = "root";
   private boolean confined;
@@ -42,21 +43,20 @@ class PayloadParserTest {
     for (TypedRow row : parsed.typed()) {
       for (int i = 0; i < row.values().size(); i++) {
         String value = row.types().get(i) + " " + row.values().get(i);
-        points.add(point(row.device(), row.measurements().get(i), row.timeMs(), value));
+        points.add(point(row.device(), row.measurements().get(i), row.time(), value));
       }
     }
     for (TextRow row : parsed.texts()) {
       for (int i = 0; i < row.values().size(); i++) {
-        points.add(
-            point(row.device(), row.measurements().get(i), row.timeMs(), row.values().get(i)));
+        points.add(point(row.device(), row.measurements().get(i), row.time(), row.values().get(i)));
       }
     }
     return points;
   }
 
-  private static String point(String device, String measurement, long timeMs, String value)
+  private static String point(String device, String measurement, long time, String value)
       throws StatusException {
-    return LegalPath.of(device + "." + measurement) + " @" + timeMs + " " + value;
+    return LegalPath.of(device + "." + measurement) + " @" + time + " " + value;
   }
 
   private String problem(String payload) throws StatusException {
@@ -66,7 +66,7 @@ class PayloadParserTest {
   }
 
   private long timeOf(String timestamp) throws StatusException {
-    return parse("a", "{'v':1,'Time':" + timestamp + "}").typed().get(0).timeMs();
+    return parse("a", "{'v':1,'Time':" + timestamp + "}").typed().get(0).time();
   }
 
   @Test
@@ -335,5 +335,28 @@ class PayloadParserTest {
     }
     assertThat(parse("root/billing/s", "1").problem()).contains("mqtt_confine_to_prefix");
     assertThat(parse("root.billing", "m s=1").problem()).contains("mqtt_confine_to_prefix");
+  }
+
+  @Test
+  void timestampsAreConvertedToTheUnitOfTheCluster() throws Exception {
+    lines = new LineWriter(TimePrecision.MICROSECOND, meters, () -> 0, () -> 0);
+
+    assertThat(timeOf("1700000000.123456")).isEqualTo(1_700_000_000_123_456L);
+    assertThat(timeOf("1700000000123.5")).isEqualTo(1_700_000_000_123_500L);
+    assertThat(timeOf("1700000000123456789")).isEqualTo(1_700_000_000_123_456L);
+    assertThat(timeOf("'2023-11-14T23:13:20.123456789'")).isEqualTo(1_700_000_000_123_456L);
+    assertThat(timeOf("-1.5")).isEqualTo(-1_500);
+    assertThat(points("a", "m v=1 1700000000"))
+        .containsExactly("root.m.v @1700000000000000 DOUBLE 1.0");
+    parse("a", "m w=1 1700000000123456001\nm w=2 1700000000123456002\nm w=3 1700000000123457000");
+    assertThat(meters.counter("sluice.line.protocol.collisions").count()).isOne();
+  }
+
+  @Test
+  void aTimeBeyondNanosecondsIsRejected() throws Exception {
+    lines = new LineWriter(TimePrecision.NANOSECOND, meters, () -> 0, () -> 0);
+
+    assertThat(problem("{'v':1,'time':'2300-01-01T00:00:00Z'}")).contains("range of nanoseconds");
+    assertThat(problem("m v=1 10000000000")).contains("1677 to 2262");
   }
 }

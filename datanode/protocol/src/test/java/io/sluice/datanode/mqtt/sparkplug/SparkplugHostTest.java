@@ -10,6 +10,7 @@ import static io.sluice.datanode.mqtt.sparkplug.TahuPayloads.withQuality;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.lineprotocol.LineWriter;
 import io.sluice.datanode.mqtt.payload.Payload;
 import io.sluice.datanode.mqtt.payload.PayloadParser;
@@ -57,6 +58,7 @@ class SparkplugHostTest {
   private String problem;
   private boolean queued = true;
   private int packetId;
+  private TimePrecision precision = TimePrecision.MILLISECOND;
   private long timeMs = 1_000;
 
   /** A message as the broker has it. */
@@ -69,7 +71,7 @@ class SparkplugHostTest {
   }
 
   private void restart(boolean sessionPresent) throws Exception {
-    LineWriter lines = new LineWriter(new SimpleMeterRegistry(), () -> 0, () -> 0);
+    LineWriter lines = new LineWriter(precision, new SimpleMeterRegistry(), () -> 0, () -> 0);
     PayloadParser parser =
         new PayloadParser(PayloadParser.Format.AUTO, "root", false, ZoneOffset.UTC, lines);
     host =
@@ -114,10 +116,10 @@ class SparkplugHostTest {
     for (int i = 0; i < row.values().size(); i++) {
       String series = (row.device() + "." + row.measurements().get(i)).replace("root.g.n.", "");
       if (series.endsWith("@quality")) {
-        qualities.add(series + " " + row.timeMs() + " " + row.values().get(i));
+        qualities.add(series + " " + row.time() + " " + row.values().get(i));
       } else if (!series.endsWith("@online")) {
         points.add(
-            series + " " + row.timeMs() + " " + row.types().get(i) + " " + row.values().get(i));
+            series + " " + row.time() + " " + row.types().get(i) + " " + row.values().get(i));
       }
     }
   }
@@ -370,5 +372,29 @@ class SparkplugHostTest {
     }
     assertThat(acknowledged).hasSizeGreaterThan(100);
     assertThat(stored).containsAll(acknowledged);
+  }
+
+  @Test
+  @SuppressWarnings("JavaUtilDate") // Tahu's interface.
+  void timesAndDateTimesAreConvertedFromMilliseconds() throws Exception {
+    precision = TimePrecision.NANOSECOND;
+    restart(false);
+    long tooLateMs = 10_000_000_000_000L;
+
+    receive(
+        "NBIRTH",
+        0,
+        metric("due", 1L, MetricDataType.DateTime, new java.util.Date(7)),
+        TahuPayloads.historical(tooLateMs, metric("v", 2L, MetricDataType.Double, 1.0)));
+    assertThat(problem).contains("timestamp 10000000000000", "range of nanoseconds");
+    receive(
+        "NDATA",
+        1,
+        metric(null, 1L, MetricDataType.DateTime, new java.util.Date(tooLateMs)),
+        TahuPayloads.value(2, 2.0));
+    assertThat(problem).contains("DateTime of due");
+
+    assertThat(points)
+        .containsExactly("due 1000000000 TIMESTAMP 7000000", "v 1000000000 DOUBLE 2.0");
   }
 }

@@ -9,7 +9,8 @@ import org.apache.tsfile.utils.Binary;
  * @param name null if it has none
  * @param member the path within the named template instance, beginning with a slash; or empty
  * @param datatype Sparkplug's number; 0 if the message omits it
- * @param timeMs {@link #NO_TIME} if the message has none
+ * @param time {@link #NO_TIME} if the message has none. It is in milliseconds on the wire, and in
+ *     the cluster's unit after {@link SparkplugPayload#in}.
  * @param value Integer, Long, Float, Double, Boolean, String or Binary, as on the wire; or null
  * @param stored false if the metric only defines an alias
  */
@@ -18,7 +19,7 @@ public record Metric(
     String name,
     String member,
     int datatype,
-    long timeMs,
+    long time,
     int quality,
     Object value,
     boolean stored) {
@@ -28,8 +29,13 @@ public record Metric(
 
   private static final int OVERHEAD_BYTES = 250;
 
-  Metric at(long otherMs) {
-    return new Metric(alias, name, member, datatype, otherMs, quality, value, stored);
+  Metric at(long other) {
+    return new Metric(alias, name, member, datatype, other, quality, value, stored);
+  }
+
+  /** Returns the metric as one that only defines its alias. */
+  Metric unstored() {
+    return new Metric(alias, name, member, datatype, NO_TIME, quality, value, false);
   }
 
   /** Returns an estimate of the heap that the metric occupies. */

@@ -7,6 +7,6 @@ import org.apache.tsfile.enums.TSDataType;
  *
  * @param device empty for the edge node itself
  * @param name the path below the device, with slashes between its levels
- * @param value as a row holds it
+ * @param value as a row holds it, except that a TIMESTAMP is in milliseconds
  */
-public record Point(String device, String name, long timeMs, TSDataType type, Object value) {}
+public record Point(String device, String name, long time, TSDataType type, Object value) {}

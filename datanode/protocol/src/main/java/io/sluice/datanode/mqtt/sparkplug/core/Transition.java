@@ -52,10 +52,10 @@ public final class Transition {
    * @param fixedAliases whether the operator guarantees that an alias never changes its meaning
    * @param full whether the state must not grow
    * @param nowMs on the monotonic clock
-   * @param arrivalMs the timestamp for values without one
+   * @param arrival the timestamp for values without one
    */
   public record Circumstances(
-      boolean queued, boolean fixedAliases, boolean full, long nowMs, LongSupplier arrivalMs) {}
+      boolean queued, boolean fixedAliases, boolean full, long nowMs, LongSupplier arrival) {}
 
   /**
    * The result. Parts of the state that have not changed are the same objects as before.
@@ -271,8 +271,8 @@ public final class Transition {
   }
 
   private Metric timed(Metric metric) {
-    return metric.timeMs() == Metric.NO_TIME
-        ? metric.at(circumstances.arrivalMs().getAsLong())
+    return metric.time() == Metric.NO_TIME
+        ? metric.at(circumstances.arrival().getAsLong())
         : metric;
   }
 
@@ -312,16 +312,14 @@ public final class Transition {
 
   private void addWithQuality(String owner, String name, Metric metric, Datatypes.Typed typed) {
     if (typed != null) {
-      points.add(new Point(owner, name, metric.timeMs(), typed.type(), typed.value()));
+      points.add(new Point(owner, name, metric.time(), typed.type(), typed.value()));
     }
-    points.add(
-        new Point(owner, name + QUALITY, metric.timeMs(), TSDataType.INT32, metric.quality()));
+    points.add(new Point(owner, name + QUALITY, metric.time(), TSDataType.INT32, metric.quality()));
   }
 
   /** A will has no timestamp, so births and deaths are both ordered by their arrival. */
   private void addOnline(String owner, boolean online) {
     points.add(
-        new Point(
-            owner, ONLINE, circumstances.arrivalMs().getAsLong(), TSDataType.BOOLEAN, online));
+        new Point(owner, ONLINE, circumstances.arrival().getAsLong(), TSDataType.BOOLEAN, online));
   }
 }
