@@ -27,14 +27,14 @@ import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.remote.RemoteWebDriver;
 
 /** Headless Chromium from the PATH. Every action waits until the page allows it. */
-final class Browser implements AutoCloseable {
+public final class Browser implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(45);
 
   private final ChromeDriverService service;
   private final RemoteWebDriver driver;
 
   /** Starts a browser that keeps its profile and its downloads in {@code directory}. */
-  Browser(Path directory) throws IOException {
+  public Browser(Path directory) throws IOException {
     Optional<File> chromium = onPath("chromium");
     Optional<File> chromedriver = onPath("chromedriver");
     assumeTrue(
@@ -80,7 +80,7 @@ final class Browser implements AutoCloseable {
   }
 
   /** Repeats an assertion or an action until it succeeds. */
-  static void eventually(ThrowingRunnable attempt) {
+  public static void eventually(ThrowingRunnable attempt) {
     await()
         .atMost(PATIENCE)
         .pollDelay(Duration.ZERO)
@@ -89,7 +89,7 @@ final class Browser implements AutoCloseable {
         .untilAsserted(attempt);
   }
 
-  void open(String url) {
+  public void open(String url) {
     driver.get(url);
   }
 
@@ -102,13 +102,13 @@ final class Browser implements AutoCloseable {
   }
 
   /** Clicks the last button that has this text, which is the one in a dialog if there are two. */
-  void press(String text) {
+  public void press(String text) {
     By button = By.xpath("(//button[normalize-space()='" + text + "'])[last()]");
     eventually(() -> driver.findElement(button).click());
   }
 
   /** Replaces the text of an input. */
-  void type(String selector, CharSequence... keys) {
+  public void type(String selector, CharSequence... keys) {
     eventually(() -> find(selector).clear());
     find(selector).sendKeys(keys);
   }
@@ -119,7 +119,7 @@ final class Browser implements AutoCloseable {
   }
 
   /** Moves the mouse to the center of an element. */
-  void hover(String selector) {
+  public void hover(String selector) {
     actions().moveToElement(find(selector), 5, 0).moveToElement(find(selector)).perform();
   }
 
@@ -129,11 +129,11 @@ final class Browser implements AutoCloseable {
   }
 
   /** Waits until the first matching element contains all the texts. */
-  void awaitText(String selector, String... texts) {
+  public void awaitText(String selector, String... texts) {
     eventually(() -> assertThat(text(selector)).contains(texts));
   }
 
-  String text(String selector) {
+  public String text(String selector) {
     return find(selector).getText();
   }
 
@@ -147,7 +147,7 @@ final class Browser implements AutoCloseable {
   }
 
   /** Returns the exceptions and policy violations since the last call. */
-  List<String> scriptErrors() {
+  public List<String> scriptErrors() {
     return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
         .filter(entry -> entry.getLevel().equals(Level.SEVERE))
         .map(LogEntry::getMessage)
@@ -156,7 +156,7 @@ final class Browser implements AutoCloseable {
         .toList();
   }
 
-  void saveScreenshot(Path file) throws IOException {
+  public void saveScreenshot(Path file) throws IOException {
     Files.createDirectories(file.getParent());
     Files.write(file, driver.getScreenshotAs(OutputType.BYTES));
   }

@@ -347,7 +347,7 @@ class PayloadParserTest {
     assertThat(timeOf("'2023-11-14T23:13:20.123456789'")).isEqualTo(1_700_000_000_123_456L);
     assertThat(timeOf("-1.5")).isEqualTo(-1_500);
     assertThat(points("a", "m v=1 1700000000"))
-        .containsExactly("root.m.v @1700000000000000 DOUBLE 1.0");
+        .containsExactly("root.a.m.v @1700000000000000 DOUBLE 1.0");
     parse("a", "m w=1 1700000000123456001\nm w=2 1700000000123456002\nm w=3 1700000000123457000");
     assertThat(meters.counter("sluice.line.protocol.collisions").count()).isOne();
   }
