@@ -18,6 +18,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,7 +30,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.iotdb.common.rpc.thrift.TAggregationType;
+import org.apache.iotdb.common.rpc.thrift.TSStatus;
 import org.apache.iotdb.isession.SessionDataSet;
+import org.apache.iotdb.service.rpc.thrift.IClientRPCService;
+import org.apache.iotdb.service.rpc.thrift.TPipeTransferReq;
+import org.apache.thrift.protocol.TBinaryProtocol;
+import org.apache.thrift.transport.TSocket;
+import org.apache.thrift.transport.TTransport;
+import org.apache.thrift.transport.layered.TFramedTransport;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.write.TsFileWriter;
 import org.apache.tsfile.write.record.Tablet;
@@ -110,8 +118,7 @@ class PrecisionDoorsIT {
 
   private static void sluice(String command, String... arguments) throws Exception {
     String port = Integer.toString(node.clientAddress().getPort());
-    List<String> words =
-        new ArrayList<>(List.of(LocalNode.Launcher.fromSystem().script().toString(), command));
+    List<String> words = new ArrayList<>(List.of(Build.launcher().script().toString(), command));
     words.addAll(List.of("-p", port, "--time-zone", "UTC"));
     words.addAll(List.of(arguments));
     Process process = new ProcessBuilder(words).redirectErrorStream(true).start();
@@ -217,6 +224,23 @@ class PrecisionDoorsIT {
   }
 
   @Test
+  void anIotdbSenderNeedsTheSamePrecision() throws Exception {
+    assertThat(handshake("ns").getCode()).isEqualTo(200);
+    assertThat(handshake("ms").getMessage()).contains("is ms, but this cluster's is ns");
+  }
+
+  private static TSStatus handshake(String precision) throws Exception {
+    ByteBuffer body = ByteBuffer.allocate(6).putInt(2).put(precision.getBytes(UTF_8)).flip();
+    try (TTransport socket =
+        new TFramedTransport(new TSocket("127.0.0.1", node.clientAddress().getPort()))) {
+      socket.open();
+      return new IClientRPCService.Client(new TBinaryProtocol(socket))
+          .pipeTransfer(new TPipeTransferReq((byte) 1, (short) 1, body))
+          .getStatus();
+    }
+  }
+
+  @Test
   void exportsComeBackUnchanged() throws Exception {
     sql.run(
         "CREATE TIMESERIES root.p.cli.v TIMESTAMP",
@@ -267,7 +291,6 @@ class PrecisionDoorsIT {
       browser.awaitText(".series-panel footer", "100 points");
       browser.hover(".u-over");
       Browser.eventually(() -> assertThat(browser.text(".tooltip time")).matches(exact));
-      browser.saveScreenshot(Path.of("/tmp/w/h1/a.png"));
       browser.press("Download CSV");
       Path file = CLUSTERS.folder().resolve("series.csv");
       Browser.eventually(
@@ -283,7 +306,6 @@ class PrecisionDoorsIT {
       browser.press("Chart");
       browser.hover(".u-over");
       Browser.eventually(() -> assertThat(browser.text(".tooltip time")).matches(exact));
-      browser.saveScreenshot(Path.of("/tmp/w/h1/b.png"));
       assertThat(browser.scriptErrors()).isEmpty();
     }
   }

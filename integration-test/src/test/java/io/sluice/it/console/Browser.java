@@ -156,7 +156,7 @@ public final class Browser implements AutoCloseable {
         .toList();
   }
 
-  public void saveScreenshot(Path file) throws IOException {
+  void saveScreenshot(Path file) throws IOException {
     Files.createDirectories(file.getParent());
     Files.write(file, driver.getScreenshotAs(OutputType.BYTES));
   }

@@ -34,8 +34,7 @@ final class LoadStatements {
   StatementResult execute(LoadFiles statement, PointWriter writer, StatementContext context)
       throws StatusException {
     if (!statement.detached() && statement.paths().stream().allMatch(LoadStatements::isSmallFile)) {
-      loads.load(statement, writer, done -> {});
-      return new StatementResult.Done();
+      return new StatementResult.Done(loads.load(statement, writer, done -> {}).warning());
     }
     String text = statement.paths().stream().collect(Collectors.joining("', '", "LOAD '", "'"));
     BackgroundTasks.Work work =
@@ -72,7 +71,7 @@ final class LoadStatements {
 
   private TaskResult run(LoadFiles statement, PointWriter writer, TaskProgress progress)
       throws StatusException {
-    String summary = loads.load(statement, writer, progress);
+    String summary = loads.load(statement, writer, progress).summary();
     LOG.info("LOAD of {}: {}", statement.paths(), summary);
     progress.report(summary);
     return TaskStatements.found(new ResultTable().text("Result").row(summary).result());

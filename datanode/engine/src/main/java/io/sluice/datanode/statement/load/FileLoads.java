@@ -44,6 +44,14 @@ public final class FileLoads {
   private final FileAttachments attachments;
   private final LoadMemory memory;
 
+  /**
+   * What a load tells the operator.
+   *
+   * @param summary includes the warning
+   * @param warning empty if there is none
+   */
+  public record Report(String summary, String warning) {}
+
   /** Authorizes the load of a received file. */
   @FunctionalInterface
   public interface Guard {
@@ -76,10 +84,8 @@ public final class FileLoads {
   /**
    * Loads files; all points are durable on return. Nothing is written if one of the files is no
    * TsFile or does not fit the schema.
-   *
-   * @return a summary for the operator
    */
-  public String load(LoadFiles statement, PointWriter writer, TaskProgress task)
+  public Report load(LoadFiles statement, PointWriter writer, TaskProgress task)
       throws StatusException {
     SourceFiles sources = SourceFiles.find(statement.paths(), ownFolders);
     DeletionFiles deletions = new DeletionFiles(memory.bytesMax());
@@ -107,11 +113,12 @@ public final class FileLoads {
       }
     }
     points.requireComplete();
-    return sources.summary(points.writtenPoints())
-        + (installation && statement.deleted() == null
-            ? " The files were kept, because they belong to an IoTDB installation."
-            : "")
-        + warning;
+    String summary =
+        sources.summary(points.writtenPoints())
+            + (installation && statement.deleted() == null
+                ? " The files were kept, because they belong to an IoTDB installation."
+                : "");
+    return new Report(warning.isEmpty() ? summary : summary + " " + warning, warning);
   }
 
   /**
@@ -128,7 +135,7 @@ public final class FileLoads {
                         precision.isFinerThan(unit)
                             && unit.instant(times.last()).isAfter(END_OF_2000));
     return suspect
-        ? " Warning: all points lie in 1970, because this cluster reads timestamps as %s. If the files have a coarser unit, delete these points and load the files into a cluster with their timestamp_precision."
+        ? "Warning: all points lie in 1970, because this cluster reads timestamps as %s. If the files have a coarser unit, delete these points and load the files into a cluster with their timestamp_precision."
             .formatted(precision.plural())
         : "";
   }
