@@ -1,6 +1,8 @@
 package io.sluice.datanode.mqtt.sparkplug;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimePrecision;
+import io.sluice.common.time.TimeScale;
 import io.sluice.datanode.mqtt.payload.Limits;
 import io.sluice.datanode.mqtt.payload.MalformedPayloadException;
 import io.sluice.datanode.mqtt.payload.Payload;
@@ -14,6 +16,7 @@ import io.sluice.datanode.mqtt.sparkplug.core.SparkplugPayload;
 import io.sluice.datanode.mqtt.sparkplug.core.SparkplugTopic;
 import io.sluice.datanode.mqtt.sparkplug.core.Transition;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -159,7 +162,7 @@ public final class SparkplugReader {
     if (refusal != null) {
       throw new MalformedPayloadException(refusal);
     }
-    return payload.in(paths.precision());
+    return convertTimes(payload, paths.precision());
   }
 
   private Payload rows(String edgeNode, Rule rule, Transition.Result result) {
@@ -171,5 +174,32 @@ public final class SparkplugReader {
     } catch (MalformedPayloadException e) {
       return Payload.malformed(e.getMessage());
     }
+  }
+
+  /**
+   * Converts the times of the metrics from milliseconds, and rejects the values of those that do
+   * not fit.
+   */
+  private static SparkplugPayload convertTimes(SparkplugPayload payload, TimePrecision precision) {
+    TimeScale scale = TimeScale.fromMs(precision);
+    if (scale.isIdentity()) {
+      return payload;
+    }
+    List<Metric> converted = new ArrayList<>(payload.metrics().size());
+    String cause = payload.problem();
+    for (Metric metric : payload.metrics()) {
+      try {
+        converted.add(
+            metric.time() == Metric.NO_TIME || !metric.stored()
+                ? metric
+                : metric.at(scale.toFine(metric.time())));
+      } catch (ArithmeticException e) {
+        converted.add(metric.unstored());
+        cause =
+            "the timestamp %d of a metric is outside the range of %s. Sparkplug's timestamps must be milliseconds"
+                .formatted(metric.time(), precision.plural());
+      }
+    }
+    return new SparkplugPayload(payload.timeMs(), payload.seq(), converted, cause);
   }
 }

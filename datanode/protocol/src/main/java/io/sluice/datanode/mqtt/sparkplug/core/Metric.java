@@ -10,7 +10,7 @@ import org.apache.tsfile.utils.Binary;
  * @param member the path within the named template instance, beginning with a slash; or empty
  * @param datatype Sparkplug's number; 0 if the message omits it
  * @param time {@link #NO_TIME} if the message has none. It is in milliseconds on the wire, and in
- *     the cluster's unit after {@link SparkplugPayload#in}.
+ *     the cluster's unit once the message has been read.
  * @param value Integer, Long, Float, Double, Boolean, String or Binary, as on the wire; or null
  * @param stored false if the metric only defines an alias
  */
@@ -29,12 +29,13 @@ public record Metric(
 
   private static final int OVERHEAD_BYTES = 250;
 
-  Metric at(long other) {
+  /** Returns the metric with another time. */
+  public Metric at(long other) {
     return new Metric(alias, name, member, datatype, other, quality, value, stored);
   }
 
   /** Returns the metric as one that only defines its alias. */
-  Metric unstored() {
+  public Metric unstored() {
     return new Metric(alias, name, member, datatype, NO_TIME, quality, value, false);
   }
 
