@@ -1,6 +1,7 @@
 package io.sluice.datanode.mqtt.rule;
 
 import io.sluice.common.config.Parameter;
+import io.sluice.common.time.TimeBase;
 import io.sluice.datanode.lineprotocol.LinePaths;
 import io.sluice.datanode.lineprotocol.Precision;
 import java.time.DateTimeException;
@@ -177,7 +178,7 @@ final class RuleBuilder {
 
   private static long dateMs(String value) {
     try {
-      return LocalDate.parse(value).atStartOfDay(ZoneOffset.UTC).toInstant().toEpochMilli();
+      return TimeBase.UTC_MS.timestamp(LocalDate.parse(value).atStartOfDay(ZoneOffset.UTC));
     } catch (DateTimeException | ArithmeticException e) {
       throw new IllegalArgumentException(
           "'%s' is not a date such as 2020-01-01".formatted(value), e);
