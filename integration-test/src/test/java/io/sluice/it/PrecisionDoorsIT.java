@@ -13,6 +13,7 @@ import io.sluice.it.console.Browser;
 import io.sluice.tools.local.FreePorts;
 import io.sluice.tools.local.LocalNode;
 import io.sluice.tools.mqtt.MqttPublisher;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -208,7 +209,8 @@ class PrecisionDoorsIT {
                     + ",'measurements':['v'],'values':[1]}"));
     payloads.addAll(Collections.nCopies(200, "{'v':1}"));
     long before = now();
-    try (MqttPublisher mqtt = MqttPublisher.connect(new InetSocketAddress("127.0.0.1", mqttPort))) {
+    try (MqttPublisher mqtt =
+        MqttPublisher.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), mqttPort))) {
       for (String payload : payloads) {
         mqtt.send("p/mqtt", payload.replace('\'', '"'));
       }

@@ -5,6 +5,7 @@ import io.sluice.datanode.lineprotocol.LineScanner.MalformedLineException;
 import io.sluice.datanode.session.LogText;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.temporal.ChronoField;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -157,7 +158,8 @@ final class LineParser {
       try {
         Duration sinceEpoch = precision.sinceEpoch(timestamp);
         time = stored.ticks(sinceEpoch);
-        droppedNanos = sinceEpoch.getNano() - stored.instant(time).getNano();
+        droppedNanos =
+            sinceEpoch.toNanosPart() - stored.instant(time).get(ChronoField.NANO_OF_SECOND);
       } catch (ArithmeticException e) {
         throw in.malformed(
             from, in.position(), "is too large for the precision of the request" + rangeOf(stored));
