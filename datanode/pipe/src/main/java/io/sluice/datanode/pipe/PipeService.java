@@ -12,6 +12,7 @@ import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.pipe.fetch.HistoryFetch;
 import io.sluice.datanode.pipe.fetch.HistoryUpload;
 import io.sluice.datanode.pipe.fetch.ReceiverHistory;
+import io.sluice.datanode.pipe.fetch.UploadedPoints;
 import io.sluice.datanode.pipe.incoming.CatalogTargets;
 import io.sluice.datanode.pipe.incoming.TsFileSplitter;
 import io.sluice.datanode.pipe.outgoing.ConfigNodePipes;
@@ -94,7 +95,12 @@ public final class PipeService implements AutoCloseable {
             options.receiver(),
             options.rules(),
             options.folder().resolve("staging"),
-            new CatalogTargets(clusterRegions, configNode, clock, parts, files.writer()),
+            new CatalogTargets(
+                clusterRegions,
+                configNode,
+                clock,
+                parts,
+                scale -> new UploadedPoints(clusterRegions, files.writer(), parts, scale)),
             new TsFileSplitter(clusterRegions, files.cutter(), parts, loaders),
             users,
             clock);

@@ -15,10 +15,8 @@ import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeScale;
 import io.sluice.datanode.membership.ConfigNodeClient;
-import io.sluice.datanode.pipe.fetch.UploadedPoints;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
-import io.sluice.storage.tsfile.write.SealedFileWriter;
 import io.sluice.sync.receiver.port.CorruptFiles;
 import io.sluice.sync.receiver.port.DatabaseImpossibleException;
 import io.sluice.sync.receiver.port.TargetCluster;
@@ -37,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,7 +54,7 @@ public final class CatalogTargets implements TargetCluster {
   private final ConfigNodeClient configNode;
   private final TargetCalls calls;
   private final Path scratch;
-  private final SealedFileWriter writer;
+  private final Function<TimeScale, TargetUploads> uploads;
   private final Supplier<TimeScale> scale;
 
   /**
@@ -66,13 +65,13 @@ public final class CatalogTargets implements TargetCluster {
       ConfigNodeClient configNode,
       MonotonicClock clock,
       Path scratch,
-      SealedFileWriter writer) {
+      Function<TimeScale, TargetUploads> uploads) {
     this(
         regions,
         configNode,
         new TargetCalls(clock),
         scratch,
-        writer,
+        uploads,
         () -> new TimeScale(regions.precision(), regions.precision()));
   }
 
@@ -81,9 +80,9 @@ public final class CatalogTargets implements TargetCluster {
       ConfigNodeClient configNode,
       TargetCalls calls,
       Path scratch,
-      SealedFileWriter writer,
+      Function<TimeScale, TargetUploads> uploads,
       Supplier<TimeScale> scale) {
-    this.writer = writer;
+    this.uploads = uploads;
     this.scale = scale;
     this.scratch = scratch;
     this.regions = regions;
@@ -98,7 +97,7 @@ public final class CatalogTargets implements TargetCluster {
 
   @Override
   public TargetCluster converting(Supplier<TimeScale> senders) {
-    return new CatalogTargets(regions, configNode, calls, scratch, writer, senders);
+    return new CatalogTargets(regions, configNode, calls, scratch, uploads, senders);
   }
 
   @Override
@@ -140,7 +139,7 @@ public final class CatalogTargets implements TargetCluster {
 
   @Override
   public TargetUploads uploads() {
-    return new UploadedPoints(regions, writer, scratch, scale.get());
+    return uploads.apply(scale.get());
   }
 
   @Override
