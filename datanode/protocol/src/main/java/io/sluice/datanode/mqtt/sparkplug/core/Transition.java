@@ -181,7 +181,8 @@ public final class Transition {
             previous.nameOf(metric) != null
                 ? previous.datatypeOf(metric) == birth.datatypeOf(metric)
                 : isClose(value.sentMs(), sentMs);
-        if (defines(birth, metric) && (metric.name() != null || (stable && agreed))) {
+        if (defines(birth, metric)
+            && (metric.name() != null ? isUnchanged(previous, birth, metric) : stable && agreed)) {
           add(metric, birth);
         } else {
           addUnresolved(value.device(), metric);
@@ -189,6 +190,11 @@ public final class Transition {
       }
     }
     held = held.stream().filter(value -> !value.device().equals(device)).toList();
+  }
+
+  private static boolean isUnchanged(Birth previous, Birth birth, Metric metric) {
+    return previous.datatypeOf(metric) == 0
+        || previous.datatypeOf(metric) == birth.datatypeOf(metric);
   }
 
   private static boolean isClose(long firstMs, long secondMs) {
@@ -211,7 +217,8 @@ public final class Transition {
         continue;
       }
       Metric metric = timed(received);
-      if ((trusted || metric.name() != null) && defines(birth, metric)) {
+      // A missed birth may also have changed the width of an integer.
+      if (defines(trusted ? birth : Birth.UNKNOWN, metric)) {
         add(metric, birth);
         continue;
       }

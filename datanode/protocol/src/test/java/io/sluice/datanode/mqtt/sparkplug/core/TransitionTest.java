@@ -97,6 +97,16 @@ class TransitionTest {
   }
 
   @Test
+  void afterAGapAnIntegerIsNotCutToItsFormerWidth() {
+    receive("NBIRTH", 0, new Metric(null, "count", "", 2, 1, Metric.BAD, null, true));
+    receive("NDATA", 5, new Metric(null, "count", "", 0, 1, Metric.GOOD, 40_000, true));
+    assertThat(stored).isEmpty();
+
+    receive("NBIRTH", 0, new Metric(null, "count", "", 3, 1, Metric.BAD, null, true));
+    assertThat(stored).containsExactly("@unresolved/count=40000");
+  }
+
+  @Test
   void ifAnyAliasHasMovedNoHeldValueGetsAName() {
     receive("NBIRTH", 0, aliases("a", "b", "c"));
     node = node.reconnected(true);
