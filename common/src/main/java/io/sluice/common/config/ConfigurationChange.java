@@ -43,6 +43,8 @@ public record ConfigurationChange(Map<String, String> values, Set<String> resets
         errors.add(
             key.substring(0, Math.min(key.length(), SHOWN_KEY_CHARS_MAX))
                 + " is not a parameter of Sluice (see docs/reference/configuration.md)");
+      } else if (Parameters.FIXED.contains(parameter)) {
+        errors.add(key + " is fixed at the first start of a cluster");
       } else if (parameter.reload() == Parameter.Reload.AT_RESTART) {
         errors.add(
             "%s cannot be changed while the node runs (set it in %s and restart the node)"

@@ -8,6 +8,7 @@ import static io.sluice.common.config.Parameter.Reload.AT_RESTART;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** All configuration parameters. A test checks the files in {@code conf/} against this list. */
@@ -55,6 +56,9 @@ public final class Parameters {
           "ms",
           AT_RESTART,
           "The unit of timestamps. It cannot be changed after the first start of the cluster, and all nodes must have the same value.");
+
+  /** The parameters whose value the cluster records at its first start. */
+  public static final Set<Parameter<?>> FIXED = Set.of(SERIES_SLOT_NUM, TIMESTAMP_PRECISION);
 
   public static final Parameter<Integer> HEARTBEAT_INTERVAL_MS =
       listed(

@@ -2,6 +2,7 @@ package io.sluice.common.node;
 
 import io.sluice.common.config.ConfigurationChange;
 import io.sluice.common.config.Parameter;
+import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
 import io.sluice.common.config.StoredSettings;
@@ -159,8 +160,14 @@ public final class Reconfiguration {
     for (Parameter<?> parameter : running.differencesTo(fresh)) {
       if (parameter.reload() == Parameter.Reload.AT_RESTART) {
         takeRestart.add(
-            "%s is '%s' in the files, but '%s' until a restart"
-                .formatted(parameter.key(), fresh.shown(parameter), running.shown(parameter)));
+            "%s is '%s' in the files, but '%s' %s"
+                .formatted(
+                    parameter.key(),
+                    fresh.shown(parameter),
+                    running.shown(parameter),
+                    Parameters.FIXED.contains(parameter)
+                        ? "in the cluster, which cannot change it"
+                        : "until a restart"));
       } else {
         LOG.info("{} is now {}", parameter.key(), fresh.shown(parameter));
       }

@@ -113,7 +113,7 @@ public final class SendingUsers implements SenderUsers {
   }
 
   private static String missing(Rights granted, Operation operation, PathPattern path) {
-    return "it lacks privilege %s. Grant the privilege at the receiver."
+    return "it lacks privilege %s. Grant the privilege at the receiver. If the sender may write only below its name, give the pipe that prefix instead."
         .formatted(granted.remedy(operation, path));
   }
 

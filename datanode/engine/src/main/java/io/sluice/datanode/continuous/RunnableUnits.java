@@ -81,7 +81,10 @@ final class RunnableUnits {
       firstProblem =
           new StatusException(
               problem.get().code(),
-              first.series().key().path() + ": " + problem.get().getMessage());
+              first.series().key().path()
+                  + (helps || unit.size() == 1 ? "" : " and the series computed with it")
+                  + ": "
+                  + problem.get().getMessage());
     }
   }
 

@@ -60,7 +60,7 @@ public final class BoxGate extends ChannelDuplexHandler {
   private Optional<String> problem(Frame.FromSender frame, Optional<EnrolledBoxes.Box> enrolled) {
     if (enrolled.isEmpty()) {
       return Optional.of(
-          "this box is not enrolled at the receiver: it was revoked or replaced, or its user was dropped. To admit it again, run ./sluice join with a new token.");
+          "this box is not enrolled at the receiver: it was revoked or replaced, or its user was dropped. To admit it again, run ./sluice join with a new token. A revoked box first needs ./sluice new-identity, and a token that has replace=true.");
     }
     EnrolledBoxes.Box box = enrolled.get();
     if (cluster != null && !cluster.equals(box.clusterId())) {

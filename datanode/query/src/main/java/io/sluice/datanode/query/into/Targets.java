@@ -3,8 +3,10 @@ package io.sluice.datanode.query.into;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.value.Conversions;
 import io.sluice.datanode.query.plan.SelectedSeries;
 import io.sluice.datanode.routing.ClusterRegions;
+import io.sluice.storage.point.ExactConversion;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.point.WiderType;
@@ -79,9 +81,15 @@ final class Targets {
   private static SeriesSpec checked(Copy copy, SeriesInfo series) throws StatusException {
     SeriesSpec spec = series.spec();
     if (!WiderType.takes(spec.type(), copy.source().type())) {
+      String advice =
+          ExactConversion.widens(spec.type(), copy.source().type())
+              ? " To widen the target, run "
+                  + Conversions.alterStatement(copy.path(), copy.source().type())
+              : "";
       throw refused(
-          "The data type of target path (%s[%s]) is not compatible with the data type of source column (%s[%s])."
-              .formatted(copy.path(), spec.type(), copy.source().name(), copy.source().type()));
+          "The data type of target path (%s[%s]) is not compatible with the data type of source column (%s[%s]).%s"
+              .formatted(
+                  copy.path(), spec.type(), copy.source().name(), copy.source().type(), advice));
     }
     return spec;
   }
