@@ -14,7 +14,7 @@ public final class PrecisionCheck {
     if (configured != ofCluster) {
       throw new StatusException(
           StatusCode.ILLEGAL_PARAMETER,
-          ("This node has timestamp_precision=%s, but its cluster stores timestamps in %s. The precision is fixed at the first start of a cluster. Set timestamp_precision=%s in iotdb-common.properties.")
+          "This node has timestamp_precision=%s, but its cluster stores timestamps in %s. The precision is fixed at the first start of a cluster. Set timestamp_precision=%s in iotdb-common.properties."
               .formatted(configured.word(), ofCluster.plural(), ofCluster.word()));
     }
   }

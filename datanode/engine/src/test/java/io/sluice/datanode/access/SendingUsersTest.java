@@ -60,7 +60,7 @@ class SendingUsersTest {
     assertThat(lacksToWrite("root.plant.b", "temp", "rpm"))
         .contains(
             "it lacks privilege INSERT_TIMESERIES on root.plant.b.rpm. Grant the privilege at the"
-                + " receiver.");
+                + " receiver. If the sender may write only below its name, give the pipe that prefix instead.");
     assertThat(lacksToWrite("root.plant.ab", "s")).isPresent();
     assertThat(lacksToWrite("root.plant", "a.s")).isPresent();
     assertThat(lacksToWrite("root.plant.b", "*")).isPresent();
