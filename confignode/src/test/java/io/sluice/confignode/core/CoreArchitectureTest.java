@@ -9,6 +9,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.sluice.common.config.HostPort;
+import io.sluice.common.time.TimePrecision;
 import org.junit.jupiter.api.Test;
 
 class CoreArchitectureTest {
@@ -44,7 +45,7 @@ class CoreArchitectureTest {
                     "java.util",
                     "java.util.function",
                     "java.util.stream")
-                .or(belongToAnyOf(HostPort.class)))
+                .or(belongToAnyOf(HostPort.class, TimePrecision.class)))
         .check(CONFIG_NODE);
   }
 
