@@ -4,7 +4,6 @@ import java.time.ZoneId;
 
 /** How SHOW statements print a moment: {@code 2026-11-23T05:02:25.373}, in the session's zone. */
 public final class ShownTime {
-
   private ShownTime() {}
 
   public static String of(long epochMs, ZoneId zone) {

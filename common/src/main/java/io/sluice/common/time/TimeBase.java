@@ -4,11 +4,23 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Relates timestamps to the calendar of a time zone. */
 public record TimeBase(ZoneId zone, TimePrecision precision) {
   /** For the readings of clocks. */
   public static final TimeBase UTC_MS = new TimeBase(ZoneOffset.UTC, TimePrecision.MILLISECOND);
+
+  private static final Map<TimePrecision, DateTimeFormatter> FORMATS =
+      Arrays.stream(TimePrecision.values())
+          .collect(
+              Collectors.toUnmodifiableMap(
+                  unit -> unit,
+                  unit ->
+                      DateTimeFormatter.ofPattern(
+                          "uuuu-MM-dd'T'HH:mm:ss." + "S".repeat(unit.digits()))));
 
   public ZonedDateTime dateTime(long timestamp) {
     return precision.instant(timestamp).atZone(zone);
@@ -25,7 +37,6 @@ public record TimeBase(ZoneId zone, TimePrecision precision) {
 
   /** Formats a timestamp as SHOW statements do, with all digits of its precision. */
   public String shown(long timestamp) {
-    return DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss." + "S".repeat(precision.digits()))
-        .format(dateTime(timestamp));
+    return FORMATS.get(precision).format(dateTime(timestamp));
   }
 }

@@ -6,6 +6,9 @@ package io.sluice.common.time;
  * bounds, mean "no limit" in both.
  */
 public record TimeScale(TimePrecision coarse, TimePrecision fine) {
+  /** Converts nothing. */
+  public static final TimeScale NONE = fromMs(TimePrecision.MILLISECOND);
+
   public TimeScale {
     if (coarse.isFinerThan(fine)) {
       throw new IllegalArgumentException(coarse.word() + " is finer than " + fine.word());
@@ -37,9 +40,12 @@ public record TimeScale(TimePrecision coarse, TimePrecision fine) {
 
   /** Returns the fine timestamps for which those of a range stand. */
   public TimeRange toFine(TimeRange times) {
+    if (isIdentity()) {
+      return times;
+    }
     TimeRange all = convertible();
     if (times.empty() || !times.overlaps(all)) {
-      return isIdentity() ? times : TimeRange.NONE;
+      return TimeRange.NONE;
     }
     return new TimeRange(
         times.first() < all.first() ? Long.MIN_VALUE : toFine(times.first()),
@@ -48,12 +54,12 @@ public record TimeScale(TimePrecision coarse, TimePrecision fine) {
 
   /** Returns whether a fine timestamp equals a coarse one. */
   public boolean isCoarse(long time) {
-    return time % factor() == 0;
+    return isIdentity() || time % factor() == 0;
   }
 
   /** Returns the coarse timestamp that stands for a fine one. */
   public long toCoarse(long time) {
-    return Math.floorDiv(time, factor());
+    return isIdentity() ? time : Math.floorDiv(time, factor());
   }
 
   /** Returns the coarse timestamps that lie in a range of fine ones. */

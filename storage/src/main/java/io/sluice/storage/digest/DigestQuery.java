@@ -1,7 +1,6 @@
 package io.sluice.storage.digest;
 
 import io.sluice.common.sync.digest.DigestPart;
-import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.TimeScale;
 import java.util.List;
@@ -24,8 +23,6 @@ public record DigestQuery(
     UUID withoutOrigin,
     UUID withoutCorruptOf,
     TimeScale scale) {
-  private static final TimeScale UNSCALED = TimeScale.fromMs(TimePrecision.MILLISECOND);
-
   /** Which rows share one hash. The ids are part of the internal protocol. */
   public enum Cut {
     /** One hash for each span. */
@@ -72,15 +69,15 @@ public record DigestQuery(
   }
 
   public static DigestQuery asAsked(DigestPart part, List<TimeRange> spans) {
-    return new DigestQuery(part, spans, Cut.AS_ASKED, 0, null, null, UNSCALED);
+    return new DigestQuery(part, spans, Cut.AS_ASKED, 0, null, null, TimeScale.NONE);
   }
 
   public static DigestQuery everyRows(DigestPart part, TimeRange span, int rows) {
-    return new DigestQuery(part, List.of(span), Cut.EVERY_ROWS, rows, null, null, UNSCALED);
+    return new DigestQuery(part, List.of(span), Cut.EVERY_ROWS, rows, null, null, TimeScale.NONE);
   }
 
   public static DigestQuery rows(DigestPart part, TimeRange span) {
-    return new DigestQuery(part, List.of(span), Cut.ROWS, 0, null, null, UNSCALED);
+    return new DigestQuery(part, List.of(span), Cut.ROWS, 0, null, null, TimeScale.NONE);
   }
 
   /** The same query without rows that this cluster's pipes brought. */

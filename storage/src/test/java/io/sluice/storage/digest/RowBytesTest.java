@@ -2,7 +2,6 @@ package io.sluice.storage.digest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeScale;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -72,8 +71,7 @@ class RowBytesTest {
   void whatIsHashedIsAsTheFormatPageSays() throws Exception {
     byte[] golden = HexFormat.of().parseHex(GOLDEN);
     HashInput input = new HashInput();
-    RowBytes rows =
-        new RowBytes(NAMES, TYPES, TYPES, TimeScale.fromMs(TimePrecision.MILLISECOND), input);
+    RowBytes rows = new RowBytes(NAMES, TYPES, TYPES, TimeScale.NONE, input);
     assertThat(rows.write(block(), 0)).isEqualTo(6);
     ByteBuffer hash = input.hash();
     MessageDigest sha = MessageDigest.getInstance("SHA-256");

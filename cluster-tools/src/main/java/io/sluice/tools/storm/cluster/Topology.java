@@ -19,7 +19,7 @@ public record Topology(int configNodes, int dataNodes, int replicas, TimeScale p
 
   /** Describes clusters that store milliseconds. */
   public Topology(int configNodes, int dataNodes, int replicas) {
-    this(configNodes, dataNodes, replicas, TimeScale.fromMs(TimePrecision.MILLISECOND));
+    this(configNodes, dataNodes, replicas, TimeScale.NONE);
   }
 
   public Topology with(TimeScale units) {

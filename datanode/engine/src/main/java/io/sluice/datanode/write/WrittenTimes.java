@@ -3,6 +3,8 @@ package io.sluice.datanode.write;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimePrecision;
+import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.TimeScale;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.memtable.MalformedTabletException;
@@ -19,11 +21,18 @@ import java.util.stream.Collectors;
  * Checks the time stamps of writes: whether they have the right precision, and whether their points
  * have expired.
  *
- * @param checked whether to refuse time stamps too large for the precision
+ * @param checked whether to reject timestamps that are too large for the cluster's precision
  */
 record WrittenTimes(ClusterRegions regions, AtomicBoolean checked) {
   /** The year 2286 in milliseconds, but April 1970 in microseconds. */
   private static final long TIME_MS_MAX = 10_000_000_000_000L;
+
+  private static final Map<TimePrecision, TimeRange> PLAUSIBLE =
+      Arrays.stream(TimePrecision.values())
+          .collect(
+              Collectors.toUnmodifiableMap(
+                  unit -> unit,
+                  unit -> TimeScale.fromMs(unit).toFine(new TimeRange(-TIME_MS_MAX, TIME_MS_MAX))));
 
   private static final long[] UNREADABLE = {};
 
@@ -37,12 +46,7 @@ record WrittenTimes(ClusterRegions regions, AtomicBoolean checked) {
   }
 
   boolean accepts(long timeMs) {
-    return accepts(timeMs, regions.precision());
-  }
-
-  private boolean accepts(long time, TimePrecision precision) {
-    long ms = precision.toMs(time);
-    return (ms <= TIME_MS_MAX && ms >= -TIME_MS_MAX) || !checked.get();
+    return !checked.get() || PLAUSIBLE.get(regions.precision()).contains(timeMs);
   }
 
   /**
@@ -50,8 +54,9 @@ record WrittenTimes(ClusterRegions regions, AtomicBoolean checked) {
    */
   void check(long... timesMs) throws StatusException {
     TimePrecision precision = regions.precision();
+    TimeRange accepted = checked.get() ? PLAUSIBLE.get(precision) : TimeRange.ALL;
     for (long timeMs : timesMs) {
-      if (!accepts(timeMs, precision)) {
+      if (!accepted.contains(timeMs)) {
         throw new StatusException(
             StatusCode.SEMANTIC_ERROR,
             ("Timestamp %d is too large for %2$s, the precision of this server."

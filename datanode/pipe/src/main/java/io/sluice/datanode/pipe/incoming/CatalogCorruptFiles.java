@@ -1,7 +1,6 @@
 package io.sluice.datanode.pipe.incoming;
 
 import io.sluice.common.file.DurableFiles;
-import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.repair.CorruptFile;
@@ -103,33 +102,31 @@ final class CatalogCorruptFiles implements CorruptFiles {
       }
     } catch (StatusException e) {
       throw unavailable(database, e);
+    } catch (IOException e) {
+      throw new TargetUnavailableException(
+          "database " + database + ": cannot convert the timestamps of the rows: " + e.getMessage(),
+          e);
     }
     return Repaired.not("there is no such region any more");
   }
 
-  private void stage(RegionAccess region, Path rows, String name) throws StatusException {
+  private void stage(RegionAccess region, Path rows, String name)
+      throws StatusException, IOException {
     if (scale.isIdentity()) {
       region.stage(rows, name);
       return;
     }
     Path converted = scratch();
     try {
-      try {
-        // A point that cannot be converted has never arrived, so the corrupt file lacks it too.
-        TsFileConverter.withFinerTimes(
-            new FileKey(rows, Files.size(rows), DurableFiles.crc32c(rows)),
-            converted,
-            scale,
-            (series, point) -> {});
-        region.stage(converted, name);
-      } finally {
-        Files.deleteIfExists(converted);
-      }
-    } catch (IOException e) {
-      throw new StatusException(
-          StatusCode.INTERNAL_ERROR,
-          "cannot convert the timestamps of the rows: " + e.getMessage(),
-          e);
+      // A point that cannot be converted has never arrived, so the corrupt file lacks it too.
+      TsFileConverter.withFinerTimes(
+          new FileKey(rows, Files.size(rows), DurableFiles.crc32c(rows)),
+          converted,
+          scale,
+          (series, point) -> {});
+      region.stage(converted, name);
+    } finally {
+      Files.deleteIfExists(converted);
     }
   }
 

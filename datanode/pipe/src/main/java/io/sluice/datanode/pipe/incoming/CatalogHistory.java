@@ -28,7 +28,7 @@ public final class CatalogHistory implements TargetHistory {
 
   /** Reads for a reader with this cluster's precision. */
   public CatalogHistory(ClusterRegions regions) {
-    this(regions, new TimeScale(regions.precision(), regions.precision()));
+    this(regions, TimeScale.NONE);
   }
 
   CatalogHistory(ClusterRegions regions, TimeScale scale) {

@@ -1,7 +1,6 @@
 package io.sluice.datanode.pipe.incoming;
 
 import io.sluice.common.status.StatusException;
-import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeScale;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.read.RowBlocks;
@@ -56,10 +55,7 @@ public final class PointPage {
   /** Returns an empty page for an UPLOAD frame. */
   public static PointPage small(TSDataType type) {
     return new PointPage(
-        type,
-        TimeScale.fromMs(TimePrecision.MILLISECOND),
-        POINTS_MAX / SMALL_DIVISOR,
-        VALUES_BYTES / SMALL_DIVISOR);
+        type, TimeScale.NONE, POINTS_MAX / SMALL_DIVISOR, VALUES_BYTES / SMALL_DIVISOR);
   }
 
   /** Returns the number of points. */
