@@ -9,8 +9,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Limits the memory of one kind that this node uses. Writers wait at the limit. Writers to regions
- * that use little of it may exceed it by an eighth, so that one busy region does not block the
- * others. The threads that apply logs, on followers and after a start, wait at a higher limit.
+ * that use little of it have another eighth, so that neither a busy region nor a large entry blocks
+ * them. The threads that apply logs, on followers and after a start, wait at a higher limit.
  * Thread-safe; the lock is only taken near the limit, since every row passes here several times.
  */
 public final class MemoryBudget {
@@ -27,6 +27,9 @@ public final class MemoryBudget {
   private final long idleMs;
   private final AtomicLong usedBytes = new AtomicLong();
   private final SpareMemory spare = new SpareMemory();
+
+  /** By how much the last taking below the limit has exceeded it. */
+  private volatile long excessBytes;
 
   /** Number of threads that wait or are about to. */
   private volatile int waiting;
@@ -163,22 +166,29 @@ public final class MemoryBudget {
     return takeWhenRoom(0, own, waitMs);
   }
 
-  /** Takes the bytes under a lock, so that only the last caller exceeds the limit. */
-  private boolean takeBelow(long limitBytes, long bytes) {
+  /** Takes the bytes if less than a limit is used, and returns the new total; -1 otherwise. */
+  private long takeBelow(long limitBytes, long bytes) {
     long used = usedBytes.get();
     while (used < limitBytes) {
       if (usedBytes.compareAndSet(used, used + bytes)) {
-        return true;
+        return used + bytes;
       }
       used = usedBytes.get();
     }
-    return false;
+    return -1;
   }
 
-  private boolean takeNow(long bytes, LongSupplier own) {
-    return takeBelow(bytesMax(), bytes)
-        || own.getAsLong() < bytesMax() / SMALL_SHARE
-            && takeBelow(bytesMax() + bytesMax() / 8, bytes);
+  private boolean takeBelowLimit(long bytes) {
+    long total = takeBelow(bytesMax(), bytes);
+    if (total >= 0) {
+      excessBytes = Math.max(0, total - bytesMax());
+    }
+    return total >= 0;
+  }
+
+  private boolean takeFromReserve(long bytes, LongSupplier own) {
+    return own.getAsLong() + bytes < bytesMax() / SMALL_SHARE
+        && takeBelow(bytesMax() + excessBytes + bytesMax() / 8, bytes) >= 0;
   }
 
   /**
@@ -186,14 +196,14 @@ public final class MemoryBudget {
    */
   public boolean takeWhenRoom(long bytes, LongSupplier own, long waitMs)
       throws InterruptedException {
-    if (takeBelow(bytesMax(), bytes)) {
+    if (takeBelowLimit(bytes)) {
       return true;
     }
     long leftNs = TimeUnit.MILLISECONDS.toNanos(waitMs);
     lock.lock();
     waiting++;
     try {
-      while (!takeNow(bytes, own)) {
+      while (!takeBelowLimit(bytes) && !takeFromReserve(bytes, own)) {
         if (leftNs <= 0) {
           return false;
         }

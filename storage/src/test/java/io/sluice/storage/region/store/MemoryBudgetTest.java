@@ -84,4 +84,18 @@ class MemoryBudgetTest {
     closing.set(true);
     one.join();
   }
+
+  @Test
+  void aLargeEntryLeavesTheReserveToSmallWriters() throws Exception {
+    MemoryBudget budget = new MemoryBudget(3_200);
+
+    assertThat(budget.takeWhenRoom(10_000, () -> 0, 0)).isTrue();
+
+    assertThat(budget.takeWhenRoom(100, () -> 0, 0)).as("another large entry").isFalse();
+    assertThat(budget.takeWhenRoom(50, () -> 50, 0)).as("a busy region").isFalse();
+    for (int region = 0; region < 8; region++) {
+      assertThat(budget.takeWhenRoom(50, () -> 0, 0)).isTrue();
+    }
+    assertThat(budget.takeWhenRoom(50, () -> 0, 0)).as("beyond the reserve").isFalse();
+  }
 }
