@@ -67,6 +67,7 @@ final class ManifestReader {
         parsed(ManifestFrames.FILE_HEADER_BYTES, first, in -> ManifestRecords.readIdentity(in));
     RegionImage image = RegionImage.EMPTY;
     GroupReplay group = new GroupReplay(image);
+    ListedFiles listed = new ListedFiles();
     long baseBytes = 0;
     long lastGroupOffset = offset;
     long goodBytes = offset;
@@ -79,12 +80,15 @@ final class ManifestReader {
       }
       Change change = parsed(start, record, in -> ManifestRecords.read(in, files));
       observer.accept(change);
-      group.add(change, offset - start);
+      if (!listed.take(change)) {
+        group.add(change, offset - start);
+      }
       if (change instanceof Change.Advanced) {
         // A group is only written once the one before it, or the base, is durable.
         settled =
             baseBytes == 0 || (start == goodBytes && change.equals(Change.Advanced.to(image)));
         image = replayed(group, start);
+        listed.commit();
         lastGroupOffset = baseBytes == 0 ? offset : goodBytes;
         goodBytes = offset;
         baseBytes = baseBytes == 0 ? goodBytes : baseBytes;
@@ -93,6 +97,7 @@ final class ManifestReader {
     if (baseBytes == 0) {
       throw corrupt(goodBytes, "it ends within its base", null);
     }
+    image = image.withFiles(listed.toList());
     return new Contents(identity, image, baseBytes, lastGroupOffset, goodBytes, length, settled);
   }
 

@@ -31,10 +31,13 @@ import io.sluice.storage.region.image.RegionImage;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -45,6 +48,8 @@ import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class ManifestTest {
@@ -470,5 +475,38 @@ class ManifestTest {
     byte[] whole = Files.readAllBytes(newest());
     assertThat(HexFormat.of().formatHex(whole, before, whole.length))
         .isEqualTo(golden("manifest-merge-v1.txt"));
+  }
+
+  /** Copying the list of files for each record would allocate in proportion to their square. */
+  @ParameterizedTest
+  @ValueSource(ints = {10_000, 200_000})
+  void openingAllocatesInProportionToTheFiles(int count) throws Exception {
+    List<SealedFile> listed = new ArrayList<>();
+    for (long end = 1; end <= count; end++) {
+      listed.add(file(end - 1, end));
+    }
+    Path manifest = Manifest.writeBase(folder, IDENTITY, RegionImage.EMPTY.withFiles(listed));
+    try (FileChannel channel = FileChannel.open(manifest, StandardOpenOption.APPEND)) {
+      ManifestFrames frames = new ManifestFrames(channel);
+      for (long end = count + 2L; end <= count + count / 5; end += 2) {
+        SealedFile merged = file(end - 2, end);
+        frames.write(
+            List.of(
+                new Change.FileAdded(file(end - 2, end - 1)),
+                new Change.FileAdded(file(end - 1, end)),
+                new Change.Advanced(1, end, end),
+                new Change.FilesMerged(List.of(end - 1, end), List.of(merged)),
+                new Change.Advanced(1, end, end)));
+        listed.add(merged);
+      }
+      frames.drain();
+    }
+    var threads = (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
+    long before = threads.getCurrentThreadAllocatedBytes();
+
+    List<SealedFile> opened = open().image().files();
+
+    assertThat((threads.getCurrentThreadAllocatedBytes() - before) / count).isLessThan(5_000);
+    assertThat(opened).isEqualTo(listed);
   }
 }
