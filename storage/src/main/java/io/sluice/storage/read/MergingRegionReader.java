@@ -4,7 +4,6 @@ import io.sluice.common.status.StatusException;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.series.ScanOrder;
 import io.sluice.storage.read.series.ScanSources;
-import io.sluice.storage.read.series.Stretches;
 import io.sluice.storage.read.series.SummarizedSeries;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
@@ -78,8 +77,11 @@ public final class MergingRegionReader implements RegionReader {
               SeriesKey series = scan.columns().get(place);
               TSDataType type = scan.types().get(place);
               return new SummarizedSeries(
-                  new Stretches(sources, files, series, type, scan.times(), firstIn),
+                  sources,
+                  series,
                   type,
+                  scan.times(),
+                  firstIn,
                   request.panes(),
                   request.statistics());
             })

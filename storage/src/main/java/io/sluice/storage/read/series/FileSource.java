@@ -10,6 +10,7 @@ import io.sluice.storage.tsfile.read.ChunkPages;
 import io.sluice.storage.tsfile.read.ChunkSpan;
 import io.sluice.storage.tsfile.read.FileKey;
 import io.sluice.storage.tsfile.read.SealedFileReader;
+import io.sluice.storage.tsfile.read.ToldPoints;
 import java.lang.reflect.Array;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -62,7 +63,7 @@ final class FileSource extends SeriesSource {
   @Override
   boolean refine() throws StatusException {
     if (chunks == null) {
-      chunks = visibleChunks(reader, file, series, hidden, current);
+      chunks = visibleChunks();
       if (order == ScanOrder.DESCENDING) {
         Collections.reverse(chunks);
       }
@@ -103,6 +104,25 @@ final class FileSource extends SeriesSource {
   }
 
   @Override
+  ToldPoints statistics() {
+    if (chunks == null) {
+      return null;
+    }
+    ToldPoints next = pages == null ? chunks.get(nextChunk).told() : pages.told(page(takenPages));
+    return next.type() == type && !hidden.touch(next.times()) ? next : null;
+  }
+
+  @Override
+  boolean skipUnread() {
+    if (pages == null) {
+      nextChunk++;
+    } else {
+      takenPages++;
+    }
+    return hasMore();
+  }
+
+  @Override
   boolean hasMore() {
     while (pages != null && takenPages < pages.count()) {
       TimeRange times = pages.times(page(takenPages));
@@ -125,13 +145,7 @@ final class FileSource extends SeriesSource {
   }
 
   /** Chunks that are not hidden as a whole, by ascending time; modifiable. */
-  static List<ChunkSpan> visibleChunks(
-      SealedFileReader reader,
-      FileKey file,
-      SeriesKey series,
-      DeletedRanges hidden,
-      Predicate<ChunkSpan> current)
-      throws StatusException {
+  private List<ChunkSpan> visibleChunks() throws StatusException {
     List<ChunkSpan> visible = new ArrayList<>();
     for (ChunkSpan chunk : reader.chunks(file, series)) {
       if (current.test(chunk) && !hidden.cover(chunk.values().times())) {

@@ -2,9 +2,11 @@ package io.sluice.storage.read.series;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.storage.point.PointBatch;
+import io.sluice.storage.tsfile.read.ToldPoints;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.function.Predicate;
 import org.apache.tsfile.enums.TSDataType;
 
 /**
@@ -103,6 +105,49 @@ public final class MergedSeries {
       }
     }
     return first;
+  }
+
+  /**
+   * Skips the next chunk or page and returns its statistics, if no other source can have a point
+   * within its times. A page that spans others is decoded, and then overlaps only those chunks and
+   * pages that its points fall into. For ascending scans, and not to be mixed with {@link #next}.
+   *
+   * @param usable whether the caller can use these statistics instead of the points
+   * @return null if {@link #nextRun} comes next
+   */
+  ToldPoints nextStatistics(Predicate<ToldPoints> usable) throws StatusException {
+    while (!queue.isEmpty() && !queue.peek().ready()) {
+      SeriesSource source = queue.poll();
+      ToldPoints next = source.statistics();
+      boolean skip =
+          next != null
+              && (queue.isEmpty() || next.times().last() < queue.peek().bound())
+              && usable.test(next);
+      if (skip ? source.skipUnread() : source.refine()) {
+        queue.add(source);
+      }
+      if (skip) {
+        return next;
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Returns the next points of one source, or null at the end. Only after {@link #nextStatistics}
+   * has returned null.
+   */
+  KeyedPoints nextRun() {
+    SeriesSource source = queue.poll();
+    if (source == null) {
+      return null;
+    }
+    KeyedPoints run = runOf(source);
+    dropOverridden(run.firstKey());
+    if (source.skipTo(run.to())) {
+      queue.add(source);
+    }
+    return run;
   }
 
   /** The source's points that come before those of any other source. */

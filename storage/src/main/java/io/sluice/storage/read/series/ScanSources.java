@@ -1,5 +1,6 @@
 package io.sluice.storage.read.series;
 
+import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.DeletedRanges;
 import io.sluice.storage.point.SeriesKey;
@@ -38,7 +39,7 @@ public final class ScanSources {
    * @param memory null for a file
    * @param file null for a memtable
    */
-  record Part(long end, RegionView.Memory memory, SealedFile file) {
+  private record Part(long end, RegionView.Memory memory, SealedFile file) {
     boolean hiddenBy(RegionView.Hidden deletion) {
       return deletion.hides(end, file == null ? memory.route() : file.route());
     }
@@ -64,7 +65,7 @@ public final class ScanSources {
   }
 
   /** Returns the parts that may have the device, by ascending rank. */
-  List<Part> parts(String device) {
+  private List<Part> parts(String device) {
     if (all.size() <= FEW_PARTS) {
       return all;
     }
@@ -78,7 +79,7 @@ public final class ScanSources {
   }
 
   /** For each of the parts, the times to leave out: deleted ones, and those outside the request. */
-  List<DeletedRanges> hidden(List<Part> parts, SeriesKey series, TimeRange times) {
+  private List<DeletedRanges> hidden(List<Part> parts, SeriesKey series, TimeRange times) {
     List<RegionView.Hidden> deletions = view.hidden(series);
     List<DeletedRanges> hidden = new ArrayList<>(parts.size());
     DeletedRanges none = DeletedRanges.NONE.butOnly(times);
@@ -98,7 +99,7 @@ public final class ScanSources {
    * Accepts the chunks that can belong to the series as it is now. A deletion that an old version
    * stored with a limited range can leave chunks of an earlier series with another type.
    */
-  Predicate<ChunkSpan> current(SeriesKey series, TSDataType type) {
+  private Predicate<ChunkSpan> current(SeriesKey series, TSDataType type) {
     boolean remnants = RegionView.Hidden.leaveRemnants(view.hidden(series));
     return chunk -> !remnants || chunk.type() == type;
   }
@@ -111,6 +112,25 @@ public final class ScanSources {
   /** The same for a caller that uses only some points at a time. */
   public MergedSeries merged(
       SeriesKey series, TSDataType type, TimeRange times, ScanOrder order, int pointsWanted) {
+    return new MergedSeries(type, sources(series, type, times, order), pointsWanted);
+  }
+
+  /**
+   * Merges in ascending order for {@link MergedSeries#nextStatistics}. All indexes are read first,
+   * because the time range of a file can begin before that of the series.
+   */
+  MergedSeries indexed(SeriesKey series, TSDataType type, TimeRange times) throws StatusException {
+    List<SeriesSource> withPoints = new ArrayList<>();
+    for (SeriesSource source : sources(series, type, times, ScanOrder.ASCENDING)) {
+      if (source.refine()) {
+        withPoints.add(source);
+      }
+    }
+    return new MergedSeries(type, withPoints, Integer.MAX_VALUE);
+  }
+
+  private List<SeriesSource> sources(
+      SeriesKey series, TSDataType type, TimeRange times, ScanOrder order) {
     List<Part> parts = parts(series.device());
     List<DeletedRanges> hidden = hidden(parts, series, times);
     Predicate<ChunkSpan> current = current(series, type);
@@ -127,6 +147,6 @@ public final class ScanSources {
             new FileSource(rank, bound, reader, part.fileKey(), series, type, out, current, order));
       }
     }
-    return new MergedSeries(type, sources, pointsWanted);
+    return sources;
   }
 }

@@ -1,6 +1,7 @@
 package io.sluice.storage.read.series;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.storage.tsfile.read.ToldPoints;
 
 /**
  * One memtable's or file's points of one series, loaded piece by piece, each as late as possible.
@@ -59,6 +60,19 @@ abstract class SeriesSource {
    */
   KeyedPoints told() {
     return null;
+  }
+
+  /**
+   * Returns the statistics of the next chunk or page if all its points are visible and have the
+   * type of the series, else null. Only while not {@link #ready}.
+   */
+  ToldPoints statistics() {
+    return null;
+  }
+
+  /** Skips the points that {@link #statistics} describes; returns false when none is left. */
+  boolean skipUnread() {
+    throw new IllegalStateException("This source has no statistics");
   }
 
   /** Whether there are points behind the skipped ones; if so, sets the bound. */

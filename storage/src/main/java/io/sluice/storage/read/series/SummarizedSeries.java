@@ -1,7 +1,9 @@
 package io.sluice.storage.read.series;
 
 import io.sluice.common.status.StatusException;
-import io.sluice.storage.tsfile.read.ChunkPages;
+import io.sluice.common.time.TimeRange;
+import io.sluice.storage.point.PointBatch;
+import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.tsfile.read.ToldPoints;
 import java.util.List;
 import org.apache.tsfile.enums.TSDataType;
@@ -11,7 +13,9 @@ import org.apache.tsfile.enums.TSDataType;
  * are used instead of its points. Not thread-safe.
  */
 public final class SummarizedSeries {
-  private final Stretches stretches;
+  /** Null if only one point is needed. */
+  private final MergedSeries merged;
+
   private final TSDataType type;
   private final Panes panes;
   private final boolean withValues;
@@ -27,27 +31,38 @@ public final class SummarizedSeries {
   private KeyedPoints points;
 
   /**
-   * The source of further points of the same stretch: merged sources, or the pages of one chunk.
-   */
-  private MergedSeries reading;
-
-  private ChunkPages pages;
-  private int nextPage;
-
-  /**
+   * @param firstIn the order in which only the first point is needed; null for all points
    * @param statistics that are asked for
    */
   public SummarizedSeries(
-      Stretches stretches, TSDataType type, Panes panes, List<Statistic> statistics)
+      ScanSources sources,
+      SeriesKey series,
+      TSDataType type,
+      TimeRange times,
+      ScanOrder firstIn,
+      Panes panes,
+      List<Statistic> statistics)
       throws StatusException {
-    this.stretches = stretches;
     this.type = type;
     this.panes = panes;
     this.withValues = !statistics.stream().allMatch(Statistic::ofTimes);
     this.withSum = statistics.contains(Statistic.SUM);
     this.withExtremes =
         statistics.contains(Statistic.LEAST) || statistics.contains(Statistic.GREATEST);
-    advance();
+    if (firstIn == null) {
+      merged = sources.indexed(series, type, times);
+      advance();
+    } else {
+      merged = null;
+      KeyedPoints first = sources.merged(series, type, times, firstIn, 1).first();
+      points = first == null ? null : ascending(first, firstIn);
+    }
+  }
+
+  private KeyedPoints ascending(KeyedPoints point, ScanOrder order) {
+    Object values = PointBatch.newValues(type, 1);
+    System.arraycopy(point.values(), point.from(), values, 0, 1);
+    return new KeyedPoints(new long[] {order.key(point.firstKey())}, values, 0, 1);
   }
 
   /** Whether there is another pane with points. */
@@ -85,49 +100,8 @@ public final class SummarizedSeries {
   }
 
   private void advance() throws StatusException {
-    told = null;
-    points = null;
-    while (!hasNext()) {
-      if (reading != null) {
-        points = reading.next();
-        reading = points == null ? null : reading;
-      } else if (pages != null) {
-        takePage();
-      } else {
-        Stretches.Stretch next = stretches.next();
-        if (next == null) {
-          return;
-        }
-        take(next);
-      }
-    }
-  }
-
-  private void take(Stretches.Stretch next) throws StatusException {
-    if (next.points() != null) {
-      points = next.points();
-    } else if (next.chunk() == null) {
-      reading = stretches.read(next);
-    } else if (known(next.chunk().told())) {
-      told = next.chunk().told();
-    } else {
-      pages = stretches.pages(next);
-      nextPage = 0;
-    }
-  }
-
-  private void takePage() throws StatusException {
-    if (nextPage == pages.count()) {
-      pages = null;
-      return;
-    }
-    ToldPoints page = pages.told(nextPage);
-    if (known(page)) {
-      told = page;
-    } else {
-      points = ScanOrder.ASCENDING.keyed(pages.read(nextPage));
-    }
-    nextPage++;
+    told = merged == null ? null : merged.nextStatistics(this::known);
+    points = merged == null || told != null ? null : merged.nextRun();
   }
 
   private boolean known(ToldPoints next) {
