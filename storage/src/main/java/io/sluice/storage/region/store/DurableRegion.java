@@ -10,6 +10,8 @@ import io.sluice.storage.region.manifest.Manifest;
 import io.sluice.storage.region.manifest.ManifestIdentity;
 import io.sluice.storage.region.scrub.RepairWindow;
 import io.sluice.storage.tsfile.merge.SealedFileMerger;
+import io.sluice.storage.tsfile.read.BlockChecksums;
+import io.sluice.storage.tsfile.read.FileKey;
 import io.sluice.storage.tsfile.write.SealedFileWriter;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -130,7 +132,14 @@ final class DurableRegion {
     image = next;
     memory.flushed(range, written);
     manifest.settle(next);
+    createBlockChecksums(added);
     return range.stagedNames();
+  }
+
+  private static void createBlockChecksums(List<SealedFile> files) {
+    for (SealedFile file : files) {
+      BlockChecksums.create(new FileKey(file.path(), file.lengthBytes(), file.crc32c()));
+    }
   }
 
   /** Appends changes, preceded by the pending orders if those have changed. */
@@ -245,6 +254,7 @@ final class DurableRegion {
         pins.retire(() -> folder.remove(file.path(), removed));
       }
     }
+    createBlockChecksums(change.merged());
   }
 
   /**

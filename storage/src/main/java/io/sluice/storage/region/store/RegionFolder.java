@@ -3,6 +3,7 @@ package io.sluice.storage.region.store;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.storage.region.RegionRefusedException;
 import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.tsfile.read.BlockChecksums;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -29,7 +30,8 @@ public record RegionFolder(Path root) {
   /** The names that this class gives to files in {@link #files}, also while they are written. */
   private static final Pattern OWN_FILE =
       Pattern.compile(
-          "\\d{20}(\\.loaded|\\.merged-\\d+-\\d+|\\.repaired-\\d+)?\\.tsfile((\\.index)?\\.unfinished)?");
+          "\\d{20}(\\.loaded|\\.merged-\\d+-\\d+|\\.repaired-\\d+)?\\.tsfile"
+              + "(\\.crc|(\\.index)?\\.unfinished)?");
 
   public Path files() {
     return root.resolve(FILES);
@@ -154,6 +156,7 @@ public record RegionFolder(Path root) {
                 + " bytes long, but the manifest lists it; bring it back from a backup");
       }
       keep.add(file.path().getFileName());
+      keep.add(BlockChecksums.pathOf(file.path().getFileName()));
     }
     try (DirectoryStream<Path> present = Files.newDirectoryStream(files())) {
       for (Path file : present) {
@@ -183,6 +186,7 @@ public record RegionFolder(Path root) {
     try {
       Files.deleteIfExists(file);
       removed.accept(file);
+      Files.deleteIfExists(BlockChecksums.pathOf(file));
     } catch (IOException e) {
       LOG.warn("{} is no more part of the region and stays until the next start", file, e);
     }

@@ -5,16 +5,16 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.file.Path;
+import java.nio.channels.ReadableByteChannel;
 import org.apache.tsfile.read.reader.TsFileInput;
 
 /** An open file as the library's metadata reader wants it. Does not close the channel. */
-final class ChannelInput implements TsFileInput {
-  private final Path path;
+final class ChannelInput implements TsFileInput, ReadableByteChannel {
+  private final OpenTsFile file;
   private final FileChannel channel;
 
-  ChannelInput(Path path, FileChannel channel) {
-    this.path = path;
+  ChannelInput(OpenTsFile file, FileChannel channel) {
+    this.file = file;
     this.channel = channel;
   }
 
@@ -36,11 +36,13 @@ final class ChannelInput implements TsFileInput {
 
   @Override
   public int read(ByteBuffer bytes) throws IOException {
+    file.verify(channel.position(), bytes.remaining());
     return channel.read(bytes);
   }
 
   @Override
   public int read(ByteBuffer bytes, long position) throws IOException {
+    file.verify(position, bytes.remaining());
     int sum = 0;
     while (bytes.hasRemaining()) {
       int read = channel.read(bytes, position + sum);
@@ -54,7 +56,12 @@ final class ChannelInput implements TsFileInput {
 
   @Override
   public InputStream wrapAsInputStream() {
-    return Channels.newInputStream(channel);
+    return Channels.newInputStream(this);
+  }
+
+  @Override
+  public boolean isOpen() {
+    return channel.isOpen();
   }
 
   @Override
@@ -64,6 +71,6 @@ final class ChannelInput implements TsFileInput {
 
   @Override
   public String getFilePath() {
-    return path.toString();
+    return file.path().toString();
   }
 }

@@ -41,6 +41,8 @@ public record FileKey(Path path, long lengthBytes, int crc32c) {
   /** An open file, readable even if its name is removed. */
   public interface Content extends AutoCloseable {
     /**
+     * Verifies all bytes, and stores the file's {@link BlockChecksums} if they are missing.
+     *
      * @throws CorruptFileException when they are not this file's
      */
     void check(Pace pace) throws IOException;
@@ -67,7 +69,7 @@ public record FileKey(Path path, long lengthBytes, int crc32c) {
     return new Content() {
       @Override
       public void check(Pace pace) throws IOException {
-        file.check(FileKey.this, pace);
+        BlockChecksums.checkAndStore(file, FileKey.this, pace);
       }
 
       @Override

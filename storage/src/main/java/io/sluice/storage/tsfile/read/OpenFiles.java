@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,8 +28,15 @@ final class OpenFiles implements AutoCloseable {
 
   private final boolean verify;
   private final Cache<FileKey, Shared> open;
-  private final Cache<FileKey, Boolean> verified =
+
+  /** The files that have been read. */
+  private final Cache<Path, Verified> verified =
       Caffeine.newBuilder().maximumSize(VERIFIED_MAX).executor(Runnable::run).build();
+
+  /**
+   * @param whole false if the file's blocks are verified when they are read
+   */
+  private record Verified(FileKey key, boolean whole) {}
 
   /**
    * @param idleMax a file is closed after this time without a new read
@@ -50,7 +58,7 @@ final class OpenFiles implements AutoCloseable {
   }
 
   /**
-   * Runs {@code read} with the file open and verified.
+   * Runs {@code read} with the file open. It gets only verified bytes.
    *
    * @throws CorruptFileException when it is not the file the key says
    */
@@ -102,7 +110,7 @@ final class OpenFiles implements AutoCloseable {
    */
   boolean forget(Path path) {
     open.asMap().keySet().removeIf(key -> key.path().equals(path));
-    return verified.asMap().keySet().removeIf(key -> key.path().equals(path)) || !verify;
+    return verified.asMap().remove(path) != null || !verify;
   }
 
   /** How many files are kept open, about. */
@@ -120,6 +128,7 @@ final class OpenFiles implements AutoCloseable {
     private final OpenTsFile file;
     private int readers;
     private boolean retired;
+    private volatile boolean readable;
 
     Shared(OpenTsFile file) {
       this.file = file;
@@ -155,14 +164,20 @@ final class OpenFiles implements AutoCloseable {
 
     /** Further readers of the same file wait until the first one has verified it. */
     void verifyOnce(FileKey key) throws IOException {
-      if (!verify || verified.getIfPresent(key) != null) {
+      if (!verify || readable) {
         return;
       }
       synchronized (file) {
-        if (verified.getIfPresent(key) == null) {
-          file.check(key);
-          verified.put(key, true);
+        if (!readable && !new Verified(key, true).equals(verified.getIfPresent(key.path()))) {
+          Optional<BlockChecksums> blocks = BlockChecksums.read(key);
+          if (blocks.isPresent()) {
+            file.verifyReads(key, blocks.get());
+          } else {
+            file.check(key);
+          }
+          verified.put(key.path(), new Verified(key, blocks.isEmpty()));
         }
+        readable = true;
       }
     }
   }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import org.apache.tsfile.common.conf.TSFileConfig;
 import org.apache.tsfile.file.metadata.IDeviceID;
@@ -42,6 +43,9 @@ public final class OpenTsFile implements AutoCloseable {
   private final FileChannel channel;
   private final long lengthBytes;
   private TsFileSequenceReader index;
+
+  /** Null unless reads are verified block by block. */
+  private volatile BlockVerifier blocks;
 
   private OpenTsFile(Path path, FileChannel channel) throws IOException {
     this.path = path;
@@ -128,6 +132,7 @@ public final class OpenTsFile implements AutoCloseable {
    * @throws CorruptFileException if the file ends before that
    */
   public void read(long offset, ByteBuffer target) throws IOException {
+    verify(offset, target.remaining());
     while (target.hasRemaining()) {
       if (channel.read(target, offset + target.position()) < 0) {
         throw new CorruptFileException(
@@ -137,24 +142,47 @@ public final class OpenTsFile implements AutoCloseable {
   }
 
   /**
+   * Verifies the length now, and the bytes of all later reads when they are read.
+   *
+   * @throws CorruptFileException if the length is not that of the key
+   */
+  void verifyReads(FileKey key, BlockChecksums checksums) throws CorruptFileException {
+    checkLength(key);
+    blocks = new BlockVerifier(path, channel, lengthBytes, checksums);
+  }
+
+  /** Must precede each read from the channel whose bytes are interpreted. */
+  void verify(long offset, int length) throws IOException {
+    BlockVerifier verifier = blocks;
+    if (verifier != null) {
+      verifier.verify(offset, length);
+    }
+  }
+
+  private void checkLength(FileKey key) throws CorruptFileException {
+    if (lengthBytes != key.lengthBytes()) {
+      throw new CorruptFileException(
+          path, "it has " + lengthBytes + " bytes, not " + key.lengthBytes());
+    }
+  }
+
+  /**
    * Reads all bytes and compares them with length and checksum.
    *
    * @throws CorruptFileException when it is not the file the key says
    */
   public void check(FileKey key) throws IOException {
-    check(key, bytes -> {});
+    check(key, bytes -> {}, content -> {});
   }
 
   /**
    * Like {@link #check(FileKey)}, with a limited speed.
    *
    * @param pace called after each read; may sleep
+   * @param content receives all bytes in their order
    */
-  void check(FileKey key, FileKey.Pace pace) throws IOException {
-    if (lengthBytes != key.lengthBytes()) {
-      throw new CorruptFileException(
-          path, "it has " + lengthBytes + " bytes, not " + key.lengthBytes());
-    }
+  void check(FileKey key, FileKey.Pace pace, Consumer<ByteBuffer> content) throws IOException {
+    checkLength(key);
     CRC32C crc = new CRC32C();
     ByteBuffer bytes = DurableFiles.readBuffer(lengthBytes);
     long at = 0;
@@ -166,6 +194,7 @@ public final class OpenTsFile implements AutoCloseable {
       }
       at += read;
       crc.update(bytes.flip());
+      content.accept(bytes.rewind());
       pace.read(read);
     }
     if ((int) crc.getValue() != key.crc32c()) {
@@ -220,7 +249,7 @@ public final class OpenTsFile implements AutoCloseable {
       throw new CorruptFileException(path, "it has format version 3, which only LOAD can read");
     }
     int rootBytes = (int) (lengthBytes - MAGIC.remaining() - Integer.BYTES - rootOffset);
-    return new TsFileSequenceReader(new ChannelInput(path, channel), rootOffset, rootBytes);
+    return new TsFileSequenceReader(new ChannelInput(this, channel), rootOffset, rootBytes);
   }
 
   private interface IndexRead<T> {

@@ -7,8 +7,8 @@ package io.sluice.storage.tsfile.read;
  * @param layoutBytesMax heap for the positions of pages
  * @param pageBytesMax heap for decoded pages
  * @param openFilesMax files kept open; more are open only while more threads read
- * @param verify whether a file is compared with its checksum before its first byte is interpreted;
- *     without it the library may allocate whatever lengths a corrupt file says
+ * @param verify whether bytes are compared with a checksum before they are interpreted; without it
+ *     the library may allocate whatever lengths a corrupt file says
  */
 public record ReadCacheOptions(
     long indexBytesMax, long layoutBytesMax, long pageBytesMax, int openFilesMax, boolean verify) {

@@ -22,7 +22,7 @@ import org.apache.tsfile.utils.Binary;
 
 /**
  * Reads sealed files through caches, each bounded by bytes: index entries by device, positions of
- * pages by chunk, decoded pages. A file is compared with its checksum before it is interpreted,
+ * pages by chunk, decoded pages. Bytes are compared with a checksum before they are interpreted,
  * since the library allocates whatever lengths it reads. For an unreadable or corrupt file a {@link
  * StatusException} names it. Thread-safe.
  */
