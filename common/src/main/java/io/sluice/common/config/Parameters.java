@@ -423,11 +423,12 @@ public final class Parameters {
       listed(
           "dn_scrub_bytes_per_second",
           DATANODE,
-          Parameter.longInteger(0, 1L << 40),
-          "8388608",
+          Parameter.longInteger(-1, 1L << 40),
+          "-1",
           AT_LOAD_CONFIGURATION,
           "The maximum read rate of this periodic verification, in bytes per second. 0"
-              + " means no limit.");
+              + " means no limit. -1 chooses the rate that verifies all files in half of the"
+              + " interval, and at least 8 MiB per second.");
   public static final Parameter<Long> DN_CHUNK_CACHE_BYTES =
       listed(
           "dn_chunk_cache_bytes",

@@ -128,6 +128,9 @@ final class NodeMeters {
         "sluice.scrub.repaired.files", Tags.empty(), host, each -> each.scrubFigures().repaired());
     Gauge.builder("sluice.scrub.damaged.files", host, each -> each.scrubFigures().corrupt())
         .register(registry);
+    Gauge.builder(
+            "sluice.scrub.overdue.seconds", host, each -> each.scrubFigures().overdueMs() / 1e3)
+        .register(registry);
     return this;
   }
 

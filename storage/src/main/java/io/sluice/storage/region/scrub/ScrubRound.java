@@ -29,6 +29,13 @@ public record ScrubRound(long beganMs, boolean over, UUID region, long end) {
     return new ScrubRound(nowMs, false, null, BEFORE_ALL);
   }
 
+  /** Returns by how much this round has exceeded the interval; 0 if it has not, or is over. */
+  public long overdueMs(long nowMs, long intervalMs) {
+    return over || intervalMs == 0 || nowMs - beganMs <= intervalMs
+        ? 0
+        : nowMs - beganMs - intervalMs;
+  }
+
   /** The next step. */
   public sealed interface Next {
     /**

@@ -2,6 +2,7 @@ package io.sluice.storage.region.scrub;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.config.Parameters;
 import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.SealedFile;
@@ -13,6 +14,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Fails if the stored position lacks its region. */
 class ScrubRoundTest {
@@ -75,9 +78,26 @@ class ScrubRoundTest {
   @Test
   void theRateIsKeptByRestingAfterEachChangeset() {
     ScrubOptions options = new ScrubOptions(1, 1 << 20);
-    assertThat(options.pauseMs(1 << 20, 0)).isEqualTo(1_000);
-    assertThat(options.pauseMs(1 << 20, 400)).isEqualTo(600);
-    assertThat(options.pauseMs(1 << 20, 4_000)).isZero();
-    assertThat(new ScrubOptions(1, 0).pauseMs(1 << 20, 0)).isZero();
+    assertThat(options.pauseMs(1 << 20, 0, 1L << 50)).isEqualTo(1_000);
+    assertThat(options.pauseMs(1 << 20, 400, 1L << 50)).isEqualTo(600);
+    assertThat(options.pauseMs(1 << 20, 4_000, 1L << 50)).isZero();
+    assertThat(new ScrubOptions(1, 0).pauseMs(1 << 20, 0, 1L << 50)).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 5, 50, 200})
+  void theDefaultsVerifyAnySizeWithinTheInterval(long terabytes) {
+    long intervalMs = Long.parseLong(Parameters.DN_SCRUB_INTERVAL_MS.defaultText());
+    long rate = Long.parseLong(Parameters.DN_SCRUB_BYTES_PER_SECOND.defaultText());
+    long storedBytes = terabytes << 40;
+    long pauseMs = new ScrubOptions(intervalMs, rate).pauseMs(1 << 20, 0, storedBytes);
+    assertThat(pauseMs).isBetween(1L, 125L);
+    assertThat(pauseMs * (storedBytes >> 20)).isLessThanOrEqualTo(intervalMs / 2);
+  }
+
+  @Test
+  void repairsKeepTheLowestAutomaticRateIfRoundsAreOff() {
+    assertThat(new ScrubOptions(0, ScrubOptions.AUTOMATIC).pauseMs(8 << 20, 0, 1L << 50))
+        .isEqualTo(1_000);
   }
 }

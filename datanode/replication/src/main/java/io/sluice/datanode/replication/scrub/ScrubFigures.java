@@ -7,5 +7,6 @@ package io.sluice.datanode.replication.scrub;
  * @param bytes read since then
  * @param corrupt files known to be corrupt now
  * @param repaired files restored from another replica since the process started
+ * @param overdueMs by how much the current round has exceeded its interval
  */
-public record ScrubFigures(long files, long bytes, int corrupt, long repaired) {}
+public record ScrubFigures(long files, long bytes, int corrupt, long repaired, long overdueMs) {}

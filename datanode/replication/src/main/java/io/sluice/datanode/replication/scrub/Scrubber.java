@@ -47,6 +47,9 @@ public final class Scrubber implements RegionScrub {
 
   private static final long AFTER_FAILURE_MS = 10_000;
 
+  /** During a round, the sizes of all files are added up this often. */
+  private static final long MEASURE_MS = 60_000;
+
   private final Supplier<Collection<RegionReplica>> replicas;
   private final Predicate<UUID> unwritten;
   private final CorruptFileRegister corrupt;
@@ -60,11 +63,14 @@ public final class Scrubber implements RegionScrub {
   private final AtomicLong filesRepaired = new AtomicLong();
   private volatile ScrubOptions options = ScrubOptions.ONLY_WHEN_ASKED;
 
-  /** Owned by the thread that calls {@link #step}; null before the first. */
-  private ScrubRound round;
+  /** Written by the thread that calls {@link #step}; null before the first. */
+  private volatile ScrubRound round;
 
   private ScrubRound written;
   private long writtenAtMs;
+  private long storedBytes;
+  private long measureAtMs = Long.MIN_VALUE;
+  private boolean overrunLogged;
 
   /** Rests between two changesets of a file. */
   @FunctionalInterface
@@ -127,7 +133,12 @@ public final class Scrubber implements RegionScrub {
   /** Since the process started. */
   public ScrubFigures figures() {
     return new ScrubFigures(
-        filesRead.get(), bytesRead.get(), corrupt.all().size(), filesRepaired.get());
+        filesRead.get(), bytesRead.get(), corrupt.all().size(), filesRepaired.get(), overdueMs());
+  }
+
+  private long overdueMs() {
+    ScrubRound current = round;
+    return current == null ? 0 : current.overdueMs(times.wall().nowMs(), options.intervalMs());
   }
 
   @Override
@@ -268,6 +279,8 @@ public final class Scrubber implements RegionScrub {
     }
     ScrubRound.Next next = round.next(this::files, nowMs, options.intervalMs());
     if (next instanceof ScrubRound.Next.Check check) {
+      measureStoredBytes();
+      logOverrun();
       RegionReplica replica = replica(check.region());
       if (replica != null) {
         lookAndRepair(replica, check.file());
@@ -276,10 +289,34 @@ public final class Scrubber implements RegionScrub {
     } else if (next instanceof ScrubRound.Next.Finish finish) {
       LOG.info("Scrub: every sealed file was checked; {} are corrupt now", corrupt.all().size());
       round = finish.then();
+      overrunLogged = false;
     }
     writePlace(round.over());
     long restMs = next instanceof ScrubRound.Next.Rest rest ? rest.forMs() : 0;
     return Math.min(Math.min(restMs, repairInMs), REST_MS_MAX);
+  }
+
+  private void measureStoredBytes() {
+    long nowMs = times.clock().nowMs();
+    if (nowMs >= measureAtMs) {
+      storedBytes =
+          files().values().stream().flatMap(List::stream).mapToLong(SealedFile::lengthBytes).sum();
+      measureAtMs = nowMs + MEASURE_MS;
+    }
+  }
+
+  private void logOverrun() {
+    if (!overrunLogged && overdueMs() > 0) {
+      overrunLogged = true;
+      LOG.warn(
+          "The scrub has not verified all {} bytes of this node within dn_scrub_interval_in_ms"
+              + " ({}), so corrupt files are found later. {}",
+          storedBytes,
+          options.intervalMs(),
+          options.bytesPerSecond() > 0
+              ? "Raise dn_scrub_bytes_per_second, or set it to -1 for an automatic rate."
+              : "Unless the node was stopped, its disk is too slow. Raise the interval.");
+    }
   }
 
   private SortedMap<UUID, List<SealedFile>> files() {
@@ -364,7 +401,9 @@ public final class Scrubber implements RegionScrub {
       }
       // Whoever waits for a statement waits for this file at full speed.
       long pauseMs =
-          paced && !jobs.waiting() ? options.pauseMs(bytes, times.clock().nowMs() - lastMs) : 0;
+          paced && !jobs.waiting()
+              ? options.pauseMs(bytes, times.clock().nowMs() - lastMs, storedBytes)
+              : 0;
       if (pauseMs > 0) {
         try {
           times.rest().forMs(pauseMs);

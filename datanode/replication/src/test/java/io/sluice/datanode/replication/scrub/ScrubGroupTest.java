@@ -18,6 +18,7 @@ import io.sluice.storage.region.DurableImage;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.StoredPoints;
+import io.sluice.storage.region.Writes;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.region.replica.RegionScrub;
@@ -25,6 +26,7 @@ import io.sluice.storage.region.scrub.CorruptFileRegister;
 import io.sluice.storage.region.scrub.ScrubOptions;
 import io.sluice.storage.region.scrub.ScrubReport;
 import io.sluice.storage.tsfile.merge.TsFileMerger;
+import io.sluice.storage.tsfile.read.BlockChecksums;
 import io.sluice.storage.tsfile.write.SealOptions;
 import io.sluice.storage.tsfile.write.TsFileSealer;
 import java.nio.file.Files;
@@ -241,6 +243,40 @@ class ScrubGroupTest {
     }
     assertThat(restedMs[0]).isPositive();
     assertHolds(2);
+  }
+
+  @Test
+  void anAutomaticRateKeepsTheIntervalAndALimitThatDoesNotIsReported() throws Exception {
+    groups.create(id, 1);
+    for (int i = 0; i < 2; i++) {
+      LogEntry rows = Writes.tablet(DEVICE, 100_000L * i, 50_000, 8);
+      groups.apply(id, leader -> leader.propose(rows));
+      groups.apply(id, LocalRegion::flush);
+    }
+    await().atMost(RegionGroups.PATIENCE).until(() -> files(1).size() == 2);
+    Path checksums = BlockChecksums.pathOf(files(1).get(0).path());
+    Files.delete(checksums);
+    long[] nowMs = {0};
+    Scrubber scrubber = scrubber(1, folder.resolve("place"), nowMs, nowMs);
+    scrubber.pace(new ScrubOptions(100, ScrubOptions.AUTOMATIC));
+    scrubber.step();
+
+    nowMs[0] = 100;
+    scrubber.step();
+    scrubber.step();
+    assertThat(scrubber.figures().files()).isEqualTo(2);
+    assertThat(nowMs[0] - 100).isBetween(40L, 50L);
+    assertThat(scrubber.figures().overdueMs()).isZero();
+    assertThat(checksums).exists();
+    scrubber.step();
+
+    scrubber.pace(new ScrubOptions(100, 8 << 20));
+    nowMs[0] = 1_000;
+    scrubber.step();
+    scrubber.step();
+    assertThat(scrubber.figures().overdueMs()).isPositive().isEqualTo(nowMs[0] - 1_100);
+    scrubber.step();
+    assertThat(scrubber.figures().overdueMs()).isZero();
   }
 
   private Scrubber scrubber(int node, Path place, long[] nowMs, long[] restedMs) {
