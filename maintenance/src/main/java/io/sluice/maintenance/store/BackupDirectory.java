@@ -8,14 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -142,7 +142,7 @@ public final class BackupDirectory implements AutoCloseable {
   /** Saves the nodes that have been copied so far. */
   public void savePending(BackupIndex index) throws IOException {
     chunks.sync();
-    PrivateFiles.replace(directory.resolve(PENDING), index.toBytes());
+    PrivateFiles.replace(directory.resolve(PENDING), index::writeTo);
     DurableFiles.syncFolder(directory);
   }
 
@@ -169,16 +169,27 @@ public final class BackupDirectory implements AutoCloseable {
   /** Deletes the chunks that no index lists. If that cannot be determined, logs a warning. */
   public void deleteUnusedChunks() {
     try {
-      Set<String> used = new HashSet<>();
+      long[] used = {};
       for (Path file : list(directory, PREFIX + "\\d+|" + PENDING)) {
-        BackupIndex.read(file)
-            .files()
-            .forEach(stored -> stored.chunks().forEach(chunk -> used.add(chunk.hash())));
+        used = withHashPrefixesOf(BackupIndex.read(file), used);
       }
       chunks.retain(used);
     } catch (IOException e) {
       LOG.warn("Unused files in {} were not deleted. {}", directory, FileTrouble.textOf(e));
     }
+  }
+
+  /** Adds the first 64 bits of the hash of each chunk to a sorted array. */
+  private static long[] withHashPrefixesOf(BackupIndex index, long[] known) {
+    LongStream added =
+        index
+            .files()
+            .flatMap(file -> file.chunks().stream())
+            .mapToLong(StoredFile.Chunk::hash0)
+            .filter(prefix -> Arrays.binarySearch(known, prefix) < 0);
+    long[] all = LongStream.concat(Arrays.stream(known), added).toArray();
+    Arrays.sort(all);
+    return all;
   }
 
   private Path indexFile(int number) {

@@ -4,7 +4,9 @@ import io.sluice.common.file.ChecksummedText;
 import io.sluice.common.raft.log.LiveLog.Position;
 import io.sluice.common.time.ShownTime;
 import io.sluice.maintenance.store.StoredFile.Chunk;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +15,9 @@ import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -40,44 +44,39 @@ public record BackupIndex(UUID clusterId, List<NodeBackup> nodes) {
     return nodes.stream().flatMap(node -> node.files().values().stream());
   }
 
-  byte[] toBytes() {
-    StringBuilder text = new StringBuilder(VERSION + "\n");
-    line(text, List.of(), "cluster", clusterId);
+  /** Writes the index, and holds only one line of it in memory. */
+  void writeTo(OutputStream out) throws IOException {
+    ChecksummedText.Writer text = new ChecksummedText.Writer(out);
+    text.line(VERSION);
+    text.line(line(List.of(), "cluster", clusterId));
     for (NodeBackup node : nodes) {
-      line(text, List.of(), "node", node.configNodeId(), node.dataNodeId(), node.startedAtMs());
-      node.directories()
-          .forEach((key, path) -> line(text, List.of(), "directory", key, escape(path)));
-      node.logs()
-          .forEach(
-              (id, log) ->
-                  line(
-                      text,
-                      log.members(),
-                      "log",
-                      id,
-                      log.end().term(),
-                      log.end().index(),
-                      log.votedFor()));
-      node.files()
-          .forEach(
-              (name, file) ->
-                  line(
-                      text,
-                      chunkFields(file),
-                      "file",
-                      escape(name),
-                      Integer.toHexString(file.crc32c())));
+      text.line(
+          line(List.of(), "node", node.configNodeId(), node.dataNodeId(), node.startedAtMs()));
+      for (Map.Entry<String, String> directory : node.directories().entrySet()) {
+        text.line(line(List.of(), "directory", directory.getKey(), escape(directory.getValue())));
+      }
+      for (Map.Entry<UUID, LogState> entry : node.logs().entrySet()) {
+        LogState log = entry.getValue();
+        Position end = log.end();
+        text.line(
+            line(log.members(), "log", entry.getKey(), end.term(), end.index(), log.votedFor()));
+      }
+      for (Map.Entry<String, StoredFile> entry : node.files().entrySet()) {
+        StoredFile file = entry.getValue();
+        String crc32c = Integer.toHexString(file.crc32c());
+        text.line(line(chunkFields(file), "file", escape(entry.getKey()), crc32c));
+      }
     }
-    return ChecksummedText.seal(text.toString());
+    text.seal();
   }
 
   private static List<String> chunkFields(StoredFile file) {
     return file.chunks().stream().map(chunk -> chunk.hash() + " " + chunk.lengthBytes()).toList();
   }
 
-  private static void line(StringBuilder text, List<?> lastFields, Object... firstFields) {
+  private static String line(List<?> lastFields, Object... firstFields) {
     Stream<?> fields = Stream.concat(Arrays.stream(firstFields), lastFields.stream());
-    text.append(fields.map(String::valueOf).collect(Collectors.joining(" ", "", "\n")));
+    return fields.map(String::valueOf).collect(Collectors.joining(" "));
   }
 
   private static String escape(String path) {
@@ -91,21 +90,31 @@ public record BackupIndex(UUID clusterId, List<NodeBackup> nodes) {
    */
   static BackupIndex read(Path file) throws IOException {
     String damaged = "The backup is damaged. " + file + " was truncated or altered: ";
-    List<String> lines =
-        ChecksummedText.open(Files.readString(file, StandardCharsets.ISO_8859_1))
-            .orElseThrow(() -> new IOException(damaged + "it does not match its checksum."))
-            .lines()
-            .toList();
-    if (lines.indexOf(VERSION) != 0) {
-      throw new IOException(file + " was written by a newer version of Sluice. Use that version.");
+    if (!ChecksummedText.isIntact(file)) {
+      throw new IOException(damaged + "it does not match its checksum.");
     }
-    try {
+    try (BufferedReader in = Files.newBufferedReader(file, StandardCharsets.ISO_8859_1)) {
+      if (!VERSION.equals(in.readLine())) {
+        throw new IOException(
+            file + " was written by a newer version of Sluice. Use that version.");
+      }
+      UUID clusterId = UUID.fromString(nextLine(in).substring("cluster ".length()));
       List<NodeBackup> nodes = new ArrayList<>();
-      lines.subList(2, lines.size()).forEach(line -> parse(line.split(" ", -1), nodes));
-      return new BackupIndex(UUID.fromString(lines.get(1).substring("cluster ".length())), nodes);
+      for (String line = nextLine(in); !ChecksummedText.isChecksumLine(line); line = nextLine(in)) {
+        parse(line.split(" ", -1), nodes);
+      }
+      return new BackupIndex(clusterId, nodes);
     } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
       throw new IOException(damaged + e.getMessage(), e);
     }
+  }
+
+  private static String nextLine(BufferedReader in) throws IOException {
+    String line = in.readLine();
+    if (line == null) {
+      throw new IllegalArgumentException("it ends before its checksum");
+    }
+    return line;
   }
 
   private static void parse(String[] fields, List<NodeBackup> nodes) {
@@ -158,7 +167,7 @@ public record BackupIndex(UUID clusterId, List<NodeBackup> nodes) {
       if (!HASH.matcher(fields[i]).matches()) {
         throw new IllegalArgumentException("invalid hash " + fields[i]);
       }
-      chunks.add(new Chunk(fields[i], Integer.parseInt(fields[i + 1])));
+      chunks.add(Chunk.of(HexFormat.of().parseHex(fields[i]), Integer.parseInt(fields[i + 1])));
     }
     return new StoredFile(Integer.parseUnsignedInt(fields[2], 16), List.copyOf(chunks));
   }

@@ -13,6 +13,7 @@ import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -55,8 +56,7 @@ public final class ChunkStore {
     if (!contains(chunk)) {
       Path file = pathOf(chunk);
       PrivateFiles.createDirectories(file.getParent());
-      PrivateFiles.replace(file, bytes);
-      verified.add(chunk);
+      PrivateFiles.replace(file, out -> out.write(bytes));
       written.add(chunk);
     }
     return chunk;
@@ -73,7 +73,7 @@ public final class ChunkStore {
   }
 
   private boolean contains(Chunk chunk) throws IOException {
-    if (verified.contains(chunk)) {
+    if (written.contains(chunk) || verified.contains(chunk)) {
       return true;
     }
     Path file = pathOf(chunk);
@@ -130,8 +130,8 @@ public final class ChunkStore {
   public long writtenBytes(NodeBackup node) {
     return node.files().values().stream()
         .flatMap(file -> file.chunks().stream())
-        .distinct()
         .filter(written::contains)
+        .distinct()
         .mapToLong(Chunk::lengthBytes)
         .sum();
   }
@@ -143,16 +143,24 @@ public final class ChunkStore {
     }
   }
 
-  /** Deletes all chunks except those with the given hashes. */
-  void retain(Set<String> hashes) throws IOException {
+  /**
+   * Deletes all chunks except those whose hashes begin with one of the given numbers. If an unused
+   * chunk has the same first 64 bits as a used one, it stays.
+   *
+   * @param hashPrefixes sorted
+   */
+  void retain(long[] hashPrefixes) throws IOException {
+    verified.clear();
+    written.clear();
     for (Path group : BackupDirectory.list(directory, "[0-9a-f]{2}")) {
       for (Path file : BackupDirectory.list(group, "[0-9a-f]{64}(\\.new)?")) {
-        if (!hashes.contains(file.getFileName().toString())) {
+        String name = file.getFileName().toString();
+        long prefix = HexFormat.fromHexDigitsToLong(name, 0, 2 * Long.BYTES);
+        if (name.endsWith(".new") || Arrays.binarySearch(hashPrefixes, prefix) < 0) {
           Files.delete(file);
         }
       }
     }
-    verified.clear();
   }
 
   private Path pathOf(Chunk chunk) {
@@ -162,7 +170,7 @@ public final class ChunkStore {
   private static Chunk chunkOf(byte[] bytes) {
     try {
       byte[] hash = MessageDigest.getInstance("SHA-256").digest(bytes);
-      return new Chunk(HexFormat.of().formatHex(hash), bytes.length);
+      return Chunk.of(hash, bytes.length);
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("Every Java platform has SHA-256", e);
     }

@@ -3,6 +3,7 @@ package io.sluice.maintenance.store;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.file.FileTrouble;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -37,11 +38,16 @@ public final class PrivateFiles {
         mode("rw-------"));
   }
 
+  /** Writes the content of a file. */
+  interface Content {
+    void writeTo(OutputStream out) throws IOException;
+  }
+
   /** Replaces a file atomically. Its name is durable after the caller has synced the directory. */
-  static void replace(Path file, byte[] content) throws IOException {
+  static void replace(Path file, Content content) throws IOException {
     Path unfinished = file.resolveSibling(file.getFileName() + ".new");
     try (FileChannel channel = create(unfinished)) {
-      Channels.newOutputStream(channel).write(content);
+      content.writeTo(Channels.newOutputStream(channel));
       channel.force(true);
     } catch (IOException e) {
       Files.deleteIfExists(unfinished);

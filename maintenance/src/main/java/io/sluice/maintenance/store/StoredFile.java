@@ -1,5 +1,7 @@
 package io.sluice.maintenance.store;
 
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.List;
 
 /**
@@ -9,11 +11,24 @@ import java.util.List;
  */
 public record StoredFile(int crc32c, List<Chunk> chunks) {
   /**
-   * A part of a file.
-   *
-   * @param hash the SHA-256 of its content, in hexadecimal
+   * A part of a file. An index has millions of them, so the SHA-256 of the content is held as four
+   * numbers, the most significant one first.
    */
-  public record Chunk(String hash, int lengthBytes) {}
+  public record Chunk(long hash0, long hash1, long hash2, long hash3, int lengthBytes) {
+    static Chunk of(byte[] hash, int lengthBytes) {
+      ByteBuffer in = ByteBuffer.wrap(hash);
+      return new Chunk(in.getLong(), in.getLong(), in.getLong(), in.getLong(), lengthBytes);
+    }
+
+    /** Returns the hash in hexadecimal. */
+    String hash() {
+      HexFormat hex = HexFormat.of();
+      return hex.toHexDigits(hash0)
+          + hex.toHexDigits(hash1)
+          + hex.toHexDigits(hash2)
+          + hex.toHexDigits(hash3);
+    }
+  }
 
   /** Returns the length of the file. */
   public long lengthBytes() {
