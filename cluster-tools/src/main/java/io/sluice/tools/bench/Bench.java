@@ -39,6 +39,7 @@ public final class Bench implements Callable<Integer> {
           Map.entry(BusyPipeBench.FLAG, BusyPipeBench::new),
           Map.entry(LineProtocolBench.FLAG, LineProtocolBench::new),
           Map.entry(PlantBench.FLAG, PlantBench::new),
+          Map.entry(YearsBench.FLAG, YearsBench::new),
           Map.entry(GrowthBench.FLAG, GrowthBench::new));
 
   @CommandLine.Option(
@@ -144,6 +145,11 @@ public final class Bench implements Callable<Integer> {
       names = GrowthBench.FLAG,
       description = "measures ever more series and files instead; with --help, its options")
   private boolean growth;
+
+  @CommandLine.Option(
+      names = YearsBench.FLAG,
+      description = "measures a receiver with years of data instead; with --help, its options")
+  private boolean years;
 
   @CommandLine.Option(
       names = LiveFleetBench.FLAG,

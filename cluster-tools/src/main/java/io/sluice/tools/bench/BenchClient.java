@@ -1,5 +1,6 @@
 package io.sluice.tools.bench;
 
+import io.sluice.common.status.StatusCode;
 import io.sluice.tools.figures.Figures;
 import io.sluice.tools.local.LocalCluster;
 import java.util.concurrent.TimeUnit;
@@ -66,6 +67,22 @@ record BenchClient(Session session) implements AutoCloseable {
 
   void execute(String statement) throws IoTDBConnectionException, StatementExecutionException {
     session.executeNonQueryStatement(statement);
+  }
+
+  /** A flush that outlasts its statement continues, and another FLUSH waits for it again. */
+  void flush() throws IoTDBConnectionException, StatementExecutionException {
+    long startNs = System.nanoTime();
+    while (true) {
+      try {
+        execute("FLUSH");
+        return;
+      } catch (StatementExecutionException e) {
+        if (e.getStatusCode() != StatusCode.WRITE_REJECTED
+            || Figures.secondsSince(startNs) > ARRIVAL_SECONDS_MAX) {
+          throw e;
+        }
+      }
+    }
   }
 
   /** Waits until the database has exactly so many points. */

@@ -1,6 +1,5 @@
 package io.sluice.tools.bench;
 
-import io.sluice.common.status.StatusCode;
 import io.sluice.tools.figures.Figures;
 import io.sluice.tools.figures.Plot;
 import io.sluice.tools.local.LocalCluster;
@@ -17,7 +16,6 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.iotdb.rpc.StatementExecutionException;
 import org.apache.tsfile.enums.TSDataType;
 import picocli.CommandLine;
 
@@ -150,7 +148,7 @@ final class GrowthBench implements Callable<Integer> {
     long startNs = System.nanoTime();
     writeRows(client, 0, devices, 0);
     writeRows(client, 0, devices, 1);
-    flush(client);
+    client.flush();
     figures.put("write_s", Figures.secondsSince(startNs));
     return 2L * devices;
   }
@@ -173,25 +171,9 @@ final class GrowthBench implements Callable<Integer> {
           "INSERT INTO %s(time, m0, m1) VALUES (%s, 1.5, 1.5)".formatted(device, file + 1));
       client.execute("DELETE FROM %s.m1 WHERE time = %s".formatted(device, file + 1));
     }
-    flush(client);
+    client.flush();
     figures.put("write_s", Figures.secondsSince(startNs));
     return to;
-  }
-
-  /** A flush that outlasts its statement continues, and another FLUSH waits for it again. */
-  private static void flush(BenchClient client) throws Exception {
-    long startNs = System.nanoTime();
-    while (true) {
-      try {
-        client.execute("FLUSH");
-        return;
-      } catch (StatementExecutionException e) {
-        if (e.getStatusCode() != StatusCode.WRITE_REJECTED
-            || Figures.secondsSince(startNs) > BenchClient.ARRIVAL_SECONDS_MAX) {
-          throw e;
-        }
-      }
-    }
   }
 
   private static void writeRows(BenchClient client, int fromDevice, int toDevice, int row)

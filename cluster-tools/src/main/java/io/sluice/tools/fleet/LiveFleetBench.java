@@ -1,16 +1,9 @@
 package io.sluice.tools.fleet;
 
-import io.netty.channel.EventLoop;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.sluice.sync.sender.core.FeedEvent;
-import io.sluice.sync.sender.net.RegionFeed;
 import io.sluice.tools.figures.Figures;
 import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
 import io.sluice.tools.local.ScratchFolder;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +22,8 @@ import picocli.CommandLine;
 public final class LiveFleetBench implements Callable<Integer> {
   public static final String FLAG = "--live-edges";
 
+  private static final int SERIES = 100;
+  private static final long FIRST_TIME_MS = 1_700_000_000_000L;
   private static final long POLL_MS = 5;
   private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
   private static final long CATCH_UP_SECONDS_MAX = 600;
@@ -59,60 +54,49 @@ public final class LiveFleetBench implements Callable<Integer> {
       description = "of the receiver; default ${DEFAULT-VALUE}")
   private String heap;
 
-  private final List<Edge> fleet = new ArrayList<>();
-
-  private record Edge(LiveRegion region, RegionFeed feed) {}
-
   @Override
   public Integer call() throws Exception {
     if (edges < 1 || seconds < 1 || warmUpSeconds < 1) {
       System.err.println("bench: " + FLAG + ", --seconds and --warm-up-seconds must be at least 1");
       return 2;
     }
-    EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+
     try (ScratchFolder folder = new ScratchFolder("sluice-fleet");
         LocalCluster cloud =
             new LocalCluster("cloud", folder.path(), LocalNode.Launcher.fromSystem(), Map.of())) {
       cloud.addConfigNode().start();
       LocalNode receiver = cloud.addDataNode(Map.of("SLUICE_HEAP", heap));
       receiver.start();
-      for (int i = 0; i < edges; i++) {
-        var region =
-            new LiveRegion("root.fleet" + i % (databases > 0 ? databases : edges), "edge" + i);
-        EventLoop loop = loops.next();
-        RegionFeed feed = SimulatedEdge.feedOf(region, cloud.clientPort(0), loop, loop);
-        fleet.add(new Edge(region, feed));
-        feed.post(new FeedEvent.Run());
+      int port = cloud.clientPort(0);
+      try (var fleet =
+          new StreamingFleet(
+              edges,
+              databases > 0 ? databases : edges,
+              SERIES,
+              reading -> FIRST_TIME_MS + reading * 1_000,
+              port)) {
+        measure(fleet, receiver, port);
       }
-      measure(receiver, cloud.clientPort(0));
       return 0;
     } catch (Fleet.NotDrainedException e) {
       System.err.println("bench: no figures: " + e.getMessage());
       return 1;
-    } finally {
-      fleet.forEach(edge -> edge.feed().close());
-      loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
     }
   }
 
-  private void measure(LocalNode receiver, int port) throws Exception {
-    stream(1); // Connects the edges and creates their databases and series.
-    stream(warmUpSeconds);
+  private void measure(StreamingFleet fleet, LocalNode receiver, int port) throws Exception {
+    stream(fleet, 1); // Connects the edges and creates their databases and series.
+    stream(fleet, warmUpSeconds);
     double cpuFrom = receiver.cpuSeconds();
     long fromNs = System.nanoTime();
-    double[] lagsMs = stream(seconds);
+    double[] lagsMs = stream(fleet, seconds);
     double cores = (receiver.cpuSeconds() - cpuFrom) * SECOND_NS / (System.nanoTime() - fromNs);
     Figures figures = new Figures();
     figures.put("receiver_cores", cores);
     figures.put("receiver_heap_mb", receiver.liveHeapBytes() / 1e6);
     figures.put("receiver_files", receiver.tsFiles().size());
-    FleetBench.requireCount(port, (1L + warmUpSeconds + seconds) * edges * LiveRegion.SERIES);
-    long failures =
-        fleet.stream()
-            .flatMap(edge -> edge.feed().report().failures().values().stream())
-            .mapToLong(Long::longValue)
-            .sum();
-    figures.put("failed_tries", (double) failures);
+    FleetBench.requireCount(port, (1L + warmUpSeconds + seconds) * edges * SERIES);
+    figures.put("failed_tries", (double) fleet.failures());
     List<Double> samples = Arrays.stream(lagsMs).boxed().toList();
     figures.put("lag_p50_ms", Figures.percentile(samples, 50));
     figures.put("lag_p99_ms", Figures.percentile(samples, 99));
@@ -125,8 +109,9 @@ public final class LiveFleetBench implements Callable<Integer> {
    *
    * @return the lag of each reading from the time at which it was due, in milliseconds
    */
-  private double[] stream(int readings) throws InterruptedException, Fleet.NotDrainedException {
-    long before = fleet.get(0).region().logEnd();
+  private double[] stream(StreamingFleet fleet, int readings)
+      throws InterruptedException, Fleet.NotDrainedException {
+    long before = fleet.written(0);
     double[] lagsMs = new double[readings * edges];
     int[] acknowledged = new int[edges];
     int written = 0;
@@ -134,12 +119,10 @@ public final class LiveFleetBench implements Callable<Integer> {
     for (int left = lagsMs.length; left > 0; ) {
       long elapsedNs = System.nanoTime() - fromNs;
       for (; written < lagsMs.length && dueNs(written) <= elapsedNs; written++) {
-        Edge edge = fleet.get(written % edges);
-        edge.region().write();
-        edge.feed().advanced();
+        fleet.write(written % edges, 1);
       }
       for (int i = 0; i < edges; i++) {
-        long position = fleet.get(i).feed().shipped().position() - before;
+        long position = fleet.acknowledged(i) - before;
         for (; acknowledged[i] < position; acknowledged[i]++, left--) {
           int reading = acknowledged[i] * edges + i;
           lagsMs[reading] = (System.nanoTime() - fromNs - dueNs(reading)) / 1e6;
