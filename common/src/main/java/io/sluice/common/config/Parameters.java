@@ -441,12 +441,23 @@ public final class Parameters {
       listed(
           "dn_write_memory_bytes_max",
           DATANODE,
-          Parameter.longInteger(1 << 20, 1L << 40),
-          "268435456",
+          Parameter.longInteger(0, 1L << 40),
+          "0",
           AT_RESTART,
           "The memory for rows that are not yet in a TsFile, for all regions together,"
               + " in bytes. At the limit, writes are delayed and then rejected with status"
-              + " 606.");
+              + " 606. 0 means half of the heap, which is also the maximum.");
+  public static final Parameter<Long> DN_UNSEALED_LOG_BYTES_MAX =
+      listed(
+          "dn_unsealed_log_bytes_max",
+          DATANODE,
+          Parameter.longInteger(0, 1L << 40),
+          "0",
+          AT_RESTART,
+          "The growth of all Raft logs together, in bytes, after which regions write their rows"
+              + " to TsFiles. Each log gets at least 64 MiB. A higher value gives many regions larger"
+              + " files, but the start after a crash takes longer. 0 means the memory for rows, but"
+              + " at most 2% of the disk.");
   public static final Parameter<Long> DN_SCHEMA_BYTES_MAX =
       listed(
           "dn_schema_memory_bytes_max",

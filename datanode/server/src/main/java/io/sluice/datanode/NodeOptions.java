@@ -42,6 +42,11 @@ record NodeOptions(Settings settings) {
   /** Entries in flight may take this fraction of the memory for writes. */
   private static final int IN_FLIGHT_PART = 4;
 
+  private static final long WRITE_BYTES_MIN = 1 << 20;
+
+  /** Logs can reach twice their limit, so by default they take at most 4% of the disk. */
+  private static final int LOG_DISK_PART = 50;
+
   private static final int OPEN_FILES_MAX = 500;
 
   /**
@@ -96,10 +101,7 @@ record NodeOptions(Settings settings) {
         port == 0 ? settings.get(Parameters.DN_RPC_PORT) : port);
   }
 
-  RegionHostOptions regions(ClusterMembership.Joined joined, NodeTls tls) {
-    RegionOptions usual = RegionOptions.DEFAULT;
-    long writeBytesMax =
-        Math.min(settings.get(Parameters.DN_WRITE_BYTES_MAX), Runtime.getRuntime().maxMemory() / 2);
+  RegionHostOptions regions(ClusterMembership.Joined joined, NodeTls tls) throws IOException {
     return new RegionHostOptions(
         joined.clusterId(),
         joined.nodeId(),
@@ -107,16 +109,33 @@ record NodeOptions(Settings settings) {
         settings.folder(Parameters.DN_SYSTEM_DIR).resolve("incarnations"),
         settings.get(Parameters.DN_INTERNAL_ADDRESS),
         settings.get(Parameters.DN_CONSENSUS_PORT),
-        new RegionOptions(
-            sealBytes(settings),
-            settings.get(Parameters.MEMTABLE_AGE_MS),
-            settings.get(Parameters.PIPE_SEAL_DELAY_MS),
-            writeBytesMax,
-            writeBytesMax / IN_FLIGHT_PART,
-            usual.writeWaitMs(),
-            usual.retiredLogBytes(),
-            usual.keptLogBytesMax()),
+        region(Runtime.getRuntime().maxMemory(), diskBytes()),
         tls);
+  }
+
+  RegionOptions region(long heapBytes, long diskBytes) {
+    RegionOptions usual = RegionOptions.DEFAULT;
+    long configured = settings.get(Parameters.DN_WRITE_BYTES_MAX);
+    long writeBytesMax =
+        configured == 0
+            ? heapBytes / 2
+            : Math.min(Math.max(WRITE_BYTES_MIN, configured), heapBytes / 2);
+    long logBytesMax = settings.get(Parameters.DN_UNSEALED_LOG_BYTES_MAX);
+    return new RegionOptions(
+        sealBytes(heapBytes),
+        settings.get(Parameters.MEMTABLE_AGE_MS),
+        settings.get(Parameters.PIPE_SEAL_DELAY_MS),
+        writeBytesMax,
+        writeBytesMax / IN_FLIGHT_PART,
+        usual.writeWaitMs(),
+        usual.retiredLogBytes(),
+        usual.keptLogBytesMax(),
+        logBytesMax == 0 ? Math.min(writeBytesMax, diskBytes / LOG_DISK_PART) : logBytesMax);
+  }
+
+  private long diskBytes() throws IOException {
+    Path data = Files.createDirectories(settings.folder(Parameters.DN_DATA_DIR));
+    return Files.getFileStore(data).getTotalSpace();
   }
 
   static ScrubOptions scrub(Settings settings) {
@@ -140,10 +159,8 @@ record NodeOptions(Settings settings) {
   }
 
   DiskSpace diskSpace(MonotonicClock clock) throws IOException {
-    Path data = Files.createDirectories(settings.folder(Parameters.DN_DATA_DIR));
-    long bytesMin =
-        (long) (Files.getFileStore(data).getTotalSpace() * settings.get(Parameters.DISK_FREE_MIN));
-    return new DiskSpace(data, bytesMin, clock);
+    long bytesMin = (long) (diskBytes() * settings.get(Parameters.DISK_FREE_MIN));
+    return new DiskSpace(settings.folder(Parameters.DN_DATA_DIR), bytesMin, clock);
   }
 
   ReadCacheOptions caches() {
@@ -259,8 +276,7 @@ record NodeOptions(Settings settings) {
   /**
    * A flush and each query copy a series of a memtable whole, for which a small heap needs room.
    */
-  private static long sealBytes(Settings settings) {
-    long heapBytes = Runtime.getRuntime().maxMemory();
+  private long sealBytes(long heapBytes) {
     long configured = settings.get(Parameters.MEMTABLE_BYTES);
     return heapBytes < 384L << 20 ? Math.min(configured, heapBytes / 16) : configured;
   }

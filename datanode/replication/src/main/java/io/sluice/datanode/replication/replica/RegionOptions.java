@@ -13,7 +13,9 @@ package io.sluice.datanode.replication.replica;
  * @param writeWaitMs how long a writer waits at a limit, or for a leader, before it is refused
  * @param keptLogBytesMax log behind the manifest that stays for members that are behind; who is
  *     further behind copies the region instead
- * @param retiredLogBytes seals at this many bytes of log since the last one, whatever they hold
+ * @param retiredLogBytes seals at this many bytes of log since the last one, whatever they hold,
+ *     unless {@link LogAllowance} allows more
+ * @param unsealedLogBytesMax what {@link LogAllowance} divides among the logs of this node
  */
 public record RegionOptions(
     long sealBytes,
@@ -23,9 +25,32 @@ public record RegionOptions(
     long inFlightBytesMax,
     long writeWaitMs,
     long retiredLogBytes,
-    long keptLogBytesMax) {
+    long keptLogBytesMax,
+    long unsealedLogBytesMax) {
 
   /** For a heap of 256 MB and more. */
   public static final RegionOptions DEFAULT =
       new RegionOptions(32L << 20, 600_000, 300, 96L << 20, 32L << 20, 5_000, 64L << 20, 64L << 20);
+
+  /** Creates options with which every log has the limit {@code retiredLogBytes}. */
+  public RegionOptions(
+      long sealBytes,
+      long sealAgeMs,
+      long sealSoonMs,
+      long memtableBytesMax,
+      long inFlightBytesMax,
+      long writeWaitMs,
+      long retiredLogBytes,
+      long keptLogBytesMax) {
+    this(
+        sealBytes,
+        sealAgeMs,
+        sealSoonMs,
+        memtableBytesMax,
+        inFlightBytesMax,
+        writeWaitMs,
+        retiredLogBytes,
+        keptLogBytesMax,
+        0);
+  }
 }

@@ -96,7 +96,7 @@ public final class RegionReplica implements LocalRegion {
     this.sealing =
         new Sealing(
             id,
-            new SealTimer(options, shared.sealPace(), shared.ticks()::soon),
+            new SealTimer(id, log, options, shared.sealPace(), shared.ticks()::soon),
             proposals,
             writer,
             shared.limits().memtables(),
@@ -313,6 +313,7 @@ public final class RegionReplica implements LocalRegion {
     if (leads()) {
       sealing.tick(nowMs);
     } else if (log.isStarted()) {
+      sealing.follow(nowMs);
       requests.tick(store.unsealed().memtableBytes(), leader());
       if (shared.limits().memtables().full()) {
         shared.ticks().soon();

@@ -13,6 +13,13 @@ public final class SealPace {
   /** The time at which the seals so far would have begun at one per interval. */
   private long pacedToMs = Long.MIN_VALUE;
 
+  private final LogAllowance logs = new LogAllowance();
+
+  /** Returns what decides how often the growth of a log makes its regions seal. */
+  LogAllowance logs() {
+    return logs;
+  }
+
   /** Returns whether a seal may begin now, and counts it if so. */
   synchronized boolean tryBegin(long nowMs) {
     long nextMs = Math.max(pacedToMs, nowMs) + INTERVAL_MS;

@@ -1,6 +1,7 @@
 package io.sluice.datanode.replication.replica;
 
 import io.sluice.storage.region.store.RegionStore.Unsealed;
+import java.util.UUID;
 
 /** Decides when a leader proposes a seal. One proposal at a time. Thread-safe. */
 final class SealTimer {
@@ -20,6 +21,8 @@ final class SealTimer {
 
   private final RegionOptions options;
   private final SealPace pace;
+  private final UUID region;
+  private final Object log;
   private final Runnable tickSoon;
   private boolean asked;
   private boolean proposed;
@@ -43,11 +46,24 @@ final class SealTimer {
     }
   }
 
-  /** Creates a timer that runs {@code tickSoon} while a seal is about to become due. */
-  SealTimer(RegionOptions options, SealPace pace, Runnable tickSoon) {
+  /**
+   * Creates a timer that runs {@code tickSoon} while a seal is about to become due.
+   *
+   * @param log identifies the region's log
+   */
+  SealTimer(UUID region, Object log, RegionOptions options, SealPace pace, Runnable tickSoon) {
+    this.region = region;
+    this.log = log;
     this.tickSoon = tickSoon;
     this.options = options;
     this.pace = pace;
+  }
+
+  /** Counts the region among those that write, if it has rows. Followers call this too. */
+  void observe(long nowMs, Unsealed unsealed) {
+    if (unsealed.data()) {
+      pace.logs().writes(region, log, nowMs);
+    }
   }
 
   /** Somebody waits for what is in memory. */
@@ -62,6 +78,7 @@ final class SealTimer {
    * @param logBytes proposed since the last seal
    */
   synchronized boolean due(long nowMs, Unsealed unsealed, long logBytes, Pressure pressure) {
+    observe(nowMs, unsealed);
     if (proposed) {
       return false;
     }
@@ -79,9 +96,10 @@ final class SealTimer {
     long ageMsMax =
         Math.min(options.sealAgeMs(), unsealed.streamed() ? STREAMED_AGE_MS_MAX : Long.MAX_VALUE);
     long heldLogBytes = unsealed.anything() ? logBytes : -1;
+    long logBytesMax = pace.logs().bytes(log, options);
     boolean wanted =
         ageMs >= ageMsMax
-            || heldLogBytes >= options.retiredLogBytes()
+            || heldLogBytes >= logBytesMax
             || pressure == Pressure.NEARLY_FULL && ageMs >= PRESSED_AGE_MS;
     boolean urgent =
         unsealed.largestBytes() >= options.sealBytes()
@@ -89,7 +107,7 @@ final class SealTimer {
             || askedSinceMs != NEVER && nowMs - askedSinceMs >= options.sealSoonMs()
             || unsealed.loadedFiles() >= LOADED_FILES_MAX
             || ageMs / 2 >= ageMsMax
-            || heldLogBytes / 2 >= options.retiredLogBytes();
+            || heldLogBytes / 2 >= logBytesMax;
     proposed = urgent || wanted && pace.tryBegin(nowMs);
     if (proposed) {
       dataSinceMs = NEVER;

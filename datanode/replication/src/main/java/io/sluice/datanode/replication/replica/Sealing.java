@@ -121,6 +121,11 @@ final class Sealing {
     }
   }
 
+  /** Replaces {@link #tick} at a follower, whose log takes disk space on this node too. */
+  void follow(long nowMs) {
+    timer.observe(nowMs, store.unsealed());
+  }
+
   private SealTimer.Pressure pressure() {
     if (memtables.full()) {
       return SealTimer.Pressure.FULL;
