@@ -37,6 +37,12 @@ public final class CompactionPlan {
   /** Limit of all routes in a run, since a merge needs disk space and delays later orders. */
   private static final long ALL_ROUTES_BYTES_MAX = 1L << 30;
 
+  /**
+   * In a large region a run may have this fraction of all bytes instead, so that the files of many
+   * routes become full too. The free space that its merge needs is about the disk's reserve.
+   */
+  private static final int REGION_PART = 32;
+
   /** With many routes, runs are long, so only this many starts are tried for one file of each. */
   private static final int STARTS_PER_ROUND = 8;
 
@@ -141,6 +147,8 @@ public final class CompactionPlan {
     int[] segments = segments();
     long routes = files.stream().map(SealedFile::route).distinct().count();
     long stride = Math.max(1, routes / STARTS_PER_ROUND);
+    long regionBytes = files.stream().mapToLong(SealedFile::lengthBytes).sum();
+    long bytesMax = Math.max(ALL_ROUTES_BYTES_MAX, regionBytes / REGION_PART);
     Run best = null;
     for (int from = 0; from < files.size(); from++) {
       if (segments[from] == ALONE || (from % stride != 0 && segments[from - 1] == segments[from])) {
@@ -148,12 +156,12 @@ public final class CompactionPlan {
       }
       boolean apply = applies(files.get(from));
       RunSizes sizes = new RunSizes();
-      int end = Math.min(files.size(), from + FileMerge.INPUTS_MAX);
-      for (int to = from + 1; to <= end && segments[to - 1] == segments[from]; to++) {
+      for (int to = from + 1; to <= files.size() && segments[to - 1] == segments[from]; to++) {
         sizes.add(files.get(to - 1));
         if (sizes.routeFilesMax() > ROUTE_FILES_MAX
             || sizes.routeBytesMax() > RUN_BYTES_MAX
-            || sizes.bytes() > ALL_ROUTES_BYTES_MAX) {
+            || to - from > FileMerge.inputsMax(sizes.routes())
+            || sizes.bytes() > bytesMax) {
           break;
         }
         Run run = new Run(from, to, sizes.bytes(), sizes.saved(), apply);

@@ -36,7 +36,12 @@ public record FileMerge(
   private static final int ROUTE_INPUTS_MAX = 64;
 
   /** Files of all routes that are merged at a time. They are all open if they share devices. */
-  static final int INPUTS_MAX = 2_048;
+  private static final int INPUTS_MAX = 2_048;
+
+  /**
+   * Raises that limit for many routes, since a merge is only worthwhile with three files of each.
+   */
+  private static final int INPUTS_PER_ROUTE = 4;
 
   /**
    * One file to be made.
@@ -59,8 +64,8 @@ public record FileMerge(
     Map<Route, Integer> counts = new HashMap<>();
     for (SealedFile file : durable.files()) {
       if (order.covers(file.end())) {
-        if (inputs.size() == INPUTS_MAX
-            || counts.merge(file.route(), 1, Integer::sum) > ROUTE_INPUTS_MAX) {
+        if (counts.merge(file.route(), 1, Integer::sum) > ROUTE_INPUTS_MAX
+            || inputs.size() >= inputsMax(counts.size())) {
           break;
         }
         inputs.add(file);
@@ -79,6 +84,11 @@ public record FileMerge(
         : new FileMerge(index, order, inputs, outputs, Optional.empty());
   }
 
+  /** Returns how many files of so many routes are merged at a time. */
+  static int inputsMax(int routes) {
+    return Math.max(INPUTS_MAX, INPUTS_PER_ROUTE * routes);
+  }
+
   /** Returns the rewrite of one file for an order that is an {@link LogEntry.ExpiryOfPoints}. */
   public static FileMerge withoutExpired(FileOrders.Order order, SealedFile file) {
     return new FileMerge(
@@ -87,6 +97,16 @@ public record FileMerge(
         List.of(file),
         List.of(new Output(file.start(), file.end(), file.route())),
         Optional.of((LogEntry.ExpiryOfPoints) order.what()));
+  }
+
+  /** Returns the rewrite of one file for an order that is a {@link LogEntry.RemoveDeleted}. */
+  public static FileMerge withoutDeleted(long index, SealedFile file) {
+    return new FileMerge(
+        index,
+        new LogEntry.Compact(file.end() - 1, file.end(), true),
+        List.of(file),
+        List.of(new Output(file.start(), file.end(), file.route())),
+        Optional.empty());
   }
 
   /** Number of the output that gets an input's points. */

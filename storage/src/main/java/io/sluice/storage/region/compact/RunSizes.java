@@ -49,6 +49,10 @@ final class RunSizes {
     routeBytesMax = Math.max(routeBytesMax, route.bytes);
   }
 
+  int routes() {
+    return routes.size();
+  }
+
   /** Returns the most files that one route has. */
   int routeFilesMax() {
     return routeFilesMax;

@@ -12,8 +12,10 @@ import io.sluice.storage.region.image.RegionImage;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -215,15 +217,26 @@ class CompactionPlanTest {
 
   static Change merged(FileMerge merge) {
     List<SealedFile> made = new ArrayList<>();
-    for (int i = 0; i < merge.outputs().size(); i++) {
-      FileMerge.Output output = merge.outputs().get(i);
-      long bytes =
-          merge.inputs().stream()
-              .filter(input -> input.route().equals(output.route()))
-              .mapToLong(SealedFile::lengthBytes)
-              .sum();
-      made.add(from(output.route(), file(output.end(), bytes, false)));
+    Map<Route, Long> bytes =
+        merge.inputs().stream()
+            .collect(
+                Collectors.groupingBy(
+                    SealedFile::route, Collectors.summingLong(SealedFile::lengthBytes)));
+    for (FileMerge.Output output : merge.outputs()) {
+      made.add(from(output.route(), file(output.end(), bytes.get(output.route()), false)));
     }
     return new Change.FilesMerged(merge.inputs().stream().map(SealedFile::end).toList(), made);
+  }
+
+  @Test
+  void aRunHasThreeFilesOfEachOfAThousandRoutes() {
+    List<SealedFile> files = new ArrayList<>();
+    for (int i = 0; i < 3_000; i++) {
+      files.add(from(Route.of(new UUID(8, i % 1_000)), file(i + 1, 100_000 + i, true)));
+    }
+    RegionImage image = RegionImage.EMPTY.withFiles(files);
+    FileMerge merge = FileMerge.of(5_000, plan(image).orElseThrow(), image);
+    assertThat(merge.inputs()).hasSize(3_000);
+    assertThat(merge.outputs()).hasSize(1_000);
   }
 }

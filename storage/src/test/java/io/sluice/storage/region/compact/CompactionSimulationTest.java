@@ -16,6 +16,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -200,5 +201,43 @@ class CompactionSimulationTest {
 
     assertThat(filesMax).isLessThan(12 * senders);
     assertThat(amplification()).isLessThan(12);
+  }
+
+  /**
+   * Every edge adds 10 GB in a year, as files of about 21 MB. To keep the test fast, files are
+   * merged only soon after their arrival, and one file stands for all older ones.
+   */
+  @ParameterizedTest
+  @ValueSource(ints = {50, 300, 1_000})
+  void theFilesOfManyRoutesBecomeFullWithinAYear(int edges) {
+    Random random = new Random(edges);
+    List<Route> routes = IntStream.range(0, edges).mapToObj(i -> Route.of(new UUID(8, i))).toList();
+    long oldFiles = 0;
+    long oldBytes = 0;
+    List<SealedFile> recent = List.of();
+    index = 1;
+    for (int day = 0; day < 365; day += 3) {
+      List<SealedFile> files = new ArrayList<>(recent);
+      files.add(0, CompactionPlanTest.file(1, oldBytes, false));
+      for (int i = 0; i < 4 * edges; i++) {
+        SealedFile file = CompactionPlanTest.file(++index, 16 * MB + random.nextInt(8 << 20), true);
+        files.add(CompactionPlanTest.from(routes.get(i % edges), file));
+        writtenBytes += file.lengthBytes();
+      }
+      image = image.withFiles(files);
+      for (order(); !ordered.isEmpty(); order()) {
+        merge();
+      }
+      recent = image.files().subList(1, image.files().size());
+      int old = Math.max(0, recent.size() - 2 * edges);
+      oldFiles += old;
+      oldBytes += recent.subList(0, old).stream().mapToLong(SealedFile::lengthBytes).sum();
+      recent = recent.subList(old, recent.size());
+    }
+
+    assertThat((double) (oldFiles + recent.size()) / ((double) writtenBytes / 1e9))
+        .as("files per GB")
+        .isLessThan(25);
+    assertThat(amplification()).isLessThan(3);
   }
 }
