@@ -32,6 +32,7 @@ public enum Feature {
   TTL_RULES(3, "a TTL on a device or a path pattern"),
   PIPE_SCOPES(3, "pipes with a selection, a prefix or SyncProperties"),
   DURABLE_FILE_ORDERS(4, "merges and removals that every replica executes"),
+  REMOVAL_OF_DELETED_POINTS(4, "the removal of deleted points from files that are not merged"),
   REVOCATIONS(4, "REVOKE SENDER"),
   DELIVERED_DROPS(4, "the repetition of database drops for a restored receiver"),
   SENDER_PROCESSES(4, "the detection of two running copies of a sender"),

@@ -6,7 +6,8 @@
  * {@link io.sluice.storage.region.compact.PipeFloor} (how far a pipe has come, which the plan
  * respects), {@link io.sluice.storage.region.compact.FileMerge} (an order as it is carried out on
  * one replica). {@link io.sluice.storage.region.compact.ExpiryPlan} is the plan's sister for files
- * whose points have all expired: its entries take the same path.
+ * whose points have all expired: its entries take the same path, as do those of {@link
+ * io.sluice.storage.region.compact.DeletionPlan} for files that are mostly deleted.
  *
  * <p>The path of a compaction: a range becomes durable at the leader; the plan finds a run of files
  * worth merging; a Compact entry names it by log indexes; every replica that applies the entry puts

@@ -72,10 +72,7 @@ public final class FileLayout {
         return Optional.of(new Step(order, removed, Optional.empty(), false));
       }
       if (!waiting.overlap(order.what())) {
-        Step step =
-            order.what() instanceof LogEntry.Compact merge
-                ? mergeStep(order, merge)
-                : expiryStep(order);
+        Step step = step(order);
         if (step.rewrite().map(possible::test).orElse(true)) {
           return Optional.of(step);
         }
@@ -88,6 +85,20 @@ public final class FileLayout {
     return Optional.empty();
   }
 
+  private Step step(FileOrders.Order order) {
+    if (order.what() instanceof LogEntry.Compact merge) {
+      return mergeStep(order, merge);
+    }
+    if (order.what() instanceof LogEntry.RemoveDeleted remove) {
+      Optional<FileMerge> rewrite =
+          inputsOf(remove).stream()
+              .findFirst()
+              .map(file -> FileMerge.withoutDeleted(order.index(), file));
+      return new Step(order, List.of(), rewrite, true);
+    }
+    return expiryStep(order);
+  }
+
   private Step mergeStep(FileOrders.Order order, LogEntry.Compact merge) {
     Optional<FileMerge> rewrite = Optional.ofNullable(FileMerge.of(order.index(), merge, durable));
     boolean finishes =
@@ -95,8 +106,8 @@ public final class FileLayout {
     return new Step(order, List.of(), rewrite, finishes);
   }
 
-  private List<SealedFile> inputsOf(LogEntry.Compact merge) {
-    return durable.files().stream().filter(file -> merge.covers(file.end())).toList();
+  private List<SealedFile> inputsOf(LogEntry.FileOrder order) {
+    return durable.files().stream().filter(file -> order.covers(file.end())).toList();
   }
 
   /** Removes the inputs of an earlier merge only if the order removes all of them. */

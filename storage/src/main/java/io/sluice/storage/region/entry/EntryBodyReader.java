@@ -40,6 +40,7 @@ final class EntryBodyReader {
   static final int EXPIRE = 12;
   static final int EXPIRE_DEVICES = 66;
   static final int EXPIRE_POINTS = 67;
+  static final int REMOVE_DELETED = 89;
   static final int SEND_AGAIN = 24;
   static final int DROP_DATABASE = 26;
   static final int DROP_UNSENT = 28;
@@ -167,6 +168,8 @@ final class EntryBodyReader {
                 .collect(Collectors.toCollection(TreeSet::new)));
       case EXPIRE_POINTS:
         return new LogEntry.ExpirePoints(in.getLong(), in.getLong(), in.getLong());
+      case REMOVE_DELETED:
+        return new LogEntry.RemoveDeleted(in.getLong());
       case DROP_DATABASE:
         return new LogEntry.DropDatabase();
       case DROP_UNSENT:

@@ -379,6 +379,17 @@ public sealed interface LogEntry {
   }
 
   /**
+   * Removes the points that deletions before this entry hide from the file that ends at {@code
+   * last}.
+   */
+  record RemoveDeleted(long last) implements FileOrder {
+    @Override
+    public long after() {
+      return last - 1;
+    }
+  }
+
+  /**
    * The region's database was dropped while pipes have yet to ship it: removes all series with
    * their points and refuses further writes. Without effect the second time.
    */

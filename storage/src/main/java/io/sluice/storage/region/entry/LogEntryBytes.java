@@ -290,6 +290,8 @@ public final class LogEntryBytes {
       return EntryBodyReader.EXPIRE_DEVICES;
     } else if (entry instanceof LogEntry.ExpirePoints) {
       return EntryBodyReader.EXPIRE_POINTS;
+    } else if (entry instanceof LogEntry.RemoveDeleted) {
+      return EntryBodyReader.REMOVE_DELETED;
     } else if (entry instanceof DropDatabase) {
       return EntryBodyReader.DROP_DATABASE;
     } else if (entry instanceof LogEntry.DropUnsent) {
@@ -425,6 +427,8 @@ public final class LogEntryBytes {
       out.writeLong(expire.after());
       out.writeLong(expire.last());
       out.writeLong(expire.beforeMs());
+    } else if (entry instanceof LogEntry.RemoveDeleted remove) {
+      out.writeLong(remove.last());
     } else if (entry instanceof LogEntry.DropUnsent unsent) {
       UnsentDropFields.write(out, unsent.drop());
     }

@@ -36,12 +36,17 @@ public record FileOrders(long lastIndex, List<Order> pending) {
     return new FileOrders(lastIndex, pending.stream().filter(one -> !one.equals(done)).toList());
   }
 
-  /** Returns for each pending merge the index up to which it applies deletions. */
+  /**
+   * Returns for each pending order that applies deletions the index of the last one that it
+   * applies.
+   */
   List<Long> deletionBounds() {
     List<Long> bounds = new ArrayList<>();
     for (Order order : pending) {
       if (order.what() instanceof LogEntry.Compact merge) {
         bounds.add(merge.deletionsUpTo(order.index()));
+      } else if (order.what() instanceof LogEntry.RemoveDeleted) {
+        bounds.add(order.index());
       }
     }
     return bounds;

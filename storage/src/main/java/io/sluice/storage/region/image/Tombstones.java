@@ -71,6 +71,10 @@ public final class Tombstones {
     return device == null ? null : device.history(series.measurement());
   }
 
+  public boolean isEmpty() {
+    return devices.isEmpty();
+  }
+
   /** Visits each series that has deletions, in ascending order. */
   public void forEach(BiConsumer<SeriesKey, List<Hidden>> visitor) {
     devices.forEach(

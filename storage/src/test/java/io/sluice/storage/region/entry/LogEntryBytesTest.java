@@ -342,4 +342,12 @@ class LogEntryBytesTest {
     assertThat(bytes.length).isLessThan(10 * 11 * Long.BYTES);
     assertThat(LogEntryBytes.decode(ByteBuffer.wrap(bytes))).isEqualTo(new InsertRows(rows));
   }
+
+  @Test
+  void removeDeletedHasTheDocumentedFields() throws Exception {
+    LogEntry entry = new LogEntry.RemoveDeleted(5);
+    byte[] bytes = LogEntryBytes.encode(entry);
+    assertThat(HexFormat.of().formatHex(bytes)).startsWith("53450159").endsWith("0000000000000005");
+    assertThat(LogEntryBytes.decode(ByteBuffer.wrap(bytes))).isEqualTo(entry);
+  }
 }

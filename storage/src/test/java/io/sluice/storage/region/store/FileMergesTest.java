@@ -26,6 +26,7 @@ import io.sluice.storage.region.entry.LogEntry.InsertRows;
 import io.sluice.storage.region.entry.LogEntry.Row;
 import io.sluice.storage.region.image.FileOrders;
 import io.sluice.storage.region.manifest.ManifestIdentity;
+import io.sluice.storage.tsfile.cut.DeletedShare;
 import io.sluice.storage.tsfile.merge.SealedFileMerger;
 import io.sluice.storage.tsfile.merge.TsFileMerger;
 import io.sluice.storage.tsfile.write.SealOptions;
@@ -564,5 +565,41 @@ class FileMergesTest {
     boolean among = deletions.stream().anyMatch(index -> first < index && index <= last);
     long after = from == 0 ? -1 : files.get(from - 1).end();
     apply(new Compact(after, last, among || random.nextBoolean()));
+  }
+
+  /** Replicas execute an order at different times, and must arrive at the same files. */
+  @Test
+  void removalOfDeletedPointsAppliesExactlyTheDeletionsBeforeItsOrder() throws Exception {
+    load("root.x.d1", 0, 100, 0);
+    seal();
+    SealedFile file = store.durable().files().get(0);
+    delete("root.x.d1", 0, 59);
+    apply(new LogEntry.RemoveDeleted(file.end()));
+    delete("root.x.d1", 0, 79);
+    write("root.x.d1", 5, -1);
+    seal();
+    reopen();
+    merge();
+    SealedFile rewritten = store.durable().files().get(0);
+    assertThat(rewritten.times()).isEqualTo(new TimeRange(60, 99));
+    assertThat(rewritten)
+        .extracting(SealedFile::start, SealedFile::end, SealedFile::route)
+        .containsExactly(file.start(), file.end(), file.route());
+    assertThat(mergeOrdered()).isFalse();
+    reopen();
+    check();
+    checkFolder();
+  }
+
+  @Test
+  void aDeletionInsideAChunkDoesNotCountBecauseARewriteWouldNotChangeThat() throws Exception {
+    load("root.x.d1", 0, 100, 0);
+    seal();
+    Path file = store.durable().files().get(0).path();
+    assertThat(DeletedShare.of(file, series -> List.of(new TimeRange(1, 98)))).isZero();
+    assertThat(
+            DeletedShare.of(file, series -> List.of(new TimeRange(-5, 49), new TimeRange(75, 200))))
+        .isEqualTo(0.75);
+    assertThat(DeletedShare.of(file, series -> List.of(TimeRange.ALL))).isOne();
   }
 }

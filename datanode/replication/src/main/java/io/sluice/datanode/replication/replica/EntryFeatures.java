@@ -37,6 +37,9 @@ public final class EntryFeatures {
     if (entry instanceof LogEntry.ExpirePoints) {
       return unless(Feature.DURABLE_FILE_ORDERS, cluster);
     }
+    if (entry instanceof LogEntry.RemoveDeleted) {
+      return unless(Feature.REMOVAL_OF_DELETED_POINTS, cluster);
+    }
     if (entry instanceof LogEntry.ExpireDevices) {
       return unless(Feature.TTL_RULES, cluster);
     }

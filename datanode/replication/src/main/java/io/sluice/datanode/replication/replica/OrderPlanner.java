@@ -7,6 +7,7 @@ import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.UnsentDrop;
 import io.sluice.storage.region.compact.CompactionPlan;
+import io.sluice.storage.region.compact.DeletionPlan;
 import io.sluice.storage.region.compact.DeviceExpiry;
 import io.sluice.storage.region.compact.DeviceExpiryPlan;
 import io.sluice.storage.region.compact.ExpiryPlan;
@@ -17,6 +18,7 @@ import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.store.RegionStore;
 import io.sluice.storage.tsfile.cut.ChunkCutter;
+import io.sluice.storage.tsfile.cut.DeletedShare;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
 import io.sluice.storage.tsfile.write.SealOptions;
 import java.io.IOException;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,6 +42,8 @@ final class OrderPlanner {
   private final Compaction.Tools tools;
   private final DeviceExpiryPlan expiredDevices = new DeviceExpiryPlan(OrderPlanner::devicesOf);
 
+  private final DeletionPlan deletedPoints = new DeletionPlan(OrderPlanner::deletedShare);
+
   OrderPlanner(UUID id, Compaction.Tools tools) {
     this.id = id;
     this.tools = tools;
@@ -50,6 +55,7 @@ final class OrderPlanner {
   boolean mayHaveOrder(RegionStore store) {
     RegionImage durable = store.durable();
     return CompactionPlan.possible(durable)
+        || DeletionPlan.possible(store.image())
         || tools.floors().hasExcess(id)
         || expiry(store).filter(expiry -> mayExpire(durable, expiry)).isPresent();
   }
@@ -100,7 +106,26 @@ final class OrderPlanner {
     }
     return CompactionPlan.next(planned, floors.get(), settledIndex, this::isUnreadable)
         .<LogEntry.FileOrder>map(merge -> merge)
-        .or(() -> expiry.flatMap(one -> rewrite(planned, lastReadable(planned, last), one)));
+        .or(() -> expiry.flatMap(one -> rewrite(planned, lastReadable(planned, last), one)))
+        .or(() -> removalOfDeleted(store.image(), planned, settledIndex));
+  }
+
+  /**
+   * Looks up the pipes after the survey, because one may have been created while it was reading.
+   */
+  private Optional<LogEntry.RemoveDeleted> removalOfDeleted(
+      RegionImage applied, RegionImage planned, long settledIndex) {
+    if (applied.dropped()
+        || !DeletionPlan.possible(applied)
+        || !tools.features().get().supports(Feature.REMOVAL_OF_DELETED_POINTS)) {
+      return Optional.empty();
+    }
+    deletedPoints.survey(
+        planned.files().stream().filter(file -> !isUnreadable(file)).toList(), applied.hidden());
+    return tools
+        .floors()
+        .of(id)
+        .flatMap(floors -> deletedPoints.next(planned, floors, settledIndex));
   }
 
   /** More merges would only lengthen the queue. A corrupt file delays only its own merges. */
@@ -183,6 +208,14 @@ final class OrderPlanner {
   private static Map<String, TimeRange> devicesOf(SealedFile file) {
     try {
       return INDEXES.contents(file.path()).deviceTimes();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static double deletedShare(SealedFile file, Function<SeriesKey, List<TimeRange>> hidden) {
+    try {
+      return DeletedShare.of(file.path(), hidden);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -6,23 +6,29 @@ import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.time.TimePrecision;
+import io.sluice.common.time.TimeRange;
 import io.sluice.common.ttl.DatabaseTtl;
 import io.sluice.datanode.replication.RegionHost;
 import io.sluice.datanode.replication.RegionHostOptions;
 import io.sluice.storage.point.SeriesInfo;
+import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.region.ApplyResult.Applied;
 import io.sluice.storage.region.DurableRanges;
 import io.sluice.storage.region.NoPeers;
 import io.sluice.storage.region.RegionMember;
 import io.sluice.storage.region.RegionView;
+import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.StoredPoints;
+import io.sluice.storage.region.Writes;
 import io.sluice.storage.region.compact.DeviceExpiry;
 import io.sluice.storage.region.compact.PipeFloor;
+import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.tsfile.merge.TsFileMerger;
 import io.sluice.storage.tsfile.write.SealOptions;
 import io.sluice.storage.tsfile.write.TsFileSealer;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,11 +36,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -196,5 +205,53 @@ class FileExpiryTest {
 
   private Set<String> points() throws Exception {
     return reader.of(region::view).keySet();
+  }
+
+  @Test
+  void deletedPointsFreeTheirSpaceAfterEveryPipeHasSentThem() throws Exception {
+    PipeFloor stopped = new PipeFloor(0, 0, false);
+    host.mergeAsAllowedBy(any -> Optional.of(List.of(stopped)));
+    for (int file = 0; file < 3; file++) {
+      writeLargeFile(file * 100_000L);
+    }
+    List<SealedFile> before = region.image().files();
+    region
+        .propose(
+            new LogEntry.DeleteData(
+                List.of(PathPattern.parse("root.x.**")), new TimeRange(0, 299_989)))
+        .get();
+
+    long sent = before.get(0).end();
+    host.mergeAsAllowedBy(any -> Optional.of(List.of(new PipeFloor(sent, sent, false))));
+    awaitFiles(2);
+    assertThat(region.image().files()).isEqualTo(before.subList(1, 3));
+
+    host.mergeAsAllowedBy(any -> Optional.of(List.of()));
+    await().atMost(PATIENCE).until(() -> region.figures().fileBytes() < 10_000);
+    awaitFiles(1);
+    host.close();
+    open();
+    region = host.find(id).orElseThrow();
+    assertThat(points()).hasSize(10).contains("root.x.d.s 299990", "root.x.d.s 299999");
+  }
+
+  private void writeLargeFile(long firstTime) throws Exception {
+    int rows = 100_000;
+    ByteBuffer times = ByteBuffer.allocate(rows * Long.BYTES);
+    ByteBuffer values = ByteBuffer.allocate(rows * Long.BYTES);
+    LongStream.range(firstTime, firstTime + rows).forEach(times::putLong);
+    new Random(firstTime).longs(rows).forEach(values::putLong);
+    List<SeriesSpec> columns = List.of(Writes.spec("s", TSDataType.INT64));
+    var tablet =
+        new LogEntry.InsertTablet(
+            "root.x.d",
+            false,
+            columns,
+            rows,
+            LogEntry.TabletLayout.PLAIN,
+            times.flip(),
+            values.flip());
+    assertThat(region.propose(tablet).get()).isInstanceOf(Applied.class);
+    assertThat(region.flush().get(60, TimeUnit.SECONDS)).isInstanceOf(Applied.class);
   }
 }
