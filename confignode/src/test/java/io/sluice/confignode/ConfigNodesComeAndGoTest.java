@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.sluice.common.file.DurableFiles;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.time.TimePrecision;
@@ -204,7 +205,11 @@ class ConfigNodesComeAndGoTest {
     start("c");
     ConfigNode follower = nodes.stream().filter(n -> !leads(n)).findFirst().orElseThrow();
     String name = List.of("a", "b", "c").get(follower.nodeId());
-    copy(folder.resolve(name), folder.resolve("copy"));
+    // The node replaces files meanwhile, so a name may disappear during the copy.
+    await()
+        .atMost(LONG)
+        .ignoreExceptions()
+        .untilAsserted(() -> copy(folder.resolve(name), folder.resolve("copy")));
     int port;
     try (ServerSocket free = new ServerSocket(0)) {
       port = free.getLocalPort();
@@ -227,6 +232,7 @@ class ConfigNodesComeAndGoTest {
 
   /** Without locks, and without files that are being written under another name. */
   private static void copy(Path from, Path to) throws IOException {
+    DurableFiles.deleteTree(to);
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.filter(each -> !each.toString().endsWith(".tmp")).toList()) {
         Path target = to.resolve(from.relativize(file).toString());

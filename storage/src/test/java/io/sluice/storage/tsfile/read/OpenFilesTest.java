@@ -26,7 +26,11 @@ class OpenFilesTest {
       OpenTsFile read = files.read(key, file -> file);
       Files.delete(path);
       Awaitility.await().until(() -> files.count() == 0);
-      assertThatThrownBy(() -> read.check(key)).isInstanceOf(ClosedChannelException.class);
+      Awaitility.await()
+          .untilAsserted(
+              () ->
+                  assertThatThrownBy(() -> read.check(key))
+                      .isInstanceOf(ClosedChannelException.class));
     }
   }
 }
