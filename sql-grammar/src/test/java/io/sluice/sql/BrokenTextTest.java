@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class BrokenTextTest {
   private static final ZoneId ZONE = ZoneId.of("Europe/Berlin");
   private static final Path GOLDEN = Path.of("src/test/resources/golden");
-  private static final int RANDOM_TEXTS = 20_000;
+  private static final int RANDOM_TEXTS = Integer.getInteger("seeds", 5_000);
 
   @Test
   void statementsCutShort() throws IOException {

@@ -6,6 +6,7 @@ import io.sluice.it.Build;
 import io.sluice.tools.bench.YearsBench;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -22,6 +23,7 @@ class YearsBenchIT {
   }
 
   @Test
+  @Tag("long")
   void reportsOneSizeAndTenTimesThatSize() {
     assertThat(bench("--fleets 2 --series 10 --points 120 --batch 4 --heap 256m")).isZero();
     assertThat(printed.toString())

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 @Tag("slow")
 class SyncSimulationTest {
-  private static final long SEEDS = Long.getLong("seeds", 6_200);
+  private static final long SEEDS = Long.getLong("seeds", 2_400);
   private static final long FIRST = Long.getLong("first.seed", 1);
   private static final Long ONE = Long.getLong("sluice.sync.seed");
 

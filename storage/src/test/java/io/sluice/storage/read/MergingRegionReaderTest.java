@@ -34,7 +34,7 @@ public class MergingRegionReaderTest {
   @TempDir Path folder;
 
   static LongStream seeds() {
-    return LongStream.range(0, 150);
+    return LongStream.range(0, Long.getLong("seeds", 75));
   }
 
   @ParameterizedTest

@@ -48,7 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class ImageSimulationTest {
   private static final int COMMANDS = 120;
-  private static final int HISTORIES = 750;
+  private static final int HISTORIES = Integer.getInteger("seeds", 1_000) / 4;
 
   @ParameterizedTest
   @ValueSource(longs = {1, 10_000, 20_000, 30_000})

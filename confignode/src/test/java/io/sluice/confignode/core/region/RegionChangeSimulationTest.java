@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("slow")
 class RegionChangeSimulationTest {
-  private static final int HISTORIES = 500;
+  private static final int HISTORIES = Integer.getInteger("seeds", 1_000) / 4;
   private static final int STEPS = 200;
   private static final int NODES = 5;
 

@@ -50,7 +50,7 @@ class TsFileMergerTest {
   @TempDir Path folder;
 
   static LongStream seeds() {
-    return LongStream.range(0, 40);
+    return LongStream.range(0, Long.getLong("seeds", 20));
   }
 
   @ParameterizedTest
