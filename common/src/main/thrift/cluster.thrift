@@ -703,6 +703,8 @@ struct CreateDatabaseReq {
   3: optional i32 dataReplicationFactor
   /** Above 0; absent: points never expire. A ConfigNode of 0.1.0 ignores it. */
   4: optional i64 ttlMs
+  /** The number of regions. A ConfigNode before 0.4.0 ignores it. */
+  5: optional i32 regions
 }
 /** Options of a sink; what is absent stays as it is. */
 struct PipeSinkChange {
@@ -856,6 +858,50 @@ struct ContinuousQueriesResp {
   2: optional list<ContinuousQueryInfo> queries
 }
 
+/** Regions that move from a shared log to a new one on the same nodes. */
+struct LogSplitReq {
+  1: required string log
+  2: required string newLog
+  /** The database of each, by UUID. */
+  3: required map<string, string> regions
+  4: required list<DataNodeLocation> peers
+}
+
+/** What a DataNode stores. */
+struct NodeLoadResp {
+  1: required Status status
+  /** The size of the files of each region, by UUID. */
+  2: optional map<string, i64> regionBytes
+  /** The same for each log, including files that have arrived for a copy. */
+  3: optional map<string, i64> logBytes
+  /** What a new replica may occupy before its disk counts as full. */
+  4: optional i64 roomBytes
+  /** On the fullest disk. */
+  5: optional i64 freeBytes
+  /** Larger logs cannot be spread over the node's disks. */
+  6: optional i64 logBytesMax
+  /** The logs that have a region which does not serve here. */
+  7: optional set<string> impairedLogs
+}
+
+/** A row of SHOW BALANCER. */
+struct BalanceRow {
+  1: required string action
+  2: required string status
+  3: required list<i32> regions
+  4: optional i32 fromNode
+  5: optional i32 toNode
+  6: optional i64 bytes
+  7: optional i64 copiedBytes
+  8: optional i64 secondsLeft
+  9: optional string message
+}
+
+struct BalancerResp {
+  1: required Status status
+  2: optional list<BalanceRow> rows
+}
+
 service ConfigNodeService {
   /** Who listens here; every ConfigNode answers, leading or not. */
   IdentityResp identify()
@@ -906,6 +952,12 @@ service ConfigNodeService {
   Status extendRegion(1: i32 region, 2: i32 toNode)
   Status removeRegionReplica(1: i32 region, 2: i32 fromNode)
   Status migrateRegion(1: i32 region, 2: i32 fromNode, 3: i32 toNode)
+  /** These four are since 0.4.0. */
+  Status cancelMigrations()
+  /** An empty list stands for all regions. */
+  Status unpinRegions(1: list<i32> regions)
+  Status setReplicationFactor(1: list<string> databases, 2: i32 factor)
+  BalancerResp getBalancer()
 
   Status createPipeSink(1: CreatePipeSinkReq req)
   Status dropPipeSink(1: string name)
@@ -1040,6 +1092,8 @@ struct HeartbeatResp {
   13: optional i32 clusterFeatureLevel
   /** By how much the schemas on the node may still grow; absent before 0.3.0. */
   20: optional i64 schemaBytesFree
+  /** The number of data directories; absent before 0.4.0. */
+  21: optional i32 disks
 }
 
 struct FeedDetailsResp {
@@ -1470,6 +1524,11 @@ service DataNodeService {
   Status deleteRegion(1: string regionUuid)
   /** At the leader of a shared log: records that a region has ended, even if it has never begun. */
   Status endRegion(1: string regionUuid, 2: string logUuid)
+  /** At the leader of the old log: answered once the regions have left it. These three need feature level 4. */
+  Status beginLogSplit(1: LogSplitReq req)
+  /** Creates this node's replica of the new log from the regions that have left. */
+  Status createSplitLog(1: LogSplitReq req)
+  NodeLoadResp nodeLoad()
   /**
    * At the region's leader (elsewhere code 1192): its database is dropped, and pipes have still to ship it. Answered
    * once the region's log says so. Repeatable; says which pipes are through.

@@ -223,6 +223,7 @@ public final class ConfigNode implements AutoCloseable {
         open(
             new Leading(
                 options,
+                configuration,
                 registry,
                 milestones,
                 clock,

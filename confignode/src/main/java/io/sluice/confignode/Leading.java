@@ -1,6 +1,7 @@
 package io.sluice.confignode;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.common.node.NodeConfiguration;
 import io.sluice.common.thread.Backoff;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
@@ -32,6 +33,7 @@ final class Leading implements MetadataGroup.LeadershipListener, AutoCloseable {
   private static final long BEGIN_PAUSE_MS = 200;
 
   private final ConfigNodeOptions options;
+  private final NodeConfiguration configuration;
   private final MeterRegistry registry;
   private final MonotonicClock clock;
   private final WallClock wallClock;
@@ -46,6 +48,7 @@ final class Leading implements MetadataGroup.LeadershipListener, AutoCloseable {
   /** {@code self} founds the cluster when there is none. */
   Leading(
       ConfigNodeOptions options,
+      NodeConfiguration configuration,
       MeterRegistry registry,
       MilestoneListener milestones,
       MonotonicClock clock,
@@ -53,6 +56,7 @@ final class Leading implements MetadataGroup.LeadershipListener, AutoCloseable {
       ConfigNodeMember self) {
     this.milestones = milestones;
     this.options = options;
+    this.configuration = configuration;
     this.registry = registry;
     this.clock = clock;
     this.wallClock = wallClock;
@@ -96,7 +100,8 @@ final class Leading implements MetadataGroup.LeadershipListener, AutoCloseable {
                 tuning.callTimeoutMs(),
                 tuning.statementTimeoutMs(),
                 tuning.leadPauseMs(),
-                options.tls()),
+                options.tls(),
+                configuration::running),
             registry,
             milestones,
             clock,

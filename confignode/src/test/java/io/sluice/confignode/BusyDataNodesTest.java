@@ -57,7 +57,9 @@ class BusyDataNodesTest {
     ConfigNodeTest.awaitRunning(client, NODES);
     for (int i = 0; i < DATABASES; i++) {
       CreateDatabaseReq request =
-          new CreateDatabaseReq("root.d" + i, false).setDataReplicationFactor(REPLICAS);
+          new CreateDatabaseReq("root.d" + i, false)
+              .setDataReplicationFactor(REPLICAS)
+              .setRegions(NODES);
       users.submit(() -> client.call(c -> c.createDatabase(request)));
     }
     await()

@@ -70,7 +70,7 @@ public final class TestClusters
     Map<String, String> environment = new HashMap<>(usual.environment());
     environment.putAll(variables);
     var launcher = new LocalNode.Launcher(usual.script(), usual.confFolder(), environment);
-    return added(new LocalCluster(name, folder.path(), launcher, settings));
+    return added(new LocalCluster(name, folder.path(), launcher, withoutBalancer(settings)));
   }
 
   /** Creates a cluster in {@link #network}, with settings that replace the shipped ones. */
@@ -90,7 +90,15 @@ public final class TestClusters
   }
 
   private LocalCluster named(String name, Map<String, String> settings, Place.Network places) {
-    return added(new LocalCluster(name, folder.path(), Build.launcher(), settings, places));
+    return added(
+        new LocalCluster(name, folder.path(), Build.launcher(), withoutBalancer(settings), places));
+  }
+
+  /** Most tests rely on replicas staying where they are. */
+  private static Map<String, String> withoutBalancer(Map<String, String> settings) {
+    Map<String, String> all = new HashMap<>(settings);
+    all.putIfAbsent("balancer_enabled", "false");
+    return all;
   }
 
   private LocalCluster added(LocalCluster cluster) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** ConfigNodes and DataNodes of one cluster on this machine. Confined to one thread. */
 public final class LocalCluster implements AutoCloseable {
@@ -77,7 +78,10 @@ public final class LocalCluster implements AutoCloseable {
     putDataNodePorts(own);
     own.put(
         "dn_target_config_node_list",
-        String.join(",", configNodes.stream().map(LocalCluster::address).toList()));
+        nodes().stream()
+            .filter(node -> !node.role().equals("datanode"))
+            .map(LocalCluster::address)
+            .collect(Collectors.joining(",")));
     LocalNode node = node("datanode", "datanode-" + (dataNodes.size() + 1), own, environment);
     dataNodes.add(node);
     return node;

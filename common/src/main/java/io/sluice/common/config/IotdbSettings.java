@@ -1,7 +1,5 @@
 package io.sluice.common.config;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -9,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
@@ -122,19 +119,10 @@ final class IotdbSettings {
   }
 
   /** Replaces the values that are valid only in IoTDB. */
-  static void translate(Map<Parameter<?>, String> texts, Path home, Consumer<String> ignored) {
+  static void translate(Map<Parameter<?>, String> texts) {
     // For IoTDB, 0 selects its default.
     texts.remove(Parameters.DN_FRAME_BYTES_MAX, "0");
     // The template of IoTDB 1.3 writes an empty path in quotes.
     texts.remove(ClientTlsParameters.TRUST_STORE_PATH, "\"\"");
-    String directories = texts.getOrDefault(Parameters.DN_DATA_DIR, "");
-    String first = directories.split("[,;]", 2)[0].strip();
-    // Versions 0.1.0 and 0.2.0 created one directory that has the whole list as its name.
-    if (!first.equals(directories) && !Files.exists(home.resolve(directories))) {
-      texts.put(Parameters.DN_DATA_DIR, first);
-      ignored.accept(
-          "dn_data_dirs=%s lists several directories: only %s is used"
-              .formatted(directories, first));
-    }
   }
 }

@@ -35,10 +35,28 @@ public final class Parameters {
           COMMON,
           Parameter.integer(1, 3),
           "1",
-          AT_RESTART,
+          AT_LOAD_CONFIGURATION,
           "The number of replicas of each region, for databases that are created"
               + " without DATA_REPLICATION_FACTOR. With 3, a region stays available while"
               + " one DataNode is down. With 2, it needs both DataNodes.");
+  public static final Parameter<Boolean> BALANCER_ENABLED =
+      listed(
+          "balancer_enabled",
+          COMMON,
+          Parameter.flag(),
+          "true",
+          AT_LOAD_CONFIGURATION,
+          "Whether data and leaders are moved automatically, so that all DataNodes and all their disks are used evenly. A move that has begun is completed.");
+
+  public static final Parameter<Long> MIGRATION_BYTES_PER_SECOND =
+      listed(
+          "region_migration_speed_limit_bytes_per_second",
+          COMMON,
+          Parameter.longInteger(0, 1L << 40),
+          "50331648",
+          AT_LOAD_CONFIGURATION,
+          "The maximum rate at which a DataNode copies the TsFiles of replicas from other nodes and between its disks, in bytes per second. 0 means no limit.");
+
   public static final Parameter<Integer> SERIES_SLOT_NUM =
       listed(
           "series_slot_num",
@@ -320,11 +338,10 @@ public final class Parameters {
       listed(
           "dn_data_dirs",
           DATANODE,
-          Parameter.requiredText("one directory"),
+          Parameter.requiredText("directories, separated by commas"),
           "data/datanode/data",
           AT_RESTART,
-          "The directory for the Raft logs (the write-ahead logs), manifests and"
-              + " TsFiles of the regions.");
+          "The directories for the Raft logs (the write-ahead logs), manifests and TsFiles of the regions, one for each disk.");
   public static final Parameter<String> DN_SYNC_DIR =
       listed(
           "dn_sync_dir",
@@ -333,7 +350,7 @@ public final class Parameters {
           "data/datanode/sync",
           AT_RESTART,
           "The directory for this node's copy of the pipe table and for files in"
-              + " transfer. It must be on the same file system as dn_data_dirs.");
+              + " transfer. Files are copied instead of linked if it is on another file system than their region.");
   public static final Parameter<String> DN_FUNCTION_DIR =
       listed(
           "udf_lib_dir",

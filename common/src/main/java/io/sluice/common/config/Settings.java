@@ -72,7 +72,7 @@ public final class Settings {
     Map<Parameter<?>, String> fromSystemFile =
         SystemFile.read(folder.resolve(SystemFile.NAME), home, texts, iotdb, ignored::add);
     texts.putAll(fromSystemFile);
-    IotdbSettings.translate(texts, home, ignored::add);
+    IotdbSettings.translate(texts);
     AdoptedSettings.applyTo(texts, fromEnvironment.keySet(), home);
     ignored.addAll(0, iotdb.unsupported());
     for (Parameter<?> parameter : Parameters.ALL) {
@@ -177,6 +177,13 @@ public final class Settings {
   /** A folder parameter's value, below the home folder when it is relative. */
   public Path folder(Parameter<String> parameter) {
     return belowHome(get(parameter));
+  }
+
+  /** Returns the directories that a parameter names; only {@code dn_data_dirs} can name several. */
+  public List<Path> folders(Parameter<String> parameter) {
+    return parameter.equals(Parameters.DN_DATA_DIR)
+        ? DataDirectories.of(home, get(parameter))
+        : List.of(folder(parameter));
   }
 
   /** Returns a file of the configuration directory. */

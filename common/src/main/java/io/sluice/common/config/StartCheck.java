@@ -39,14 +39,15 @@ public final class StartCheck {
       boolean exists = placement.hasNode(settings.folder(placement.systemDirectory()));
       anyExists |= exists;
       for (Map.Entry<Parameter<String>, String> own : DIRECTORIES.get(role)) {
-        Path directory = settings.folder(own.getKey());
-        // Earlier versions did not check, so a node may already have its data there.
-        boolean inUse = exists && Files.exists(directory.resolve(own.getValue()));
-        Optional<Path> foreign = inUse ? Optional.empty() : IotdbDirectories.around(directory);
-        if (foreign.isPresent()) {
-          errors.add(
-              "%s=%s is in IoTDB's directory %s"
-                  .formatted(own.getKey().key(), directory, foreign.get()));
+        for (Path directory : settings.folders(own.getKey())) {
+          // Earlier versions did not check, so a node may already have its data there.
+          boolean inUse = exists && Files.exists(directory.resolve(own.getValue()));
+          Optional<Path> foreign = inUse ? Optional.empty() : IotdbDirectories.around(directory);
+          if (foreign.isPresent()) {
+            errors.add(
+                "%s=%s is in IoTDB's directory %s"
+                    .formatted(own.getKey().key(), directory, foreign.get()));
+          }
         }
       }
     }

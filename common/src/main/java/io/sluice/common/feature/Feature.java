@@ -42,6 +42,7 @@ public enum Feature {
   LINK_POLICIES(4, "the sink attributes for a byte budget, a rate schedule and a proxy"),
   DEFERRED_BACKLOGS(4, "the sink attributes backlog_order and priority"),
   CONTINUOUS_PROGRESS(4, "continuous queries that follow the changes of their rows"),
+  BALANCING(4, "the balancer and changes of the replication factor"),
   SENDER_MANAGEMENT(4, "the management of senders from their receiver");
 
   private final int level;

@@ -115,12 +115,13 @@ class IotdbConfigurationTest {
   }
 
   @Test
-  void theFirstOfSeveralDataDirectoriesIsUsedUnlessTheNodeHasTheWholeName() throws Exception {
+  void allDataDirectoriesAreUsedUnlessTheNodeHasTheWholeName() throws Exception {
     write(DATANODE, "dn_data_dirs=a,b");
-    assertThat(read().folder(Parameters.DN_DATA_DIR)).isEqualTo(home.resolve("a"));
-    assertThat(read().ignored()).singleElement().asString().contains("only a is used");
+    assertThat(read().folders(Parameters.DN_DATA_DIR))
+        .containsExactly(home.resolve("a"), home.resolve("b"));
+    assertThat(read().ignored()).isEmpty();
     Files.createDirectory(home.resolve("a,b"));
-    assertThat(read().folder(Parameters.DN_DATA_DIR)).isEqualTo(home.resolve("a,b"));
+    assertThat(read().folders(Parameters.DN_DATA_DIR)).containsExactly(home.resolve("a,b"));
   }
 
   @ParameterizedTest

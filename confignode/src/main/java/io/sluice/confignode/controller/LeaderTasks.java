@@ -48,6 +48,7 @@ public final class LeaderTasks implements AutoCloseable {
    * @param callTimeoutMs for one call to a DataNode
    * @param statementTimeoutMs for which a statement waits for another on the same pipe
    * @param leadPauseMs between two tries to give a region's lead to its preferred replica
+   * @param settings the parameters that this ConfigNode runs with now, by key
    */
   public record Options(
       int heartbeatMs,
@@ -55,7 +56,8 @@ public final class LeaderTasks implements AutoCloseable {
       int callTimeoutMs,
       long statementTimeoutMs,
       long leadPauseMs,
-      NodeTls tls) {}
+      NodeTls tls,
+      Supplier<Map<String, String>> settings) {}
 
   /**
    * Calls to DataNodes under way at once; beyond it, and after closing, the caller's own thread
@@ -110,6 +112,7 @@ public final class LeaderTasks implements AutoCloseable {
   private final DatabaseDeletion deletion;
   private final RegionChanges changes;
   private final Removals removals;
+  private final Balancer balancer;
   private final MemberKeeper members;
   private final DuplicateNodeCheck duplicateNodeCheck;
   private final PipeController pipes;
@@ -188,6 +191,16 @@ public final class LeaderTasks implements AutoCloseable {
         new RegionChanges(
             group::image, calls, health, this::decide, workers, clock, options.leadPauseMs());
     this.removals = new Removals(group::image, health, this::decide, changes, workers);
+    this.balancer =
+        new Balancer(
+            group::image,
+            calls,
+            health,
+            this::decide,
+            changes,
+            workers,
+            wallClock,
+            options.settings());
     this.members =
         new MemberKeeper(
             group, self, featureLevels::isCompatible, this::decide, workers, CHANGE_MEMBER_MS_MAX);
@@ -237,6 +250,7 @@ public final class LeaderTasks implements AutoCloseable {
     pendingDrops.tick(region -> true);
     changes.tick();
     removals.tick();
+    balancer.tick();
     members.tick();
     pipes.tick();
     pipeHealth.tick(group.image());
@@ -257,6 +271,10 @@ public final class LeaderTasks implements AutoCloseable {
   /** How pipes are; ask after {@link #awaitFirstRound}. */
   public PipeHealthCheck pipeHealth() {
     return pipeHealth;
+  }
+
+  public Balancer balancer() {
+    return balancer;
   }
 
   public NodeHealth health() {

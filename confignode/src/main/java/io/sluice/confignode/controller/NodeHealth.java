@@ -57,6 +57,7 @@ public final class NodeHealth {
       boolean readOnly,
       boolean sharedLogs,
       int replicasMax,
+      int disks,
       long schemaBytesFree,
       Map<UUID, Long> schemaBytes,
       Map<UUID, ReplicaSeen> replicas,
@@ -92,6 +93,7 @@ public final class NodeHealth {
             answer.isReadOnly(),
             answer.isSharedLogs(),
             answer.isSetReplicasMax() ? answer.getReplicasMax() : Integer.MAX_VALUE,
+            Math.max(1, answer.getDisks()),
             answer.isSetSchemaBytesFree() ? answer.getSchemaBytesFree() : Long.MAX_VALUE,
             schemaBytes(answer),
             replicas,
@@ -190,6 +192,14 @@ public final class NodeHealth {
     return nodes.stream()
         .filter(node -> answers.containsKey(node) && answers.get(node).sharedLogs())
         .collect(Collectors.toSet());
+  }
+
+  /** Returns the number of data directories of these nodes together. */
+  public int diskCount(Collection<Integer> nodes) {
+    return nodes.stream()
+        .map(answers::get)
+        .mapToInt(answer -> answer == null ? 1 : answer.disks())
+        .sum();
   }
 
   /** Most region replicas that each of {@code nodes} says it may hold. */

@@ -273,6 +273,11 @@ final class RegionChanges {
     }
   }
 
+  /** Returns why the change of a log waits. */
+  Optional<String> trouble(int logId) {
+    return Optional.ofNullable(troubles.get(logId));
+  }
+
   /** Regions that cannot be moved or settled now. */
   SortedSet<Integer> troubled() {
     return new TreeSet<>(troubles.keySet());

@@ -21,7 +21,7 @@ record RegionEnds(DataNodeCalls calls, NodeHealth health) {
     Optional<DataNodeMember> leader =
         ReplicaSeen.leader(health.replicas(log))
             .map(seen -> image.nodes().dataNodes().get(seen.dataNode()));
-    if (leader.isEmpty()) {
+    if (leader.isEmpty() || image.balance().isSplitting(region.id())) {
       return false;
     }
     try {

@@ -13,6 +13,7 @@ import io.sluice.confignode.core.metadata.DataNodeMember;
 import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.core.metadata.RegionChange;
 import io.sluice.confignode.core.metadata.StaleReplica;
+import io.sluice.confignode.core.region.RegionSteps;
 import io.sluice.confignode.thrift.ImageConverter;
 import java.util.ArrayList;
 import java.util.List;
@@ -154,10 +155,16 @@ final class RegionKeeper implements AutoCloseable {
   private Optional<DatabaseCommand.ConfirmRegion> confirmation(Errand errand, DataNodeMember node) {
     ClusterImage now = image.get();
     Region region = now.databases().regions().get(errand.region());
-    if (region == null || !region.unconfirmed().contains(node.id()) || !answers(node)) {
+    if (region == null
+        || !region.unconfirmed().contains(node.id())
+        || !answers(node)
+        || now.balance().isSplitting(region.id())) {
       return Optional.empty();
     }
-    Optional<CallFailure> failure = call(now, region, node);
+    Optional<CallFailure> failure =
+        RegionSteps.isRebuiltInstead(region, health.replicas(region), node.id())
+            ? Optional.empty()
+            : call(now, region, node);
     if (failure.isPresent()) {
       report(region, errand, failure.get());
       return Optional.empty();

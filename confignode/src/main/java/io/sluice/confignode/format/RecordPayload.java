@@ -148,6 +148,8 @@ final class RecordPayload {
       return JoinPayload.type(joins);
     } else if (record instanceof MetadataRecord.OfManagement management) {
       return ManagementPayload.type(management);
+    } else if (record instanceof MetadataRecord.OfBalance balance) {
+      return BalancePayload.type(balance);
     }
     throw new IllegalStateException("no type number for " + record.getClass().getName());
   }
@@ -277,6 +279,8 @@ final class RecordPayload {
       JoinPayload.write(out, joins);
     } else if (record instanceof MetadataRecord.OfManagement management) {
       ManagementPayload.write(out, management);
+    } else if (record instanceof MetadataRecord.OfBalance balance) {
+      BalancePayload.write(out, balance);
     } else if (record instanceof MetadataRecord.RoleGone gone) {
       FieldBytes.writeText(out, gone.name());
     } else {
@@ -367,6 +371,7 @@ final class RecordPayload {
         record = record == null ? UserPayload.readOrNull(in, type) : record;
         record = record == null ? JoinPayload.readOrNull(in, type) : record;
         record = record == null ? ManagementPayload.readOrNull(in, type) : record;
+        record = record == null ? BalancePayload.readOrNull(in, type) : record;
         record = record == null ? TemplatePayload.readOrNull(in, type) : record;
         record = record == null ? ContinuousQueryPayload.readOrNull(in, type) : record;
         if (record == null) {

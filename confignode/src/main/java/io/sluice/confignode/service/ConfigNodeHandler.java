@@ -44,8 +44,6 @@ import io.sluice.confignode.core.command.DatabaseCommand;
 import io.sluice.confignode.core.command.FunctionCommand;
 import io.sluice.confignode.core.command.PipeRequest;
 import io.sluice.confignode.core.command.PipeSinkCommand;
-import io.sluice.confignode.core.command.RegionCommand;
-import io.sluice.confignode.core.command.RemovalCommand;
 import io.sluice.confignode.core.command.RevokeSender;
 import io.sluice.confignode.core.command.SetSpaceQuota;
 import io.sluice.confignode.core.command.TemplateCommand;
@@ -69,14 +67,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Answers {@code ConfigNodeService}. Never throws: what goes wrong is in the status. */
-public final class ConfigNodeHandler extends ManagementCalls {
+public final class ConfigNodeHandler extends PlacementCalls {
   private static final Logger LOG = LoggerFactory.getLogger(ConfigNodeHandler.class);
 
-  /** Said to who asks for two replicas. */
-  private static final String TWO_REPLICAS =
-      "data_replication_factor 2 tolerates no failure, because a region needs"
-          + " both of its replicas. Use 3 to tolerate the failure of one DataNode, or"
-          + " use 1.";
+  /** The most regions of a database that is created without DATA_REGION_GROUP_NUM. */
+  private static final int DEFAULT_REGIONS_MAX = 4;
 
   /**
    * Which process this is.
@@ -156,7 +151,7 @@ public final class ConfigNodeHandler extends ManagementCalls {
         leader ->
             new VariablesResp(success())
                 .setVariables(
-                    variables.of(group.image(), leader.features(), leader.runningSettings())),
+                    variables.of(own, group.image(), leader.features(), leader.runningSettings())),
         VariablesResp::new);
   }
 
@@ -168,7 +163,7 @@ public final class ConfigNodeHandler extends ManagementCalls {
           int factor =
               req.isSetDataReplicationFactor()
                   ? req.getDataReplicationFactor()
-                  : variables.dataReplicationFactor();
+                  : variables.dataReplicationFactor(own);
           boolean shared = leader.features().supports(Feature.SHARED_LOGS);
           leader.decide(
               new DatabaseCommand.CreateDatabase(
@@ -177,8 +172,11 @@ public final class ConfigNodeHandler extends ManagementCalls {
                   factor,
                   nodes,
                   leader.health().replicasMax(nodes),
-                  uuids(nodes.size()),
-                  shared ? uuids(nodes.size()) : List.of(),
+                  uuids(
+                      req.isSetRegions()
+                          ? req.getRegions()
+                          : Math.min(nodes.size(), DEFAULT_REGIONS_MAX)),
+                  shared ? uuids(leader.health().diskCount(nodes)) : List.of(),
                   req.isSetTtlMs() ? req.getTtlMs() : Database.NO_TTL));
           if (group.image().databases().unmade(req.getName())) {
             leader.settleRegions(Set.of(req.getName()));
@@ -286,11 +284,6 @@ public final class ConfigNodeHandler extends ManagementCalls {
   }
 
   @Override
-  public Status removeDataNode(int id) {
-    return changeRegions(nodes -> new RemovalCommand.RemoveDataNode(id, nodes));
-  }
-
-  @Override
   public Status removeConfigNode(int id) {
     return leading.answer(
         leader ->
@@ -300,25 +293,6 @@ public final class ConfigNodeHandler extends ManagementCalls {
                     StatusCode.SUCCESS,
                     "ConfigNode " + id + " is being removed, see SHOW CONFIGNODES"),
         Function.identity());
-  }
-
-  @Override
-  public Status extendRegion(int region, int toNode) {
-    return changeRegions(nodes -> new RegionCommand.Extend(region, toNode, nodes));
-  }
-
-  @Override
-  public Status removeRegionReplica(int region, int fromNode) {
-    return changeRegions(nodes -> new RegionCommand.RemoveReplica(region, fromNode, nodes));
-  }
-
-  @Override
-  public Status migrateRegion(int region, int fromNode, int toNode) {
-    return changeRegions(nodes -> new RegionCommand.Migrate(region, fromNode, toNode, nodes));
-  }
-
-  private Status changeRegions(Function<RegionCommand.Nodes, Command> change) {
-    return leading.run(leader -> leader.changeRegions(change));
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.sluice.common.config.Parameter;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.feature.FeatureLevels;
+import io.sluice.common.node.NodeConfiguration;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -20,6 +21,12 @@ public record Variables(int dataReplicationFactor, double diskSpaceWarningThresh
   /** One file covers any time: data is not cut by time. */
   private static final long TIME_PARTITION_INTERVAL_MS = 604_800_000;
 
+  /** Returns the factor in force, which SET CONFIGURATION may have changed since the start. */
+  int dataReplicationFactor(NodeConfiguration own) {
+    String running = own.running().get(Parameters.DATA_REPLICATION_FACTOR.key());
+    return running == null ? dataReplicationFactor : Integer.parseInt(running);
+  }
+
   /**
    * IoTDB's variables, and each parameter that all nodes should have alike: those in the file that
    * all nodes read.
@@ -27,8 +34,11 @@ public record Variables(int dataReplicationFactor, double diskSpaceWarningThresh
    * @param running what each of all parameters is on the nodes
    */
   Map<String, String> of(
-      ClusterImage image, ClusterFeatures features, Map<String, String> running) {
-    String factor = Integer.toString(dataReplicationFactor);
+      NodeConfiguration own,
+      ClusterImage image,
+      ClusterFeatures features,
+      Map<String, String> running) {
+    String factor = Integer.toString(dataReplicationFactor(own));
     Map<String, String> variables = new LinkedHashMap<>();
     image.identity().ifPresent(identity -> variables.put("ClusterName", identity.clusterName()));
     variables.put("DataReplicationFactor", factor);

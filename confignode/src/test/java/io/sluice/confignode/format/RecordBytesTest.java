@@ -34,6 +34,7 @@ import io.sluice.confignode.core.metadata.Database;
 import io.sluice.confignode.core.metadata.Enrolment;
 import io.sluice.confignode.core.metadata.Identity;
 import io.sluice.confignode.core.metadata.JoinToken;
+import io.sluice.confignode.core.metadata.LogSplit;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.PendingDrop;
 import io.sluice.confignode.core.metadata.Pipe;
@@ -391,6 +392,15 @@ class RecordBytesTest {
                       new SenderStatus("root.**", Map.of("port", "2"), Outcomes.NONE, 7, 8)),
                   List.of(new SenderHistory.Outage(Sender.State.SILENT, "c", 1, 2)))));
 
+  private static final List<MetadataRecord> BALANCE =
+      List.of(
+          new MetadataRecord.LogSplitSet(new LogSplit(5, new UUID(3, 4), List.of(6), false, 1_000)),
+          new MetadataRecord.LogSplitSet(
+              new LogSplit(7, new UUID(5, 6), List.of(8, 9), true, 2_000)),
+          new MetadataRecord.LogSplitGone(7),
+          new MetadataRecord.LogPinned(5, true),
+          new MetadataRecord.DatabaseResizing("root.a", true));
+
   private static final Proposal PROPOSAL = new Proposal(ID, 5, 29, RECORDS);
 
   @Test
@@ -416,6 +426,7 @@ class RecordBytesTest {
                 JOINS,
                 MANAGEMENT,
                 QUERY_PROGRESS,
+                BALANCE,
                 List.of(new MetadataRecord.FeatureLevelSet(3)))
             .flatMap(List::stream)
             .map(MetadataRecord::getClass)
@@ -587,6 +598,17 @@ class RecordBytesTest {
     ClusterImage image =
         ClusterImage.EMPTY.replay(RECORDS).replay(CONTINUOUS_QUERIES).replay(QUERY_PROGRESS);
     assertThat(image.continuousQueries().get("stündlich").progress()).isPresent();
+    assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
+  }
+
+  @Test
+  void recordsOfTheBalancerAreTheGoldenBytesAndSurviveSnapshots() throws IOException {
+    Proposal proposal = new Proposal(ID, 5, 40, BALANCE);
+    assertThat(hex(proposal.toBytes())).isEqualTo(golden("balance-v1.hex"));
+    assertThat(Proposal.fromBytes(ByteBuffer.wrap(proposal.toBytes()), "entry"))
+        .isEqualTo(proposal);
+    ClusterImage image = ClusterImage.EMPTY.replay(RECORDS).replay(SHARED_LOGS).replay(BALANCE);
+    assertThat(image.balance().splits()).containsOnlyKeys(5);
     assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
   }
 

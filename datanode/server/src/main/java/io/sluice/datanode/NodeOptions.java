@@ -30,10 +30,12 @@ import io.sluice.sync.receiver.SenderRules;
 import io.sluice.sync.receiver.WhiteList;
 import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import io.sluice.sync.sender.config.SyncSenderOptions;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /** The settings of a DataNode as its components' options. Values only. */
 record NodeOptions(Settings settings) {
@@ -101,11 +103,11 @@ record NodeOptions(Settings settings) {
         port == 0 ? settings.get(Parameters.DN_RPC_PORT) : port);
   }
 
-  RegionHostOptions regions(ClusterMembership.Joined joined, NodeTls tls) throws IOException {
+  RegionHostOptions regions(ClusterMembership.Joined joined, NodeTls tls) {
     return new RegionHostOptions(
         joined.clusterId(),
         joined.nodeId(),
-        settings.folder(Parameters.DN_DATA_DIR),
+        settings.folders(Parameters.DN_DATA_DIR),
         settings.folder(Parameters.DN_SYSTEM_DIR).resolve("incarnations"),
         settings.get(Parameters.DN_INTERNAL_ADDRESS),
         settings.get(Parameters.DN_CONSENSUS_PORT),
@@ -133,9 +135,19 @@ record NodeOptions(Settings settings) {
         logBytesMax == 0 ? Math.min(writeBytesMax, diskBytes / LOG_DISK_PART) : logBytesMax);
   }
 
-  private long diskBytes() throws IOException {
-    Path data = Files.createDirectories(settings.folder(Parameters.DN_DATA_DIR));
-    return Files.getFileStore(data).getTotalSpace();
+  /** Returns the size of the smallest data disk that works. */
+  private long diskBytes() {
+    return settings.folders(Parameters.DN_DATA_DIR).stream()
+        .mapToLong(NodeOptions::diskBytes)
+        .filter(bytes -> bytes > 0)
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  private static long diskBytes(Path directory) {
+    return Files.exists(directory)
+        ? directory.toFile().getTotalSpace()
+        : diskBytes(directory.getParent());
   }
 
   static ScrubOptions scrub(Settings settings) {
@@ -158,9 +170,24 @@ record NodeOptions(Settings settings) {
         settings.get(Parameters.DN_CLOCK_STEADY_MS));
   }
 
-  DiskSpace diskSpace(MonotonicClock clock) throws IOException {
-    long bytesMin = (long) (diskBytes() * settings.get(Parameters.DISK_FREE_MIN));
-    return new DiskSpace(settings.folder(Parameters.DN_DATA_DIR), bytesMin, clock);
+  /** The node as a whole is read-only once the disk with the most room is nearly full. */
+  DiskSpace diskSpace(MonotonicClock clock) {
+    List<File> disks = settings.folders(Parameters.DN_DATA_DIR).stream().map(Path::toFile).toList();
+    ToLongFunction<File> keptBytes =
+        disk -> (long) (disk.getTotalSpace() * settings.get(Parameters.DISK_FREE_MIN));
+    long bytesMin = disks.stream().mapToLong(keptBytes).max().orElseThrow();
+    if (disks.size() == 1) {
+      return new DiskSpace(settings.folders(Parameters.DN_DATA_DIR).get(0), bytesMin, clock);
+    }
+    return new DiskSpace(
+        () ->
+            bytesMin
+                + disks.stream()
+                    .mapToLong(disk -> disk.getUsableSpace() - keptBytes.applyAsLong(disk))
+                    .max()
+                    .orElseThrow(),
+        bytesMin,
+        clock);
   }
 
   ReadCacheOptions caches() {

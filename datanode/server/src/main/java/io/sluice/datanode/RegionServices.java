@@ -2,6 +2,8 @@ package io.sluice.datanode;
 
 import io.sluice.common.config.Parameters;
 import io.sluice.common.rpc.RegionInfo;
+import io.sluice.common.thread.RateLimiter;
+import io.sluice.common.time.NanoClock;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.catalog.Expiry;
 import io.sluice.datanode.internal.client.ThriftPeers;
@@ -73,6 +75,15 @@ final class RegionServices {
             host.schemaMemory().setLimit(fresh.get(Parameters.DN_SCHEMA_BYTES_MAX));
           }
         });
+    var copyRate =
+        new RateLimiter(
+            () -> node.reconfiguration.running().get(Parameters.MIGRATION_BYTES_PER_SECOND),
+            NanoClock.SYSTEM);
+    peers.limitImagesTo(copyRate);
+    host.balanceDisks(
+        node.settings.get(Parameters.DISK_FREE_MIN),
+        () -> node.reconfiguration.running().get(Parameters.BALANCER_ENABLED),
+        copyRate);
     host.findSharedBy(region -> catalog.index().sharedLog(region));
     resources.add(new SealAtStop(host, SealAtStop.WAIT_MAX));
     expectRegions(cluster.joined, host);
@@ -85,7 +96,7 @@ final class RegionServices {
     disk = node.options.diskSpace(node.clock);
     disk.keepRoomFor(new UnsealedRows(host));
     host.handOverWhile(disk::full);
-    new DiskMeters(disk, node.settings.folder(Parameters.DN_DATA_DIR))
+    new DiskMeters(disk, node.settings.folders(Parameters.DN_DATA_DIR))
         .bindTo(node.metrics.registry());
     local =
         new RegionRoutes.Local(

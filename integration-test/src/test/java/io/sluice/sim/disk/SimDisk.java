@@ -26,6 +26,8 @@ public final class SimDisk {
   private SimFileSystem mount = new SimFileSystem(this);
   private long capacityBytes = Long.MAX_VALUE;
   private long usedBytes;
+  long reportedTotalBytes = Long.MAX_VALUE;
+  long reportedFreeBytes = Long.MAX_VALUE;
 
   /** What an operation does to the disk. */
   public enum Access {
@@ -86,6 +88,12 @@ public final class SimDisk {
   /** Lets another program take all space but these bytes. */
   public void fill(long leftBytes) {
     capacityBytes = usedBytes + leftBytes;
+  }
+
+  /** Makes the disk report this size and at most this free space, without limiting writes. */
+  public void report(long totalBytes, long freeBytes) {
+    reportedTotalBytes = totalBytes;
+    reportedFreeBytes = freeBytes;
   }
 
   /** Ends the effect of {@link #fill}. */

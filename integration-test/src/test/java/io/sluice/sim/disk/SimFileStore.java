@@ -14,7 +14,7 @@ final class SimFileStore extends FileStore {
 
   @Override
   public long getUsableSpace() {
-    return disk.freeBytes();
+    return Math.min(disk.freeBytes(), disk.reportedFreeBytes);
   }
 
   @Override
@@ -24,7 +24,7 @@ final class SimFileStore extends FileStore {
 
   @Override
   public long getTotalSpace() {
-    return Long.MAX_VALUE;
+    return disk.reportedTotalBytes;
   }
 
   @Override

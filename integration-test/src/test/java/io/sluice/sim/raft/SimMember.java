@@ -6,6 +6,7 @@ import io.sluice.sim.SimWorld;
 import io.sluice.storage.region.RegionMember;
 import io.sluice.storage.region.image.WritePart;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -41,6 +42,7 @@ final class SimMember implements RaftGroup {
   Host host;
   long committed;
 
+  private final Path folder;
   private Membership initialMembers;
   private SimLeader leading;
   private int leader = SimLog.NOBODY;
@@ -64,7 +66,8 @@ final class SimMember implements RaftGroup {
     TRANSFER
   }
 
-  SimMember(SimRaftServer server, UUID group) {
+  SimMember(SimRaftServer server, UUID group, Path folder) {
+    this.folder = folder;
     this.server = server;
     this.group = group;
     this.world = server.around.world();
@@ -76,7 +79,7 @@ final class SimMember implements RaftGroup {
     initialMembers = new Membership(nodesOf(initial), Set.of());
     committed = host.durable().getIndex();
     applied = committed;
-    log = new SimLog(server.folder.resolve(group.toString()), committed, create);
+    log = new SimLog(folder, committed, create);
     if (!create && log.nextIndex() <= server.closedAt.getOrDefault(group, -1L)) {
       server.around.violated("has discarded the committed entry " + log.nextIndex());
     }

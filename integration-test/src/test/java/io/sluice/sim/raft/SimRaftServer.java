@@ -3,29 +3,31 @@ package io.sluice.sim.raft;
 import io.sluice.datanode.replication.raft.RaftGroup;
 import io.sluice.datanode.replication.raft.RaftGroups;
 import io.sluice.storage.region.RegionMember;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.apache.ratis.server.protocol.TermIndex;
 
 /** The Raft server of one simulated process. */
 public final class SimRaftServer implements RaftGroups {
   final int id;
   final RaftWorld around;
-  final Path folder;
+
   final Map<UUID, SimMember> members = new TreeMap<>();
 
   /** The last committed entry that each log had when it was closed. */
   final Map<UUID, Long> closedAt = new TreeMap<>();
 
-  /** Creates a server that keeps a log for each group in a directory. */
-  public SimRaftServer(int id, Path folder, RaftWorld around) {
+  public SimRaftServer(int id, RaftWorld around) {
     this.id = id;
-    this.folder = folder;
+
     this.around = around;
   }
 
@@ -76,8 +78,21 @@ public final class SimRaftServer implements RaftGroups {
   }
 
   @Override
-  public RaftGroup group(UUID group) {
-    return new SimMember(this, group);
+  public RaftGroup group(UUID group, Path folder) {
+    return new SimMember(this, group, folder);
+  }
+
+  @Override
+  public void format(Path folder, TermIndex first, List<RegionMember> initial) throws IOException {
+    var log = new SimLog(folder, first.getIndex() - 1, true);
+    log.vote(first.getTerm(), SimLog.NOBODY);
+    log.append(
+        List.of(
+            new Membership(SimMember.nodesOf(initial), Set.of())
+                .entry()
+                .setTerm(first.getTerm())
+                .setIndex(first.getIndex())
+                .build()));
   }
 
   @Override

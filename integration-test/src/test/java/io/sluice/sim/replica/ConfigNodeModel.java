@@ -19,6 +19,7 @@ import io.sluice.storage.region.SharedLogPlace;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,6 +33,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The ConfigNode. It exchanges heartbeats with the DataNodes and makes the calls that the
@@ -44,6 +46,7 @@ final class ConfigNodeModel {
   private static final long LEAD_PAUSE_MS = 10_000;
 
   final MetadataLog metadata;
+  final SplitModel splits;
 
   /** Learns of a region that has just left the catalog. */
   Consumer<RegionModel> onDeletion = region -> {};
@@ -70,9 +73,9 @@ final class ConfigNodeModel {
   private long leadMovedAtMs;
   private boolean calling;
 
-  private record Heartbeat(long atMs, Optional<ReplicaSeen> replica) {}
+  private record Heartbeat(long atMs, Map<UUID, ReplicaSeen> replicas) {}
 
-  private interface Call {
+  interface Call {
     void on(RegionHost host) throws StatusException;
   }
 
@@ -80,6 +83,7 @@ final class ConfigNodeModel {
     this.cluster = cluster;
     this.world = cluster.world;
     this.metadata = new MetadataLog(cluster);
+    this.splits = new SplitModel(cluster, this);
     PersistentMap<Integer, DataNodeMember> members = PersistentMap.empty();
     for (SimNode node : cluster.nodes) {
       HostPort address = new HostPort("node-" + node.id, 1);
@@ -114,6 +118,7 @@ final class ConfigNodeModel {
   /** Returns whether the recorded replicas are the members, and nothing is left to do. */
   boolean isAtRest() {
     return change == null
+        && splits.isAtRest()
         && unconfirmed.isEmpty()
         && cluster.truth.members().equals(Set.copyOf(replicas));
   }
@@ -129,7 +134,12 @@ final class ConfigNodeModel {
   private void exchangeHeartbeats() {
     for (SimNode node : cluster.nodes) {
       if (reach(node.id).isPresent()) {
-        heartbeats.put(node.id, new Heartbeat(world.nowMs(), node.replica()));
+        Map<UUID, ReplicaSeen> seen = new HashMap<>();
+        logs()
+            .forEach(
+                log ->
+                    node.replica(log.uuid()).ifPresent(replica -> seen.put(log.uuid(), replica)));
+        heartbeats.put(node.id, new Heartbeat(world.nowMs(), seen));
       }
     }
     heartbeats.values().removeIf(last -> world.nowMs() - last.atMs() > UNKNOWN_AFTER_MS);
@@ -152,13 +162,34 @@ final class ConfigNodeModel {
   }
 
   private List<ReplicaSeen> seen() {
+    return seen(log());
+  }
+
+  List<ReplicaSeen> seen(Region log) {
     return heartbeats.values().stream()
-        .flatMap(last -> last.replica().stream())
+        .flatMap(last -> Stream.ofNullable(last.replicas().get(log.uuid())))
         .filter(
             one ->
-                replicas.contains(one.dataNode())
+                log.replicas().contains(one.dataNode())
                     || (change != null && change.to() == one.dataNode()))
         .toList();
+  }
+
+  /** Returns the first log, which alone can move, and those that splits have created. */
+  List<Region> logs() {
+    return Stream.concat(Stream.of(log()), splits.logs.values().stream()).toList();
+  }
+
+  Region logOf(UUID region) {
+    return Optional.ofNullable(splits.places.get(region))
+        .map(splits.logs::get)
+        .orElseGet(this::log);
+  }
+
+  /** Publishes the new log of a region. */
+  void place(RegionModel region, UUID log) {
+    catalog.computeIfPresent(
+        region.id, (id, old) -> new SharedLogPlace(log, region.database, false));
   }
 
   private Region log() {
@@ -166,7 +197,7 @@ final class ConfigNodeModel {
         1, cluster.log, "", replicas, 0, Region.Phase.LIVE, unconfirmed, Region.OWN_LOG);
   }
 
-  private boolean call(int node, Call call) {
+  boolean call(int node, Call call) {
     Optional<SimNode> callee = reach(node);
     boolean[] succeeded = {false};
     callee.ifPresent(
@@ -191,21 +222,23 @@ final class ConfigNodeModel {
     }
     calling = true;
     List<Integer> founders = replicas();
-    unconfirmed.removeIf(node -> call(node, host -> create(host, founders)) && metadata.commit());
+    unconfirmed.removeIf(
+        node -> call(node, host -> create(host, cluster.log, founders)) && metadata.commit());
     stale.removeIf(node -> call(node, host -> host.delete(cluster.log)) && metadata.commit());
     draining.removeIf(this::end);
     if (change == null) {
-      keepAtRest();
+      keepAtRest(log());
     } else {
       advance();
     }
+    splits.act();
     Optional.ofNullable(statements.poll()).ifPresent(Runnable::run);
     calling = false;
   }
 
-  private void create(RegionHost host, Collection<Integer> members) throws StatusException {
+  void create(RegionHost host, UUID log, Collection<Integer> members) throws StatusException {
     if (cluster.scenario.sharedLog()) {
-      host.createShared(cluster.log, addressesOf(members));
+      host.createShared(log, addressesOf(members));
     } else {
       host.create(cluster.log, database(), addressesOf(members));
     }
@@ -215,24 +248,24 @@ final class ConfigNodeModel {
     return cluster.scenario.sharedLog() ? "" : catalog.get(cluster.log).database();
   }
 
-  private static List<RegionMember> addressesOf(Collection<Integer> nodes) {
+  static List<RegionMember> addressesOf(Collection<Integer> nodes) {
     return nodes.stream().map(SimRaftServer::member).toList();
   }
 
-  private void keepAtRest() {
-    Action action = RegionSteps.atRest(addresses, log(), seen(), heartbeats.keySet());
+  void keepAtRest(Region log) {
+    Action action = RegionSteps.atRest(addresses, log, seen(log), heartbeats.keySet());
     if (action instanceof Action.TransferLeader) {
       if (world.nowMs() < leadMovedAtMs + LEAD_PAUSE_MS) {
         return;
       }
       leadMovedAtMs = world.nowMs();
     }
-    execute(action);
+    execute(log.uuid(), action);
   }
 
   private void advance() {
     Action action = RegionSteps.next(log(), change, seen());
-    if (!execute(action)
+    if (!execute(cluster.log, action)
         || action instanceof Action.First
         || action instanceof Action.TransferLeader
         || !metadata.commit()) {
@@ -256,17 +289,17 @@ final class ConfigNodeModel {
     return new RegionChange(1, change.kind(), change.from(), change.to(), step, 0);
   }
 
-  private boolean execute(Action action) {
+  private boolean execute(UUID log, Action action) {
     if (action instanceof Action.Rest || action instanceof Action.Wait) {
       return false;
     }
     world.trace(() -> "the ConfigNode executes " + action);
     if (action instanceof Action.First first) {
-      return execute(first.what());
+      return execute(log, first.what());
     } else if (action instanceof Action.Create create) {
-      return call(create.node(), host -> host.join(cluster.log, database()));
+      return call(create.node(), host -> host.join(log, database()));
     } else if (action instanceof Action.Replace replace) {
-      return call(replace.node(), host -> create(host, replace.members()));
+      return call(replace.node(), host -> create(host, log, replace.members()));
     } else if (action instanceof Action.ChangeMembers wanted) {
       onChangeOfMembers.accept(cluster.node(wanted.leader()));
       AtomicBoolean running = new AtomicBoolean(true);
@@ -275,23 +308,21 @@ final class ConfigNodeModel {
           world.between(1, 200),
           () -> {
             if (running.get() && cluster.mayBlock()) {
-              changeMembers(wanted);
+              changeMembers(log, wanted);
             }
           });
-      boolean changed = changeMembers(wanted);
+      boolean changed = changeMembers(log, wanted);
       running.set(false);
       return changed;
     }
     Action.TransferLeader transfer = (Action.TransferLeader) action;
-    return call(transfer.leader(), host -> host.transferLeader(cluster.log, transfer.to()));
+    return call(transfer.leader(), host -> host.transferLeader(log, transfer.to()));
   }
 
-  private boolean changeMembers(Action.ChangeMembers wanted) {
+  private boolean changeMembers(UUID log, Action.ChangeMembers wanted) {
     boolean changed =
-        call(
-            wanted.leader(),
-            host -> host.changeMembers(cluster.log, addressesOf(wanted.members())));
-    if (changed) {
+        call(wanted.leader(), host -> host.changeMembers(log, addressesOf(wanted.members())));
+    if (changed && log.equals(cluster.log)) {
       cluster.truth.checkMembersCommitted(wanted.members());
     }
     return changed;
@@ -306,7 +337,8 @@ final class ConfigNodeModel {
 
   void transferLeader(int to) {
     ReplicaSeen.leader(seen())
-        .ifPresent(leader -> execute(new Action.TransferLeader(leader.dataNode(), to)));
+        .ifPresent(
+            leader -> execute(cluster.log, new Action.TransferLeader(leader.dataNode(), to)));
   }
 
   void migrate(int from) {
@@ -335,9 +367,9 @@ final class ConfigNodeModel {
   }
 
   void deleteDatabase(RegionModel region) {
-    List<Region> regions = List.of(log());
+    List<Region> regions = List.of(logOf(region.id));
     if (!catalog.containsKey(region.id)
-        || !deliverCatalog().blockingNodes(regions, log -> seen()).isEmpty()
+        || !deliverCatalog().blockingNodes(regions, this::seen).isEmpty()
         || !metadata.commit()) {
       return;
     }
@@ -353,8 +385,12 @@ final class ConfigNodeModel {
   }
 
   private boolean end(UUID region) {
-    return ReplicaSeen.leader(seen())
-        .filter(leader -> call(leader.dataNode(), host -> host.end(region, cluster.log)))
+    Region log = logOf(region);
+    return ReplicaSeen.leader(seen(log))
+        .filter(
+            leader ->
+                !splits.isSplitting(region)
+                    && call(leader.dataNode(), host -> host.end(region, log.uuid())))
         .isPresent();
   }
 }

@@ -70,6 +70,9 @@ final class Faults {
   private final List<Active> active = new ArrayList<>();
   private final Set<Integer> haveOldDisk = new HashSet<>();
 
+  /** Only the first log is checked for whether the others have everything. */
+  boolean losesDisks = true;
+
   /** A fault that has not ended, and the nodes that it keeps from serving. */
   private record Active(List<SimNode> sick, Runnable end) {}
 
@@ -113,6 +116,53 @@ final class Faults {
             cluster.running().forEach(node -> node.sender.dropOldest());
           }
         });
+  }
+
+  /** Lets a fault meet the split or the move that is about to begin. */
+  void strikeSoon() {
+    ReplicaFault kind =
+        pick(
+            List.of(
+                CRASH_AT_FILE_OPERATION, CRASH_AT_FILE_OPERATION, POWER_CUT, ISOLATION, IO_ERRORS));
+    world.after(
+        world.between(0, 400),
+        () -> {
+          if (!world.calm) {
+            begin(kind, pick(cluster.nodes), world.between(100, 8_000));
+          }
+        });
+  }
+
+  /**
+   * Makes one disk of each node look fuller than the other, now this one and now that one.
+   * Sometimes the second disk fails.
+   */
+  void unbalanceDisks() {
+    cluster.every(
+        4_000,
+        () -> {
+          for (SimNode node : cluster.nodes) {
+            long gapBytes = world.calm ? 0 : random.nextBoolean() ? 15_000 : -15_000;
+            node.disk.report(100_000, 80_000 + gapBytes);
+            node.secondDisk.report(100_000, 80_000 - gapBytes);
+          }
+          if (!world.calm && random.nextInt(6) == 0) {
+            failSecondDisk(pick(cluster.nodes));
+          } else if (!world.calm) {
+            strikeSoon();
+          }
+        });
+  }
+
+  private void failSecondDisk(SimNode node) {
+    node.trace("has a failed second disk");
+    node.diskFault =
+        (access, path) -> {
+          if (path.startsWith("/second")) {
+            throw new FileSystemException(path.toString(), null, "Input/output error");
+          }
+        };
+    last(world.between(1_000, 25_000), List.of(node), () -> node.diskFault = (access, path) -> {});
   }
 
   private <T> T pick(List<T> all) {
@@ -301,7 +351,7 @@ final class Faults {
 
   /** Replaces a node's disk by an empty one, or by one that it has lost before. */
   private void loseDisk(SimNode node) {
-    if (world.calm || !othersHaveEverything(node)) {
+    if (world.calm || !losesDisks || !othersHaveEverything(node)) {
       return;
     }
     boolean old = !haveOldDisk.add(node.id);

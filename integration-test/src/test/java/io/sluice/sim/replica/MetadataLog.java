@@ -29,7 +29,7 @@ final class MetadataLog implements MetadataSupervisor.Log, RaftGroup.Host {
   private RaftGroup member;
 
   MetadataLog(ReplicaCluster cluster) {
-    this.process = new SimProcess(cluster, ConfigNodeModel.ID, disk.folder());
+    this.process = new SimProcess(cluster, ConfigNodeModel.ID);
     try {
       open(true);
     } catch (IOException e) {
@@ -45,7 +45,7 @@ final class MetadataLog implements MetadataSupervisor.Log, RaftGroup.Host {
   }
 
   private void open(boolean create) throws IOException {
-    member = process.raft.group(GROUP);
+    member = process.raft.group(GROUP, disk.folder().resolve(GROUP.toString()));
     member.start(this, List.of(SimRaftServer.member(ConfigNodeModel.ID)), create);
   }
 

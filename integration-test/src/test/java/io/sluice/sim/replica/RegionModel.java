@@ -35,6 +35,14 @@ final class RegionModel {
   /** Every value that has been committed. No two writes have the same. */
   final Set<Long> values = new HashSet<>();
 
+  /**
+   * The log that has its entries now, and the one that it continues in after its next LEAVE item.
+   */
+  UUID log;
+
+  UUID nextLog;
+  final Set<UUID> formerLogs = new HashSet<>();
+
   long beginIndex = NEVER;
   long endIndex = NEVER;
 

@@ -28,6 +28,12 @@ final class ReplicaCluster {
   /** Set before the history begins. */
   BacklogOrder backlogOrder = BacklogOrder.IN_ORDER;
 
+  /** Likewise: whether each node has a second data directory. */
+  boolean twoDisks;
+
+  /** How often a log was copied completely to another disk. */
+  long diskMoves;
+
   /** One more than there are replicas, so that a replica can move. */
   final List<SimNode> nodes = new ArrayList<>();
 

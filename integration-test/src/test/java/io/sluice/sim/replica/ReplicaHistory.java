@@ -6,6 +6,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.BacklogOrder;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.ttl.DatabaseTtl;
+import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.core.region.ReplicaSeen;
 import io.sluice.sim.SimWorld;
 import io.sluice.sim.replica.PointFiles.PointKey;
@@ -15,6 +16,7 @@ import io.sluice.storage.region.replica.PeerReplicas;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
@@ -25,6 +27,7 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
 /** One history: faults for a while, then the return of service, then the comparison. */
 final class ReplicaHistory {
@@ -40,6 +43,7 @@ final class ReplicaHistory {
 
   final ReplicaTruth truth;
   private final Clients clients;
+  private boolean splits;
   private final Map<Integer, Long> healthySinceMs = new HashMap<>();
 
   ReplicaHistory(long seed, Function<Random, Scenario> scenario, boolean traced) {
@@ -65,6 +69,36 @@ final class ReplicaHistory {
     return history;
   }
 
+  /** Runs a history in which logs are split. */
+  static ReplicaHistory withSplits(long seed, boolean traced) {
+    ReplicaHistory history =
+        new ReplicaHistory(seed, random -> Scenario.random(random).withSharedLog(), traced);
+    ConfigNodeModel configNode = history.cluster.configNode;
+    history.splits = true;
+    history.faults.losesDisks = false;
+    history.faults.beginRandomly();
+    history.cluster.every(
+        5_000,
+        () -> {
+          if (!history.world.calm) {
+            configNode.run(configNode.splits::splitSome);
+            history.faults.strikeSoon();
+          }
+        });
+    history.run(history.world.between(10_000, 40_000));
+    return history;
+  }
+
+  /** Runs a history in which logs move between two disks. */
+  static ReplicaHistory withTwoDisks(long seed, boolean traced) {
+    ReplicaHistory history = new ReplicaHistory(seed, Scenario::random, traced);
+    history.cluster.twoDisks = true;
+    history.faults.beginRandomly();
+    history.faults.unbalanceDisks();
+    history.run(history.world.between(10_000, 40_000));
+    return history;
+  }
+
   /**
    * Runs the history.
    *
@@ -74,10 +108,21 @@ final class ReplicaHistory {
   void run(long faultsEndMs) {
     try (PointFiles files = cluster.files) {
       cluster.nodes.forEach(SimNode::start);
-      cluster.every(250, this::checkQuorumServes);
+      if (!splits) {
+        cluster.every(250, this::checkQuorumServes);
+      }
       require(() -> world.nowMs() >= faultsEndMs, faultsEndMs + 1_000, () -> "time has stopped");
       world.calm = true;
       faults.endAll();
+      // A disk that has failed during a start is used again only after a restart.
+      cluster.running().stream()
+          .filter(node -> cluster.twoDisks && node.host.diskCount() < 2)
+          .toList()
+          .forEach(
+              node -> {
+                node.kill();
+                node.start();
+              });
       requireService();
       clients.stopped = true;
       long frozenMs = world.nowMs();
@@ -110,7 +155,11 @@ final class ReplicaHistory {
 
   private String describe() {
     return cluster.running().stream()
-        .map(node -> node.replica() + " " + node.host.failed())
+        .map(
+            node ->
+                cluster.configNode.logs().stream().map(log -> node.replica(log.uuid())).toList()
+                    + " "
+                    + node.host.failed())
         .toList()
         .toString();
   }
@@ -173,8 +222,19 @@ final class ReplicaHistory {
 
   // ---------------------------------------------------------------- data
 
-  private List<SimNode> holders() {
-    return cluster.configNode.replicas().stream().map(cluster::node).toList();
+  private List<SimNode> holders(Region log) {
+    return log.replicas().stream().map(cluster::node).toList();
+  }
+
+  private List<RegionModel> writtenIn(Region log) {
+    return written().stream().filter(region -> region.log.equals(log.uuid())).toList();
+  }
+
+  private long lastIndex(Region log) {
+    NavigableMap<Long, LogEntryProto> entries = truth.splitLogs.get(log.uuid());
+    return entries == null
+        ? truth.entries().size() - 1
+        : Optional.ofNullable(entries.lastEntry()).map(Map.Entry::getKey).orElse(-1L);
   }
 
   private List<RegionModel> written() {
@@ -188,18 +248,22 @@ final class ReplicaHistory {
         || !live().containsAll(written())) {
       return Optional.of("the ConfigNode has not finished");
     }
-    for (SimNode node : holders()) {
-      Optional<ReplicaSeen> seen = node.runs() ? node.replica() : Optional.empty();
+    return cluster.configNode.logs().stream().flatMap(log -> unsettled(log).stream()).findFirst();
+  }
+
+  private Optional<String> unsettled(Region log) {
+    for (SimNode node : holders(log)) {
+      Optional<ReplicaSeen> seen = node.runs() ? node.replica(log.uuid()) : Optional.empty();
       if (seen.filter(
                   one ->
                       one.running()
                           && one.message() == null
-                          && one.appliedIndex() == truth.entries().size() - 1)
+                          && one.appliedIndex() == lastIndex(log))
               .isEmpty()
           || !node.host.failed().isEmpty()) {
         return Optional.of("node " + node.id + " has not caught up");
       }
-      for (RegionModel model : written()) {
+      for (RegionModel model : writtenIn(log)) {
         Optional<RegionImage> image = node.host.find(model.id).map(LocalRegion::image);
         if (image.filter(one -> one.orders().pending().isEmpty()).isEmpty()) {
           return Optional.of(
@@ -234,8 +298,9 @@ final class ReplicaHistory {
         DatabaseTtl.firstTime(
             cluster.scenario.ttlMs(), cluster.expiryClock.getAsLong(), TimePrecision.MILLISECOND);
     for (RegionModel model : written()) {
-      SortedMap<PointKey, Long> first = pointsOf(holders().get(0), model);
-      for (SimNode node : holders()) {
+      List<SimNode> holders = holders(cluster.configNode.logOf(model.id));
+      SortedMap<PointKey, Long> first = pointsOf(holders.get(0), model);
+      for (SimNode node : holders) {
         SortedMap<PointKey, Long> points = pointsOf(node, model);
         assertThat(model.difference(points, expiredBefore)).as("node %d", node.id).isEmpty();
         assertThat(points.entrySet())
@@ -247,22 +312,30 @@ final class ReplicaHistory {
           .isEmpty();
     }
     if (cluster.scenario.sharedLog()) {
-      compareRegions();
+      for (Region log : cluster.configNode.logs()) {
+        compareRegions(log);
+      }
     }
   }
 
-  private void compareRegions() throws StatusException {
+  private void compareRegions(Region log) throws StatusException {
     List<UUID> ended =
         truth.regions.stream()
-            .filter(region -> region.endIndex != RegionModel.NEVER)
+            .filter(
+                region ->
+                    region.log.equals(log.uuid())
+                        ? region.endIndex != RegionModel.NEVER
+                        : region.formerLogs.contains(log.uuid()))
             .map(region -> region.id)
             .toList();
-    for (SimNode node : holders()) {
-      PeerReplicas.Sharing listed = node.host.sharing(cluster.log);
+    for (SimNode node : holders(log)) {
+      PeerReplicas.Sharing listed = node.host.sharing(log.uuid());
       assertThat(listed.ended())
           .as("the ended regions of node %d", node.id)
           .containsExactlyInAnyOrderElementsOf(ended);
-      assertThat(listed.regions()).as("the regions of node %d", node.id).hasSameSizeAs(written());
+      assertThat(listed.regions())
+          .as("the regions of node %d", node.id)
+          .hasSameSizeAs(writtenIn(log));
     }
   }
 
@@ -285,7 +358,7 @@ final class ReplicaHistory {
       cluster.expiryClock = () -> endMs + 2 * cluster.scenario.ttlMs();
       require(
           () ->
-              holders().stream()
+              holders(cluster.configNode.logs().get(0)).stream()
                   .flatMap(node -> node.host.all().stream())
                   .flatMap(region -> region.image().files().stream())
                   .allMatch(file -> file.times().first() >= Clients.FUTURE_MS),

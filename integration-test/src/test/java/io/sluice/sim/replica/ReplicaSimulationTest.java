@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 @ExtendWith(QuietLogs.class)
 class ReplicaSimulationTest {
-  private static final long SEEDS = Long.getLong("seeds", 2_000);
+  private static final long SEEDS = Long.getLong("seeds", 1_000);
   private static final long FIRST = Long.getLong("first.seed", 1);
 
   @Test

@@ -11,7 +11,10 @@ import io.sluice.storage.region.replica.PeerReplicas;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -28,6 +31,9 @@ final class ReplicaTruth {
   private final Scenario scenario;
   private final UUID log;
   private final List<LogEntryProto> entries = new ArrayList<>();
+
+  /** The entries of the logs that splits have created, by index. */
+  final Map<UUID, NavigableMap<Long, LogEntryProto>> splitLogs = new HashMap<>();
 
   private Membership membership = new Membership(Set.of(), Set.of());
   private long lastLoadIndex;
@@ -48,6 +54,7 @@ final class ReplicaTruth {
         new RegionModel(
             scenario.sharedLog() ? new UUID(4, regions.size()) : log, "root.db" + regions.size());
     region.beginIndex = scenario.sharedLog() ? RegionModel.NEVER : 0;
+    region.log = log;
     regions.add(region);
     return region;
   }
@@ -103,7 +110,7 @@ final class ReplicaTruth {
         membership = Membership.of(entry);
       } else if (scenario.sharedLog()) {
         for (EntryBatch.Item item : EntryBatch.decode(bytes)) {
-          apply(entry, item);
+          apply(log, entry, item);
         }
       } else {
         apply(entry, regions.get(0), bytes);
@@ -113,9 +120,37 @@ final class ReplicaTruth {
     }
   }
 
-  private void apply(LogEntryProto entry, EntryBatch.Item item) throws IOException {
+  /** Like {@link #committed}, for any other log. */
+  void committedAfterSplit(int node, UUID group, LogEntryProto entry) {
+    if (!splitLogs.containsKey(group)) {
+      return;
+    }
+    LogEntryProto known = splitLogs.get(group).putIfAbsent(entry.getIndex(), entry);
+    try {
+      if (known != null && !known.equals(entry)) {
+        violated("node " + node + " has another entry " + entry.getIndex() + " in " + group);
+      } else if (known == null && entry.hasStateMachineLogEntry()) {
+        for (EntryBatch.Item item :
+            EntryBatch.decode(
+                entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer())) {
+          apply(group, entry, item);
+        }
+      }
+    } catch (IOException e) {
+      violated("entry " + entry.getIndex() + " cannot be decoded", e);
+    }
+  }
+
+  private void apply(UUID group, LogEntryProto entry, EntryBatch.Item item) throws IOException {
     RegionModel region = regions.get((int) item.region().getLeastSignificantBits());
+    if (!region.log.equals(group)) {
+      return;
+    }
     switch (item.kind()) {
+      case LEAVE -> {
+        region.formerLogs.add(group);
+        region.log = region.nextLog;
+      }
       case BEGIN -> region.beginIndex = Math.min(region.beginIndex, entry.getIndex());
       case END -> region.endIndex = Math.min(region.endIndex, entry.getIndex());
       case ENTRY -> apply(entry, region, item.bytes());
@@ -162,7 +197,11 @@ final class ReplicaTruth {
   /** Checks what a node tells a peer, which removes the regions that are not listed. */
   void checkListing(SimNode node) {
     long appliedIndex =
-        node.host.logs().stream().mapToLong(ReplicaState::appliedIndex).max().orElse(-1);
+        node.host.logs().stream()
+            .filter(state -> state.region().equals(log))
+            .mapToLong(ReplicaState::appliedIndex)
+            .max()
+            .orElse(-1);
     List<UUID> listed;
     try {
       listed =
@@ -173,7 +212,10 @@ final class ReplicaTruth {
     regions.stream()
         .filter(
             region ->
-                region.exists() && region.beginIndex <= appliedIndex && !listed.contains(region.id))
+                region.exists()
+                    && region.log.equals(log)
+                    && region.beginIndex <= appliedIndex
+                    && !listed.contains(region.id))
         .forEach(region -> violated("node " + node.id + " does not list " + region.database));
   }
 }

@@ -41,4 +41,9 @@ record Scenario(
   RegionOptions regionOptions() {
     return new RegionOptions(1 << 20, sealAgeMs, 300, 1L << 30, 1L << 30, 0, 1 << 20, keptLogBytes);
   }
+
+  Scenario withSharedLog() {
+    return new Scenario(
+        replicas, true, ttlMs, dropsOldest, streams, loads, sealAgeMs, keptLogBytes);
+  }
 }

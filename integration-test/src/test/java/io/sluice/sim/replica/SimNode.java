@@ -1,8 +1,8 @@
 package io.sluice.sim.replica;
 
 import io.sluice.common.config.HostPort;
-import io.sluice.common.file.DiskReserve;
 import io.sluice.common.net.NodeTls;
+import io.sluice.common.thread.RateLimiter;
 import io.sluice.confignode.core.region.ReplicaSeen;
 import io.sluice.datanode.replication.HostMachine;
 import io.sluice.datanode.replication.RegionHost;
@@ -37,6 +37,7 @@ final class SimNode {
 
   final int id;
   final SimDisk disk = new SimDisk(true, this::beforeFileOperation);
+  final SimDisk secondDisk = new SimDisk(true, this::beforeFileOperation);
 
   /** Both are replaced at each start. */
   SimProcess process;
@@ -93,14 +94,16 @@ final class SimNode {
   private void open() throws IOException {
     Path data = disk.folder().resolve("data");
     Files.createDirectories(disk.folder().resolve("system"));
-    process = new SimProcess(cluster, id, data.resolve("raft"));
+    process = new SimProcess(cluster, id);
     catalog = cluster.configNode.catalog();
     host =
         new RegionHost(
             new RegionHostOptions(
                 ReplicaCluster.ID,
                 id,
-                data,
+                cluster.twoDisks
+                    ? List.of(data, secondDisk.folder().resolve("second"))
+                    : List.of(data),
                 disk.folder().resolve("system/incarnations"),
                 "node-" + id,
                 1,
@@ -108,17 +111,19 @@ final class SimNode {
                 NodeTls.OFF),
             new FileTools(cluster.files.writer, this::merge, cluster.files.cache::forget),
             new SimPeers(cluster, this),
-            new HostMachine(process.runtime, process.raft, new DiskReserve(data, RESERVE_BYTES)));
+            new HostMachine(process.runtime, process.raft, RESERVE_BYTES));
     sender = new SimSender(cluster, this, disk.folder().resolve("outgoing"));
     host.findSharedBy(region -> Optional.ofNullable(catalog.get(region)));
     host.handOverWhile(this::diskFull);
     host.beginRegionsWith(database -> List.of(RegionModel.FIRST_ENTRY));
     host.mergeAsAllowedBy(sender);
     host.expireBy(cluster::expiry);
+    host.balanceDisks(0, () -> true, RateLimiter.NONE);
     host.start();
     if (cluster.configNode.expects(id)) {
       host.expect(cluster.log);
     }
+    cluster.configNode.splits.createdBy(id).forEach(host::expect);
     sender.start();
   }
 
@@ -141,11 +146,13 @@ final class SimNode {
       process.runtime.close();
     }
     disk.remount();
+    secondDisk.remount();
   }
 
   void cutPower() {
     kill();
     disk.crash(world.random);
+    secondDisk.crash(world.random);
   }
 
   void stop() {
@@ -168,15 +175,25 @@ final class SimNode {
       observing = false;
     }
     diskFault.before(access, path);
+    if (access == SimDisk.Access.SYNC
+        && path.toString().contains("/moving/")
+        && path.toString().endsWith("/current")) {
+      cluster.diskMoves++;
+    }
   }
 
   /** Returns what a heartbeat reports about the log, if the node has a replica of it. */
   Optional<ReplicaSeen> replica() {
-    String failure = host.failed().get(cluster.log);
+    return replica(cluster.log);
+  }
+
+  Optional<ReplicaSeen> replica(UUID log) {
+    String failure = host.failed().get(log);
     if (failure != null) {
       return Optional.of(new ReplicaSeen(id, false, 0, false, new TreeMap<>(), 0, failure));
     }
     return host.logs().stream()
+        .filter(state -> state.region().equals(log))
         .findFirst()
         .map(
             state -> {
@@ -192,7 +209,7 @@ final class SimNode {
                   state.running(),
                   members,
                   state.appliedIndex(),
-                  host.catchingUp(cluster.log).filter(why -> state.running()).orElse(null),
+                  host.catchingUp(log).filter(why -> state.running()).orElse(null),
                   state.impairment(),
                   Set.copyOf(state.formerMembers()));
             });

@@ -6,7 +6,6 @@ import io.sluice.datanode.replication.replica.RegionReplica;
 import io.sluice.sim.SimWorld;
 import io.sluice.sim.raft.RaftWorld;
 import io.sluice.sim.raft.SimRaftServer;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
@@ -20,11 +19,11 @@ final class SimProcess implements RaftWorld {
   private final ReplicaCluster cluster;
   private final int id;
 
-  SimProcess(ReplicaCluster cluster, int id, Path logs) {
+  SimProcess(ReplicaCluster cluster, int id) {
     this.cluster = cluster;
     this.id = id;
     this.runtime = new SimRuntime(cluster);
-    this.raft = new SimRaftServer(id, logs, this);
+    this.raft = new SimRaftServer(id, this);
   }
 
   @Override
@@ -70,6 +69,8 @@ final class SimProcess implements RaftWorld {
   public void committed(UUID group, LogEntryProto entry) {
     if (group.equals(cluster.log)) {
       cluster.truth.committed(id, entry);
+    } else {
+      cluster.truth.committedAfterSplit(id, group, entry);
     }
   }
 

@@ -70,7 +70,9 @@ final class NodeCopy {
   }
 
   private static List<Path> dataDirectories(Settings settings) {
-    return DATA_DIRECTORIES.stream().map(settings::folder).toList();
+    return DATA_DIRECTORIES.stream()
+        .flatMap(parameter -> settings.folders(parameter).stream())
+        .toList();
   }
 
   /** Copies the metadata last, so that it knows everything that the data refers to. */
@@ -126,8 +128,22 @@ final class NodeCopy {
     for (String subdirectory : SYNC_STATE) {
       copyStateFiles(sync.resolve(subdirectory), Parameters.DN_SYNC_DIR.key() + "/" + subdirectory);
     }
-    Path data = directory(Parameters.DN_DATA_DIR);
+    directories.put(Parameters.DN_DATA_DIR.key(), settings.get(Parameters.DN_DATA_DIR));
+    for (Path data : settings.folders(Parameters.DN_DATA_DIR)) {
+      copyReplicas(data);
+    }
+  }
+
+  private void copyReplicas(Path data) throws IOException {
+    if (!Files.isDirectory(data.resolve("regions"))) {
+      // If the disk has failed, the copy is incomplete only while the metadata expects its logs
+      // here.
+      return;
+    }
     for (UUID id : UuidDirectories.in(data.resolve("regions"))) {
+      if (logs.containsKey(id)) {
+        throw new NodeChangedException("log " + id + " is moving to another disk");
+      }
       ReplicaCopy replica = new ReplicaCopy(data, id, copier);
       replica.take().ifPresent(state -> logs.put(id, state));
       files.putAll(replica.files());

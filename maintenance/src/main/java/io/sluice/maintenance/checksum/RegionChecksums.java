@@ -54,7 +54,9 @@ public final class RegionChecksums {
       throw new IOException(node.directory() + " holds no DataNode");
     }
     SortedMap<UUID, Path> regions = new TreeMap<>();
-    addRegions(node.settings().folder(Parameters.DN_DATA_DIR), regions);
+    for (Path data : node.settings().folders(Parameters.DN_DATA_DIR)) {
+      addRegions(data, regions);
+    }
     for (Path directory : regions.values()) {
       describe(directory).ifPresent(out::println);
     }

@@ -53,7 +53,7 @@ public final class NewIdentity {
     }
     List<Path> locked =
         Stream.of(Parameters.CN_SYSTEM_DIR, Parameters.DN_DATA_DIR)
-            .map(home.settings()::folder)
+            .flatMap(parameter -> home.settings().folders(parameter).stream())
             .toList();
     try (StoppedNode stopped = StoppedNode.require(home.directory(), locked)) {
       UnfinishedCommand marker = new UnfinishedCommand(home.directory());
@@ -126,7 +126,9 @@ public final class NewIdentity {
   /** Returns the directories of all logs and regions, after checking their manifests. */
   private List<RegionFolder> readRegions() throws IOException {
     List<RegionFolder> regions = new ArrayList<>();
-    readRegions(home.settings().folder(Parameters.DN_DATA_DIR), regions);
+    for (Path data : home.settings().folders(Parameters.DN_DATA_DIR)) {
+      readRegions(data, regions);
+    }
     return regions;
   }
 

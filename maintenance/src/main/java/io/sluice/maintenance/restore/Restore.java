@@ -1,5 +1,6 @@
 package io.sluice.maintenance.restore;
 
+import io.sluice.common.config.DataDirectories;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.node.DroppedRegionsFile;
@@ -18,6 +19,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,6 +54,9 @@ public final class Restore {
   /** Of the roots, those that must be empty. The others hold configuration. */
   private final Map<String, Path> dataRoots = new TreeMap<>();
 
+  /** The directories of {@code dn_data_dirs}, the first of which is a root. */
+  private final List<Path> disks = new ArrayList<>();
+
   /**
    * What to restore, and where.
    *
@@ -82,6 +87,14 @@ public final class Restore {
                         .home()
                         .resolve(request.environment().getOrDefault("SLUICE_" + key, path))
                         .normalize()));
+    String data = Parameters.DN_DATA_DIR.key();
+    if (roots.containsKey(data)) {
+      disks.addAll(
+          DataDirectories.of(
+              request.home(),
+              request.environment().getOrDefault("SLUICE_" + data, node.directories().get(data))));
+      roots.put(data, disks.get(0));
+    }
     dataRoots.putAll(roots);
     dataRoots.remove(Parameters.DN_FUNCTION_DIR.key());
     roots.put(NodeBackup.CONF, request.conf());
@@ -126,6 +139,7 @@ public final class Restore {
     var lists = new SenderLists(request);
     UnfinishedCommand marker = new UnfinishedCommand(request.home());
     Set<Path> directories = new TreeSet<>(dataRoots.values());
+    directories.addAll(disks);
     try (StoppedNode stopped = StoppedNode.require(request.home(), directories)) {
       Optional<List<String>> resumed = marker.resume(COMMAND);
       for (Path directory : directories) {
@@ -204,9 +218,10 @@ public final class Restore {
 
   private void write(Map<String, StoredFile> files) throws IOException {
     Set<Path> changed = new HashSet<>();
+    var places = new LogPlaces(disks, files);
     for (Map.Entry<String, StoredFile> file : files.entrySet()) {
       String[] name = file.getKey().split("/", 2);
-      Path target = roots.get(name[0]).resolve(name[1]);
+      Path target = places.diskOf(file.getKey()).orElse(roots.get(name[0])).resolve(name[1]);
       if (!dataRoots.containsKey(name[0]) && Files.exists(target)) {
         if (Files.size(target) == file.getValue().lengthBytes()
             && DurableFiles.crc32c(target) == file.getValue().crc32c()) {

@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
@@ -80,10 +82,25 @@ public final class ClusterState {
         return Optional.of(change.text() + " is in progress");
       }
     }
+    if (!metadata.balance().splits().isEmpty()) {
+      return Optional.of("a log is being split");
+    }
+    Map<String, UUID> logOfRegion = new HashMap<>();
+    metadata
+        .databases()
+        .regions()
+        .values()
+        .forEach(
+            region ->
+                logOfRegion.put(
+                    region.uuid().toString(), metadata.databases().logOf(region).uuid()));
     for (Region log : logs()) {
       Optional<NodeBackup> source = sourceOf(log);
       if (source.isEmpty() && !log.unconfirmed().containsAll(log.replicas())) {
         return Optional.of("log " + log.uuid() + " was created, moved or lost");
+      }
+      if (source.isPresent() && hasRegionOfOtherLog(source.get(), log.uuid(), logOfRegion)) {
+        return Optional.of("log " + log.uuid() + " was split");
       }
       List<Integer> members =
           source.map(node -> node.logs().get(log.uuid()).members()).orElse(List.of());
@@ -92,6 +109,17 @@ public final class ClusterState {
       }
     }
     return Optional.empty();
+  }
+
+  /** A region that is in two logs would serve from both. */
+  private static boolean hasRegionOfOtherLog(
+      NodeBackup node, UUID log, Map<String, UUID> logOfRegion) {
+    String directory = DATA + "/regions/" + log + "/regions";
+    return NodeBackup.below(node.files(), directory).keySet().stream()
+        .map(
+            file ->
+                file.substring(directory.length() + 1, file.indexOf('/', directory.length() + 1)))
+        .anyMatch(region -> !logOfRegion.getOrDefault(region, log).equals(log));
   }
 
   /** Returns the files that one of the nodes has in this state. */

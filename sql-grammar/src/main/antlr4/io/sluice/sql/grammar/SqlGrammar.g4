@@ -80,6 +80,9 @@ statement
   | EXTEND REGION INT (COMMA INT)* TO to=INT                                              # extendRegion
   | REMOVE REGION INT (COMMA INT)* FROM from=INT                                          # removeRegion
   | MIGRATE REGION INT (COMMA INT)* FROM from=INT TO to=INT                               # migrateRegion
+  | CANCEL ALL MIGRATIONS                                                                 # cancelMigrations
+  | UNPIN (REGIONS | REGION INT (COMMA INT)*)                                             # unpinRegions
+  | SHOW BALANCER                                                                         # showBalancer
   | REMOVE (DATANODE | DATANODES) INT (COMMA INT)*                                        # removeDataNodes
   | REMOVE CONFIGNODE INT                                                                 # removeConfigNode
   | SHOW PIPESINKTYPE                                                                     # showPipeSinkTypes
@@ -272,6 +275,6 @@ keyword
   | SOFFSET | START | STATEFUL | STATELESS | STOP | STORAGE | SYSTEM | TAGS | TASK | TASKS | TEMPLATE | TEMPLATES
   | THEN | TIMEOUT | TIMESERIES | TIME_ZONE | TO | TRIGGER | TRIGGERS | TRUE | TTL | UNSET | UPSERT | URLS | USER
   | AUTHORITY | JOIN | TOKEN | TOKENS | OUTAGES | REQUEST | REQUESTS | RESET | SETTINGS
-  | ANALYZE | ESCAPE | VERBOSE | TYPE
+  | ANALYZE | ESCAPE | VERBOSE | TYPE | BALANCER | CANCEL | MIGRATIONS | UNPIN
   | USING | VALUES | VARIABLES | VERIFY | VERSION | WHEN | WHERE | WITH
   ;

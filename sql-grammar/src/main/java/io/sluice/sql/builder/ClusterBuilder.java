@@ -239,4 +239,19 @@ abstract class ClusterBuilder extends SqlGrammarBaseVisitor<Statement> {
   public Statement visitRemoveConfigNode(SqlGrammar.RemoveConfigNodeContext context) {
     return new ClusterStatement.RemoveConfigNode(NodeNumbers.one(context.INT().getSymbol()));
   }
+
+  @Override
+  public Statement visitCancelMigrations(SqlGrammar.CancelMigrationsContext context) {
+    return new ClusterStatement.CancelMigrations();
+  }
+
+  @Override
+  public Statement visitUnpinRegions(SqlGrammar.UnpinRegionsContext context) {
+    return new ClusterStatement.UnpinRegions(NodeNumbers.all(context.INT()));
+  }
+
+  @Override
+  public Statement visitShowBalancer(SqlGrammar.ShowBalancerContext context) {
+    return new ClusterStatement.ShowBalancer();
+  }
 }

@@ -60,7 +60,7 @@ public final class StatementBuilder extends ClusterBuilder {
   @Override
   public Statement visitAlterDatabase(SqlGrammar.AlterDatabaseContext context) {
     return new DatabaseStatement.Alter(
-        Words.exact(context.path()), Words.attributes(context.attribute()));
+        Words.pattern(context.path()), Words.attributes(context.attribute()));
   }
 
   @Override

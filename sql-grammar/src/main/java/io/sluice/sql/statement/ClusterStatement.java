@@ -41,6 +41,13 @@ public sealed interface ClusterStatement extends Statement {
   /** MIGRATE REGION region, ... FROM node TO node. */
   record MigrateRegions(List<Integer> regions, int from, int to) implements ClusterStatement {}
 
+  record CancelMigrations() implements ClusterStatement {}
+
+  /** UNPIN REGION region, ...; an empty list for UNPIN REGIONS. */
+  record UnpinRegions(List<Integer> regions) implements ClusterStatement {}
+
+  record ShowBalancer() implements ClusterStatement {}
+
   /** REMOVE DATANODE node, ... */
   record RemoveDataNodes(List<Integer> nodes) implements ClusterStatement {}
 

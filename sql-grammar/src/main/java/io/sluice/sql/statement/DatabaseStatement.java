@@ -8,7 +8,7 @@ public sealed interface DatabaseStatement extends Statement {
   /** CREATE DATABASE path [WITH name=value, ...]. */
   record Create(List<String> path, List<Attribute> attributes) implements DatabaseStatement {}
 
-  /** ALTER DATABASE path WITH name=value, ...; at least one. */
+  /** ALTER DATABASE pattern WITH name=value, ...; at least one. */
   record Alter(List<String> path, List<Attribute> attributes) implements DatabaseStatement {}
 
   /** DELETE or DROP DATABASE pattern, ...; at least one. */

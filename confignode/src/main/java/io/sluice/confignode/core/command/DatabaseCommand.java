@@ -32,13 +32,12 @@ public sealed interface DatabaseCommand extends Command {
 
   /**
    * @param replicationFactor replicas of each region
-   * @param dataNodes where replicas may be put: the DataNodes Running now and not Removing; as many
-   *     regions are made
+   * @param dataNodes where replicas may be put: the DataNodes Running now and not Removing
    * @param replicasMax most replicas of shared logs, and of regions with a log of their own, that
    *     each of them may hold
-   * @param regionUuids freshly drawn, one per entry of {@code dataNodes}
-   * @param logUuids as many more, for shared logs that are missing; empty while some node does not
-   *     know shared logs: each region gets a log of its own
+   * @param regionUuids freshly drawn, one for each region
+   * @param logUuids one for each disk of these nodes, for shared logs that are missing; empty while
+   *     some node does not know shared logs: each region gets a log of its own
    * @param ttlMs above 0, or {@link Database#NO_TTL}
    */
   record CreateDatabase(
@@ -80,14 +79,7 @@ public sealed interface DatabaseCommand extends Command {
         throw exists(name + " has already been created as database");
       }
       checkNesting(image);
-      if (replicationFactor < 1 || replicationFactor > REPLICATION_FACTOR_MAX) {
-        throw new StatusException(
-            StatusCode.ILLEGAL_PARAMETER,
-            "data_replication_factor is "
-                + replicationFactor
-                + ": it must be from 1 to "
-                + REPLICATION_FACTOR_MAX);
-      }
+      checkReplicationFactor(replicationFactor);
       if (ttlMs < 0) {
         throw illegalTtl();
       }
@@ -125,7 +117,7 @@ public sealed interface DatabaseCommand extends Command {
       }
       List<Integer> ids =
           made.stream().filter(region -> !region.sharedLog()).map(Region::id).toList();
-      if (ids.size() < dataNodes.size()) {
+      if (ids.size() < regionUuids.size()) {
         throw noRoom();
       }
       List<MetadataRecord> records = new ArrayList<>();
@@ -228,6 +220,17 @@ public sealed interface DatabaseCommand extends Command {
       boolean gone = phase == Region.Phase.DRAINING && confirmed.unconfirmed().isEmpty();
       return List.of(
           gone ? new MetadataRecord.RegionGone(regionId) : new MetadataRecord.RegionSet(confirmed));
+    }
+  }
+
+  static void checkReplicationFactor(int replicationFactor) throws StatusException {
+    if (replicationFactor < 1 || replicationFactor > REPLICATION_FACTOR_MAX) {
+      throw new StatusException(
+          StatusCode.ILLEGAL_PARAMETER,
+          "data_replication_factor is "
+              + replicationFactor
+              + ": it must be from 1 to "
+              + REPLICATION_FACTOR_MAX);
     }
   }
 

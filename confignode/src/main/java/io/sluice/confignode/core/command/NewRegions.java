@@ -6,19 +6,19 @@ import io.sluice.confignode.core.metadata.RegionChange;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.ToIntFunction;
 
 /**
- * The regions of a database that is being created, one for each DataNode, and the shared logs that
- * they need. Ids go up in the order of the answer.
+ * The regions of a database that is being created, and the shared logs that they need. Ids go up in
+ * the order of the answer.
  */
 record NewRegions(ClusterImage image, DatabaseCommand.CreateDatabase wish, long nowMs) {
-  /** Shared logs for each DataNode and number of replicas. More do not make one faster. */
-  private static final int LOGS_PER_DATA_NODE = 1;
 
   /** Each a Raft group; fewer than there are DataNodes when there is no room for more. */
   List<Region> withOwnLogs() {
@@ -33,16 +33,14 @@ record NewRegions(ClusterImage image, DatabaseCommand.CreateDatabase wish, long 
     List<Region> existing = sharedLogs();
     List<Region> logs = new ArrayList<>(existing.stream().filter(this::available).toList());
     // A shared log is never removed, so those that are unavailable for now count too.
-    int missing = LOGS_PER_DATA_NODE * wish.dataNodes().size() - existing.size();
+    int missing = Math.max(wish.logUuids().size() - existing.size(), nodesWithout(existing));
     int wanted = Math.max(missing, logs.isEmpty() ? 1 : 0);
     List<Region> made = groups("", wish.logUuids().subList(0, wanted));
     logs.addAll(made);
     Map<Integer, Integer> regionsIn = regionsInLogs();
-    logs.sort(
-        Comparator.<Region>comparingInt(log -> regionsIn.getOrDefault(log.id(), 0))
-            .thenComparing(Region::id));
+    logs = inTurns(logs, regionsIn);
     List<Region> regions = new ArrayList<>(made);
-    for (int i = 0; i < wish.dataNodes().size() && !logs.isEmpty(); i++) {
+    for (int i = 0; i < wish.regionUuids().size() && !logs.isEmpty(); i++) {
       Region log = logs.get(i % logs.size());
       regions.add(
           new Region(
@@ -58,6 +56,35 @@ record NewRegions(ClusterImage image, DatabaseCommand.CreateDatabase wish, long 
     return regions;
   }
 
+  /**
+   * Returns the number of Running DataNodes that have none of the logs, and are not getting one.
+   */
+  private int nodesWithout(List<Region> logs) {
+    Set<Integer> nodes = new HashSet<>(wish.dataNodes());
+    logs.forEach(log -> log.replicas().forEach(nodes::remove));
+    image.databases().changes().values().forEach(change -> nodes.remove(change.to()));
+    // An operator may have emptied a node on purpose.
+    return image.balance().pinned().isEmpty() ? nodes.size() : 0;
+  }
+
+  /** Orders the logs so that their leaders take turns, those with the fewest regions first. */
+  private static List<Region> inTurns(List<Region> logs, Map<Integer, Integer> regionsIn) {
+    ToIntFunction<Region> size = log -> regionsIn.getOrDefault(log.id(), 0);
+    Map<Integer, Integer> led = new HashMap<>();
+    Map<Integer, Integer> dealt = new HashMap<>();
+    Map<Integer, Integer> turns = new HashMap<>();
+    List<Region> sorted = new ArrayList<>(logs);
+    sorted.sort(Comparator.comparingInt(size).thenComparing(Region::id));
+    for (Region log : sorted) {
+      led.merge(log.replicas().get(0), size.applyAsInt(log), Integer::sum);
+      turns.put(log.id(), dealt.merge(log.replicas().get(0), 1, Integer::sum));
+    }
+    sorted.sort(
+        Comparator.comparing((Region log) -> turns.get(log.id()))
+            .thenComparing(log -> led.get(log.replicas().get(0))));
+    return sorted;
+  }
+
   /** The shared logs with the database's replication factor. */
   private List<Region> sharedLogs() {
     return image.databases().logs().stream()
@@ -65,14 +92,15 @@ record NewRegions(ClusterImage image, DatabaseCommand.CreateDatabase wish, long 
         .toList();
   }
 
-  /** In the last step of a migration, both the old and the new replica are recorded. */
+  /** Returns the number of replicas that a log will have after its change. */
   private int replicationFactor(Region log) {
+    Set<Integer> replicas = new HashSet<>(log.replicas());
     RegionChange change = image.databases().changes().get(log.id());
-    boolean both =
-        change != null
-            && log.replicas().contains(change.from())
-            && log.replicas().contains(change.to());
-    return log.replicas().size() - (both ? 1 : 0);
+    if (change != null) {
+      replicas.add(change.to());
+      replicas.removeAll(List.of(change.from(), RegionChange.NOBODY));
+    }
+    return replicas.size();
   }
 
   /** A replica on a DataNode that is being removed serves until it has been moved. */

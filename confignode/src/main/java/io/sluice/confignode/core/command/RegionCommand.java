@@ -239,6 +239,9 @@ public sealed interface RegionCommand extends Command {
               + underWay.text()
               + "): wait until SHOW REGIONS shows its replicas Running");
     }
+    if (image.balance().splits().containsKey(log.id()) || image.balance().isSplitting(regionId)) {
+      throw refused("The log of region " + regionId + " is being split. Try again in a moment.");
+    }
   }
 
   /**

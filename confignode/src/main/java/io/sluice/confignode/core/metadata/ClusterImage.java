@@ -40,6 +40,7 @@ public record ClusterImage(
     DeliveredDrops deliveredDrops,
     PersistentMap<UUID, Revocation> revocations,
     ManagementImage management,
+    BalanceImage balance,
     int featureLevel,
     long catalogVersion,
     long revision) {
@@ -60,6 +61,7 @@ public record ClusterImage(
           DeliveredDrops.NONE,
           PersistentMap.empty(),
           ManagementImage.EMPTY,
+          BalanceImage.EMPTY,
           FeatureLevels.OF_0_1_0,
           0,
           0);
@@ -128,6 +130,7 @@ public record ClusterImage(
                 new MetadataRecord.ReceiptsAdded(stream, r.updatedAtMs(), r.fingerprints())));
     revocations.values().forEach(r -> records.add(new MetadataRecord.RevocationSet(r)));
     records.addAll(management.asRecords());
+    records.addAll(balance.asRecords());
     deliveredDrops.drops().forEach(drop -> records.add(new MetadataRecord.DropDelivered(drop)));
     records.add(
         new MetadataRecord.CountersSet(
@@ -196,6 +199,12 @@ public record ClusterImage(
   ClusterImage with(ManagementImage changed) {
     Draft next = new Draft();
     next.management = changed;
+    return next.image();
+  }
+
+  ClusterImage with(BalanceImage changed) {
+    Draft next = new Draft();
+    next.balance = changed;
     return next.image();
   }
 
@@ -270,6 +279,7 @@ public record ClusterImage(
     private DeliveredDrops deliveredDrops = ClusterImage.this.deliveredDrops;
     private PersistentMap<UUID, Revocation> revocations = ClusterImage.this.revocations;
     private ManagementImage management = ClusterImage.this.management;
+    private BalanceImage balance = ClusterImage.this.balance;
     private int featureLevel = ClusterImage.this.featureLevel;
     private long catalogVersion = ClusterImage.this.catalogVersion;
     private long revision = ClusterImage.this.revision;
@@ -290,6 +300,7 @@ public record ClusterImage(
           deliveredDrops,
           revocations,
           management,
+          balance,
           featureLevel,
           catalogVersion,
           revision);

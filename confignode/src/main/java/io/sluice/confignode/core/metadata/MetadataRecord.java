@@ -285,6 +285,7 @@ public sealed interface MetadataRecord {
           image.deliveredDrops(),
           image.revocations(),
           image.management(),
+          image.balance(),
           image.featureLevel(),
           catalogVersion,
           revision);
@@ -499,6 +500,41 @@ public sealed interface MetadataRecord {
     @Override
     public JoinsImage applyTo(JoinsImage joins) {
       return joins.with(enrolment);
+    }
+  }
+
+  /** A record of the balancer. Requires feature level 4. */
+  sealed interface OfBalance extends MetadataRecord {}
+
+  /** A split has begun, or its regions are now recorded in the new log. */
+  record LogSplitSet(LogSplit split) implements OfBalance {
+    @Override
+    public ClusterImage replayOn(ClusterImage image) {
+      return image.with(
+          image.balance().withSplits(image.balance().splits().with(split.logId(), split)));
+    }
+  }
+
+  record LogSplitGone(int logId) implements OfBalance {
+    @Override
+    public ClusterImage replayOn(ClusterImage image) {
+      return image.with(image.balance().withSplits(image.balance().splits().without(logId)));
+    }
+  }
+
+  /** An operator has placed a log, or has left it to the balancer again. */
+  record LogPinned(int logId, boolean pinned) implements OfBalance {
+    @Override
+    public ClusterImage replayOn(ClusterImage image) {
+      return image.with(image.balance().withPin(logId, pinned));
+    }
+  }
+
+  /** A change of a database's replication factor has begun or ended. */
+  record DatabaseResizing(String database, boolean resizing) implements OfBalance {
+    @Override
+    public ClusterImage replayOn(ClusterImage image) {
+      return image.with(image.balance().withResizing(database, resizing));
     }
   }
 }

@@ -119,6 +119,10 @@ public record Region(
     return new Region(id, uuid, database, changed, createdAtMs, phase, unmade, log);
   }
 
+  public Region inLog(int sharedLog) {
+    return new Region(id, uuid, database, replicas, createdAtMs, phase, unconfirmed, sharedLog);
+  }
+
   /** Whether devices of {@code other} may be devices of this one's database. */
   public boolean overlaps(String other) {
     return other.equals(database)

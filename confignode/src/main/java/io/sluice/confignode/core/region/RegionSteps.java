@@ -239,6 +239,16 @@ public final class RegionSteps {
   }
 
   /**
+   * Returns whether the replica of a new log has failed, and counts as created so that its leader
+   * can rebuild it.
+   */
+  public static boolean isRebuiltInstead(Region log, List<ReplicaSeen> seen, int node) {
+    return log.sharedLog()
+        && ReplicaSeen.leader(seen).isPresent()
+        && ReplicaSeen.at(seen, node).filter(ReplicaSeen::failed).isPresent();
+  }
+
+  /**
    * What takes replicas off nodes that are being removed, for logs without a change: each moves to
    * the Running node with the fewest, or goes when every node that stays has one.
    *
@@ -258,7 +268,8 @@ public final class RegionSteps {
       for (Region region : image.databases().logs()) {
         boolean waits =
             region.replicas().contains(leaving)
-                && !image.databases().changes().containsKey(region.id());
+                && !image.databases().changes().containsKey(region.id())
+                && !image.balance().splits().containsKey(region.id());
         if (waits && region.replicas().containsAll(staying)) {
           moves.add(new RegionCommand.RemoveReplica(region.id(), leaving, known));
         } else if (waits && underWay < atOnce) {

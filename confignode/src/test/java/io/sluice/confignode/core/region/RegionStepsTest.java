@@ -169,4 +169,28 @@ class RegionStepsTest {
         .hasSize(2)
         .allMatch(move -> move instanceof RegionCommand.Migrate to && to.to() == 5);
   }
+
+  @Test
+  void aFailedReplicaOfANewLogIsRebuiltOnceAnotherOneLeads() {
+    Region log =
+        new Region(
+            9,
+            REGION.uuid(),
+            "",
+            REGION.replicas(),
+            0,
+            Region.Phase.LIVE,
+            new TreeSet<>(Set.of(THIRD)));
+    var failed =
+        new ReplicaSeen(THIRD, false, 0, false, new TreeMap<>(), 0, "its disk does not work");
+
+    assertThat(
+            RegionSteps.isRebuiltInstead(log, List.of(seen(FIRST, true, true, 5), failed), THIRD))
+        .isTrue();
+    assertThat(
+            RegionSteps.isRebuiltInstead(log, List.of(seen(FIRST, false, true, 5), failed), THIRD))
+        .isFalse();
+    assertThat(RegionSteps.isRebuiltInstead(log, List.of(seen(FIRST, true, true, 5)), THIRD))
+        .isFalse();
+  }
 }

@@ -2,6 +2,7 @@ package io.sluice.datanode.membership;
 
 import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.rpc.AuthorityInfo;
+import io.sluice.common.rpc.BalancerResp;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.CatalogResp;
 import io.sluice.common.rpc.ClusterStateResp;
@@ -532,5 +533,25 @@ public class FakeConfigNode implements ConfigNodeService.Iface {
 
   public synchronized TimePrecision precision() {
     return TimePrecision.ofWord(catalog.getTimestampPrecision());
+  }
+
+  @Override
+  public Status cancelMigrations() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Status unpinRegions(List<Integer> regions) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Status setReplicationFactor(List<String> databases, int factor) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public BalancerResp getBalancer() {
+    throw new UnsupportedOperationException();
   }
 }

@@ -2,6 +2,8 @@ package io.sluice.datanode.routing;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.storage.region.DurableImage;
+import io.sluice.storage.region.LogSplitOrder;
+import io.sluice.storage.region.NodeLoad;
 import io.sluice.storage.region.RegionMember;
 import io.sluice.storage.region.ReplicaState;
 import io.sluice.storage.region.replica.LocalRegion;
@@ -149,5 +151,25 @@ public final class FakeRegions implements LocalRegions {
   @Override
   public void end(UUID id, UUID log) {
     throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public void beginSplit(LogSplitOrder split) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public void createSplit(LogSplitOrder split) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public NodeLoad load() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public int diskCount() {
+    return 1;
   }
 }

@@ -73,6 +73,9 @@ public final class StatementNeeds {
           Map.entry(ClusterStatement.ExtendRegions.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(ClusterStatement.RemoveRegions.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(ClusterStatement.MigrateRegions.class, Need.of(Privilege.MAINTAIN)),
+          Map.entry(ClusterStatement.CancelMigrations.class, Need.of(Privilege.MAINTAIN)),
+          Map.entry(ClusterStatement.UnpinRegions.class, Need.of(Privilege.MAINTAIN)),
+          Map.entry(ClusterStatement.ShowBalancer.class, Need.of(Operation.SHOW_CLUSTER)),
           Map.entry(ClusterStatement.RemoveDataNodes.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(ClusterStatement.RemoveConfigNode.class, Need.of(Privilege.MAINTAIN)),
           // It reads and deletes files of the server.

@@ -175,7 +175,7 @@ public final class StatementExecutor {
                   Parameters.DN_SYSTEM_DIR,
                   Parameters.DN_SYNC_DIR,
                   Parameters.CN_SYSTEM_DIR)
-              .map(settings::folder)
+              .flatMap(parameter -> settings.folders(parameter).stream())
               .toList(),
           settings.folder(Parameters.DN_SYNC_DIR).resolve("load"),
           settings.folder(Parameters.DN_FUNCTION_DIR),

@@ -68,8 +68,8 @@ class DatabaseAnswersTest extends ExecutedStatements {
         "CREATE DATABASE root.x WITH TTL=0|701: TTL=0 is not a positive integer",
         "CREATE DATABASE root.x WITH TTL=1d|701: TTL=1d is not a positive integer",
         "CREATE DATABASE root.x WITH DATA_REGION_GROUP_NUM=0|701: DATA_REGION_GROUP_NUM=0 is not a positive integer",
-        "ALTER DATABASE root.a WITH TTL=1, DATA_REPLICATION_FACTOR=3"
-            + "|300: DATA_REPLICATION_FACTOR of a database cannot be altered, only its TTL",
+        "ALTER DATABASE root.a WITH TTL=1, TIME_PARTITION_INTERVAL=3"
+            + "|300: TIME_PARTITION_INTERVAL of a database cannot be altered, only its TTL and DATA_REPLICATION_FACTOR",
         "ALTER DATABASE root.nosuch WITH TTL=1|500: Path [root.nosuch] does not exist"
       })
   void attributesThatMeanNothingHereAreRefused(String sql, String answer) throws Exception {

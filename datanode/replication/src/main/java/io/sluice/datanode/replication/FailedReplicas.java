@@ -23,34 +23,25 @@ import org.slf4j.LoggerFactory;
 final class FailedReplicas {
   private static final Logger LOG = LoggerFactory.getLogger(FailedReplicas.class);
 
-  private final Path regions;
-  private final Path logs;
-  private final Path replaced;
+  private final DataDisks disks;
   private final Map<UUID, String> reasons = new ConcurrentHashMap<>();
 
   /** Why each was replaced whose old files are still kept. */
   private final Map<UUID, String> keptFor = new ConcurrentHashMap<>();
 
-  /**
-   * @param regions holds the regions' folders
-   * @param logs holds their logs
-   * @param replaced on the same file system
-   */
-  FailedReplicas(Path regions, Path logs, Path replaced) {
-    this.regions = regions;
-    this.logs = logs;
-    this.replaced = replaced;
+  FailedReplicas(DataDisks disks) {
+    this.disks = disks;
   }
 
   /** What earlier runs have set aside: a replica that was not made again meanwhile has failed. */
-  void readReplaced() throws IOException {
-    if (!Files.isDirectory(replaced)) {
+  void readReplaced(DataDisk disk) throws IOException {
+    if (!Files.isDirectory(disk.replaced())) {
       return;
     }
-    for (UUID id : UuidDirectories.in(replaced)) {
-      Path folder = replaced.resolve(id.toString());
+    for (UUID id : UuidDirectories.in(disk.replaced())) {
+      Path folder = disk.replaced().resolve(id.toString());
       keptFor.put(id, "what it was is in " + folder);
-      if (!Files.exists(regions.resolve(id.toString()))) {
+      if (!Files.exists(disks.of(id).folders().folder(id))) {
         add(id, "it was to be copied from another replica; what it was is in " + folder);
       }
     }
@@ -77,16 +68,26 @@ final class FailedReplicas {
    * on return; after a failure it may be called again.
    */
   synchronized void setAside(UUID id) throws IOException {
-    Path folder = replaced.resolve(id.toString());
-    Files.createDirectories(folder);
-    move(regions.resolve(id.toString()), folder, "region");
-    move(logs.resolve(id.toString()), folder, "raft");
-    DurableFiles.syncFolder(folder);
-    DurableFiles.syncFolder(replaced);
-    DurableFiles.syncFolder(replaced.toAbsolutePath().getParent());
-    DurableFiles.syncFolder(regions);
-    DurableFiles.syncFolder(logs);
+    DataDisk disk = disks.of(id);
+    // What stays on a failed disk is recognized by its incarnation when that disk returns.
+    disks.clean(disk, () -> setAside(id, disk));
+    if (disks.hasReplacement(disk)) {
+      // The directory also records that the successor is incomplete.
+      setAside(id, disks.forNewLog());
+    }
     keptFor.put(id, reason(id).orElse(""));
+  }
+
+  private static void setAside(UUID id, DataDisk disk) throws IOException {
+    Path folder = disk.replaced().resolve(id.toString());
+    Files.createDirectories(folder);
+    move(disk.folders().folder(id), folder, "region");
+    move(disk.folders().log(id), folder, "raft");
+    DurableFiles.syncFolder(folder);
+    DurableFiles.syncFolder(disk.replaced());
+    DurableFiles.syncFolder(disk.replaced().toAbsolutePath().getParent());
+    DurableFiles.syncFolder(disk.folders().regions());
+    DurableFiles.syncFolder(disk.folders().logs());
   }
 
   /** Never onto what an earlier try has put there. */
@@ -125,10 +126,9 @@ final class FailedReplicas {
    */
   synchronized void restored(UUID id) {
     try {
-      DurableFiles.deleteTree(replaced.resolve(id.toString()));
-      DurableFiles.syncFolder(replaced);
+      deleteKept(id);
       keptFor.remove(id);
-      LOG.info("Region {}: is restored from another replica; its old files are removed", id);
+      LOG.info("Region {}: has caught up; its old files are removed", id);
     } catch (IOException e) {
       LOG.warn("Region {}: its old files cannot be removed yet: {}", id, e.toString());
     }
@@ -136,8 +136,21 @@ final class FailedReplicas {
 
   /** The region is to leave this node, with all that was ever kept of it. */
   void delete(UUID id) throws IOException {
-    DurableFiles.deleteTree(replaced.resolve(id.toString()));
+    deleteKept(id);
     keptFor.remove(id);
     reasons.remove(id);
+  }
+
+  private void deleteKept(UUID id) throws IOException {
+    for (DataDisk disk : disks.all()) {
+      if (Files.isDirectory(disk.replaced())) {
+        disks.clean(
+            disk,
+            () -> {
+              DurableFiles.deleteTree(disk.replaced().resolve(id.toString()));
+              DurableFiles.syncFolder(disk.replaced());
+            });
+      }
+    }
   }
 }

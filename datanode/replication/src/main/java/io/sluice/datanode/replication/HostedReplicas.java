@@ -1,21 +1,30 @@
 package io.sluice.datanode.replication;
 
-import io.sluice.common.file.DiskReserve;
+import io.sluice.datanode.replication.core.DiskPlan;
 import io.sluice.datanode.replication.group.Damage;
+import io.sluice.datanode.replication.group.LeftRegions;
 import io.sluice.datanode.replication.group.LogRemedy;
 import io.sluice.datanode.replication.group.ReplicatedLog;
 import io.sluice.datanode.replication.replica.HostRuntime;
 import io.sluice.datanode.replication.replica.RegionReplica;
+import io.sluice.storage.region.NodeLoad;
 import io.sluice.storage.region.OtherClusterException;
 import io.sluice.storage.region.RegionMember;
+import io.sluice.storage.region.RegionRefusedException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,10 +51,14 @@ final class HostedReplicas {
   /** Attempts on a working disk after which a log that has run is reported as failed. */
   private static final int ATTEMPTS_BEFORE_FAILED = 3;
 
-  private final ReplicaFolders folders;
+  private static final Comparator<RegionReplica> FURTHEST =
+      Comparator.comparing((RegionReplica region) -> !region.hasLeft())
+          .thenComparingLong(region -> region.image().index());
+
+  private final DataDisks disks;
   private final ReplicaOpener opener;
   private final FailedReplicas failed;
-  private final DiskReserve reserve;
+
   private final HostRuntime runtime;
   private final Map<UUID, Slot> slots = new ConcurrentHashMap<>();
 
@@ -64,11 +77,11 @@ final class HostedReplicas {
     int failures;
   }
 
-  HostedReplicas(ReplicaOpener opener, FailedReplicas failed, DiskReserve reserve) {
-    this.folders = opener.folders();
+  HostedReplicas(ReplicaOpener opener, FailedReplicas failed) {
+    this.disks = opener.disks();
     this.opener = opener;
     this.failed = failed;
-    this.reserve = reserve;
+
     this.runtime = opener.shared().runtime();
   }
 
@@ -107,21 +120,50 @@ final class HostedReplicas {
   List<RegionReplica> regions() {
     List<RegionReplica> all = new ArrayList<>();
     running().forEach(log -> all.addAll(log.regions()));
+    all.removeIf(RegionReplica::hasLeft);
     return all;
   }
 
+  /**
+   * Returns a region. After a split, its former log has it too until it ends there, or while that
+   * log is replayed. The new log is then further.
+   */
   Optional<RegionReplica> region(UUID id) {
     if (slots.containsKey(id)) {
       return running(id).flatMap(own -> own.region(id));
     }
+    RegionReplica found = null;
     for (Slot slot : slots.values()) {
       ReplicatedLog log = slot.log;
-      Optional<RegionReplica> region = log == null ? Optional.empty() : log.region(id);
-      if (region.isPresent()) {
-        return region;
+      RegionReplica region = log == null ? null : log.region(id).orElse(null);
+      if (region != null && (found == null || FURTHEST.compare(region, found) > 0)) {
+        found = region;
       }
     }
-    return Optional.empty();
+    return Optional.ofNullable(found);
+  }
+
+  NodeLoad load() {
+    Map<UUID, Long> regionBytes = new HashMap<>();
+    regions()
+        .forEach(region -> regionBytes.merge(region.id(), region.figures().fileBytes(), Math::max));
+    Map<UUID, Long> logBytes = new HashMap<>();
+    running().forEach(log -> logBytes.put(log.id(), log.fileBytes()));
+    List<DiskPlan.Space> spaces = disks.all().stream().map(DataDisk::space).toList();
+    return new NodeLoad(
+        regionBytes,
+        logBytes,
+        running().stream()
+            .filter(log -> !log.impairedRegions().isEmpty())
+            .map(ReplicatedLog::id)
+            .collect(Collectors.toSet()),
+        disks.all().stream().mapToLong(disks::roomBytes).max().orElse(0),
+        spaces.stream()
+            .filter(space -> space.totalBytes() > 0)
+            .mapToLong(DiskPlan.Space::freeBytes)
+            .min()
+            .orElse(0),
+        DiskPlan.logBytesMax(spaces));
   }
 
   /** On the chores thread. */
@@ -142,10 +184,17 @@ final class HostedReplicas {
 
   /** Opens what earlier runs have left, and clears away what they left half done. */
   void openAll() throws IOException {
-    for (UUID id : folders.withFolder()) {
+    Map<UUID, List<DataDisk>> found = new LinkedHashMap<>();
+    for (DataDisk disk : disks.all()) {
+      disk.folders()
+          .withFolder()
+          .forEach(id -> found.computeIfAbsent(id, first -> new ArrayList<>()).add(disk));
+    }
+    for (UUID id : found.keySet()) {
       Slot slot = new Slot();
       slots.put(id, slot);
       try {
+        locate(id, found.get(id));
         open(id, slot);
       } catch (OtherClusterException e) {
         throw e;
@@ -160,9 +209,36 @@ final class HostedReplicas {
         }
       }
     }
-    failed.readReplaced();
+    for (DataDisk disk : disks.all()) {
+      failed.readReplaced(disk);
+      reportWithoutFolder(disk);
+    }
+  }
+
+  /** Of several directories, which a move or the return of a disk leaves, the latest one counts. */
+  private void locate(UUID id, List<DataDisk> holders) throws IOException {
+    disks.place(id, holders.get(0));
+    if (holders.size() == 1) {
+      return;
+    }
+    for (DataDisk disk : holders) {
+      if (opener.incarnations().isLatest(id, disk.folders().folder(id))) {
+        disks.place(id, disk);
+
+        return;
+      }
+    }
+    throw new RegionRefusedException(
+        "It is in several data directories: "
+            + holders
+            + ". Remove the outdated copies and restart the node.");
+  }
+
+  private void reportWithoutFolder(DataDisk disk) throws IOException {
+    ReplicaFolders folders = disk.folders();
     for (UUID id : folders.withLog()) {
-      if (!slots.containsKey(id)) {
+      if (!slots.containsKey(id) && failed.reason(id).isEmpty()) {
+        disks.place(id, disk);
         failed.add(
             id,
             "its log is in %s, but it has no folder in %s. %s"
@@ -203,7 +279,7 @@ final class HostedReplicas {
         slot.outage = slot.log.outage().orElse("its Raft server has stopped working");
         close(slot);
       }
-      reserve.probe();
+      probe(id, slot);
       openOnWorkingDisk(id, slot);
     } catch (IOException | RuntimeException e) {
       String outage = Damage.describe(e);
@@ -211,6 +287,19 @@ final class HostedReplicas {
         LOG.warn("Log {} cannot be opened yet: {}. This node keeps trying.", id, outage);
       }
       slot.outage = outage;
+    }
+  }
+
+  /** A new replica would not open on a full or failing disk either, but it would on another one. */
+  private void probe(UUID id, Slot slot) throws IOException {
+    DataDisk disk = disks.of(id);
+    try {
+      disk.reserve().probe();
+    } catch (IOException e) {
+      if (disks.hasReplacement(disk) && ++slot.failures >= ATTEMPTS_BEFORE_FAILED) {
+        failed.add(id, "the disk of " + disk + " does not work: " + Damage.describe(e));
+      }
+      throw e;
     }
   }
 
@@ -239,8 +328,7 @@ final class HostedReplicas {
     slot.complete = false;
     slot.prepared = true;
     slots.put(id, slot);
-    folders.begin(id);
-    folders.removeLog(id);
+    ReplicaFolders folders = begin(id, disks.forNewLog());
     ReplicatedLog log = opener.create(id, database, members);
     slot.log = log;
     if (members.size() == 1 && !(runtime.await(log.firstLead(), LEAD_WAIT_MS) && log.leads())) {
@@ -249,6 +337,63 @@ final class HostedReplicas {
     folders.finish(id);
     slot.complete = true;
     return log;
+  }
+
+  /** Returns the place of a new log, without the remains of an earlier attempt. */
+  private ReplicaFolders begin(UUID id, DataDisk disk) throws IOException {
+    disks.place(id, disk);
+    if (Files.exists(disk.folders().folder(id))) {
+      disk.folders().remove(id);
+    }
+    disk.folders().begin(id);
+    disk.folders().removeLog(id);
+    return disk.folders();
+  }
+
+  /**
+   * Makes the replica of a log that continues regions of another one, on that log's disk. It is
+   * whole before it starts, so that a crash does not clear away what it has acknowledged.
+   */
+  void makeFrom(UUID id, UUID source, LeftRegions regions, List<RegionMember> members)
+      throws IOException, InterruptedException {
+    if (opener.incarnations().isRecorded(id)) {
+      throw new IOException("it has served here before, and its directory is missing");
+    }
+    ReplicaFolders folders = begin(id, disks.of(source));
+    opener.createFrom(id, regions, members);
+    folders.finish(id);
+    Slot slot = new Slot();
+    slot.outage = "it had just been created";
+    slots.put(id, slot);
+    opener.incarnations().record(id, folders.folder(id));
+    reopen(id);
+  }
+
+  /**
+   * Closes a log, completes its copy on another disk, and opens it there. After a failure, it opens
+   * where it was.
+   */
+  void move(LogMirror mirror) throws IOException, InterruptedException {
+    UUID id = mirror.id();
+    Slot slot = slots.get(id);
+    Incarnations incarnations = opener.incarnations();
+    incarnations.adopt(id, mirror.from().folders().folder(id));
+    slot.outage = "it was moving from " + mirror.from() + " to " + mirror.to();
+    close(slot);
+    try {
+      mirror.complete();
+      incarnations.draw(mirror.staged().folder(id));
+      mirror.publish();
+      incarnations.record(id, mirror.to().folders().folder(id));
+    } finally {
+      // Even a call that fails may have recorded the copy.
+      locate(
+          id,
+          Stream.of(mirror.from(), mirror.to())
+              .filter(disk -> Files.exists(disk.folders().folder(id)))
+              .toList());
+      reopen(id);
+    }
   }
 
   // ---------------------------------------------------------------- closing
@@ -283,10 +428,27 @@ final class HostedReplicas {
     Slot slot = slots.computeIfAbsent(id, closed -> new Slot());
     slot.complete = false;
     close(slot);
-    folders.begin(id);
-    folders.removeLog(id);
-    folders.removeFolder(id);
+    removeOutdated(id);
+    disks.clean(disks.of(id), () -> disks.of(id).folders().remove(id));
+    disks.forget(id);
     slots.remove(id);
+  }
+
+  /** Removes the outdated copies of the logs that run and have everything. */
+  void removeOutdated() throws IOException {
+    for (ReplicatedLog log : running()) {
+      if (failed.reason(log.id()).isEmpty() && failed.catchingUp(log.id()).isEmpty()) {
+        removeOutdated(log.id());
+      }
+    }
+  }
+
+  private void removeOutdated(UUID id) throws IOException {
+    for (DataDisk disk : disks.all()) {
+      if (!disk.equals(disks.of(id)) && Files.exists(disk.folders().folder(id))) {
+        disks.clean(disk, () -> disk.folders().remove(id));
+      }
+    }
   }
 
   /** Lets go whatever waits in a log, so that the Raft server can end. */

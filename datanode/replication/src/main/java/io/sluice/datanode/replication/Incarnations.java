@@ -23,19 +23,45 @@ record Incarnations(Path directory) {
 
   /** Identifies a new replica, before it takes part. Durable on return. */
   void begin(UUID log, Path folder) throws IOException {
-    byte[] incarnation = UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII);
-    DurableFiles.replace(folder.resolve(FILE), incarnation);
+    draw(folder);
+    record(log, folder);
+  }
+
+  /** Gives a directory a new identifier. */
+  void draw(Path folder) throws IOException {
+    DurableFiles.replace(
+        folder.resolve(FILE), UUID.randomUUID().toString().getBytes(StandardCharsets.US_ASCII));
+  }
+
+  /** Makes a directory the log's latest one, in a single durable step. */
+  void record(UUID log, Path folder) throws IOException {
     Files.createDirectories(directory);
-    DurableFiles.replace(fileOf(log), incarnation);
+    DurableFiles.replace(fileOf(log), Files.readAllBytes(folder.resolve(FILE)));
     DurableFiles.syncFolder(directory.toAbsolutePath().getParent());
+  }
+
+  boolean isRecorded(UUID log) {
+    return Files.exists(fileOf(log));
+  }
+
+  /** Returns whether a directory is recorded as the log's latest one. */
+  boolean isLatest(UUID log, Path folder) throws IOException {
+    Path own = folder.resolve(FILE);
+    return isRecorded(log)
+        && Files.exists(own)
+        && Arrays.equals(Files.readAllBytes(own), Files.readAllBytes(fileOf(log)));
+  }
+
+  /** Records the directory of a log that has none recorded, as after an upgrade or a restore. */
+  void adopt(UUID log, Path folder) throws IOException {
+    if (!isRecorded(log)) {
+      begin(log, folder);
+    }
   }
 
   /** Rejects a directory that is not the log's latest one on this node. */
   void requireLatest(UUID log, Path folder) throws IOException {
-    Path own = folder.resolve(FILE);
-    if (Files.exists(fileOf(log))
-        && !(Files.exists(own)
-            && Arrays.equals(Files.readAllBytes(own), Files.readAllBytes(fileOf(log))))) {
+    if (isRecorded(log) && !isLatest(log, folder)) {
       throw new RegionRefusedException(
           folder
               + " is not the replica that this node created last, so it may lack acknowledged writes. "

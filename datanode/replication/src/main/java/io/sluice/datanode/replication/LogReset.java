@@ -3,7 +3,7 @@ package io.sluice.datanode.replication;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.datanode.replication.group.LogRemedy;
 import io.sluice.datanode.replication.group.LogSalvage;
-import io.sluice.datanode.replication.raft.SingleMemberLog;
+import io.sluice.datanode.replication.raft.RaftGroups;
 import io.sluice.datanode.replication.replica.RegionStores;
 import io.sluice.storage.region.RegionMember;
 import io.sluice.storage.region.manifest.Manifest;
@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -29,8 +30,11 @@ final class LogReset {
   private final ReplicaFolders folders;
   private final RegionStores stores;
   private final Incarnations incarnations;
+  private final RaftGroups raft;
 
-  LogReset(ReplicaFolders folders, RegionStores stores, Incarnations incarnations) {
+  LogReset(
+      ReplicaFolders folders, RegionStores stores, Incarnations incarnations, RaftGroups raft) {
+    this.raft = raft;
     this.incarnations = incarnations;
     this.folders = folders;
     this.stores = stores;
@@ -53,7 +57,7 @@ final class LogReset {
       Files.move(folders.log(id), target, StandardCopyOption.ATOMIC_MOVE);
       DurableFiles.syncFolder(discarded);
     }
-    SingleMemberLog.write(folders.log(id), start, self);
+    raft.format(folders.log(id), start, List.of(self));
     incarnations.forget(id);
     Files.delete(signal);
     DurableFiles.syncFolder(folder);

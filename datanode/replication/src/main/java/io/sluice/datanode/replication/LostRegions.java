@@ -1,6 +1,5 @@
 package io.sluice.datanode.replication;
 
-import io.sluice.common.file.DiskReserve;
 import io.sluice.datanode.replication.group.ReplicatedLog;
 import io.sluice.datanode.replication.group.SharedRegions;
 import io.sluice.storage.region.replica.PeerReplicas;
@@ -18,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * no other node has the regions either, their neighbours continue here without them.
  */
 record LostRegions(
-    HostedReplicas replicas, ReplicaLifecycle lifecycle, PeerReplicas peers, DiskReserve reserve) {
+    HostedReplicas replicas, ReplicaLifecycle lifecycle, PeerReplicas peers, DataDisks disks) {
   private static final Logger LOG = LoggerFactory.getLogger(LostRegions.class);
 
   /** Blocks while it asks the leaders. */
@@ -50,7 +49,9 @@ record LostRegions(
     String reason = there.map(log.sharing().orElseThrow().failed()::get).orElse(null);
     if (reason != null) {
       // A new replica would not open on a full or failing disk either.
-      reserve.probe();
+      if (!disks.hasReplacement(disks.of(log.id()))) {
+        disks.of(log.id()).reserve().probe();
+      }
 
       lifecycle.reportFailed(log.id(), "region " + there.get() + ": " + reason);
     }

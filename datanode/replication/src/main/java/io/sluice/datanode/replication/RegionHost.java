@@ -3,6 +3,7 @@ package io.sluice.datanode.replication;
 import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.thread.RateLimiter;
 import io.sluice.datanode.replication.group.ReplicatedLog;
 import io.sluice.datanode.replication.raft.MemberChange;
 import io.sluice.datanode.replication.replica.Compaction;
@@ -19,6 +20,8 @@ import io.sluice.datanode.replication.replica.SpaceLimits;
 import io.sluice.datanode.replication.scrub.ScrubFigures;
 import io.sluice.datanode.replication.scrub.Scrubber;
 import io.sluice.storage.region.DurableImage;
+import io.sluice.storage.region.LogSplitOrder;
+import io.sluice.storage.region.NodeLoad;
 import io.sluice.storage.region.RegionMember;
 import io.sluice.storage.region.RegionRefusedException;
 import io.sluice.storage.region.ReplicaState;
@@ -49,6 +52,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,11 +61,13 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RegionHost.class);
   private static final long TICK_MS = 250;
   private static final long DISK_CHECK_EVERY_MS = 1_000;
+  private static final long DISK_PROBE_EVERY_MS = 5_000;
 
   private final RegionHostOptions options;
   private final HostMachine machine;
   private final PeerReplicas peers;
-  private final ReplicaFolders folders;
+  private final DataDisks disks;
+  private final DiskKeeper diskKeeper;
   private final HostedReplicas replicas;
   private final ReplicaLifecycle lifecycle;
   private final ReplicaSupervisor supervisor;
@@ -75,7 +81,6 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
   private final ReplicaRoom room = ReplicaRoom.ofThisProcess();
   private final LostRegions lost;
 
-  private FolderLock lock;
   private volatile PipeFloors floors = PipeFloors.UNKNOWN;
   private volatile FileExpiry expiry = FileExpiry.NEVER;
   private volatile SpaceLimits quotas = SpaceLimits.NONE;
@@ -89,9 +94,8 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
     this.options = options;
     this.machine = machine;
     this.peers = peers;
-    this.folders = ReplicaFolders.in(options.folder());
-    this.failed =
-        new FailedReplicas(folders.regions(), folders.logs(), options.folder().resolve("replaced"));
+    this.disks = new DataDisks(options.folders(), machine.reserveBytes());
+    this.failed = new FailedReplicas(disks);
     this.limits =
         new Proposals.Limits(
             new MemoryBudget(
@@ -124,14 +128,16 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
     Incarnations incarnations = new Incarnations(options.incarnations());
     RegionStores stores = new RegionStores(options.clusterId(), files.writer(), limits.memtables());
     ReplicaOpener opener =
-        new ReplicaOpener(options, folders, incarnations, stores, machine.raft(), shared);
-    this.replicas = new HostedReplicas(opener, failed, machine.reserve());
+        new ReplicaOpener(options, disks, incarnations, stores, machine.raft(), shared);
+    this.replicas = new HostedReplicas(opener, failed);
     this.lifecycle = new ReplicaLifecycle(replicas, failed, incarnations);
     this.supervisor =
         new ReplicaSupervisor(replicas, lifecycle, peers, runtime, () -> diskFull.getAsBoolean());
     this.sharedLogs = new SharedLogs(replicas, runtime);
-    this.lost = new LostRegions(replicas, lifecycle, peers, machine.reserve());
-    this.scrubber = Scrubber.of(options.folder(), replicas::regions, sharedLogs::unwritten, shared);
+    this.lost = new LostRegions(replicas, lifecycle, peers, disks);
+    this.diskKeeper = new DiskKeeper(disks, replicas, lifecycle, runtime);
+    this.scrubber =
+        Scrubber.of(options.folders().get(0), replicas::regions, sharedLogs::unwritten, shared);
   }
 
   /**
@@ -181,7 +187,7 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
 
   /** Returns the free disk space that is spoken for: by rows in memory, and by the reserve. */
   public long promisedDiskBytes() {
-    return limits.memtables().usedBytes() + machine.reserve().releasedBytes();
+    return limits.memtables().usedBytes() + disks.releasedBytes();
   }
 
   /** Returns the account of the schemas of all replicas on this node. */
@@ -229,6 +235,15 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
     diskFull = full;
   }
 
+  /**
+   * Sets the fraction of each disk that stays free, and when and how fast logs move between the
+   * disks.
+   */
+  public void balanceDisks(double freeFractionMin, BooleanSupplier enabled, RateLimiter limit) {
+    disks.keepFree(freeFractionMin);
+    diskKeeper.moveWhile(enabled, limit);
+  }
+
   /** Sets what a region of a shared log gets before its first write. */
   public void beginRegionsWith(FirstEntries entries) {
     firstEntries = entries;
@@ -272,15 +287,16 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
    * Opens every log in the folder, without waiting for its replay. After a failure, close the host.
    */
   public void start() throws IOException {
-    folders.make();
-    lock = FolderLock.take(options.folder());
-    machine.reserve().adjust();
+    disks.open();
     machine.raft().start();
     HostRuntime runtime = machine.runtime();
     runtime.repeat(TICK_MS, ticks::run);
     replicas.openAll();
     runtime.repeat(TICK_MS, () -> supervisor.tick(runtime.clock().nowMs()));
     runtime.repeat(DISK_CHECK_EVERY_MS, this::checkSurroundings);
+    if (disks.areSeveral()) {
+      runtime.repeat(DISK_PROBE_EVERY_MS, diskKeeper::tick);
+    }
     runtime.scrub(scrubber::work);
   }
 
@@ -317,7 +333,9 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
       failed.add(
           id,
           "it has no folder in "
-              + folders.regions()
+              + disks.all().stream()
+                  .map(disk -> disk.folders().regions().toString())
+                  .collect(Collectors.joining(" or "))
               + " any more. Check that dn_data_dirs is correct and mounted, or restore it. See"
               + " docs/recovery.md.");
     }
@@ -338,7 +356,7 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
 
   private void checkDisk() {
     try {
-      machine.reserve().adjust();
+      disks.measure(promisedDiskBytes());
       lost.check();
       for (UUID id : failed.catchingUp()) {
         if (replicas.running(id).filter(ReplicatedLog::caughtUp).isPresent()) {
@@ -407,6 +425,27 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
   @Override
   public void end(UUID id, UUID log) throws StatusException {
     sharedLogs.end(id, log);
+  }
+
+  @Override
+  public void beginSplit(LogSplitOrder split) throws StatusException {
+    sharedLogs.beginSplit(split);
+  }
+
+  @Override
+  public void createSplit(LogSplitOrder split) throws StatusException {
+    sharedLogs.awaitLeft(split);
+    lifecycle.makeFrom(split);
+  }
+
+  @Override
+  public NodeLoad load() {
+    return replicas.load();
+  }
+
+  @Override
+  public int diskCount() {
+    return disks.all().size();
   }
 
   @Override
@@ -501,8 +540,6 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
     }
     machine.runtime().close();
     replicas.close();
-    if (lock != null) {
-      lock.close();
-    }
+    disks.close();
   }
 }

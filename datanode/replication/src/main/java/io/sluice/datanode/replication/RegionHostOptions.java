@@ -3,6 +3,7 @@ package io.sluice.datanode.replication;
 import io.sluice.common.net.NodeTls;
 import io.sluice.datanode.replication.replica.RegionOptions;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.UUID;
 
 /**
@@ -10,9 +11,9 @@ import java.util.UUID;
  *
  * @param clusterId the cluster the data belongs to; a folder of another one is refused
  * @param nodeId this DataNode's id
- * @param folder where everything is kept: {@code regions/} (manifests, files, staging) and {@code
- *     raft/} (logs)
- * @param incarnations a directory that stays when {@code folder} is not mounted
+ * @param folders the data directories. Each has {@code regions/} (manifests, files, staging) and
+ *     {@code raft/} (logs)
+ * @param incarnations a directory that stays when a data directory is not mounted
  * @param host address the Raft server listens on
  * @param raftPort its port, 0 for any free one
  * @param region sealing and limits of each region
@@ -21,7 +22,7 @@ import java.util.UUID;
 public record RegionHostOptions(
     UUID clusterId,
     int nodeId,
-    Path folder,
+    List<Path> folders,
     Path incarnations,
     String host,
     int raftPort,
@@ -37,7 +38,15 @@ public record RegionHostOptions(
       int raftPort,
       RegionOptions region,
       NodeTls tls) {
-    this(clusterId, nodeId, folder, folder.resolve("incarnations"), host, raftPort, region, tls);
+    this(
+        clusterId,
+        nodeId,
+        List.of(folder),
+        folder.resolve("incarnations"),
+        host,
+        raftPort,
+        region,
+        tls);
   }
 
   /** Of a cluster that trusts its network. */

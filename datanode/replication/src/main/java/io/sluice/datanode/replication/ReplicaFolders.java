@@ -90,6 +90,13 @@ record ReplicaFolders(Path regions, Path logs) {
     DurableFiles.syncFolder(logs);
   }
 
+  /** Removes a replica, such that the next start completes an interrupted removal. */
+  void remove(UUID id) throws IOException {
+    begin(id);
+    removeLog(id);
+    removeFolder(id);
+  }
+
   void removeFolder(UUID id) throws IOException {
     for (Path entry : removalOrder(folder(id))) {
       DurableFiles.deleteTree(entry);

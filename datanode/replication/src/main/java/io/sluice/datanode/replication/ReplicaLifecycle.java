@@ -2,7 +2,9 @@ package io.sluice.datanode.replication;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.replication.group.LeftRegions;
 import io.sluice.datanode.replication.group.ReplicatedLog;
+import io.sluice.storage.region.LogSplitOrder;
 import io.sluice.storage.region.RegionMember;
 import java.io.IOException;
 import java.util.List;
@@ -64,6 +66,56 @@ final class ReplicaLifecycle {
       return makeNow(id, database, members);
     } finally {
       turn.release();
+    }
+  }
+
+  /** Makes the replica of a log from the regions that have left another one, unless it exists. */
+  synchronized void makeFrom(LogSplitOrder split) throws StatusException {
+    UUID id = split.newLog();
+    checkOpen(id);
+    Optional<String> failure = failed.reason(id);
+    if (failure.isPresent()) {
+      throw new StatusException(
+          StatusCode.INTERNAL_ERROR, "log " + id + " has failed: " + failure.get());
+    } else if (replicas.has(id)) {
+      return;
+    }
+    LeftRegions regions =
+        replicas
+            .running(split.log())
+            .flatMap(ReplicatedLog::sharing)
+            .flatMap(all -> all.left(split.regions().keySet()))
+            .orElseThrow(
+                () ->
+                    new StatusException(
+                        StatusCode.INTERNAL_ERROR,
+                        "the regions that leave log "
+                            + split.log()
+                            + " are not yet in files here"));
+    try {
+      replicas.makeFrom(id, split.log(), regions, split.members());
+    } catch (IOException e) {
+      throw new StatusException(
+          StatusCode.INTERNAL_ERROR, "log " + id + " could not be created: " + e, e);
+    } catch (InterruptedException e) {
+      throw interrupted(id, e);
+    }
+  }
+
+  /** See {@link HostedReplicas#move}. Does nothing if the log has changed since the copy began. */
+  synchronized void move(LogMirror mirror) throws IOException, InterruptedException {
+    if (!closed
+        && present(mirror.id())
+            .filter(log -> log.folder().equals(mirror.from().folders().folder(log.id())))
+            .isPresent()) {
+      replicas.move(mirror);
+    }
+  }
+
+  /** See {@link HostedReplicas#removeOutdated()}. */
+  synchronized void removeOutdated() throws IOException {
+    if (!closed) {
+      replicas.removeOutdated();
     }
   }
 

@@ -5,6 +5,7 @@ import io.sluice.common.raft.log.LogEntries;
 import io.sluice.common.raft.log.LogRecovery;
 import io.sluice.common.raft.log.Segment;
 import io.sluice.common.raft.log.VoteAndMembers;
+import io.sluice.datanode.replication.group.LeftRegions;
 import io.sluice.datanode.replication.group.LogRemedy;
 import io.sluice.datanode.replication.group.ReplicatedLog;
 import io.sluice.datanode.replication.raft.InitialMembers;
@@ -33,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 record ReplicaOpener(
     RegionHostOptions options,
-    ReplicaFolders folders,
+    DataDisks disks,
     Incarnations incarnations,
     RegionStores stores,
     RaftGroups raft,
@@ -47,13 +48,22 @@ record ReplicaOpener(
    * @param members none for one that waits to be taken in
    */
   ReplicatedLog create(UUID id, String database, List<RegionMember> members) throws IOException {
-    Path folder = folders.folder(id);
+    Path folder = disks.of(id).folders().folder(id);
     stores.create(folder, id, database);
     if (!members.isEmpty()) {
       InitialMembers.write(folder, members);
     }
     incarnations.begin(id, folder);
     return start(id, true);
+  }
+
+  /** Writes a log that continues regions of another one. It can then be opened like any other. */
+  void createFrom(UUID id, LeftRegions regions, List<RegionMember> members) throws IOException {
+    ReplicaFolders folders = disks.of(id).folders();
+    regions.linkInto(folders.folder(id), id, stores);
+    InitialMembers.write(folders.folder(id), members);
+    raft.format(folders.log(id), regions.last(), members);
+    incarnations.draw(folders.folder(id));
   }
 
   /**
@@ -65,7 +75,8 @@ record ReplicaOpener(
     // Port 0 stands for any free port. Members find each other by node id, not by a logged port.
     RegionMember self =
         new RegionMember(options.nodeId(), options.host(), Math.max(1, options.raftPort()));
-    new LogReset(folders, stores, incarnations).runIfRequested(id, self);
+    ReplicaFolders folders = disks.of(id).folders();
+    new LogReset(folders, stores, incarnations, raft).runIfRequested(id, self);
     if (!folders.unfinished(id)) {
       return true;
     }
@@ -85,9 +96,13 @@ record ReplicaOpener(
   }
 
   private ReplicatedLog start(UUID id, boolean create) throws IOException {
-    var place = new ReplicatedLog.Place(id, options.nodeId(), folders.folder(id), folders.log(id));
+    DataDisk disk = disks.of(id);
+    var place =
+        new ReplicatedLog.Place(
+            id, options.nodeId(), disk.folders().folder(id), disk.folders().log(id), disk::isFull);
     ReplicatedLog replica =
-        new ReplicatedLog(place, raft.group(id), stores, options.region(), shared);
+        new ReplicatedLog(
+            place, raft.group(id, place.raftFolder()), stores, options.region(), shared);
     try {
       if (!create) {
         incarnations.requireLatest(id, place.folder());

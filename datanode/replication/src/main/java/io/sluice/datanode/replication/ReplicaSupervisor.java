@@ -80,7 +80,9 @@ final class ReplicaSupervisor {
       LogSupervisor.Action action;
       synchronized (supervised) {
         supervised.unservedRegions =
-            status.running() ? assess(log.get(), full, supervised.core.isStalled()) : ALL_REGIONS;
+            status.running()
+                ? assess(log.get(), full || log.get().isDiskFull(), supervised.core.isStalled())
+                : ALL_REGIONS;
         action = supervised.core.observe(status, supervised.unservedRegions > 0, nowMs);
       }
       switch (action) {

@@ -7,9 +7,11 @@ import io.sluice.datanode.replication.group.SharedRegions;
 import io.sluice.datanode.replication.group.UnusedRegion;
 import io.sluice.datanode.replication.replica.HostRuntime;
 import io.sluice.storage.region.ApplyResult;
+import io.sluice.storage.region.LogSplitOrder;
 import io.sluice.storage.region.SharedLogPlace;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.region.replica.PeerReplicas;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +23,8 @@ import org.slf4j.LoggerFactory;
 final class SharedLogs {
   private static final Logger LOG = LoggerFactory.getLogger(SharedLogs.class);
   private static final long ENTRY_MS_MAX = 10_000;
+  private static final long LEFT_MS_MAX = 3_000;
+  private static final long LEFT_PAUSE_MS = 10;
 
   private final HostedReplicas replicas;
   private final HostRuntime runtime;
@@ -90,7 +94,7 @@ final class SharedLogs {
   }
 
   private static boolean lacks(ReplicatedLog log, UUID region) {
-    return log.sharing().filter(all -> !all.exists(region)).isPresent();
+    return log.sharing().filter(all -> all.isUnused(region)).isPresent();
   }
 
   private Optional<ReplicatedLog> led(UUID log) {
@@ -108,12 +112,17 @@ final class SharedLogs {
    * @throws StatusException also while a log is closed, because it may have the region
    */
   boolean end(UUID id) throws StatusException {
+    boolean found = false;
+    // The log that a region has left may still have it.
     for (ReplicatedLog log : replicas.running()) {
       SharedRegions sharing = log.sharing().orElse(null);
       if (sharing != null && sharing.exists(id)) {
         await(log.id(), log.leads() ? sharing.end(id) : sharing.ended(id));
-        return true;
+        found = true;
       }
+    }
+    if (found) {
+      return true;
     }
     for (UUID log : replicas.ids()) {
       if (!replicas.has(id) && replicas.outage(log).isPresent()) {
@@ -126,6 +135,52 @@ final class SharedLogs {
   /** See {@link LocalRegions#end}. */
   void end(UUID id, UUID log) throws StatusException {
     await(log, ledRegions(log).end(id));
+  }
+
+  /**
+   * See {@link LocalRegions#beginSplit}. Unused regions begin first, so that all have a directory.
+   */
+  void beginSplit(LogSplitOrder split) throws StatusException {
+    SharedRegions sharing = ledRegions(split.log());
+    Map<UUID, String> impaired =
+        led(split.log()).map(ReplicatedLog::impairedRegions).orElse(Map.of());
+    for (UUID id : split.regions().keySet()) {
+      if (impaired.containsKey(id)) {
+        throw new StatusException(
+            StatusCode.INTERNAL_ERROR, "region " + id + ": " + impaired.get(id));
+      }
+    }
+    awaitAll(split, id -> sharing.begin(id, split.regions().get(id)));
+    awaitAll(split, sharing::leave);
+  }
+
+  private void awaitAll(LogSplitOrder split, Function<UUID, CompletableFuture<ApplyResult>> entry)
+      throws StatusException {
+    for (CompletableFuture<ApplyResult> each :
+        split.regions().keySet().stream().map(entry).toList()) {
+      await(split.log(), each);
+    }
+  }
+
+  /**
+   * Waits a limited time until the regions have left here too and are durable, unless the new log
+   * exists.
+   */
+  void awaitLeft(LogSplitOrder split) {
+    long pauses = LEFT_MS_MAX / LEFT_PAUSE_MS;
+    try {
+      while (!replicas.has(split.newLog())
+          && pauses-- > 0
+          && replicas
+              .running(split.log())
+              .flatMap(ReplicatedLog::sharing)
+              .filter(all -> all.left(split.regions().keySet()).isEmpty())
+              .isPresent()) {
+        runtime.await(new CompletableFuture<>(), LEFT_PAUSE_MS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** See {@link LocalRegions#sharing}. */

@@ -20,6 +20,7 @@ import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.region.store.FakeSealedFileWriter;
+import io.sluice.storage.tsfile.read.CorruptFileException;
 import io.sluice.storage.tsfile.write.SealOptions;
 import io.sluice.storage.tsfile.write.TsFileSealer;
 import java.nio.file.Files;
@@ -113,6 +114,22 @@ class RegionHostTest {
       assertThat(view.files()).containsExactly(file);
     }
     assertThat(DurableRanges.firstAfter(again, again.durableIndex())).isEmpty();
+  }
+
+  @Test
+  void aMoveToAnotherDiskRejectsACopyWithTheWrongChecksum() throws Exception {
+    LocalRegion region = create();
+    region.propose(row(DEVICE, "s", 5, 50)).get();
+    region.flush().get(PATIENCE_S, TimeUnit.SECONDS);
+    Path file = DurableRanges.firstAfter(region, 0).orElseThrow().path();
+    byte[] content = Files.readAllBytes(file);
+    content[content.length / 2] ^= 1;
+    Files.write(file, content);
+
+    var mirror =
+        new LogMirror(id, new DataDisk(folder, 0), new DataDisk(folder.resolve("other"), 0));
+
+    assertThatThrownBy(mirror::complete).isInstanceOf(CorruptFileException.class);
   }
 
   @Test

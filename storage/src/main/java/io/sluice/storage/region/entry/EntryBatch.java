@@ -32,7 +32,9 @@ public final class EntryBatch {
     /** The region joins the log here; the bytes are its database's name. */
     BEGIN(2),
     /** The region is removed. */
-    END(3);
+    END(3),
+    /** The region is sealed and continues in another log. Requires feature level 4. */
+    LEAVE(4);
 
     private final int code;
 
@@ -64,6 +66,10 @@ public final class EntryBatch {
 
     public static Item end(UUID region) {
       return new Item(region, Kind.END, null, 0, ByteBuffer.allocate(0));
+    }
+
+    public static Item leave(UUID region) {
+      return new Item(region, Kind.LEAVE, null, 0, ByteBuffer.allocate(0));
     }
 
     /** The database's name in an item of kind {@link Kind#BEGIN}. */

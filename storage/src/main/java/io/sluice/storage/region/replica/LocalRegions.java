@@ -2,6 +2,8 @@ package io.sluice.storage.region.replica;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.storage.region.DurableImage;
+import io.sluice.storage.region.LogSplitOrder;
+import io.sluice.storage.region.NodeLoad;
 import io.sluice.storage.region.RegionMember;
 import io.sluice.storage.region.ReplicaState;
 import java.io.IOException;
@@ -125,4 +127,17 @@ public interface LocalRegions {
   default Optional<String> failure(UUID region) {
     return Optional.ofNullable(failed().get(region));
   }
+
+  /** At the leader of the old log: returns once the regions have left it. May be repeated. */
+  void beginSplit(LogSplitOrder split) throws StatusException;
+
+  /**
+   * Creates this node's replica of the new log from the regions that have left. May be repeated.
+   */
+  void createSplit(LogSplitOrder split) throws StatusException;
+
+  NodeLoad load();
+
+  /** Returns the number of data directories in use. */
+  int diskCount();
 }

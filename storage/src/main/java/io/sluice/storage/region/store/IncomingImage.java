@@ -6,6 +6,7 @@ import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.manifest.Manifest;
 import io.sluice.storage.region.manifest.ManifestListing;
+import io.sluice.storage.tsfile.read.BlockChecksums;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -18,6 +19,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,7 +78,11 @@ public final class IncomingImage {
 
   /** Deletes what earlier attempts have copied, except for these files. */
   public void keepCopiesOf(List<SealedFile> files) throws IOException {
-    Set<Path> wanted = files.stream().map(this::copyOf).collect(Collectors.toSet());
+    Set<Path> wanted =
+        files.stream()
+            .map(this::copyOf)
+            .flatMap(copy -> Stream.of(copy, BlockChecksums.pathOf(copy)))
+            .collect(Collectors.toSet());
     try (DirectoryStream<Path> copies =
         Files.newDirectoryStream(Files.createDirectories(folder.copied()))) {
       for (Path copy : copies) {

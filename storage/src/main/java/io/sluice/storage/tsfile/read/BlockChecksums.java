@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
@@ -52,6 +53,15 @@ public final class BlockChecksums {
   /** Returns where the checksums of a TsFile are stored. */
   public static Path pathOf(Path tsFile) {
     return tsFile.resolveSibling(tsFile.getFileName() + SUFFIX);
+  }
+
+  /** Gives a hard link to a TsFile the checksums of that file, if it has any. */
+  public static void share(Path link, Path tsFile) throws IOException {
+    try {
+      Files.createLink(pathOf(link), pathOf(tsFile));
+    } catch (NoSuchFileException none) {
+      LOG.trace("{} has no block checksums", tsFile);
+    }
   }
 
   /** Stores the checksums of a new file of a region, if it is large. A failure is only logged. */

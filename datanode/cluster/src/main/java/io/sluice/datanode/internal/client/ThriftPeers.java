@@ -14,6 +14,7 @@ import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.Backoff;
+import io.sluice.common.thread.RateLimiter;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.internal.message.FileChunks;
@@ -59,6 +60,7 @@ public final class ThriftPeers implements PeerReplicas, AutoCloseable {
   private final int selfId;
   private final CatalogCache catalog;
   private final Options options;
+  private volatile RateLimiter imageRate = RateLimiter.NONE;
   private final MonotonicClock clock;
   private final InternalClients<DataNodeService.Client> clients;
 
@@ -93,6 +95,11 @@ public final class ThriftPeers implements PeerReplicas, AutoCloseable {
             tls,
             options.connectTimeoutMs(),
             options.answerTimeoutMs());
+  }
+
+  /** Limits the rate at which images are copied. The files of pipes are not limited. */
+  public void limitImagesTo(RateLimiter rate) {
+    imageRate = rate;
   }
 
   @Override
@@ -142,6 +149,7 @@ public final class ThriftPeers implements PeerReplicas, AutoCloseable {
           new Whole(node, name, file.getLengthBytes(), file.getCrc32c()),
           (client, offset) -> client.readRegionImage(id, name, offset, options.chunkBytes()),
           whileWanted(() -> true),
+          imageRate,
           target);
     }
 
@@ -218,6 +226,7 @@ public final class ThriftPeers implements PeerReplicas, AutoCloseable {
             Math.min(patienceMs, LOAD_STALL_MS_MAX),
             () -> true,
             waitedMs -> waitedMs >= patienceMs),
+        RateLimiter.NONE,
         target);
     DurableFiles.syncFolder(target.toAbsolutePath().getParent());
   }
@@ -291,7 +300,8 @@ public final class ThriftPeers implements PeerReplicas, AutoCloseable {
     FileChunkResp at(DataNodeService.Client client, long offset) throws TException;
   }
 
-  private void copy(Whole file, ChunkCall call, Trying trying, Path target) throws IOException {
+  private void copy(Whole file, ChunkCall call, Trying trying, RateLimiter rate, Path target)
+      throws IOException {
     boolean whole = false;
     try (FileChannel out =
         FileChannel.open(target, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
@@ -299,6 +309,7 @@ public final class ThriftPeers implements PeerReplicas, AutoCloseable {
       long offset = 0;
       while (offset < file.lengthBytes()) {
         ByteBuffer data = chunk(file, call, trying, offset);
+        rate.acquire(data.remaining());
         crc.update(data.duplicate());
         while (data.hasRemaining()) {
           offset += out.write(data);

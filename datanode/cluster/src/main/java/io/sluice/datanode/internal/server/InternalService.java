@@ -12,6 +12,8 @@ import io.sluice.common.rpc.CreateRegionReq;
 import io.sluice.common.rpc.FeedDetailsResp;
 import io.sluice.common.rpc.HeartbeatReq;
 import io.sluice.common.rpc.HeartbeatResp;
+import io.sluice.common.rpc.LogSplitReq;
+import io.sluice.common.rpc.NodeLoadResp;
 import io.sluice.common.rpc.PartRegionResp;
 import io.sluice.common.rpc.PipeOperationReq;
 import io.sluice.common.rpc.PipeTable;
@@ -211,6 +213,26 @@ public final class InternalService extends RegionCalls {
     return done(
         "End region",
         () -> ports.local().regions().end(UUID.fromString(regionUuid), UUID.fromString(logUuid)));
+  }
+
+  @Override
+  public Status beginLogSplit(LogSplitReq req) {
+    return done(
+        "Begin log split", () -> ports.local().regions().beginSplit(BalanceMessages.split(req)));
+  }
+
+  @Override
+  public Status createSplitLog(LogSplitReq req) {
+    return done(
+        "Create split log", () -> ports.local().regions().createSplit(BalanceMessages.split(req)));
+  }
+
+  @Override
+  public NodeLoadResp nodeLoad() {
+    return answer(
+        "Node load",
+        () -> BalanceMessages.toWire(ports.local().regions().load()),
+        NodeLoadResp::new);
   }
 
   @Override

@@ -32,6 +32,7 @@ record NodeState(InternalService.Identity identity, InternalService.Ports ports)
         .setSchemaBytesFree(ports.local().regions().schemaBytesFree())
         .setProcessId(identity.processId())
         .setSharedLogs(true)
+        .setDisks(ports.local().regions().diskCount())
         .setFeatureLevel(FeatureLevels.SUPPORTED)
         .setClusterFeatureLevel(ports.catalog().features().current().level())
         .setDiskFreeBytes(ports.local().disk().freeBytes());

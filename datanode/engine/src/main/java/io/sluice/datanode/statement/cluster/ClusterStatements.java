@@ -77,6 +77,9 @@ public final class ClusterStatements {
     if (MembershipStatements.handles(statement)) {
       return membership.execute(statement);
     }
+    if (BalancerStatements.handles(statement)) {
+      return new BalancerStatements(configNode).execute(statement);
+    }
     if (statement instanceof ClusterStatement.ShowVersion) {
       return new ResultTable()
           .text("Version", "BuildInfo")

@@ -1,5 +1,6 @@
 package io.sluice.datanode.statement.cluster;
 
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.ClusterStateResp;
 import io.sluice.common.rpc.DataNodeLocation;
@@ -15,7 +16,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.tsfile.enums.TSDataType;
@@ -39,8 +39,7 @@ final class RegionTable {
       return table.result();
     }
     Catalog catalog = state.getCatalog();
-    Set<String> wanted =
-        show.databases().stream().map(path -> String.join(".", path)).collect(Collectors.toSet());
+    List<PathPattern> wanted = show.databases().stream().map(PathPattern::of).toList();
     Map<Integer, DataNodeLocation> nodes =
         catalog.getDataNodes().stream()
             .collect(Collectors.toMap(DataNodeLocation::getId, Function.identity()));
@@ -48,7 +47,10 @@ final class RegionTable {
     Map<Integer, List<ReplicaView>> replicas =
         state.getReplicas().stream().collect(Collectors.groupingBy(ReplicaView::getRegion));
     catalog.getRegions().stream()
-        .filter(region -> wanted.isEmpty() || wanted.contains(region.getDatabase()))
+        .filter(
+            region ->
+                wanted.isEmpty()
+                    || wanted.stream().anyMatch(pattern -> pattern.matches(region.getDatabase())))
         .sorted(Comparator.comparing(RegionInfo::getId))
         .forEach(
             region -> {

@@ -36,6 +36,9 @@ public final class DatabaseStatements {
   /** IoTDB's default, shown for compatibility; there are no time partitions here. */
   private static final long TIME_PARTITION_INTERVAL_MS = 604_800_000L;
 
+  /** A larger DATA_REGION_GROUP_NUM is reduced to this. */
+  private static final int REGIONS_MAX = 256;
+
   private final ClusterRegions regions;
   private final ConfigNodeClient configNode;
   private final SeriesTypes types;
@@ -83,7 +86,9 @@ public final class DatabaseStatements {
         case "DATA_REPLICATION_FACTOR" -> request.setDataReplicationFactor(positive(attribute));
         case "TIME_PARTITION_INTERVAL" -> positiveLong(attribute);
         case "TTL" -> request.setTtlMs(positiveLong(attribute));
-        case "SCHEMA_REGION_GROUP_NUM", "DATA_REGION_GROUP_NUM" -> note = ignored(attribute);
+        case "DATA_REGION_GROUP_NUM" ->
+            request.setRegions(Math.min(positive(attribute), REGIONS_MAX));
+        case "SCHEMA_REGION_GROUP_NUM" -> note = ignored(attribute);
         default ->
             throw new StatusException(
                 StatusCode.UNSUPPORTED, "Unsupported database attribute: " + attribute.name());
@@ -95,35 +100,51 @@ public final class DatabaseStatements {
   /** Accepts a number of region groups, which is a hint for placement, and returns a warning. */
   private static String ignored(Attribute groups) throws StatusException {
     positive(groups);
-    return "The number of region groups was ignored: a database has one region for each DataNode.";
+    return "The number of region groups was ignored: only DATA_REGION_GROUP_NUM of CREATE DATABASE sets the number of regions.";
   }
 
   /** Changes all attributes or none. */
   private StatementResult alter(String database, List<Attribute> attributes)
       throws StatusException {
     long ttlMs = 0;
+    int factor = 0;
     String note = "";
     for (Attribute attribute : attributes) {
       switch (attribute.name().toUpperCase(Locale.ROOT)) {
         case "TTL" -> ttlMs = positiveLong(attribute);
+        case "DATA_REPLICATION_FACTOR" -> factor = positive(attribute);
         case "SCHEMA_REGION_GROUP_NUM", "DATA_REGION_GROUP_NUM" -> note = ignored(attribute);
         default ->
             throw new StatusException(
                 StatusCode.UNSUPPORTED,
-                attribute.name() + " of a database cannot be altered, only its TTL");
+                attribute.name()
+                    + " of a database cannot be altered, only its TTL and DATA_REPLICATION_FACTOR");
       }
     }
     regions.refresh();
-    if (matching(PathPattern.parse(database)).isEmpty()) {
+    List<String> names =
+        matching(PathPattern.parse(database)).stream().map(DatabaseInfo::getName).toList();
+    if (names.isEmpty()) {
       // The ConfigNode would take the path for a device.
       throw new StatusException(
           StatusCode.DATABASE_NOT_EXIST, "Path [" + database + "] does not exist");
     }
-    if (ttlMs != 0) {
-      setTtl(database, ttlMs);
-      regions.refresh();
+    if (factor != 0) {
+      note = (setReplicationFactor(names, factor) + " " + note).strip();
     }
+    if (ttlMs != 0) {
+      for (String name : names) {
+        setTtl(name, ttlMs);
+      }
+    }
+    regions.refresh();
     return new StatementResult.Done(note);
+  }
+
+  private String setReplicationFactor(List<String> databases, int factor) throws StatusException {
+    Status status = configNode.call(node -> node.setReplicationFactor(databases, factor));
+    RemoteFailure.check(status);
+    return status.getMessage();
   }
 
   private void setTtl(String database, long ttlMs) throws StatusException {

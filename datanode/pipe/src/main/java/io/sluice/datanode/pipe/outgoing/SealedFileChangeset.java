@@ -11,6 +11,7 @@ import io.sluice.storage.tsfile.read.CorruptFileException;
 import io.sluice.storage.tsfile.read.FileKey;
 import io.sluice.sync.sender.port.ChangesetFile;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -65,7 +66,8 @@ final class SealedFileChangeset {
   private ChangesetFile linked(SealedFile file, Path target) throws IOException {
     try {
       Files.createLink(target, file.path());
-    } catch (UnsupportedOperationException e) {
+    } catch (UnsupportedOperationException | FileSystemException e) {
+      // The region may be on another disk. Any other cause makes the copy fail too.
       copy(file.path(), target);
     }
     return new OutgoingFile(target, file.lengthBytes(), file.crc32c());

@@ -7,6 +7,7 @@ import { historyCharts } from "../ui/history-charts.js";
 import { Poller } from "../ui/poller.js";
 import { pollerState } from "../ui/states.js";
 import { Table } from "../ui/table.js";
+import { balancerSection, loadBalancer } from "./balancer.js";
 import { loadNodes, loadReplicas } from "./cluster.js";
 import { statusCard } from "./status.js";
 
@@ -86,22 +87,35 @@ export function nodesPage(_parameters, signal) {
     rowAttributes,
     redraw: draw,
   });
+  const balancer = balancerSection(draw);
   const cluster = new Poller(
-    (request) => Promise.all([loadNodes(request), loadReplicas(request), fetchNodeStatus(request)]),
+    (request) =>
+      Promise.all([
+        loadNodes(request),
+        loadReplicas(request),
+        fetchNodeStatus(request),
+        loadBalancer(request),
+      ]),
     draw,
     INTERVAL_MS,
     signal,
   );
 
   function draw() {
-    const [nodes, replicas = [], status] = cluster.value ?? [];
+    const [nodes, replicas = [], status, steps = []] = cluster.value ?? [];
     render(
       above,
       pollerState(cluster),
       nodes && h("section", { class: "card" }, nodeTable.view(nodes)),
       status && statusCard(status),
     );
-    render(below, replicas.length > 0 && section("Replicas", replicaTable.view(replicas)));
+    // A single DataNode that has nothing to do needs no balancer.
+    const several = (nodes ?? []).filter(({ row }) => row.NodeType === "DataNode").length > 1;
+    render(
+      below,
+      steps.length > (several ? 0 : 1) && balancer(steps),
+      replicas.length > 0 && section("Replicas", replicaTable.view(replicas)),
+    );
     charts.hidden = !nodes;
   }
 

@@ -7,6 +7,8 @@ import io.sluice.storage.region.replica.PeerReplicas;
 import io.sluice.storage.region.scrub.RepairWindow;
 import io.sluice.storage.region.store.IncomingImage;
 import io.sluice.storage.region.store.RegionStore;
+import io.sluice.storage.tsfile.read.BlockChecksums;
+import io.sluice.storage.tsfile.read.FileKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,6 +55,11 @@ public final class ImageCopy {
   /** Makes the running copy fail before its next file, and all later ones. */
   public void cancel() {
     cancelled = true;
+  }
+
+  /** Returns the bytes of all files that have arrived. */
+  public long copiedBytes() {
+    return copiedBytes.get();
   }
 
   /** Describes the copy that is running. */
@@ -116,7 +123,7 @@ public final class ImageCopy {
       CopyPlan plan = CopyPlan.of(incoming.localFiles(), image, this::isIntact);
       incoming.keepCopiesOf(plan.missing());
       for (Map.Entry<SealedFile, SealedFile> same : plan.reused().entrySet()) {
-        Files.createLink(same.getKey().path(), same.getValue().path());
+        link(same.getKey(), same.getValue().path());
       }
       List<SealedFile> left =
           plan.missing().stream().filter(file -> !Files.exists(incoming.copyOf(file))).toList();
@@ -128,12 +135,17 @@ public final class ImageCopy {
       }
       download(region, node, source, left, incoming, freeBytes(directory));
       for (SealedFile file : plan.missing()) {
-        Files.createLink(file.path(), incoming.copyOf(file));
+        link(file, incoming.copyOf(file));
       }
       return image;
     } finally {
       progress = null;
     }
+  }
+
+  private static void link(SealedFile file, Path content) throws IOException {
+    Files.createLink(file.path(), content);
+    BlockChecksums.share(file.path(), content);
   }
 
   private boolean isIntact(SealedFile file) {
@@ -174,6 +186,7 @@ public final class ImageCopy {
       Path unfinished = copy.resolveSibling("unfinished");
       source.copy(PeerReplicas.Image.nameOf(file), unfinished);
       Files.move(unfinished, copy, StandardCopyOption.ATOMIC_MOVE);
+      BlockChecksums.create(new FileKey(copy, file.lengthBytes(), file.crc32c()));
       doneBytes += file.lengthBytes();
       copiedBytes.addAndGet(file.lengthBytes());
     }

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
  * open             an entry cannot be applied     → behind
  * behind           it has read what it missed     → open
  * (at the start)   its directory is damaged       → failed
+ * (exists)         LEAVE                          → accepts no later entry
  * any              END                            → ended, for good
  * </pre>
  *
@@ -41,6 +42,12 @@ public final class RegionLives {
 
   /** The regions that are behind or failed, and the ended ones that still have a directory. */
   private final Set<UUID> exceptional = new TreeSet<>();
+
+  /** The regions that have left and not ended. The log is kept, so a replay finds them again. */
+  private final Map<UUID, Position> left = new HashMap<>();
+
+  /** A place in the log. */
+  public record Position(long term, long index) {}
 
   private sealed interface State {}
 
@@ -98,6 +105,9 @@ public final class RegionLives {
 
   private void set(UUID region, State state) {
     states.put(region, state);
+    if (state instanceof Ended) {
+      left.remove(region);
+    }
     if (state instanceof Open || state.equals(new Ended(NONE))) {
       exceptional.remove(region);
     } else {
@@ -118,11 +128,28 @@ public final class RegionLives {
 
   /** Decides on an entry of a region. */
   public Effect entry(UUID region, long index) {
+    if (hasLeft(region)) {
+      return Effect.REJECT;
+    }
     State state = states.get(region);
     if (state instanceof Behind behind) {
       behind.last = index;
     }
     return state instanceof Open ? Effect.APPLY : Effect.REJECT;
+  }
+
+  /**
+   * Records a LEAVE item, after it has been treated as the region's last {@link #entry}. Only the
+   * first one counts.
+   *
+   * @return false if the region does not exist
+   */
+  public boolean leave(UUID region, Position at) {
+    boolean exists = !isUnused(region) && !hasEnded(region);
+    if (exists) {
+      left.putIfAbsent(region, at);
+    }
+    return exists;
   }
 
   /** Records an END item. The caller removes the directory and calls {@link #removed}. */
@@ -241,6 +268,15 @@ public final class RegionLives {
     return states.get(region) instanceof Open;
   }
 
+  public boolean hasLeft(UUID region) {
+    return left.containsKey(region);
+  }
+
+  /** Returns the position of a region's last entry, if it has left and not ended. */
+  public Optional<Position> leftAt(UUID region) {
+    return Optional.ofNullable(left.get(region));
+  }
+
   public boolean hasEnded(UUID region) {
     return states.get(region) instanceof Ended;
   }
@@ -294,12 +330,13 @@ public final class RegionLives {
   }
 
   /**
-   * Returns the first log index that the regions which are not open still need, or Long.MAX_VALUE.
+   * Returns the first log index that the regions which are not open or have left still need, or
+   * Long.MAX_VALUE.
    *
    * @param durableIndex of the log's own manifest, from where a restored region would continue
    */
   public long firstNeeded(long durableIndex) {
-    long first = NONE;
+    long first = left.values().stream().mapToLong(Position::index).min().orElse(NONE);
     for (UUID region : exceptional) {
       State state = states.get(region);
       if (state instanceof Behind behind) {

@@ -80,6 +80,9 @@ record RegionCatchUp(
     synchronized (lives) {
       if (!log.isClosing() && lives.attemptHasOpened(id, true)) {
         members.put(id, region);
+        if (lives.hasLeft(id)) {
+          region.replica().leave();
+        }
         return true;
       }
     }

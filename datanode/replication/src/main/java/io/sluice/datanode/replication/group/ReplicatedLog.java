@@ -43,6 +43,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.Message;
@@ -69,6 +70,7 @@ public final class ReplicatedLog implements RaftGroup.Host, RegionLog, SnapshotI
   private final UUID id;
   private final int nodeId;
 
+  private final BooleanSupplier diskFull;
   private final RaftGroup group;
 
   private final HostRuntime runtime;
@@ -102,8 +104,9 @@ public final class ReplicatedLog implements RaftGroup.Host, RegionLog, SnapshotI
    *
    * @param folder of its own region, or with those that share it inside
    * @param raftFolder of its entries
+   * @param full whether its disk takes no more rows
    */
-  public record Place(UUID id, int nodeId, Path folder, Path raftFolder) {}
+  public record Place(UUID id, int nodeId, Path folder, Path raftFolder, BooleanSupplier full) {}
 
   /** Opens the stores of the log and its regions. {@link #start} then joins the group. */
   public ReplicatedLog(
@@ -116,6 +119,7 @@ public final class ReplicatedLog implements RaftGroup.Host, RegionLog, SnapshotI
     this.id = place.id();
     this.nodeId = place.nodeId();
 
+    this.diskFull = place.full();
     this.group = group;
 
     this.runtime = shared.runtime();
@@ -418,6 +422,17 @@ public final class ReplicatedLog implements RaftGroup.Host, RegionLog, SnapshotI
   /** Describes the copy from the leader, if one is running or has failed. */
   public Optional<String> copyProgress() {
     return images.progress().or(install::state);
+  }
+
+  /** Returns the size of its regions' files, and of those that have arrived from the leader. */
+  public long fileBytes() {
+    return images.copiedBytes()
+        + regions().stream().mapToLong(region -> region.figures().fileBytes()).sum();
+  }
+
+  @Override
+  public boolean isDiskFull() {
+    return diskFull.getAsBoolean();
   }
 
   /** Returns why some of its regions could not serve all requests if this node led. */

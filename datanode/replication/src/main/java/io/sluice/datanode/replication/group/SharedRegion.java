@@ -48,8 +48,10 @@ record SharedRegion(RegionReplica replica, SharedLogWriter writer) {
     ByteBuffer batch = entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer();
     List<EntryApplier.Logged> own =
         EntryBatch.decode(batch).stream()
+            .filter(item -> item.region().equals(replica.id()))
             .filter(
-                item -> item.region().equals(replica.id()) && item.kind() == EntryBatch.Kind.ENTRY)
+                item ->
+                    item.kind() == EntryBatch.Kind.ENTRY || item.kind() == EntryBatch.Kind.LEAVE)
             .map(item -> EntryApplier.Logged.of(item, null))
             .toList();
     if (!own.isEmpty()) {

@@ -136,6 +136,10 @@ public final class SharedRegions implements LogRegions {
     return ask(all -> !all.isUnused(id) && !all.hasEnded(id));
   }
 
+  public boolean isUnused(UUID id) {
+    return ask(all -> all.isUnused(id));
+  }
+
   /** Returns the regions that only a copy from another replica is likely to bring back. */
   public Set<UUID> lost() {
     return ask(RegionLives::lost);
@@ -174,7 +178,7 @@ public final class SharedRegions implements LogRegions {
 
   /** At the leader: begins a region on all replicas, unless it exists or has ended. */
   public CompletableFuture<ApplyResult> begin(UUID id, String database) {
-    if (!ask(all -> all.isUnused(id))) {
+    if (!isUnused(id)) {
       return CompletableFuture.completedFuture(
           exists(id) ? new ApplyResult.Applied(0) : notHere(id));
     }
@@ -189,6 +193,32 @@ public final class SharedRegions implements LogRegions {
   /** At the leader: ends a region on all replicas, for good. */
   public CompletableFuture<ApplyResult> end(UUID id) {
     return batches.append(EntryBatch.Item.end(id));
+  }
+
+  /** At the leader: seals a region on all replicas, and rejects its later entries. */
+  public CompletableFuture<ApplyResult> leave(UUID id) {
+    return ask(all -> all.hasLeft(id))
+        ? CompletableFuture.completedFuture(new ApplyResult.Applied(0))
+        : batches.append(EntryBatch.Item.leave(id));
+  }
+
+  /** Returns the regions for their new log, once all of them have left and are durable here. */
+  public Optional<LeftRegions> left(Collection<UUID> ids) {
+    TermIndex last = TermIndex.valueOf(0, 0);
+    List<RegionStore> stores = new ArrayList<>();
+    synchronized (lives) {
+      for (UUID id : ids) {
+        RegionLives.Position at = lives.leftAt(id).orElse(null);
+        if (at == null
+            || !lives.isOpen(id)
+            || members.get(id).replica().durableIndex() < at.index()) {
+          return Optional.empty();
+        }
+        stores.add(members.get(id).replica().store());
+        last = at.index() > last.getIndex() ? TermIndex.valueOf(at.term(), at.index()) : last;
+      }
+    }
+    return Optional.of(new LeftRegions(last, stores));
   }
 
   /** Completes when the region has ended here. */
@@ -254,6 +284,7 @@ public final class SharedRegions implements LogRegions {
       case BEGIN -> List.of(applyBegin(id, first.database(), at.getIndex()));
       case END -> List.of(applyEnd(id, at.getIndex()));
       case ENTRY -> applyEntries(id, at, entries);
+      case LEAVE -> List.of(applyLeave(id, at, entries));
     };
   }
 
@@ -284,6 +315,18 @@ public final class SharedRegions implements LogRegions {
       removal.end(id, index, Optional.ofNullable(member).map(SharedRegion::replica));
     }
     return new ApplyResult.Applied(index);
+  }
+
+  private ApplyResult applyLeave(UUID id, TermIndex at, List<SharedBatch.Entry> seal)
+      throws IOException {
+    applyEntries(id, at, seal);
+    synchronized (lives) {
+      if (!lives.leave(id, new RegionLives.Position(at.getTerm(), at.getIndex()))) {
+        return notHere(id);
+      }
+      find(id).ifPresent(RegionReplica::leave);
+    }
+    return new ApplyResult.Applied(at.getIndex());
   }
 
   private List<ApplyResult> applyEntries(UUID id, TermIndex at, List<SharedBatch.Entry> entries)

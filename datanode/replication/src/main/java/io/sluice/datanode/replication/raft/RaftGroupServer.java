@@ -5,10 +5,12 @@ import io.sluice.common.net.NodeTls;
 import io.sluice.common.raft.NamedRpcType;
 import io.sluice.common.raft.RaftTransport;
 import io.sluice.common.thread.Lane;
+import io.sluice.storage.region.RegionMember;
 import io.sluice.storage.region.RegionRefusedException;
 import io.sluice.storage.region.replica.PeerReplicas;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -17,7 +19,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.apache.ratis.protocol.GroupManagementRequest;
+import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.StateMachine;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,7 +37,6 @@ public final class RaftGroupServer implements RaftGroups {
   final RaftServer server;
   final RaftTransport transport;
   final LogBuffers settings;
-  final Path logFolder;
 
   /** The state machines of the groups that are being started. */
   final Map<UUID, StateMachine> starting = new ConcurrentHashMap<>();
@@ -48,7 +52,7 @@ public final class RaftGroupServer implements RaftGroups {
   public RaftGroupServer(
       int nodeId, Path logFolder, HostPort address, NodeTls tls, PeerReplicas peers)
       throws IOException {
-    this.logFolder = logFolder;
+
     this.transport =
         new RaftTransport(
             peer ->
@@ -66,7 +70,6 @@ public final class RaftGroupServer implements RaftGroups {
             .setProperties(settings)
             .setStateMachineRegistry(group -> starting.get(group.getUuid()))
             .build();
-    RatisSettings.logsIn(settings, logFolder);
   }
 
   @Override
@@ -92,8 +95,19 @@ public final class RaftGroupServer implements RaftGroups {
   }
 
   @Override
-  public RaftGroup group(UUID id) {
-    return new RatisGroup(id, this);
+  public RaftGroup group(UUID id, Path folder) {
+    return new RatisGroup(id, folder, this);
+  }
+
+  @Override
+  public void format(Path folder, TermIndex first, List<RegionMember> members) throws IOException {
+    FirstSegment.write(folder, first, members);
+  }
+
+  /** Starts a member. Ratis takes the place of its log from the settings that all groups share. */
+  synchronized RaftClientReply add(GroupManagementRequest request, Path folder) throws IOException {
+    RatisSettings.logsIn(settings, folder.getParent());
+    return server.groupManagement(request);
   }
 
   @Override

@@ -1,8 +1,12 @@
 package io.sluice.datanode.replication.raft;
 
+import io.sluice.storage.region.RegionMember;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.UUID;
+import org.apache.ratis.server.protocol.TermIndex;
 
 /** The Raft server of a DataNode, which has a group for each log. Thread-safe. */
 public interface RaftGroups extends Closeable {
@@ -15,8 +19,13 @@ public interface RaftGroups extends Closeable {
 
   int port();
 
-  /** Returns this node's member of a group, which has not started yet. */
-  RaftGroup group(UUID id);
+  /**
+   * Returns this node's member of a group, which has not started yet, with its log in a directory.
+   */
+  RaftGroup group(UUID id, Path folder);
+
+  /** Creates the directory of a log whose only entry names its members. Durable on return. */
+  void format(Path folder, TermIndex first, List<RegionMember> members) throws IOException;
 
   /** Returns the number of logs that keep a large buffer, see {@link LogBuffers}. */
   int largeBuffers();

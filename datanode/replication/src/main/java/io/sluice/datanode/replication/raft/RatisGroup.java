@@ -41,6 +41,7 @@ final class RatisGroup implements RaftGroup {
   private static final long STEP_DOWN_MS_MAX = 5_000;
 
   private final UUID id;
+  private final Path folder;
   private final RaftGroupId groupId;
   private final RaftGroupServer node;
   private final RaftServer server;
@@ -54,7 +55,8 @@ final class RatisGroup implements RaftGroup {
   /** Whether its next instance needs a large buffer for an entry that it could not write. */
   private volatile boolean needsLargeBuffer;
 
-  RatisGroup(UUID id, RaftGroupServer node) {
+  RatisGroup(UUID id, Path folder, RaftGroupServer node) {
+    this.folder = folder;
     this.id = id;
     this.groupId = RaftGroupId.valueOf(id);
     this.node = node;
@@ -68,7 +70,7 @@ final class RatisGroup implements RaftGroup {
     if (initialMembers.size() != 1) {
       RatisSettings.electAmongOthers(node.settings);
     }
-    Path folder = node.logFolder.resolve(id.toString());
+
     if (LogBuffers.needsLarge(folder)) {
       node.largeEntries.add(id);
     }
@@ -89,8 +91,9 @@ final class RatisGroup implements RaftGroup {
     current = true;
     try {
       check(
-          server.groupManagement(
-              GroupManagementRequest.newAdd(client, server.getId(), nextCall(), group, create)));
+          node.add(
+              GroupManagementRequest.newAdd(client, server.getId(), nextCall(), group, create),
+              folder));
     } catch (IOException | RuntimeException e) {
       // Ratis forgets such a member without closing it, and its directory would stay locked.
       machine.member().ifPresent(RaftServer.Division::close);

@@ -2,6 +2,7 @@ package io.sluice.datanode.replication.replica;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.datanode.replication.raft.EncodedEntry;
+import io.sluice.datanode.replication.raft.EntryEncoder;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.entry.EntryBatch;
 import io.sluice.storage.region.entry.EntryParts;
@@ -41,8 +42,12 @@ public final class EntryApplier {
    * @param part of a write; null for none
    */
   public record Logged(ByteBuffer bytes, EncodedEntry proposed, WritePart part) {
-    /** Returns the entry in an item of a shared log. */
+    /** Returns the entry in an item of a shared log. A LEAVE item stands for a seal. */
     public static Logged of(EntryBatch.Item item, EncodedEntry proposed) {
+      if (item.kind() == EntryBatch.Kind.LEAVE) {
+        EncodedEntry seal = EntryEncoder.prepareSmall(new LogEntry.Seal()).messages().get(0);
+        return new Logged(seal.getContent().asReadOnlyByteBuffer(), seal, null);
+      }
       return new Logged(
           item.bytes(),
           proposed,

@@ -43,6 +43,9 @@ public final class Proposals {
   /** How long the others may take to stage a file. */
   private static final long STAGE_WAIT_MS = 60_000;
 
+  private static final String DISK_FULL =
+      "Fail to do non-query operations because system is read-only: the disk of this region is nearly full";
+
   /** An entry without effect: no pipe has this number. */
   private static final LogEntry BARRIER = new LogEntry.ForgetPipe(0);
 
@@ -198,7 +201,8 @@ public final class Proposals {
     }
     boolean points = RegionStore.Insert.is(entry);
     if (points || entry instanceof LogEntry.LoadPoints) {
-      Optional<String> full = quotas.get().diskRefusal(database());
+      Optional<String> full =
+          log.isDiskFull() ? Optional.of(DISK_FULL) : quotas.get().diskRefusal(database());
       if (full.isPresent()) {
         return new Unavailable(StatusCode.READ_ONLY, full.get());
       }

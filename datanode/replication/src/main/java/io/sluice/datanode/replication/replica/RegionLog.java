@@ -38,6 +38,9 @@ public interface RegionLog {
 
   long bytes();
 
+  /** Returns whether it is on a disk that is nearly full, of a node that has several. */
+  boolean isDiskFull();
+
   /**
    * Opens the image of one of its regions, and retains the log while a peer copies it.
    *

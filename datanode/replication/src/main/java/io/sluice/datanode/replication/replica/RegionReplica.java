@@ -59,6 +59,8 @@ public final class RegionReplica implements LocalRegion {
   /** False while it lacks entries that its log has had. */
   private volatile boolean serves = true;
 
+  private volatile boolean left;
+
   /** Whether a pipe has waited for a merge that is not possible. */
   private volatile boolean blocksPipe;
 
@@ -131,6 +133,15 @@ public final class RegionReplica implements LocalRegion {
   /** Whether it takes part at all, wherever its log is led. */
   public void serve(boolean now) {
     serves = now;
+  }
+
+  /** Ends its service permanently, because the region continues in another log. */
+  public void leave() {
+    left = true;
+  }
+
+  public boolean hasLeft() {
+    return left;
   }
 
   // ---------------------------------------------------------------- applying
@@ -216,7 +227,7 @@ public final class RegionReplica implements LocalRegion {
 
   @Override
   public boolean leads() {
-    return log.leads() && serves && !closed;
+    return log.leads() && serves && !left && !closed;
   }
 
   @Override
@@ -259,7 +270,7 @@ public final class RegionReplica implements LocalRegion {
 
   private CompletableFuture<ApplyResult> propose(
       LogEntry entry, WriteId write, OptionalLong readIndex) {
-    return serves
+    return serves && !left
         ? proposals.propose(entry, new Proposals.Terms(write, readIndex))
         : CompletableFuture.completedFuture(LogWriter.notLed(id()));
   }

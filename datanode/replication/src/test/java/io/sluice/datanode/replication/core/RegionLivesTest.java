@@ -52,4 +52,23 @@ class RegionLivesTest {
     assertThat(lives.lost()).containsExactly(REGION);
     assertThat(lives.existing()).containsExactly(REGION);
   }
+
+  @Test
+  void aRegionThatHasLeftTakesNoEntryAndKeepsTheLogUntilItEnds() {
+    assertThat(lives.leave(REGION, new RegionLives.Position(1, 3))).as("unused").isFalse();
+    lives.opened(REGION);
+    lives.fellBehind(REGION, 6, 7, "the disk is full");
+    lives.leave(REGION, new RegionLives.Position(2, 7));
+    lives.leave(REGION, new RegionLives.Position(3, 9));
+
+    assertThat(lives.entry(REGION, 10)).isEqualTo(Effect.REJECT);
+    assertThat(lives.caughtUp(REGION, 8)).isTrue();
+    assertThat(lives.entry(REGION, 11)).isEqualTo(Effect.REJECT);
+    assertThat(lives.leftAt(REGION)).contains(new RegionLives.Position(2, 7));
+    assertThat(lives.firstNeeded(100)).isEqualTo(7);
+
+    lives.end(REGION, 12);
+    assertThat(lives.leftAt(REGION)).isEmpty();
+    assertThat(lives.firstNeeded(100)).isEqualTo(12);
+  }
 }

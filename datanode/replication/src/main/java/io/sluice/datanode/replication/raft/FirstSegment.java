@@ -9,35 +9,40 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.server.protocol.TermIndex;
 
-/** Writes a new Raft log, in the layout of Ratis 3.3, whose only entry names its only member. */
-public final class SingleMemberLog {
-  private SingleMemberLog() {}
+/** Writes a new Raft log, in the layout of Ratis 3.3, whose only entry names its members. */
+final class FirstSegment {
+  private FirstSegment() {}
 
   /** Creates the log in a directory that does not exist yet. It is durable on return. */
-  public static void write(Path groupFolder, TermIndex first, RegionMember member)
+  static void write(Path groupFolder, TermIndex first, List<RegionMember> members)
       throws IOException {
     Path segments = Files.createDirectories(Segment.folder(groupFolder));
     DurableFiles.replace(
         segments.resolve("raft-meta"),
         ("term=" + first.getTerm() + "\nvotedFor=\n").getBytes(StandardCharsets.US_ASCII));
     DurableFiles.replace(
-        segments.resolve("log_inprogress_" + first.getIndex()), segment(first, member));
+        segments.resolve("log_inprogress_" + first.getIndex()), segment(first, members));
     DurableFiles.syncFolder(groupFolder);
     DurableFiles.syncFolder(groupFolder.toAbsolutePath().getParent());
   }
 
-  private static byte[] segment(TermIndex at, RegionMember member) throws IOException {
+  private static byte[] segment(TermIndex at, List<RegionMember> members) throws IOException {
     ByteArrayOutputStream entry = new ByteArrayOutputStream();
     LogEntryProto.newBuilder()
         .setTerm(at.getTerm())
         .setIndex(at.getIndex())
         .setConfigurationEntry(
-            RaftConfigurationProto.newBuilder().addPeers(PeerNames.peer(member).getRaftPeerProto()))
+            RaftConfigurationProto.newBuilder()
+                .addAllPeers(
+                    members.stream()
+                        .map(member -> PeerNames.peer(member).getRaftPeerProto())
+                        .toList()))
         .build()
         .writeDelimitedTo(entry);
     CRC32C checksum = new CRC32C();

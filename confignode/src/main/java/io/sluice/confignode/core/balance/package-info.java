@@ -1,0 +1,2 @@
+/** Plans where logs and their leaders should be. */
+package io.sluice.confignode.core.balance;

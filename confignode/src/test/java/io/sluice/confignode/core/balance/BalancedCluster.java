@@ -1,0 +1,184 @@
+package io.sluice.confignode.core.balance;
+
+import io.sluice.common.feature.Feature;
+import io.sluice.confignode.core.command.BalanceCommand;
+import io.sluice.confignode.core.command.Command;
+import io.sluice.confignode.core.command.DatabaseCommand;
+import io.sluice.confignode.core.command.Images;
+import io.sluice.confignode.core.command.RegionCommand;
+import io.sluice.confignode.core.command.SchemaRoom;
+import io.sluice.confignode.core.metadata.ClusterImage;
+import io.sluice.confignode.core.metadata.Database;
+import io.sluice.confignode.core.metadata.LogSplit;
+import io.sluice.confignode.core.metadata.MetadataRecord;
+import io.sluice.confignode.core.metadata.Region;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/**
+ * Metadata on which plans are executed with the production commands, as if every call to a DataNode
+ * succeeded.
+ */
+final class BalancedCluster {
+  static final long GB = 1L << 30;
+
+  ClusterImage image =
+      Images.cluster(1)
+          .replay(List.of(new MetadataRecord.FeatureLevelSet(Feature.BALANCING.level())));
+  final Map<Integer, ClusterLoad.Node> limits = new HashMap<>();
+  final Set<Integer> down = new HashSet<>();
+  final Set<UUID> impaired = new HashSet<>();
+  final List<BalanceStep> executed = new ArrayList<>();
+  private final Map<UUID, Long> bytes = new HashMap<>();
+  private long uuids;
+
+  void decide(Command command) {
+    image = Images.after(image, command);
+  }
+
+  void addNodes(int count) {
+    for (int i = 0; i < count; i++) {
+      decide(Images.join("edge", image.nodes().dataNodes().size()));
+    }
+  }
+
+  private UUID uuid() {
+    return new UUID(7, ++uuids);
+  }
+
+  private List<UUID> uuids(int count) {
+    return Stream.generate(this::uuid).limit(count).toList();
+  }
+
+  /** Creates a database whose regions have this size each. */
+  void create(String name, int factor, int regions, long regionBytes) {
+    List<Integer> nodes = List.copyOf(image.nodes().dataNodes().keySet());
+    List<UUID> ids = uuids(regions);
+    ids.forEach(id -> bytes.put(id, regionBytes));
+    decide(
+        new DatabaseCommand.CreateDatabase(
+            name, false, factor, nodes, Map.of(), ids, uuids(nodes.size()), Database.NO_TTL));
+    if (image.databases().unmade(name)) {
+      image = Images.made(image);
+    }
+  }
+
+  void grow(LongUnaryOperator growth) {
+    bytes.replaceAll((region, before) -> growth.applyAsLong(before));
+  }
+
+  RegionCommand.Nodes running() {
+    return Images.running(
+        image.nodes().dataNodes().keySet().stream()
+            .filter(node -> !down.contains(node))
+            .toArray(Integer[]::new));
+  }
+
+  BalancePlan plan(boolean evenOut) {
+    SortedMap<Integer, ClusterLoad.Node> nodes = new TreeMap<>();
+    running()
+        .up()
+        .forEach(
+            node ->
+                nodes.put(
+                    node,
+                    limits.getOrDefault(
+                        node, new ClusterLoad.Node(Long.MAX_VALUE, 1_000, Long.MAX_VALUE, true))));
+    return BalancePlan.of(
+        image, new ClusterLoad(nodes, bytes, impaired, SchemaRoom.UNLIMITED), evenOut);
+  }
+
+  /** Executes plans until one is empty, and returns that one. */
+  BalancePlan balance(boolean evenOut) {
+    for (int round = 0; round < 5_000; round++) {
+      decide(new BalanceCommand.EndResizing());
+      BalancePlan plan = plan(evenOut);
+      if (plan.planned().isEmpty()) {
+        return plan;
+      }
+      for (BalanceStep step : plan.next(image)) {
+        executed.add(step);
+        decide(step.command(running(), this::uuid));
+      }
+      complete();
+    }
+    throw new AssertionError("the balancer does not stop: " + plan(evenOut).planned().get(0));
+  }
+
+  /** Completes the changes and splits that are under way. */
+  void complete() {
+    for (LogSplit split : image.balance().splits().values()) {
+      decide(new BalanceCommand.Switch(split, running().up()));
+      decide(new BalanceCommand.EndSplit(split.afterSwitch()));
+    }
+    while (!image.databases().changes().isEmpty()) {
+      image
+          .databases()
+          .changes()
+          .values()
+          .forEach(change -> decide(new RegionCommand.Advance(change)));
+    }
+    image.databases().stale().forEach(stale -> decide(new RegionCommand.ConfirmStale(stale)));
+  }
+
+  /** Returns a sum for each DataNode, in the order of their IDs. */
+  private List<Long> sums(Function<Region, List<Integer>> nodes, ToLongFunction<Region> measure) {
+    SortedMap<Integer, Long> sums = new TreeMap<>();
+    image.nodes().dataNodes().keySet().forEach(node -> sums.put(node, 0L));
+    image
+        .databases()
+        .liveRegions()
+        .forEach(
+            region ->
+                nodes
+                    .apply(region)
+                    .forEach(node -> sums.merge(node, measure.applyAsLong(region), Long::sum)));
+    return List.copyOf(sums.values());
+  }
+
+  List<Long> replicas() {
+    return sums(Region::replicas, region -> 1);
+  }
+
+  List<Long> leaders() {
+    return sums(region -> region.replicas().subList(0, 1), region -> 1);
+  }
+
+  List<Long> storedBytes() {
+    return sums(Region::replicas, region -> bytes.get(region.uuid()));
+  }
+
+  long copiedBytes() {
+    return executed.stream().mapToLong(BalanceStep::copiedBytes).sum();
+  }
+
+  List<String> databases() {
+    return List.copyOf(image.databases().databases().keySet());
+  }
+
+  Region regionOf(String database) {
+    return image
+        .databases()
+        .regions()
+        .get(image.databases().databases().get(database).regionIds().get(0));
+  }
+
+  /** Returns by which fraction of their mean the values deviate at most. */
+  static double deviation(List<Long> values) {
+    LongSummaryStatistics all = values.stream().mapToLong(Long::longValue).summaryStatistics();
+    return Math.max(all.getMax() - all.getAverage(), all.getAverage() - all.getMin())
+        / all.getAverage();
+  }
+}
