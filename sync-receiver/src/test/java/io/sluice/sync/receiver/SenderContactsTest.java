@@ -3,6 +3,7 @@ package io.sluice.sync.receiver;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.credential.PasswordKey;
 import io.sluice.common.node.NodeProblems;
 import io.sluice.common.rpc.PipeStatus;
@@ -55,12 +56,13 @@ class SenderContactsTest {
 
   private final List<SenderContact> contacts = new ArrayList<>();
   private final List<RefusedPeer> refused = new ArrayList<>();
+  private final FakeTargetCluster cluster = new FakeTargetCluster(1);
   private ReceiverServer server;
 
   @BeforeEach
   void start(@TempDir Path folder) throws Exception {
     var threeConnections = new SyncReceiverOptions(3, 10_000, 2, 20_000, 50, 3_000);
-    server = new ReceiverServer(threeConnections, "127.0.0.1", folder, new FakeTargetCluster(1));
+    server = new ReceiverServer(threeConnections, "127.0.0.1", folder, cluster);
   }
 
   @AfterEach
@@ -177,6 +179,19 @@ class SenderContactsTest {
       assertThat(nameless.say(HEARTBEAT).hear()).isInstanceOf(Frame.Refused.class);
       assertThat(old.say(INTRODUCTION).hear()).isInstanceOf(Frame.Refused.class);
       assertThat(server.receiver().contacts().take()).isEmpty();
+    }
+  }
+
+  @Test
+  void aHeartbeatIsAnsweredWithTheNodesWhenTheyHaveChanged() throws IOException {
+    List<HostPort> grown = List.of(new HostPort("a", 1), new HostPort("b", 1));
+    cluster.nameNodes(grown.subList(0, 1));
+    try (RawSender sender = greeted(Opening.OURS)) {
+      assertThat(sender.say(INTRODUCTION).say(HEARTBEAT).hear())
+          .isEqualTo(new Frame.HeartbeatAck(grown.subList(0, 1)));
+      cluster.nameNodes(grown);
+      assertThat(sender.say(HEARTBEAT).hearAny()).isEqualTo(new Frame.HeartbeatAck(grown));
+      assertThat(sender.say(HEARTBEAT).hearAny()).isEqualTo(new Frame.HeartbeatAck(List.of()));
     }
   }
 }

@@ -2,6 +2,7 @@ package io.sluice.sync.receiver.net;
 
 import io.netty.channel.Channel;
 import io.netty.handler.timeout.IdleStateHandler;
+import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
 import java.util.List;
@@ -19,6 +20,9 @@ final class HeartbeatResponder {
   private final Frame.Introduction sender;
   private final SenderPrecision precision;
   private boolean holdsSlot;
+
+  /** The addresses that the sender has been told on this connection. */
+  private List<HostPort> named = List.of();
 
   HeartbeatResponder(
       SessionHost host,
@@ -42,18 +46,20 @@ final class HeartbeatResponder {
       replies.sendAndClose(refused);
       return false;
     }
+    List<HostPort> addresses = host.cluster().clientAddresses();
+    var ack = new Frame.HeartbeatAck(addresses.equals(named) ? List.of() : addresses);
+    named = addresses;
     if (holdsSlot) {
-      replies.send(new Frame.HeartbeatAck(List.of()));
+      replies.send(ack);
       return true;
     }
-    Frame.HeartbeatAck first = new Frame.HeartbeatAck(host.cluster().clientAddresses());
     holdsSlot = host.heartbeatSlots().tryAcquire();
     if (holdsSlot) {
       extendIdleTimeout();
-      replies.send(first);
+      replies.send(ack);
     } else {
       // The remaining connections are for data. This sender connects again for each heartbeat.
-      replies.sendAndClose(first);
+      replies.sendAndClose(ack);
     }
     return holdsSlot;
   }

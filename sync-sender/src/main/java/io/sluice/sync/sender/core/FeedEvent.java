@@ -38,9 +38,7 @@ public sealed interface FeedEvent {
    */
   record Unsettled() implements FeedEvent {}
 
-  /**
-   * Another feed of the same sink knows the receiver's nodes; comes at most once, at the beginning.
-   */
+  /** A heartbeat or another feed of the same sink has learned the receiver's nodes. */
   record Learned(UUID clusterId, List<HostPort> receivers) implements FeedEvent {}
 
   /**

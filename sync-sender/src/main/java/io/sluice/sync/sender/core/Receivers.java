@@ -75,9 +75,9 @@ final class Receivers {
     return next.equals(before) ? "" : " through " + text(next);
   }
 
-  /** Another feed has learned the receiver's nodes. */
+  /** A heartbeat or another feed has learned the receiver's nodes. */
   void heardOf(UUID cluster, List<HostPort> receivers) {
-    if (clusterId == null) {
+    if (clusterId == null || clusterId.equals(cluster)) {
       clusterId = cluster;
       addresses.learn(receivers);
     }

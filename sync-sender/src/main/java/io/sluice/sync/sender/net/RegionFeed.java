@@ -47,6 +47,7 @@ public final class RegionFeed implements Feed {
   private final SourceRegion region;
   private final FeedClaims claims;
   private final KnownReceivers receivers;
+  private FeedEvent.Learned known;
   private final HostPort sink;
   private final EventLoop loop;
   private final Executor openers;
@@ -123,10 +124,7 @@ public final class RegionFeed implements Feed {
     this.changesets = new OpenChangesets(pipe, region, terms, loop, clock, this::step, this::post);
     this.restriction = new FeedRestriction(terms);
     this.advances = new AdvanceSignal(loop, this::step);
-    FeedEvent.Learned known = receivers.behind(sink);
-    if (known != null) {
-      post(known);
-    }
+    newReceivers().ifPresent(this::post);
     this.state = core.state();
     this.nextTick = loop.schedule(this::tick, TICK_MS, TimeUnit.MILLISECONDS);
   }
@@ -146,7 +144,15 @@ public final class RegionFeed implements Feed {
       advances.endLinger();
     }
     core.liveFirst(terms.now().backlogOrder().liveFirst());
+    newReceivers().ifPresent(this::step);
     step(new FeedEvent.Tick());
+  }
+
+  /** Returns what heartbeats and other feeds have learned of the receiver since the last call. */
+  private Optional<FeedEvent.Learned> newReceivers() {
+    FeedEvent.Learned before = known;
+    known = receivers.behind(sink);
+    return Optional.ofNullable(known).filter(now -> !now.equals(before));
   }
 
   private void countQuarantine() {

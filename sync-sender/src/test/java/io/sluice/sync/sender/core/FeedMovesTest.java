@@ -266,4 +266,19 @@ class FeedMovesTest {
     assertThat(hear(new Frame.Greeting(Opening.VERSION, new UUID(8, 8))))
         .contains(new FeedEffect.Claim(new UUID(8, 8)));
   }
+
+  @Test
+  void aConnectedFeedLearnsOfNewNodesOfItsReceiverOnly() {
+    on(new FeedEvent.Run());
+    on(new FeedEvent.Connected());
+    hear(new Frame.Greeting(Opening.VERSION, RECEIVER));
+    on(new FeedEvent.Claimed(RECEIVER, null));
+    hear(new Frame.Welcome(99, 0, false, List.of(SINK)));
+    on(new FeedEvent.Learned(RECEIVER, NAMED));
+    on(new FeedEvent.Learned(new UUID(8, 8), List.of(new HostPort("other", 1))));
+    on(new FeedEvent.Lost("cut"));
+    tickUntilConnect();
+    on(new FeedEvent.Lost("refused"));
+    assertThat(tickUntilConnect()).isIn(NAMED);
+  }
 }
