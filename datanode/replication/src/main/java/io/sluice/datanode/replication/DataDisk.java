@@ -31,6 +31,10 @@ final class DataDisk {
     reserve.adjust();
   }
 
+  Path root() {
+    return root;
+  }
+
   ReplicaFolders folders() {
     return folders;
   }

@@ -30,8 +30,10 @@ final class DataDisks {
 
   /** Opens the directories. Those that fail are left out until a restart, unless all of them do. */
   void open() throws IOException {
+    var used = new UsedDirectories(disks.stream().map(DataDisk::root).toList());
     for (DataDisk disk : List.copyOf(disks)) {
       try {
+        used.requirePresent(disk.root());
         disk.open();
       } catch (IOException e) {
         if (e instanceof RegionRefusedException || disks.size() == 1) {
@@ -44,6 +46,7 @@ final class DataDisks {
         disks.remove(disk);
       }
     }
+    used.record(disks.stream().map(DataDisk::root).toList());
   }
 
   List<DataDisk> all() {

@@ -1,0 +1,46 @@
+package io.sluice.datanode.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.common.file.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DataDisksTest {
+  @TempDir Path home;
+
+  private List<String> open(String... names) throws IOException {
+    var disks = new DataDisks(Stream.of(names).map(home::resolve).toList(), 1_024);
+    try {
+      disks.open();
+      return disks.all().stream().map(disk -> home.relativize(disk.root()).toString()).toList();
+    } finally {
+      disks.close();
+    }
+  }
+
+  @Test
+  void aDirectoryThatHasDisappearedIsLeftOutUntilItIsCreated() throws IOException {
+    assertThat(open("one")).containsExactly("one");
+    assertThat(open("one", "two")).containsExactly("one", "two");
+    DurableFiles.deleteTree(home.resolve("one"));
+    assertThat(open("one", "two")).containsExactly("two");
+    assertThat(open("one", "two")).as("at the next start").containsExactly("two");
+    assertThat(home.resolve("one")).doesNotExist();
+    Files.createDirectory(home.resolve("one"));
+    assertThat(open("one", "two")).containsExactly("one", "two");
+  }
+
+  @Test
+  void aRetiredDirectoryIsForgotten() throws IOException {
+    open("one", "two");
+    open("one");
+    DurableFiles.deleteTree(home.resolve("two"));
+    assertThat(open("one", "two")).containsExactly("one", "two");
+  }
+}
