@@ -12,8 +12,10 @@ import io.sluice.confignode.core.region.ReplicaSeen;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -34,6 +36,9 @@ record BalanceReport(
   private static final long USUAL_BYTES_PER_SECOND = 100_000_000;
 
   private static final long STEP_SECONDS = 3;
+
+  /** What a replica reports while its copy proceeds. */
+  private static final Pattern COPY_PROGRESS = Pattern.compile("copying|it is installing a copy");
 
   List<BalanceRow> rows(boolean enabled) {
     BalancePlan plan = BalancePlan.of(image, survey.load(), enabled);
@@ -80,13 +85,15 @@ record BalanceReport(
                 "DataNode "
                     + step.to()
                     + " does not answer. Start it, or run CANCEL ALL MIGRATIONS.")
-            : copy.isPresent() ? copy.filter(text -> !text.startsWith("copying")) : trouble;
+            : copy.isPresent()
+                ? copy.filter(text -> !COPY_PROGRESS.matcher(text).lookingAt())
+                : trouble;
     return row(
             step,
             obstacle.isPresent() ? "Waiting" : "Running",
             copied,
             observed > 0 ? Math.min(observed, rate()) : rate())
-        .setMessage(obstacle.or(() -> copy).orElse(null));
+        .setMessage(obstacle.orElse(null));
   }
 
   private static BalanceRow row(
@@ -105,6 +112,7 @@ record BalanceReport(
   private BalanceRow summary(List<BalanceRow> steps, BalancePlan plan, boolean enabled) {
     String status = "Even";
     String message = plan.obstacle();
+    Optional<String> shortage = BalancePlan.shortage(image, this::serving);
     if (image.featureLevel() < Feature.BALANCING.level()) {
       status = "Off";
       message = "The balancer starts when all nodes have been upgraded.";
@@ -116,6 +124,10 @@ record BalanceReport(
           steps.stream().anyMatch(step -> step.getStatus().equals("Waiting"))
               ? "Waiting"
               : "Balancing";
+    } else if (shortage.isPresent()) {
+      status = "Degraded";
+      message =
+          message.isEmpty() || image.balance().resizing().isEmpty() ? shortage.get() : message;
     } else if (!enabled) {
       status = "Off";
       message = Parameters.BALANCER_ENABLED.key() + " is false.";
@@ -127,5 +139,12 @@ record BalanceReport(
         .setCopiedBytes(steps.stream().mapToLong(BalanceRow::getCopiedBytes).sum())
         .setSecondsLeft(steps.stream().mapToLong(BalanceRow::getSecondsLeft).sum())
         .setMessage(message.isEmpty() ? null : message);
+  }
+
+  private Set<Integer> serving(Region log) {
+    return health.replicas(log).stream()
+        .filter(replica -> replica.running() && replica.message() == null)
+        .map(ReplicaSeen::dataNode)
+        .collect(Collectors.toSet());
   }
 }

@@ -273,9 +273,11 @@ final class RegionChanges {
     }
   }
 
-  /** Returns why the change of a log waits. */
+  /** Returns why the change of a log waits. A trouble from before the change is no reason. */
   Optional<String> trouble(int logId) {
-    return Optional.ofNullable(troubles.get(logId));
+    RegionChange change = image.get().databases().changes().get(logId);
+    return Optional.ofNullable(troubles.get(logId))
+        .filter(why -> change != null && why.startsWith(change.text()));
   }
 
   /** Regions that cannot be moved or settled now. */

@@ -1,7 +1,9 @@
 package io.sluice.confignode.core.balance;
 
 import io.sluice.confignode.core.metadata.ClusterImage;
+import io.sluice.confignode.core.metadata.DatabasesImage;
 import io.sluice.confignode.core.metadata.LogSplit;
+import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.core.metadata.RegionChange;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,6 +14,8 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * The steps that bring a cluster into balance. A plan is derived from the metadata and the reported
@@ -40,7 +44,37 @@ public record BalancePlan(List<BalanceStep> underWay, List<BalanceStep> planned,
           resize(layout, data)
               || (evenOut && (halveForDisks(layout, data) || data.step() || leads.step()));
     }
-    return new BalancePlan(layout.underWay, layout.planned, more ? "" : obstacle(layout, data));
+    return new BalancePlan(
+        layout.underWay, layout.planned, more ? "" : obstacle(layout, data, evenOut));
+  }
+
+  /**
+   * Returns why some data has fewer working replicas than its database asks for.
+   *
+   * @param serving the DataNodes on which a log's replica works
+   */
+  public static Optional<String> shortage(
+      ClusterImage image, Function<Region, Set<Integer>> serving) {
+    DatabasesImage databases = image.databases();
+    for (Region log : databases.logs()) {
+      Set<Integer> missing = new TreeSet<>(log.replicas());
+      missing.removeAll(serving.apply(log));
+      if (!missing.isEmpty()) {
+        return Optional.of(
+            "Replicas on DataNodes " + missing + " are not running. See SHOW REGIONS.");
+      }
+    }
+    return databases.databases().values().stream()
+        .filter(
+            database ->
+                database.regionIds().stream()
+                    .map(databases.regions()::get)
+                    .anyMatch(region -> region.replicas().size() < database.replicationFactor()))
+        .findFirst()
+        .map(
+            database ->
+                "%1$s has too few replicas. To add them, run ALTER DATABASE %1$s WITH DATA_REPLICATION_FACTOR=%2$d."
+                    .formatted(database.name(), database.replicationFactor()));
   }
 
   private static List<Layout.Part> toResize(Layout.Log log) {
@@ -101,14 +135,15 @@ public record BalancePlan(List<BalanceStep> underWay, List<BalanceStep> planned,
     return false;
   }
 
-  private static String obstacle(Layout layout, Evening data) {
+  private static String obstacle(Layout layout, Evening data, boolean evenOut) {
     if (layout.logs.stream().anyMatch(log -> !toResize(log).isEmpty())) {
       return "The replication factor of some regions cannot be reached, because too few DataNodes are running or have room, or because a region has failed.";
     }
     Map<Integer, Long> loads = data.loads();
     LongSummaryStatistics all =
         loads.values().stream().mapToLong(Long::longValue).summaryStatistics();
-    if (loads.isEmpty()
+    if (!evenOut
+        || loads.isEmpty()
         || all.getMax() - all.getMin()
             <= Math.max(2 * Evening.TOLERANCE * all.getAverage(), Layout.REGION_BYTES_MIN)) {
       return "";

@@ -13,6 +13,7 @@ import io.sluice.confignode.core.metadata.RegionChange;
 import io.sluice.confignode.core.region.SplitSteps;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -218,5 +219,25 @@ class BalancePlanTest {
     cluster.complete();
 
     assertThat(cluster.regionOf("root.b").replicas()).hasSize(3);
+  }
+
+  @Test
+  void aDeadReplicaAndACancelledFactorAreShortages() {
+    standaloneWith(1, GB);
+    cluster.addNodes(1);
+    assertThat(BalancePlan.shortage(cluster.image, log -> Set.of(1))).isEmpty();
+    assertThat(BalancePlan.shortage(cluster.image, log -> Set.of(2)))
+        .contains("Replicas on DataNodes [1] are not running. See SHOW REGIONS.");
+    cluster.decide(new BalanceCommand.SetReplicationFactor(cluster.databases(), 2));
+    cluster.decide(new BalanceCommand.CancelMigrations());
+    assertThat(BalancePlan.shortage(cluster.image, log -> Set.of(1, 2)).orElseThrow())
+        .contains("ALTER DATABASE root.e0 WITH DATA_REPLICATION_FACTOR=2");
+  }
+
+  @Test
+  void aBalancerThatIsOffBlamesNothingForAnUnevenCluster() {
+    standaloneWith(4, GB);
+    cluster.addNodes(1);
+    assertThat(cluster.plan(false).obstacle()).isEmpty();
   }
 }

@@ -7,7 +7,7 @@ import { Table } from "../ui/table.js";
 /** @typedef {import("../app/api.js").Row} Row */
 
 /** @type {Record<string, import("../ui/controls.js").Tone>} */
-const TONES = { Even: "ok", Running: "ok", Balancing: "ok", Waiting: "warn", Uneven: "warn" };
+const TONES = { Even: "ok", Waiting: "warn", Uneven: "warn", Degraded: "warn" };
 
 /** @type {Record<string, (row: Row) => string>} */
 const STEPS = {
@@ -36,7 +36,7 @@ function timeToGo(row) {
 const COLUMNS = [
   { title: "Step", style: "name", cell: (row) => STEPS[row.Action ?? ""]?.(row) ?? row.Action },
   { title: "Status", cell: (row) => badge(TONES[row.Status ?? ""] ?? "info", row.Status ?? "") },
-  { title: "Regions", style: "wrap", cell: (row) => row.Regions },
+  { title: "Regions", style: "wrap half", cell: (row) => row.Regions },
   { title: "Copied", style: "number", cell: progress },
   { title: "Time to go", style: "number", cell: timeToGo },
   { title: "Note", style: "wrap", cell: (row) => row.Message },

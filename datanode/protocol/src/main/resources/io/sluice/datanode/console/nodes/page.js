@@ -72,7 +72,7 @@ const REPLICA_COLUMNS = [
 /** @type {import("../app/route.js").Page} */
 export function nodesPage(_parameters, signal) {
   const above = h("div", { class: "stack" });
-  const below = h("div", { class: "optional" });
+  const below = h("div", { class: "stack optional" });
   const charts = historyCharts(null, METRICS, signal);
   const rowAttributes = (/** @type {Member} */ { tone }) => ({ class: tone });
   const nodeTable = new Table({
