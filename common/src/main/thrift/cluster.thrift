@@ -635,6 +635,8 @@ struct RegisterConfigNodeResp {
   2: optional string clusterId
   3: optional i32 nodeId
   4: optional list<ConfigNodeLocation> configNodes
+  /** The values of SET CONFIGURATION that a new node takes over. Absent before 0.4.0. */
+  5: optional map<string, string> settings
 }
 
 /** The highest versions that a DataNode has ever received. */
@@ -665,6 +667,8 @@ struct RegisterDataNodeResp {
   5: optional PipeTable pipes
   /** UUIDs of the shared logs that the node has created and must therefore have on disk. Absent before 0.3.0. */
   6: optional list<string> sharedLogs
+  /** The values of SET CONFIGURATION that a new node takes over. Absent before 0.4.0. */
+  7: optional map<string, string> settings
 }
 
 struct NodeState {

@@ -6,6 +6,7 @@ import io.sluice.common.credential.Verifier;
 import io.sluice.common.net.InternalServer;
 import io.sluice.common.node.NodeConfiguration;
 import io.sluice.common.rpc.ConfigNodeService;
+import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.Backoff;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
@@ -208,7 +209,10 @@ public final class ConfigNode implements AutoCloseable {
               null,
               processId,
               options.tuning().joinTimeoutMs());
+      configuration.inherit(joined.settings());
       return new NodeIdentity(joined.clusterId(), options.clusterName(), joined.nodeId(), raftPort);
+    } catch (StatusException e) {
+      throw new IOException(e.getMessage(), e);
     }
   }
 

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.apache.thrift.TException;
 import org.slf4j.Logger;
@@ -38,7 +39,7 @@ final class Joining implements AutoCloseable {
     this.clock = clock;
   }
 
-  record Joined(UUID clusterId, int nodeId) {}
+  record Joined(UUID clusterId, int nodeId, Map<String, String> settings) {}
 
   /**
    * Asks {@code nodes} and those they point to until one that leads answers.
@@ -74,7 +75,8 @@ final class Joining implements AutoCloseable {
               clients.callIdempotent(node, client -> client.registerConfigNode(request));
           int code = answer.getStatus().getCode();
           if (code == StatusCode.SUCCESS) {
-            return new Joined(UUID.fromString(answer.getClusterId()), answer.getNodeId());
+            return new Joined(
+                UUID.fromString(answer.getClusterId()), answer.getNodeId(), answer.getSettings());
           } else if (code == StatusCode.ILLEGAL_PARAMETER) {
             throw new RegistrationRefusedException(answer.getStatus().getMessage());
           } else if (answer.getStatus().isSetLeader()) {

@@ -66,6 +66,11 @@ public final class ClientTlsParameters {
               + " is rejected even if sync_certificate_white_list matches it. A change also"
               + " applies to connected senders.");
 
+  /** The parameters that depend on the files of one node. */
+  public static final List<Parameter<?>> IDENTITY =
+      List.of(
+          KEY_STORE_PATH, KEY_STORE_PASSWORD, TRUST_STORE_PATH, TRUST_STORE_PASSWORD, CLIENT_TLS);
+
   static final List<Parameter<?>> ALL =
       List.of(
           KEY_STORE_PATH,

@@ -7,8 +7,10 @@ import io.sluice.common.config.Settings;
 import io.sluice.common.rpc.SetConfigurationReq;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** A node's configuration as LOAD CONFIGURATION and SHOW VARIABLES see it. Thread-safe. */
@@ -32,6 +34,27 @@ public interface NodeConfiguration {
    */
   default void set(SetConfigurationReq request) throws StatusException {
     throw new StatusException(StatusCode.UNSUPPORTED, "this node has no configuration files");
+  }
+
+  /** Returns the values of SET CONFIGURATION that a new node takes over from this one. */
+  default Map<String, String> inheritable() throws IOException {
+    return Map.of();
+  }
+
+  /** Stores and applies the values that this node has received when it joined; null for none. */
+  default void inherit(Map<String, String> values) throws StatusException {
+    if (values == null || values.isEmpty()) {
+      return;
+    }
+    try {
+      set(new SetConfigurationReq(values, Set.of()));
+    } catch (StatusException e) {
+      throw new StatusException(
+          e.code(),
+          "This node cannot use the values that SET CONFIGURATION has set in the cluster: "
+              + e.getMessage(),
+          e);
+    }
   }
 
   /** Returns warnings about the files as they were last read, such as lines without effect. */
@@ -65,6 +88,11 @@ public interface NodeConfiguration {
         } catch (Reconfiguration.SettingsRefusedException e) {
           throw new StatusException(StatusCode.ILLEGAL_PARAMETER, e.getMessage(), e);
         }
+      }
+
+      @Override
+      public Map<String, String> inheritable() throws IOException {
+        return files.inheritable();
       }
 
       @Override

@@ -1,5 +1,6 @@
 package io.sluice.common.node;
 
+import io.sluice.common.config.ClientTlsParameters;
 import io.sluice.common.config.ConfigurationChange;
 import io.sluice.common.config.Parameter;
 import io.sluice.common.config.Parameters;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -175,5 +177,19 @@ public final class Reconfiguration {
     takeRestart.forEach(LOG::warn);
     running = running.reloadedFrom(fresh);
     return takeRestart;
+  }
+
+  /** Returns the stored values that a new node takes over. Its certificates are its own. */
+  public synchronized Map<String, String> inheritable() throws IOException {
+    Map<String, String> values = new TreeMap<>();
+    stored
+        .read()
+        .forEach(
+            (parameter, value) -> {
+              if (!ClientTlsParameters.IDENTITY.contains(parameter)) {
+                values.put(parameter.key(), value);
+              }
+            });
+    return values;
   }
 }

@@ -121,12 +121,15 @@ public final class ConfigNodeHandler extends PlacementCalls {
   @Override
   public RegisterConfigNodeResp registerConfigNode(RegisterConfigNodeReq req) {
     return leading.answer(
-        leader -> registration.configNode(leader, req), RegisterConfigNodeResp::new);
+        leader -> registration.configNode(leader, req).setSettings(own.inheritable()),
+        RegisterConfigNodeResp::new);
   }
 
   @Override
   public RegisterDataNodeResp registerDataNode(RegisterDataNodeReq req) {
-    return leading.answer(leader -> registration.dataNode(leader, req), RegisterDataNodeResp::new);
+    return leading.answer(
+        leader -> registration.dataNode(leader, req).setSettings(own.inheritable()),
+        RegisterDataNodeResp::new);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.sluice.datanode;
 
 import io.sluice.common.config.Parameters;
+import io.sluice.common.node.NodeConfiguration;
 import io.sluice.common.node.NodeFault;
 import io.sluice.common.node.SeenConfigNodes;
 import io.sluice.common.rpc.ConfigNodeLocation;
@@ -47,7 +48,9 @@ final class ClusterServices {
     ClusterMembership membership =
         new ClusterMembership(node.options.membership(processId), configNode);
     StoredPipeTable storedPipes = new StoredPipeTable(node.settings.folder(Parameters.DN_SYNC_DIR));
-    joined = membership.join(storedPipes.highestVersion());
+    joined =
+        membership.join(storedPipes.highestVersion(), NodeConfiguration.of(node.reconfiguration));
+    node.useRunningSettings();
     storedPipes.update(joined.pipes());
     identity =
         resources.add(

@@ -21,9 +21,11 @@ final class NodeEnvironment {
   private static final Logger LOG = LoggerFactory.getLogger(NodeEnvironment.class);
 
   final MonotonicClock clock = MonotonicClock.SYSTEM;
-  final Settings settings;
   final Reconfiguration reconfiguration;
-  final NodeOptions options;
+
+  // Replaced once by the starting thread, in useRunningSettings.
+  Settings settings;
+  NodeOptions options;
 
   /** Secures connections to the other nodes of the cluster. */
   final NodeTls tls;
@@ -62,6 +64,12 @@ final class NodeEnvironment {
                 settings.get(Parameters.DN_METRICS_PORT)));
     clusterCertificates.countDownIn(metrics.registry());
     checks = resources.addLane("node-checks");
+  }
+
+  /** Lets the later stages see the values that a new node has inherited when it registered. */
+  void useRunningSettings() {
+    settings = reconfiguration.running();
+    options = new NodeOptions(settings);
   }
 
   private static void warnIfReduced(ConnectionLimits connections) {

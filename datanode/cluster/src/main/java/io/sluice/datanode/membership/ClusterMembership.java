@@ -3,6 +3,7 @@ package io.sluice.datanode.membership;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.file.FileTrouble;
+import io.sluice.common.node.NodeConfiguration;
 import io.sluice.common.node.PrecisionCheck;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.DataNodeLocation;
@@ -77,12 +78,13 @@ public final class ClusterMembership {
    * Registers, trying until a ConfigNode answers, and remembers the answer in the data folder.
    *
    * @param storedPipeTableVersion the highest version in this node's copy of the pipe table
+   * @param configuration takes over the cluster's values if this node is new
    * @throws StatusException when the cluster refuses this node or its folder: one line that says
    *     what to do
    * @throws IOException when the data folder cannot be read or written
    * @throws InterruptedException when the node is told to stop meanwhile
    */
-  public Joined join(long storedPipeTableVersion)
+  public Joined join(long storedPipeTableVersion, NodeConfiguration configuration)
       throws StatusException, IOException, InterruptedException {
     Optional<MembershipFile.Membership> known = file.read();
     RegisterDataNodeResp answer =
@@ -99,6 +101,7 @@ public final class ClusterMembership {
       throw otherCluster(known.get(), now);
     }
     if (known.isEmpty()) {
+      configuration.inherit(answer.getSettings());
       file.write(now);
     }
     LOG.info("DataNode {} of cluster {}", now.nodeId(), now.clusterId());

@@ -3,6 +3,7 @@ package io.sluice.datanode.loopback;
 import io.sluice.common.Patience;
 import io.sluice.common.net.InternalServer;
 import io.sluice.common.net.NodeTls;
+import io.sluice.common.node.NodeConfiguration;
 import io.sluice.common.node.SeenConfigNodes;
 import io.sluice.common.rpc.DataNodeService;
 import io.sluice.common.rpc.Endpoint;
@@ -160,7 +161,7 @@ public abstract class LoopbackNode {
                     PROCESS_ID,
                     20),
                 client)
-            .join(0);
+            .join(0, NodeConfiguration.NONE);
     tasks = closing(new BackgroundTasks(id, WallClock.SYSTEM));
     executor = Lane.of("loopback-node", 2, Lane.UNLIMITED);
     open.push(executor::shutdownNow);

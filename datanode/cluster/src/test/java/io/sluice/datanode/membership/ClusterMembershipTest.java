@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.sluice.common.Patience;
 import io.sluice.common.net.InternalServer;
 import io.sluice.common.net.NodeTls;
+import io.sluice.common.node.NodeConfiguration;
 import io.sluice.common.node.SeenConfigNodes;
 import io.sluice.common.rpc.ConfigNodeService;
 import io.sluice.common.rpc.Endpoint;
@@ -72,7 +73,7 @@ class ClusterMembershipTest {
                   port * 7L,
                   20),
               client)
-          .join(0);
+          .join(0, NodeConfiguration.NONE);
     }
   }
 
