@@ -182,7 +182,15 @@ class LargestRequestsIT {
   @AfterEach
   void readAndDelete() throws Exception {
     try (Sql sql = Sql.at(node)) {
-      sql.run("FLUSH");
+      // On a busy machine, a large flush outlasts the statement's time limit and continues.
+      await()
+          .atMost(ANSWER_WITHIN)
+          .pollInSameThread()
+          .ignoreExceptionsMatching(
+              e ->
+                  e instanceof StatementExecutionException refused
+                      && refused.getStatusCode() == 606)
+          .untilAsserted(() -> sql.run("FLUSH"));
       try {
         sql.table("SELECT ** FROM root.big LIMIT 1 SLIMIT 1");
       } catch (StatementExecutionException e) {
