@@ -25,6 +25,11 @@ import org.slf4j.LoggerFactory;
 final class MemberKeeper {
   private static final Logger LOG = LoggerFactory.getLogger(MemberKeeper.class);
 
+  /**
+   * The attempt after this time ends a {@link StalledJoin}, while the new node is still waiting.
+   */
+  private static final long JOIN_MS_MAX = 10_000;
+
   private final MetadataGroup group;
   private final int self;
   private final IntPredicate compatible;
@@ -86,7 +91,7 @@ final class MemberKeeper {
       // A node that cannot read the log would count for the quorum without ever voting.
       if (!members.containsKey(node.id()) && compatible.test(node.id())) {
         wanted.put(node.id(), node.raft());
-        group.members().change(wanted, changeTimeoutMs);
+        group.members().change(wanted, Math.min(changeTimeoutMs, JOIN_MS_MAX));
         LOG.info("ConfigNode {} at {} is a member", node.id(), node.raft());
         return;
       }

@@ -84,8 +84,8 @@ public final class MetadataGroup implements AutoCloseable {
             .setId(MetadataMembers.peerId(nodeId))
             .setAddress(options.host() + ":" + options.port())
             .build();
-    this.members = new MetadataMembers(this::server, groupId, self.getId());
     this.proposals = new MetadataProposals(this::server, groupId, self.getId());
+    this.members = new MetadataMembers(this::server, groupId, self.getId(), proposals);
     this.transport = new RaftTransport(this::address, options.tls());
 
     this.member = newMember();

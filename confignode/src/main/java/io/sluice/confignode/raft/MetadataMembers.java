@@ -2,6 +2,7 @@ package io.sluice.confignode.raft;
 
 import io.sluice.common.config.HostPort;
 import io.sluice.common.raft.LeadershipTransfer;
+import io.sluice.common.raft.StalledJoin;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -39,11 +40,17 @@ public final class MetadataMembers {
   private final Supplier<RaftServer> server;
   private final RaftGroupId groupId;
   private final RaftPeerId self;
+  private final MetadataProposals proposals;
   private final ClientId clientId = ClientId.randomId();
   private final AtomicLong callIds = new AtomicLong();
 
   /** {@code server}: the one that runs now; another after a failure. */
-  MetadataMembers(Supplier<RaftServer> server, RaftGroupId groupId, RaftPeerId self) {
+  MetadataMembers(
+      Supplier<RaftServer> server,
+      RaftGroupId groupId,
+      RaftPeerId self,
+      MetadataProposals proposals) {
+    this.proposals = proposals;
     this.server = server;
     this.groupId = groupId;
     this.self = self;
@@ -118,10 +125,17 @@ public final class MetadataMembers {
     }
     var request =
         new SetConfigurationRequest(clientId, self, groupId, callIds.incrementAndGet(), peers);
-    await(
-        server.get().setConfigurationAsync(request),
-        timeoutMs,
-        "the ConfigNodes that vote did not become " + wanted);
+    try {
+      await(
+          server.get().setConfigurationAsync(request),
+          timeoutMs,
+          "the ConfigNodes that vote did not become " + wanted);
+    } catch (IOException e) {
+      if (StalledJoin.isPossible(e)) {
+        proposals.appendNothing();
+      }
+      throw e;
+    }
   }
 
   /**

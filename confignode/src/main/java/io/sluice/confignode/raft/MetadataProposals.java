@@ -2,6 +2,7 @@ package io.sluice.confignode.raft;
 
 import io.sluice.confignode.format.Proposal;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -98,6 +99,11 @@ final class MetadataProposals {
                 LOG.debug("proposal {} was answered {}", proposal.id(), reply);
               }
             });
+  }
+
+  /** Appends an entry that every member skips, because it names no term. Does not wait. */
+  void appendNothing() throws IOException {
+    submit(new Proposal(UUID.randomUUID(), -1, -1, List.of()), new CompletableFuture<>());
   }
 
   /**

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.common.config.HostPort;
 import io.sluice.common.net.NodeTls;
+import io.sluice.common.raft.StalledFollower;
 import io.sluice.common.raft.log.CorruptLogException;
 import io.sluice.common.raft.log.Segment;
 import io.sluice.common.time.WallClock;
@@ -16,9 +18,12 @@ import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,16 +48,30 @@ class MetadataGroupTest {
         }
       };
 
-  private MetadataGroup started() throws IOException {
-    int port;
+  private static HostPort freeAddress() throws IOException {
     try (ServerSocket free = new ServerSocket(0)) {
-      port = free.getLocalPort();
+      return new HostPort("127.0.0.1", free.getLocalPort());
     }
+  }
+
+  private MetadataGroup member(int id, String directory, HostPort address) throws IOException {
     RaftOptions options =
         new RaftOptions(
-            folder.resolve("raft"), "127.0.0.1", port, 300, 600, 1_000, 1 << 20, NodeTls.OFF);
-    MetadataGroup group = new MetadataGroup(options, CLUSTER, 0, true, NOBODY);
+            folder.resolve(directory),
+            address.host(),
+            address.port(),
+            300,
+            600,
+            1_000,
+            1 << 20,
+            NodeTls.OFF);
+    MetadataGroup group = new MetadataGroup(options, CLUSTER, id, id == 0, NOBODY);
     group.start();
+    return group;
+  }
+
+  private MetadataGroup started() throws IOException {
+    MetadataGroup group = member(0, "raft", freeAddress());
     await().until(() -> group.leadingTerm().isPresent());
     return group;
   }
@@ -156,6 +175,35 @@ class MetadataGroupTest {
     Files.write(log, torn);
     try (MetadataGroup again = started()) {
       assertThat(again.image().pipes().sinks()).containsOnlyKeys("a");
+    }
+  }
+
+  @Test
+  void aNodeThatAlreadyHasTheWholeLogBecomesAMember() throws Exception {
+    HostPort address = freeAddress();
+    try (MetadataGroup leader = started();
+        MetadataGroup other = member(1, "other", address)) {
+      Map<Integer, HostPort> both = Map.of(0, leader.members().voting().get(0), 1, address);
+      leader.proposals().propose(sink("a", leader.leadingTerm().getAsLong(), 0), 30_000);
+      // The first attempt times out, but its entries arrive.
+      CountDownLatch resumed = StalledFollower.begin("confignode-1");
+      try {
+        assertThatThrownBy(() -> leader.members().change(both, 30_000))
+            .isInstanceOf(IOException.class);
+      } finally {
+        resumed.countDown();
+      }
+      await().until(() -> other.image().revision() == 1);
+
+      await()
+          .atMost(Duration.ofSeconds(60))
+          .ignoreExceptions()
+          .until(
+              () -> {
+                leader.members().change(both, 1_000);
+                return other.members().votes();
+              });
+      assertThat(leader.image().revision()).isEqualTo(1);
     }
   }
 }

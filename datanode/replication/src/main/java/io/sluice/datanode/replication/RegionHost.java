@@ -1,6 +1,7 @@
 package io.sluice.datanode.replication;
 
 import io.sluice.common.feature.ClusterFeatures;
+import io.sluice.common.raft.StalledJoin;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.RateLimiter;
@@ -403,7 +404,14 @@ public final class RegionHost implements LocalRegions, AutoCloseable {
   public void changeMembers(UUID id, List<RegionMember> members) throws StatusException {
     ReplicatedLog log = led(id);
     log.checkRemoval(members);
-    new MemberChange(id, log.group(), options.nodeId(), peers).to(members);
+    try {
+      new MemberChange(id, log.group(), options.nodeId(), peers).to(members);
+    } catch (StatusException e) {
+      if (StalledJoin.isPossible(e)) {
+        log.appendNothing();
+      }
+      throw e;
+    }
   }
 
   @Override

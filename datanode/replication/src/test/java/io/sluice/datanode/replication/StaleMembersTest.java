@@ -4,18 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.common.raft.StalledFollower;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.replication.hosts.DirectPeers;
 import io.sluice.datanode.replication.hosts.HostCluster;
 import io.sluice.datanode.replication.hosts.HostNode;
 import io.sluice.datanode.replication.hosts.RegionGroups;
+import io.sluice.datanode.replication.raft.RaftGroup;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
@@ -77,5 +85,51 @@ class StaleMembersTest {
           .ignoreExceptions()
           .untilAsserted(() -> cluster.node(1).host.changeMembers(id, groups.members(1, 2)));
     }
+  }
+
+  @Test
+  void aNodeThatAlreadyHasTheWholeLogBecomesAMember(@TempDir Path folder) throws Exception {
+    try (var cluster =
+        new HostCluster(folder, new HostNode.Setup(HostNode.small(64 << 20), new DirectPeers()))) {
+      RegionGroups groups = new RegionGroups(cluster);
+      RegionHost leader = cluster.startNode(1).host;
+      cluster.startNode(2);
+
+      groups.create(id, 1);
+      groups.awaitLeader(id);
+      cluster.node(2).host.join(id, "root.x");
+      // The first attempt times out, but its entries arrive.
+      CountDownLatch resumed = StalledFollower.begin("datanode-2");
+      try {
+        assertThatExceptionOfType(StatusException.class)
+            .isThrownBy(() -> leader.changeMembers(id, groups.members(1, 2)));
+      } finally {
+        resumed.countDown();
+      }
+      await()
+          .until(
+              () ->
+                  groupAt(cluster.node(2).host).status().lastIndex()
+                      == groupAt(leader).status().lastIndex());
+
+      ExecutorService calls = Executors.newCachedThreadPool();
+      try {
+        Callable<Boolean> change =
+            () -> {
+              leader.changeMembers(id, groups.members(1, 2));
+              return true;
+            };
+        await()
+            .atMost(Duration.ofSeconds(60))
+            .ignoreExceptions()
+            .until(() -> calls.submit(change).get(1, TimeUnit.SECONDS));
+      } finally {
+        calls.shutdownNow();
+      }
+    }
+  }
+
+  private RaftGroup groupAt(RegionHost host) throws Exception {
+    return ((HostedReplicas) field(host, "replicas")).running(id).orElseThrow().group();
   }
 }

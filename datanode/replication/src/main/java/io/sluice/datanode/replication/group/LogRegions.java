@@ -29,6 +29,9 @@ interface LogRegions {
   /** This node leads the log; completes when an entry of its term is applied. */
   CompletableFuture<ApplyResult> beginTerm();
 
+  /** Appends an entry without effect. */
+  CompletableFuture<ApplyResult> appendNothing();
+
   /** Returns why regions do not serve although their log does. */
   Map<UUID, String> failed();
 

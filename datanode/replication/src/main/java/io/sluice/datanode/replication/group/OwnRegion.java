@@ -72,6 +72,11 @@ final class OwnRegion implements LogRegions {
   }
 
   @Override
+  public CompletableFuture<ApplyResult> appendNothing() {
+    return replica.appendNothing();
+  }
+
+  @Override
   public Map<UUID, String> failed() {
     return Map.of();
   }

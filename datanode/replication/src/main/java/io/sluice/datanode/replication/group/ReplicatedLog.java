@@ -368,6 +368,11 @@ public final class ReplicatedLog implements RaftGroup.Host, RegionLog, SnapshotI
         .handleAsync((reply, failure) -> failure == null && gate.isOpen(), runtime.answers());
   }
 
+  /** Appends an entry without effect. Does not wait. */
+  public void appendNothing() {
+    var unused = regions.appendNothing();
+  }
+
   CompletableFuture<Message> submit(Message message, WritePart part) {
     return answers.guard(group.submit(message, part));
   }

@@ -235,7 +235,12 @@ public final class SharedRegions implements LogRegions {
             member.replica().goLive();
           }
         });
-    return batches.beginTerm();
+    return appendNothing();
+  }
+
+  @Override
+  public CompletableFuture<ApplyResult> appendNothing() {
+    return batches.appendNothing();
   }
 
   // ---------------------------------------------------------------- applying

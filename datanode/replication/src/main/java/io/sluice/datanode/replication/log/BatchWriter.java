@@ -91,7 +91,7 @@ public final class BatchWriter {
   }
 
   /** An entry without content: once it is applied, all before its term is. */
-  public CompletableFuture<ApplyResult> beginTerm() {
+  public CompletableFuture<ApplyResult> appendNothing() {
     return log.apply(new SharedBatch(List.of()))
         .handle(
             (reply, failure) ->

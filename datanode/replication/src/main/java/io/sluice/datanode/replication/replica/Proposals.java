@@ -47,7 +47,7 @@ public final class Proposals {
       "Fail to do non-query operations because system is read-only: the disk of this region is nearly full";
 
   /** An entry without effect: no pipe has this number. */
-  private static final LogEntry BARRIER = new LogEntry.ForgetPipe(0);
+  static final LogEntry BARRIER = new LogEntry.ForgetPipe(0);
 
   private final UUID id;
   private final RegionOptions options;

@@ -216,6 +216,11 @@ public final class RegionReplica implements LocalRegion {
     return writer.append(NewLeaderEntry.withNewEpoch(termStart, shared.features().get()), null);
   }
 
+  /** Appends an entry without effect. */
+  public CompletableFuture<ApplyResult> appendNothing() {
+    return proposals.submit(Proposals.BARRIER);
+  }
+
   /** Before anybody stages a file here: what is left in the staging folder goes. */
   public void goLive() {
     try {
