@@ -44,7 +44,8 @@ record AwaitPipe(NodeName edge, NodeName cloud) implements Operation {
       List<Map<String, String>> regions =
           driver.ask(edge, client -> client.rows(SHOW + " DETAILS"));
       if (regions.stream().allMatch(AwaitPipe::nothingLeft)) {
-        if (regions.stream().allMatch(AwaitPipe::healthy) && shownAsNormal(driver)) {
+        if ((regions.stream().allMatch(AwaitPipe::healthy) && shownAsNormal(driver))
+            || warnsOnlyOfItsSelection(driver, regions)) {
           return;
         }
         releaseQuarantine(driver);
@@ -68,6 +69,14 @@ record AwaitPipe(NodeName edge, NodeName cloud) implements Operation {
 
   private static boolean healthy(Map<String, String> region) {
     return region.get("Message").equals("NORMAL") && region.get("Cause").isEmpty();
+  }
+
+  /** A selection whose series have all been deleted causes a warning that does not end. */
+  private boolean warnsOnlyOfItsSelection(Driver driver, List<Map<String, String>> regions)
+      throws ViolationException, InterruptedException {
+    return !regions.isEmpty()
+        && regions.stream().allMatch(region -> region.get("Cause").startsWith("SELECTION:"))
+        && driver.ask(edge, client -> client.rows(SHOW + " QUARANTINE")).isEmpty();
   }
 
   private boolean shownAsNormal(Driver driver) throws ViolationException, InterruptedException {
