@@ -76,24 +76,25 @@ record BalanceReport(
     }
     long copied = Math.min(step.copiedBytes(), survey.bytesOf(log, step.to()));
     long observed = 1_000 * copied / Math.max(1, nowMs - change.startedAtMs());
-    Optional<String> copy =
-        ReplicaSeen.at(health.replicas(log), step.to()).map(ReplicaSeen::message);
-    // The call that adds a replica times out again and again during a long copy.
-    Optional<String> obstacle =
-        !survey.load().nodes().containsKey(step.to())
-            ? Optional.of(
-                "DataNode "
-                    + step.to()
-                    + " does not answer. Start it, or run CANCEL ALL MIGRATIONS.")
-            : copy.isPresent()
-                ? copy.filter(text -> !COPY_PROGRESS.matcher(text).lookingAt())
-                : trouble;
+    Optional<String> obstacle = obstacleOfCopy(log, step.to(), trouble);
     return row(
             step,
             obstacle.isPresent() ? "Waiting" : "Running",
             copied,
             observed > 0 ? Math.min(observed, rate()) : rate())
         .setMessage(obstacle.orElse(null));
+  }
+
+  private Optional<String> obstacleOfCopy(Region log, int node, Optional<String> trouble) {
+    if (!survey.load().nodes().containsKey(node)) {
+      return Optional.of(
+          "DataNode " + node + " does not answer. Start it, or run CANCEL ALL MIGRATIONS.");
+    }
+    Optional<String> copy = ReplicaSeen.at(health.replicas(log), node).map(ReplicaSeen::message);
+    // The call that adds a replica times out repeatedly during a long copy.
+    return copy.isPresent()
+        ? copy.filter(text -> !COPY_PROGRESS.matcher(text).lookingAt())
+        : trouble;
   }
 
   private static BalanceRow row(

@@ -47,6 +47,20 @@ public record CallFailure(DataNodeMember node, String cause) {
         : Optional.of(new CallFailure(node, answer.getMessage()));
   }
 
+  /** A call that a DataNode answers with a status. */
+  interface Attempt {
+    Status run() throws TException;
+  }
+
+  /** Makes a call, and returns the text of its failure; empty if it has succeeded. */
+  static Optional<String> textOf(DataNodeMember node, Attempt call) {
+    try {
+      return of(node, call.run()).map(CallFailure::text);
+    } catch (TException e) {
+      return Optional.of(of(node, e).text());
+    }
+  }
+
   /** As it stands in a pipe statement's message. */
   public String text() {
     return new NodeFailure(node, cause).text();

@@ -21,7 +21,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import org.apache.thrift.TException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -143,11 +142,7 @@ final class LogSplits {
     private Optional<String> call(
         int nodeId, InternalClients.Call<DataNodeService.Client, Status> call) {
       DataNodeMember node = now.nodes().dataNodes().get(nodeId);
-      try {
-        return CallFailure.of(node, calls.operate(node, call)).map(CallFailure::text);
-      } catch (TException e) {
-        return Optional.of(CallFailure.of(node, e).text());
-      }
+      return CallFailure.textOf(node, () -> calls.operate(node, call));
     }
   }
 }

@@ -91,7 +91,7 @@ final class MemberKeeper {
       // A node that cannot read the log would count for the quorum without ever voting.
       if (!members.containsKey(node.id()) && compatible.test(node.id())) {
         wanted.put(node.id(), node.raft());
-        group.members().change(wanted, Math.min(changeTimeoutMs, JOIN_MS_MAX));
+        group.members().change(wanted, JOIN_MS_MAX);
         LOG.info("ConfigNode {} at {} is a member", node.id(), node.raft());
         return;
       }

@@ -30,7 +30,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import org.apache.thrift.TException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -256,11 +255,7 @@ final class RegionChanges {
   private Optional<String> call(
       ClusterImage now, int nodeId, InternalClients.Call<DataNodeService.Client, Status> call) {
     DataNodeMember node = now.nodes().dataNodes().get(nodeId);
-    try {
-      return CallFailure.of(node, calls.change(node, call)).map(CallFailure::text);
-    } catch (TException e) {
-      return Optional.of(CallFailure.of(node, e).text());
-    }
+    return CallFailure.textOf(node, () -> calls.change(node, call));
   }
 
   /** Once for each cause, not with every try. */

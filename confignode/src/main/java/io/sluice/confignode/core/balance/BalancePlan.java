@@ -21,7 +21,7 @@ import java.util.function.Function;
  * The steps that bring a cluster into balance. A plan is derived from the metadata and the reported
  * sizes alone, so it is simply made again whenever a step has ended.
  *
- * @param underWay the changes and splits that are recorded, whoever has ordered them
+ * @param underWay the changes and splits in progress, including those of an operator
  * @param planned the steps after them, at most {@link #STEPS_MAX}
  * @param obstacle why the cluster will still be uneven afterwards; empty if it will not
  */

@@ -117,7 +117,7 @@ final class Layout {
                   parts));
       log.impaired = load.impairedLogs().contains(recorded.uuid());
       Optional.ofNullable(image.databases().changes().get(log.id))
-          .ifPresent(change -> complete(log, change));
+          .ifPresent(change -> move(log, change.from(), change.to()));
       Optional.ofNullable(image.balance().splits().get(log.id))
           .ifPresent(split -> complete(log, split));
     }
@@ -129,10 +129,6 @@ final class Layout {
     return region.live() && image.balance().resizing().containsKey(region.database())
         ? image.databases().databases().get(region.database()).replicationFactor()
         : 0;
-  }
-
-  private void complete(Log log, RegionChange change) {
-    move(log, change.from(), change.to());
   }
 
   private void complete(Log log, LogSplit split) {

@@ -16,14 +16,15 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -148,15 +149,18 @@ final class HostedReplicas {
     regions()
         .forEach(region -> regionBytes.merge(region.id(), region.figures().fileBytes(), Math::max));
     Map<UUID, Long> logBytes = new HashMap<>();
-    running().forEach(log -> logBytes.put(log.id(), log.fileBytes()));
+    Set<UUID> impaired = new HashSet<>();
+    for (ReplicatedLog log : running()) {
+      logBytes.put(log.id(), log.fileBytes());
+      if (!log.impairedRegions().isEmpty()) {
+        impaired.add(log.id());
+      }
+    }
     List<DiskPlan.Space> spaces = disks.all().stream().map(DataDisk::space).toList();
     return new NodeLoad(
         regionBytes,
         logBytes,
-        running().stream()
-            .filter(log -> !log.impairedRegions().isEmpty())
-            .map(ReplicatedLog::id)
-            .collect(Collectors.toSet()),
+        impaired,
         disks.all().stream().mapToLong(disks::roomBytes).max().orElse(0),
         spaces.stream()
             .filter(space -> space.totalBytes() > 0)
