@@ -15,17 +15,21 @@ final class ReleasedData {
   /** Starts a standalone node of this build on the data in an archive among the resources. */
   static LocalNode start(TestClusters clusters, String resource) throws Exception {
     LocalNode node = clusters.named("defaultCluster").addStandalone();
-    Path archive = clusters.folder().resolve(resource);
+    unpack(resource, node);
+    node.start();
+    return node;
+  }
+
+  /** Extracts an archive among the resources into the home directory of a node. */
+  static void unpack(String resource, LocalNode node) throws Exception {
+    Path archive = Files.createDirectories(node.home()).resolve(resource);
     try (InputStream in = ReleasedData.class.getResourceAsStream(resource)) {
       Files.copy(in, archive);
     }
-    Files.createDirectories(node.home());
     Process tar =
         new ProcessBuilder("tar", "xzf", archive.toString(), "-C", node.home().toString())
             .inheritIO()
             .start();
     assertThat(tar.waitFor()).isZero();
-    node.start();
-    return node;
   }
 }

@@ -132,6 +132,16 @@ class SinkMetersTest {
   }
 
   @Test
+  void theCountThatVersion040StoredIsKept() throws IOException {
+    Files.writeString(
+        folder.resolve("budgets"), "version=1\ncloud 2026-12-29 20338 20338 0\ncrc32c=75340dea\n");
+    wallMs = ms("2026-12-30T12:00+01:00");
+    restart();
+    assertThat(meters.of("cloud").state(policy("1kB/month")))
+        .contains(new BudgetState(20_338, 1_000, ms("2027-01-01T00:00+01:00")));
+  }
+
+  @Test
   void aCorruptFileIsReplaced() throws IOException {
     count(5_000_000);
     Path file = folder.resolve("budgets");
