@@ -74,21 +74,29 @@
     <argLine/>
     <!-- Test classes at once, each in a JVM of its own. -->
     <ut.forks>2</ut.forks>
-    <!-- The same for classes tagged "slow". Modules whose tests mostly wait for timeouts raise it. -->
+    <!-- The same for tagged classes. Modules whose tests mostly wait for timeouts raise it. -->
     <slow.forks>2</slow.forks>
     <!-- For JVMs that live for a minute, nodes included: start cheaply, and compile only what is hot. -->
     <short.jvm>-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:-UsePerfData -XX:Tier0InvokeNotifyFreqLog=7 -XX:Tier3InvocationThreshold=500 -XX:Tier3MinInvocationThreshold=250 -XX:Tier3CompileThreshold=3000</short.jvm>
     <!-- The optimizing compiler (tier 4) repays its work only in modules whose tests compute for a long time. -->
     <ut.compiler.tier>1</ut.compiler.tier>
-    <!-- Classes tagged "slow" run in the integration-test phase, so that `mvn test` stays short. -->
-    <ut.excludedGroups>slow</ut.excludedGroups>
+    <!-- Tagged classes run in the integration-test phase, so that `mvn test` stays short. -->
+    <ut.excludedGroups>any()</ut.excludedGroups>
+    <!-- JUnit tag expressions that select among the tagged *Test and the *IT classes. See docs/testing.md. -->
+    <slow.groups>essential</slow.groups>
+    <it.groups>${slow.groups}</it.groups>
+    <it.excludedGroups>containers,containers-long,long</it.excludedGroups>
+    <!-- Whether the simulations run all their seeds. -->
+    <sluice.full>false</sluice.full>
+    <!-- What a test prints or logs goes to target/*-reports/CLASS-output.txt. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <slow.skip>${skipITs}</slow.skip>
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
     <!-- Lint categories that only newer compilers know and that are turned off: see the jdk-* profiles. -->
     <lint.newer/>
     <jvm.extra/>
-    <!-- Kinds of statement that KilledAtEveryStepIT kills at each milestone of; -Pkill takes all. -->
+    <!-- Kinds of statement that KilledAtEveryStepIT kills at each milestone of; -Pkill and -Pfull take all. -->
     <kills.each>2</kills.each>
   </properties>
 
@@ -210,6 +218,7 @@
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <sluice.root>${maven.multiModuleProjectDirectory}</sluice.root>
+              <sluice.full>${sluice.full}</sluice.full>
               <!-- A test that stands still fails, with a dump of all threads. -->
               <junit.jupiter.execution.timeout.default>10 m</junit.jupiter.execution.timeout.default>
               <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
@@ -224,7 +233,7 @@
               <id>slow-tests</id>
               <phase>integration-test</phase>
               <goals><goal>test</goal></goals>
-              <configuration><groups>slow</groups><forkCount>${slow.forks}</forkCount><skip>${slow.skip}</skip></configuration>
+              <configuration><groups>${slow.groups}</groups><forkCount>${slow.forks}</forkCount><skip>${slow.skip}</skip></configuration>
             </execution>
           </executions>
         </plugin>
@@ -288,11 +297,52 @@
         </plugins>
       </build>
     </profile>
+    <!-- -Dit.test=NAME runs that class, whether or not it is essential. -->
+    <profile>
+      <id>named-process-tests</id>
+      <activation><property><name>it.test</name></property></activation>
+      <properties><it.groups/><it.excludedGroups/></properties>
+    </profile>
+    <!-- Every test, at its full size. -->
+    <profile>
+      <id>full</id>
+      <properties>
+        <slow.groups>any()</slow.groups>
+        <it.excludedGroups/>
+        <sluice.full>true</sluice.full>
+        <kills.each>1000</kills.each>
+      </properties>
+    </profile>
+    <!-- -Darea=pipes,fleet runs the unit tests and every test of these areas. -->
+    <profile>
+      <id>area</id>
+      <activation><property><name>area</name></property></activation>
+      <properties>
+        <slow.groups>${area}</slow.groups>
+        <it.excludedGroups/>
+        <sluice.full>true</sluice.full>
+      </properties>
+    </profile>
+    <!-- All areas and the container suites, except the longest tests. -->
+    <profile>
+      <id>containers</id>
+      <properties>
+        <slow.groups>any()</slow.groups>
+        <it.excludedGroups>containers-long,long</it.excludedGroups>
+      </properties>
+    </profile>
+    <!-- Of the *IT classes, only the longest test in containers. -->
+    <profile>
+      <id>containers-long</id>
+      <properties><it.groups>containers-long</it.groups><it.excludedGroups/></properties>
+    </profile>
     <!-- The simulations alone, over -Dseeds=N histories each: docs/testing.md. -->
     <profile>
       <id>fuzz</id>
       <properties>
         <test>*SimulationTest</test>
+        <sluice.full>true</sluice.full>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <ut.excludedGroups/>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <skipITs>true</skipITs>
@@ -306,6 +356,7 @@
         <slow.skip>true</slow.skip>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <it.test>CrashStatesIT</it.test>
+        <it.groups/>
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>
     </profile>
@@ -317,20 +368,23 @@
         <slow.skip>true</slow.skip>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <it.test>KilledAtEveryStepIT</it.test>
+        <it.groups/>
         <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
         <kills.each>1000</kills.each>
       </properties>
     </profile>
-    <!-- What is too long for every day, alone (integration-test/pom.xml says what): docs/testing.md. -->
+    <!-- Only the process tests that are tagged "long". -->
     <profile>
       <id>long</id>
       <properties>
+        <it.groups>long</it.groups>
+        <it.excludedGroups/>
         <test>LayersTest</test>
         <slow.skip>true</slow.skip>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
     </profile>
-    <!-- -Dtest=NAME runs that class in the test phase, also if it is tagged "slow". -->
+    <!-- -Dtest=NAME runs that class in the test phase, whatever its tags. -->
     <profile>
       <id>named-tests</id>
       <activation><property><name>test</name></property></activation>

@@ -7,9 +7,6 @@
   <properties>
     <!-- Each simulation uses all cores, and one JVM compiles their common code once. -->
     <slow.forks>1</slow.forks>
-    <!-- Tests in containers take an engine: profiles containers and containers-long. -->
-    <it.groups/>
-    <it.excludedGroups>containers,containers-long,long</it.excludedGroups>
     <!-- Classes at once: tests of processes wait about half of their time, those in containers more. -->
     <it.forks>3</it.forks>
   </properties>
@@ -19,6 +16,8 @@
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-maintenance</artifactId></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-common</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-datanode-protocol</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <!-- Only for the order of the build: the tests run the distribution and install the packages. -->
+    <dependency><groupId>io.sluice</groupId><artifactId>sluice-docker</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope></dependency>
     <!-- Processes on loopback for the tests: see io.sluice.tools.local. -->
     <dependency><groupId>io.sluice</groupId><artifactId>sluice-cluster-tools</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
@@ -37,6 +36,7 @@
   </dependencies>
   <build>
     <plugins>
+      <plugin><groupId>io.github.git-commit-id</groupId><artifactId>git-commit-id-maven-plugin</artifactId></plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
@@ -47,7 +47,7 @@
           <excludedGroups>${it.excludedGroups}</excludedGroups>
           <systemPropertyVariables>
             <sluice.kill.each>${kills.each}</sluice.kill.each>
-            <sluice.kill.seed>${maven.build.timestamp}</sluice.kill.seed>
+            <sluice.kill.seed>${git.commit.id.abbrev}</sluice.kill.seed>
           </systemPropertyVariables>
           <environmentVariables>
             <!-- For nodes that live for a minute: neither the second compiler nor the launcher's early compilation pays for its work. -->
@@ -58,15 +58,30 @@
           </environmentVariables>
         </configuration>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>skipped-tests</id>
+            <phase>post-integration-test</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <skip>${skipITs}</skip>
+              <target>
+                <java classname="io.sluice.it.SkippedTests" classpath="${project.build.testOutputDirectory}" fork="true" failonerror="true" outputproperty="skipped" logError="true">
+                  <arg value="${maven.multiModuleProjectDirectory}"/>
+                  <arg value="${maven.build.timestamp}"/>
+                </java>
+                <echo level="info" message="${skipped}"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <!-- The suites in containers, beside all others. -->
-    <profile>
-      <id>containers</id>
-      <properties><it.excludedGroups>containers-long,long</it.excludedGroups></properties>
-    </profile>
     <!-- As many states as -Dstates says take their time. -->
     <profile>
       <id>crash</id>
@@ -76,16 +91,6 @@
           <junit.jupiter.execution.timeout.default>24 h</junit.jupiter.execution.timeout.default>
         </systemPropertyVariables></configuration>
       </plugin></plugins></build>
-    </profile>
-    <!-- The longest one among processes alone. -->
-    <profile>
-      <id>long</id>
-      <properties><it.groups>long</it.groups><it.excludedGroups/></properties>
-    </profile>
-    <!-- The longest ones in containers alone. -->
-    <profile>
-      <id>containers-long</id>
-      <properties><it.groups>containers-long</it.groups><it.excludedGroups/></properties>
     </profile>
   </profiles>
 

@@ -28,7 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("slow")
+@Tag("queries")
+@Tag("essential")
 class ExportCommandTest {
   private static final FakeTable EVERYTHING =
       new FakeTable(

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
  * The arguments that {@code ./sluice cli} passes to {@link Cli}, and what other users of the
  * machine see of them.
  */
-@Tag("slow")
+@Tag("cluster")
+@Tag("essential")
 class LauncherTest {
   private static final int SECONDS_MAX = 60;
 

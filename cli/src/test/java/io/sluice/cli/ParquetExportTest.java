@@ -41,7 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests {@code export --format parquet} with DuckDB as the reader. */
-@Tag("slow")
+@Tag("queries")
 class ParquetExportTest {
   @TempDir Path directory;
   private FakeServer server;

@@ -30,7 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests {@code export --format tsfile} with the TsFile library as the reader. */
-@Tag("slow")
+@Tag("queries")
+@Tag("essential")
 class TsFileExportTest {
   private static final Map<TSDataType, Object> VALUES =
       Map.of(

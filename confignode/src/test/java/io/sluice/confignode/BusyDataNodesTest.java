@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** DataNodes that answer heartbeats, and take long for all that is to be done with regions. */
-@Tag("slow")
+@Tag("cluster")
+@Tag("essential")
 class BusyDataNodesTest {
   private static final int NODES = 7;
   private static final int DATABASES = 14;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** kill -9 of a ConfigNode in the middle of statements: what was answered is there again. */
-@Tag("slow")
+@Tag("cluster")
 class ConfigNodeKillTest {
   private static final int KILLS = 3;
 

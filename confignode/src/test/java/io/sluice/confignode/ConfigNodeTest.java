@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One ConfigNode with real Ratis and real Thrift, DataNodes that are fakes behind real Thrift. */
-@Tag("slow")
+@Tag("cluster")
 class ConfigNodeTest {
   @TempDir Path folder;
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@link #aCopyOfALivingConfigNodesFolderIsRefused}; Raft not told of a new address, or keeping the
  * first one it heard, {@link #aFollowerThatMovedIsFollowed}.
  */
-@Tag("slow")
+@Tag("cluster")
 class ConfigNodesComeAndGoTest {
   private static final Duration LONG = Duration.ofSeconds(60);
 

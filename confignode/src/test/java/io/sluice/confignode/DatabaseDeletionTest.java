@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** DELETE DATABASE while a DataNode does not answer, with fake DataNodes behind real Thrift. */
-@Tag("slow")
+@Tag("cluster")
 class DatabaseDeletionTest {
   private static final int CALL_TIMEOUT_MS = 2_000;
 

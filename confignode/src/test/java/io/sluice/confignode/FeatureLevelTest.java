@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real ConfigNode, with fake DataNodes that answer as the released versions do. */
-@Tag("slow")
+@Tag("cluster")
 class FeatureLevelTest {
   @TempDir Path folder;
 

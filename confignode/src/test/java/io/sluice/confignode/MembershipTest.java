@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replicas that move and DataNodes that leave: one real ConfigNode, fakes behind real Thrift. */
-@Tag("slow")
+@Tag("cluster")
 class MembershipTest {
   @TempDir Path folder;
   private final FakeReplicas groups = new FakeReplicas();

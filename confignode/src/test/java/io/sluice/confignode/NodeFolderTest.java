@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("cluster")
+@Tag("essential")
 class NodeFolderTest {
   @TempDir Path folder;
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("security")
 class PasswordResetTest {
   @TempDir Path folder;
   private final List<ConfigNode> nodes = new ArrayList<>();

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** DROP DATABASE while there are pipes, over a DataNode that is a fake behind real Thrift. */
-@Tag("slow")
+@Tag("pipes")
+@Tag("essential")
 class PendingDropTest {
   @TempDir Path folder;
   private ConfigNode node;

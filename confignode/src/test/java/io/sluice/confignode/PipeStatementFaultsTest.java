@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Pipe statements while DataNodes refuse, hang, are away or come back; exact texts. */
-@Tag("slow")
+@Tag("pipes")
 class PipeStatementFaultsTest extends PipeCluster {
   @Test
   void aRefusedConnectionFailsTheStatementAndUndoesIt() throws Exception {

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Pipe statements over two DataNodes that are fakes behind real Thrift; exact texts. */
-@Tag("slow")
+@Tag("pipes")
+@Tag("essential")
 class PipeStatementsTest extends PipeCluster {
   @Test
   void aPipesLifeReachesEveryDataNode() throws Exception {

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Databases whose regions share Raft logs, as DataNodes and clients see them. */
-@Tag("slow")
+@Tag("replicas")
+@Tag("essential")
 class SharedLogsTest {
   @TempDir Path folder;
 

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A log that is slower than anybody cares to wait for. */
-@Tag("slow")
+@Tag("cluster")
+@Tag("essential")
 class SlowLogTest {
   private static final ConfigNodeOptions.Tuning IMPATIENT =
       new ConfigNodeOptions.Tuning(50, 1_500, 1_000, 1, 300, 600, 30_000, 50, 16 << 10);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Many pipes and sinks, and many that come and go, through real statements and one DataNode. */
-@Tag("slow")
+@Tag("pipes")
 class ThousandPipesTest {
   private static final int MANY = 1_000;
   private static final int CLIENTS = 8;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three ConfigNodes in one JVM: joining, redirecting, losing and regaining members. */
-@Tag("slow")
+@Tag("cluster")
 class ThreeConfigNodesTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** ConfigNodes that know each other by certificates, their Raft group included. */
-@Tag("slow")
+@Tag("security")
 class TlsConfigNodesTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 

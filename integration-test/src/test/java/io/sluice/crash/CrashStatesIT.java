@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,8 +37,9 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>{@code mvn verify -Pcrash -Dstates=N} tries that many. A state that fails prints its seed and
  * the properties that replay it alone; the recording it belongs to is kept.
  */
+@Tag("storage")
 class CrashStatesIT {
-  private static final long STATES = Long.getLong("states", 120);
+  private static final long STATES = Long.getLong("states", 200);
   private static final long FIRST = Long.getLong("first.seed", 1);
   private static final Long ONE = Long.getLong("sluice.crash.seed");
   private static final String RECORDED = System.getProperty("sluice.crash.recording");

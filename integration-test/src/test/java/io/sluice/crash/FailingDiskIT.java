@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>By default it takes every fifth operation, from a random start. {@code -Dstride=1} takes all.
  */
+@Tag("storage")
 class FailingDiskIT {
   private static final int STRIDE = Integer.getInteger("stride", 5);
 

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Ratis finds at the end of a log depends on the size of the last entries, and the rows of {@link
  * RecordedLoad} are all small.
  */
+@Tag("storage")
 class LastWriteIT {
   private static final FreePorts PORTS = new FreePorts();
 

@@ -11,12 +11,14 @@ import io.sluice.storage.region.store.RegionStore;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * After a power cut at any time, a region either does not exist or has everything that was durable.
  */
+@Tag("storage")
 class RegionStatesIT {
   private static final int STATES = 400;
 

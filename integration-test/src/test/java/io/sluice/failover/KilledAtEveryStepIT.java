@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>Since all statements share their code, each build tests only a random selection for each
  * milestone; {@code mvn verify -Pkill} tests all.
  */
+@Tag("pipes")
 class KilledAtEveryStepIT {
   /** With two clusters, one can be tested while a process of the other restarts. */
   private static final int CLUSTERS = 2;
@@ -44,7 +46,7 @@ class KilledAtEveryStepIT {
   /** How many of the five statements are tested for each milestone of each course. */
   private static final int STATEMENTS_PER_MILESTONE = Integer.getInteger("sluice.kill.each", 2);
 
-  /** Constant during a build, so that the rerun of a failed test uses the same seed. */
+  /** The commit, so that every run of it samples the same steps. */
   private static final String SEED = System.getProperty("sluice.kill.seed", "");
 
   /** How long a kill waits for a cluster to start. */

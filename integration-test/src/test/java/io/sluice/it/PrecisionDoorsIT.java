@@ -45,6 +45,7 @@ import org.apache.tsfile.write.record.Tablet;
 import org.apache.tsfile.write.schema.MeasurementSchema;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -52,6 +53,7 @@ import org.openqa.selenium.Keys;
 
 /** Writes to a node in nanoseconds through each client protocol, and reads the exact timestamps. */
 @Timeout(300)
+@Tag("input")
 class PrecisionDoorsIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 

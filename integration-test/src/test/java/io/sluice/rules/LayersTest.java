@@ -45,7 +45,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("rules")
+@Tag("essential")
 class LayersTest {
   private static final JavaClasses SLUICE =
       new ClassFileImporter()

@@ -12,7 +12,6 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Conventions that can only be checked in the source. Each message says what to do instead. */
@@ -59,7 +58,7 @@ class TidyTest {
   @Test
   void sourcesKeepTheHabits() throws IOException {
     List<String> breaches = new ArrayList<>();
-    for (Path source : sources()) {
+    for (Path source : JavaSources.all()) {
       String path = source.toString();
       String text = Files.readString(source);
       for (Habit habit : HABITS) {
@@ -85,7 +84,7 @@ class TidyTest {
   @Test
   void everyPackageSaysWhatItIsFor() throws IOException {
     List<String> silent =
-        sources().stream()
+        JavaSources.all().stream()
             .filter(path -> path.toString().contains("/src/main/java/"))
             .map(Path::getParent)
             .distinct()
@@ -99,7 +98,7 @@ class TidyTest {
   void everyPackageNamesClassesThatExist() throws IOException {
     Set<String> classes = new TreeSet<>();
     List<Path> packages = new ArrayList<>();
-    for (Path source : sources()) {
+    for (Path source : JavaSources.all()) {
       String path = source.toString().replace('\\', '/');
       classes.add(
           path.replaceFirst(".*/src/\\w+/java/", "").replace(".java", "").replace('/', '.'));
@@ -117,19 +116,5 @@ class TidyTest {
       }
     }
     assertThat(dead).isEmpty();
-  }
-
-  private static List<Path> sources() throws IOException {
-    List<Path> found = new ArrayList<>();
-    try (Stream<Path> modules =
-        Stream.concat(Files.list(ROOT), Files.list(ROOT.resolve("datanode")))) {
-      for (Path module : modules.filter(path -> Files.isDirectory(path.resolve("src"))).toList()) {
-        try (Stream<Path> all = Files.walk(module.resolve("src"))) {
-          all.filter(path -> path.toString().endsWith(".java")).forEach(found::add);
-        }
-      }
-    }
-    assertThat(found).as("sources below " + ROOT).hasSizeGreaterThan(10);
-    return found;
   }
 }

@@ -10,6 +10,12 @@ import java.util.stream.LongStream;
 public final class Histories {
   private Histories() {}
 
+  /** Returns {@code count} consecutive seeds, and those of {@code regressions} not among them. */
+  public static LongStream seeds(long first, long count, long... regressions) {
+    return LongStream.concat(LongStream.range(first, first + count), LongStream.of(regressions))
+        .distinct();
+  }
+
   /**
    * Runs histories and returns the sum of their faults.
    *

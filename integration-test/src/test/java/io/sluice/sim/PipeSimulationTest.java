@@ -43,7 +43,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * <p>A seed that fails prints itself; {@code -Dsluice.sim.seed=N} runs it alone and prints what
  * happens. {@code mvn verify -Pfuzz -Dseeds=N} runs that many.
  */
-@Tag("slow")
+@Tag("pipes")
+@Tag("essential")
 class PipeSimulationTest {
   private static final int HISTORIES = Integer.getInteger("seeds", 2_000);
   private static final Long ONE = Long.getLong("sluice.sim.seed");

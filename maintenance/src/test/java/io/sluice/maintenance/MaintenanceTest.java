@@ -34,7 +34,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands on the directory of a real ConfigNode. BackupIT covers running clusters. */
-@Tag("slow")
+@Tag("storage")
+@Tag("essential")
 class MaintenanceTest {
   @TempDir static Path template;
   private static UUID clusterId;

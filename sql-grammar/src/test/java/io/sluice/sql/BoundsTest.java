@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Long, deep and hostile texts, on a thread with a small stack. Times are generous on purpose. */
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
-@Tag("slow")
+@Tag("queries")
 class BoundsTest {
   private static final int STACK_BYTES = 256 << 10;
 

@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Any text must either give a statement or the one checked exception with a message. */
-@Tag("slow")
+@Tag("queries")
 class BrokenTextTest {
   private static final ZoneId ZONE = ZoneId.of("Europe/Berlin");
   private static final Path GOLDEN = Path.of("src/test/resources/golden");
-  private static final int RANDOM_TEXTS = Integer.getInteger("seeds", 5_000);
+  private static final int RANDOM_TEXTS = Integer.getInteger("seeds", 20_000);
 
   @Test
   void statementsCutShort() throws IOException {

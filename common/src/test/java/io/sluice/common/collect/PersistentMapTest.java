@@ -10,7 +10,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("cluster")
+@Tag("essential")
 class PersistentMapTest {
   private record Version(PersistentMap<Integer, Integer> map, TreeMap<Integer, Integer> model) {}
 

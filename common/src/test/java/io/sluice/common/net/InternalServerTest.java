@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Tag("slow")
+@Tag("cluster")
+@Tag("essential")
 class InternalServerTest {
   private static final int FIRST_PORT = 12_000;
   private static final int PORTS = 1_000;

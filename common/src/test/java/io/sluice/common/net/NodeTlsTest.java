@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Internal services and their clients, each with TLS as a node may have it. */
-@Tag("slow")
+@Tag("security")
 class NodeTlsTest {
   /** Many TLS records. */
   private static final int CALL_BYTES = 300_000;

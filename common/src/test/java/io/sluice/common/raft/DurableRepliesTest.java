@@ -50,7 +50,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two Ratis servers, of which one has a disk that fails. */
-@Tag("slow")
+@Tag("replicas")
+@Tag("essential")
 class DurableRepliesTest {
 
   private final RaftGroupId id = RaftGroupId.randomId();

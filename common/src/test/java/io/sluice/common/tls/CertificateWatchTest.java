@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-@Tag("slow")
+@Tag("security")
+@Tag("essential")
 class CertificateWatchTest {
   private static final Duration DAY = Duration.ofDays(1);
 

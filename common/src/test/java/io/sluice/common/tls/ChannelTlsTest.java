@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Channels on loopback, with either engine at either end: each refusal names the same cause. */
-@Tag("slow")
+@Tag("security")
 class ChannelTlsTest {
   private static final String[] LOCAL = {"dns:localhost", "ip:127.0.0.1"};
   private static final String ENGINES =

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("security")
+@Tag("essential")
 class PemCertificatesTest {
   private static final String BYTE_ORDER_MARK = "\ufeff";
   private static final String KEY =

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Handshakes over sockets of this machine that go wrong, and what each end says. */
-@Tag("slow")
+@Tag("security")
+@Tag("essential")
 class TlsFailureTest {
   private static final String[] LOCAL = {"dns:localhost", "ip:127.0.0.1"};
 

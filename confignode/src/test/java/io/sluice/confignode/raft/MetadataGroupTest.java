@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What keeps decisions from interleaving wrongly, at the log itself. */
-@Tag("slow")
+@Tag("cluster")
 class MetadataGroupTest {
   private static final UUID CLUSTER = new UUID(1, 2);
 

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("security")
 class NodeCertificatesTest {
   private static final String STORE = "key_store_path=own.p12";
   private static final String TLS = "enable_thrift_ssl=true";

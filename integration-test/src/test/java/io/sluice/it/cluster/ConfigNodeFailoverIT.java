@@ -10,10 +10,13 @@ import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Three ConfigNodes; the leader is killed without a shutdown. */
+@Tag("cluster")
+@Tag("essential")
 class ConfigNodeFailoverIT {
   private static final Duration FAILOVER_MAX = Duration.ofSeconds(60);
 

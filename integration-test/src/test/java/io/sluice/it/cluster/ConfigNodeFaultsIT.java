@@ -21,11 +21,13 @@ import org.apache.iotdb.rpc.IoTDBConnectionException;
 import org.apache.iotdb.rpc.StatementExecutionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Three ConfigNodes; the leader is killed, suspended, or disconnected. */
+@Tag("cluster")
 class ConfigNodeFaultsIT {
   private static final Duration FAILOVER_MAX = Duration.ofSeconds(90);
   private static final int PIPE_ERROR = 1107;

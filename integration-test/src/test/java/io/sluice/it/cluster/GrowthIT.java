@@ -19,6 +19,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A standalone cloud grows to four nodes while an edge streams a dozen databases to it, and nodes
  * are killed.
  */
+@Tag("replicas")
 class GrowthIT {
   private static final int DATABASES = 12;
   private static final Duration LONG = Duration.ofMinutes(3);

@@ -10,10 +10,12 @@ import io.sluice.tools.local.LocalNode;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What the nodes that join a cloud learn from it, and what its edge learns of them. */
+@Tag("cluster")
 class JoiningNodesIT {
   private static final Duration LONG = Duration.ofMinutes(2);
 

@@ -18,10 +18,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.iotdb.rpc.IoTDBConnectionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Pipe statements while DataNodes are killed, suspended, or disconnected. */
+@Tag("pipes")
 class PipeStatementFaultsIT {
   private static final Duration CONVERGENCE_MAX = Duration.ofSeconds(30);
 

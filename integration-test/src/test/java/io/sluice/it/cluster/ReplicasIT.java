@@ -15,10 +15,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Regions with three replicas on three DataNodes, one of which fails at a time. */
+@Tag("replicas")
 class ReplicasIT {
   private static final Duration RECOVERY_MAX = Duration.ofSeconds(90);
   private static final int ROWS = 60;
@@ -145,6 +147,7 @@ class ReplicasIT {
   }
 
   @Test
+  @Tag("essential")
   void thePipeGoesOnFromTheNewLeader() throws Exception {
     LocalNode receiver = cloud.dataNodes().get(0);
     try (Sql sql = Sql.at(node(0))) {

@@ -22,6 +22,7 @@ import java.util.Random;
 import java.util.zip.CRC32C;
 import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * SCRUB REGIONS among three DataNodes that hold three replicas of each region: bytes flip at one of
  * them, and nodes are killed while it is repaired.
  */
+@Tag("replicas")
 class ScrubNodesIT {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 

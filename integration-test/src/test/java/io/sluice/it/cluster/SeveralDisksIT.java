@@ -16,10 +16,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A DataNode with two data directories. */
+@Tag("replicas")
 class SeveralDisksIT {
   private static final Duration LONG = Duration.ofMinutes(2);
   private static final String ALL = "SELECT ** FROM root";

@@ -28,6 +28,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Statements sent to one node and executed by others: continuous queries, LOAD, user-defined
  * functions.
  */
+@Tag("queries")
 class StatementsOnSeveralNodesIT {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 

@@ -9,10 +9,12 @@ import io.sluice.tools.local.LocalNode;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Templates used by writes through several DataNodes. */
+@Tag("queries")
 class TemplatesIT {
   private static final int DEVICES = 100;
   private static final int ADDED = 20;

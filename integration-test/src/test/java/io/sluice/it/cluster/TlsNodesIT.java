@@ -21,10 +21,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Nodes that authenticate each other by certificates. */
+@Tag("security")
 class TlsNodesIT {
   private static final Duration LONG = Duration.ofMinutes(3);
   private static final String SWITCH = "enable_internal_ssl";

@@ -2,17 +2,14 @@ package io.sluice.it.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.File;
+import io.sluice.it.ExternalProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.logging.Level;
 import org.awaitility.core.ThrowingRunnable;
 import org.openqa.selenium.By;
@@ -35,15 +32,10 @@ public final class Browser implements AutoCloseable {
 
   /** Starts a browser that keeps its profile and its downloads in {@code directory}. */
   public Browser(Path directory) throws IOException {
-    Optional<File> chromium = onPath("chromium");
-    Optional<File> chromedriver = onPath("chromedriver");
-    assumeTrue(
-        (chromium.isPresent() && chromedriver.isPresent())
-            || Boolean.parseBoolean(System.getenv("CI")),
-        "Install chromium and chromium-driver to test the web console.");
+    ExternalProgram.assumeInstalled(ExternalProgram.CHROMIUM, ExternalProgram.CHROMEDRIVER);
     ChromeOptions options =
         new ChromeOptions()
-            .setBinary(chromium.orElseThrow())
+            .setBinary(ExternalProgram.CHROMIUM.path().toFile())
             .addArguments(
                 "--headless",
                 "--disable-gpu",
@@ -62,7 +54,9 @@ public final class Browser implements AutoCloseable {
       options.addArguments("--no-sandbox");
     }
     service =
-        new ChromeDriverService.Builder().usingDriverExecutable(chromedriver.orElseThrow()).build();
+        new ChromeDriverService.Builder()
+            .usingDriverExecutable(ExternalProgram.CHROMEDRIVER.path().toFile())
+            .build();
     service.start();
     try {
       driver = new RemoteWebDriver(service.getUrl(), options, /* enableTracing= */ false);
@@ -70,13 +64,6 @@ public final class Browser implements AutoCloseable {
       service.stop();
       throw e;
     }
-  }
-
-  private static Optional<File> onPath(String program) {
-    return Arrays.stream(System.getenv("PATH").split(File.pathSeparator, -1))
-        .map(directory -> new File(directory, program))
-        .filter(File::canExecute)
-        .findFirst();
   }
 
   /** Repeats an assertion or an action until it succeeds. */
@@ -120,12 +107,14 @@ public final class Browser implements AutoCloseable {
 
   /** Moves the mouse to the center of an element. */
   public void hover(String selector) {
-    actions().moveToElement(find(selector), 5, 0).moveToElement(find(selector)).perform();
+    eventually(
+        () ->
+            actions().moveToElement(find(selector), 5, 0).moveToElement(find(selector)).perform());
   }
 
   /** Drags the mouse from the center of an element to the right. */
   void drag(String selector, int pixels) {
-    actions().dragAndDropBy(find(selector), pixels, 0).perform();
+    eventually(() -> actions().dragAndDropBy(find(selector), pixels, 0).perform());
   }
 
   /** Waits until the first matching element contains all the texts. */

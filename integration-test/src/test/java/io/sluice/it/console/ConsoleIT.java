@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * which the cloud notices while {@link Query} runs.
  */
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
+@Tag("fleet")
 class ConsoleIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 

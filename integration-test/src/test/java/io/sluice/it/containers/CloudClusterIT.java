@@ -10,11 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A cloud with three replicas, whose nodes fail while edges send. */
 @NeedsEngine
+@Tag("pipes")
 class CloudClusterIT {
   private static final Duration RECOVERY_MAX = Duration.ofMinutes(4);
   private static final Duration PERIOD = Duration.ofMillis(50);

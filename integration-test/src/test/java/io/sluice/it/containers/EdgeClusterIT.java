@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * network.
  */
 @NeedsEngine
+@Tag("pipes")
 class EdgeClusterIT {
   private static final Duration RECOVERY_MAX = Duration.ofMinutes(3);
   private static final Duration PERIOD = Duration.ofMillis(50);

@@ -16,10 +16,8 @@ final class EngineAnswers implements ExecutionCondition {
     if (Boolean.parseBoolean(System.getenv("CI"))) {
       throw new IllegalStateException("CI=true, and no Docker engine answers: " + why);
     }
-    String reason =
-        "no Docker engine answers (" + why + "); docker/with-engine.sh makes one available";
-    System.out.println("SKIPPED, NOT PASSED: " + context.getDisplayName() + ": " + reason);
-    return ConditionEvaluationResult.disabled(reason);
+    return ConditionEvaluationResult.disabled(
+        "no Docker engine answers (" + why + "); docker/with-engine.sh makes one available");
   }
 
   /** The reason why there is no container engine; empty if there is one. */

@@ -10,6 +10,7 @@ import java.time.Duration;
 import org.apache.iotdb.rpc.StatementExecutionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * itself.
  */
 @NeedsEngine
+@Tag("storage")
 class FullDiskIT {
   private static final Duration RECOVERY_MAX = Duration.ofMinutes(3);
   private static final int DISK_MB = 64;

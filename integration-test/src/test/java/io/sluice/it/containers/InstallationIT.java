@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testcontainers.containers.Container;
 import org.testcontainers.containers.GenericContainer;
@@ -18,6 +19,7 @@ import org.testcontainers.utility.MountableFile;
 
 /** Installs the Debian package on a machine without systemd, and starts the image. */
 @NeedsEngine
+@Tag("fleet")
 class InstallationIT {
   private static final String QUICK_START = "-XX:TieredStopAtLevel=1";
 

@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.function.DoublePredicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Section 7 of the reference page with two machines, including its white list. */
 @NeedsEngine
+@Tag("pipes")
 class ReferencePageIT {
   private static final Duration ARRIVAL_MAX = Duration.ofSeconds(90);
   private static final String START = "1648569600000";

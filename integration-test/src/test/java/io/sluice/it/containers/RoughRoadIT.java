@@ -18,6 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * afterwards.
  */
 @NeedsEngine
+@Tag("pipes")
 class RoughRoadIT {
   private static final Duration ARRIVAL_MAX = Duration.ofMinutes(3);
   private static final double LOSS = 0.1;

@@ -15,10 +15,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs the commands of {@code docs/fleet.md}, with two directories in place of two machines. */
+@Tag("fleet")
 class FleetRecipeIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * a {@code text} block follows directly, it must be what the command-line client prints. Otherwise
  * the statements must succeed. Run with {@code -Dsluice.docs.write=true} to record the output.
  */
+@Tag("queries")
 class SqlExamplesIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 

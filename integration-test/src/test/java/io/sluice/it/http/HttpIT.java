@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.influxdb.client.InfluxDBClient;
 import com.influxdb.client.InfluxDBClientFactory;
@@ -18,6 +17,7 @@ import com.influxdb.exceptions.ForbiddenException;
 import com.influxdb.exceptions.InfluxException;
 import com.influxdb.exceptions.UnauthorizedException;
 import io.sluice.common.tls.TestAuthority;
+import io.sluice.it.ExternalProgram;
 import io.sluice.it.Sql;
 import io.sluice.it.TestClusters;
 import io.sluice.tools.local.FreePorts;
@@ -40,12 +40,14 @@ import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** One node that accepts HTTP with and without TLS. */
 @Timeout(300)
+@Tag("input")
 class HttpIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 
@@ -94,15 +96,8 @@ class HttpIT {
         new ArrayList<>(List.of("curl", "-q", "-sS", "--noproxy", "*", "-w", " %{http_code}"));
     command.addAll(List.of("--cacert", authorityPem.toString(), "-u", "root:root"));
     command.addAll(List.of(arguments));
-    Process curl;
-    try {
-      curl = new ProcessBuilder(command).redirectErrorStream(true).start();
-    } catch (IOException e) {
-      if (Boolean.parseBoolean(System.getenv("CI"))) {
-        throw e;
-      }
-      return abort("install curl to run this test");
-    }
+    ExternalProgram.assumeInstalled(ExternalProgram.CURL);
+    Process curl = new ProcessBuilder(command).redirectErrorStream(true).start();
     String output = new String(curl.getInputStream().readAllBytes(), UTF_8);
     assertThat(curl.waitFor()).as(output).isZero();
     return output;

@@ -19,6 +19,7 @@ import org.apache.iotdb.rpc.StatementExecutionException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code -Dseed} selects other steps.
  */
 @Timeout(300)
+@Tag("input")
 class LargestRequestsIT {
   private static final long SEED = Long.getLong("seed", 1);
 

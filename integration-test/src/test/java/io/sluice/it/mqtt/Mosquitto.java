@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.tls.TestAuthority;
-import io.sluice.it.InstalledPrograms;
+import io.sluice.it.ExternalProgram;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -63,15 +63,14 @@ public final class Mosquitto implements AutoCloseable {
 
   /** Skips the test if Mosquitto is not installed, except in CI, where it fails. */
   public static void assumeInstalled() {
-    InstalledPrograms.assume(
-        "the packages mosquitto and mosquitto-clients", "mosquitto", "mosquitto_pub");
+    ExternalProgram.assumeInstalled(ExternalProgram.MOSQUITTO, ExternalProgram.MOSQUITTO_PUB);
   }
 
   void start() throws IOException {
     Path log = folder.resolve("mosquitto.log");
     process =
         new ProcessBuilder(
-                InstalledPrograms.find("mosquitto").orElse("mosquitto"),
+                ExternalProgram.MOSQUITTO.path().toString(),
                 "-c",
                 folder.resolve("mosquitto.conf").toString())
             .redirectErrorStream(true)

@@ -32,10 +32,12 @@ import java.util.stream.IntStream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** One node that serves MQTT clients and is subscribed to Mosquitto over TLS. */
+@Tag("input")
 class MqttIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 

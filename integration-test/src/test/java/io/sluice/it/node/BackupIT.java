@@ -23,12 +23,14 @@ import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Backs up, restores and clones real nodes with the launcher. The cases build on each other. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("storage")
 class BackupIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 

@@ -15,12 +15,14 @@ import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The index of a backup of 2 TB is written, read and searched for unused chunks in a small heap.
  */
+@Tag("storage")
 class LargeBackupIndexIT {
   private static final int FILES = 20_000;
   private static final int FILE_CHUNKS = 25;

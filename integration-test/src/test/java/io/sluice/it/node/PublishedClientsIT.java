@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Each published client version, on its own class path with its own libraries, against one
  * standalone node: its driver source is compiled against that version and run as a process.
  */
+@Tag("input")
 class PublishedClientsIT {
   private static final int DRIVER_SECONDS_MAX = 120;
 

@@ -17,10 +17,12 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The procedures of {@code docs/recovery.md} that concern the metadata. */
+@Tag("storage")
 class RecoveryIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Nodes that must not start log the reason in one line. Garbage sent to a port closes only that
  * connection.
  */
+@Tag("cluster")
 class RefusedStartIT {
   private static final int ANSWER_MS_MAX = 10_000;
 

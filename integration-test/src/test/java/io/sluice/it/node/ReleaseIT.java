@@ -15,11 +15,13 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The release archive runs from any folder, with the nodes' data in another one. */
+@Tag("cluster")
 class ReleaseIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 

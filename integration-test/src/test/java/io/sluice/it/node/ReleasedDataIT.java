@@ -10,6 +10,7 @@ import java.util.Map;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -17,6 +18,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Opens the data folder of a standalone node of the oldest supported release, which was killed
  * while it worked. {@code docs/formats/README.md} says how the folder was made.
  */
+@Tag("storage")
+@Tag("essential")
 class ReleasedDataIT {
   private static final String FOLDER = "data-of-72d4f03.tar.gz";
 

@@ -10,10 +10,13 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Opens the data of a standalone node of 0.2.0 that was killed with writes in its shared log. */
+@Tag("storage")
+@Tag("essential")
 class Version020DataIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 

@@ -8,10 +8,13 @@ import io.sluice.it.TestClusters;
 import io.sluice.tools.local.LocalNode;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Opens the data and the backup of a standalone node of 0.3.0. */
+@Tag("storage")
+@Tag("essential")
 class Version030DataIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 

@@ -40,6 +40,7 @@ import org.apache.tsfile.write.TsFileWriter;
 import org.apache.tsfile.write.record.TSRecord;
 import org.apache.tsfile.write.schema.MeasurementSchema;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -50,6 +51,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * and the Thrift frame. The data is made up: six types, aligned and not, overwritten and deleted.
  * {@code classic.points.gz} has the points that the server itself returned in the end.
  */
+@Tag("pipes")
 class ClassicSendersIT {
   private static final String FILE = "1-1-0-0.tsfile";
   private static final long LEGACY_SERIAL = -1;

@@ -20,6 +20,7 @@ import org.apache.iotdb.rpc.IoTDBConnectionException;
 import org.apache.iotdb.rpc.StatementExecutionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * the log must stay short, and every row must arrive. Fails if files that came through a pipe wait
  * ten minutes before they can be merged.
  */
+@Tag("pipes")
 class CompactionIT {
   private static final Duration PHASE_MAX = Duration.ofMinutes(2);
 

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A byte flips in a file of a receiver without other replicas, which is killed before and
  * afterwards.
  */
+@Tag("pipes")
 class CorruptFileIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final int ROWS = 300;

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * empty at the cloud, which other edges may write to.
  */
 @Tag("long")
+@Tag("pipes")
 class DatabasesComeAndGoIT {
   private static final Duration PATIENCE = Duration.ofSeconds(240);
   private static final int WRITERS = 4;

@@ -11,6 +11,7 @@ import io.sluice.tools.local.LocalNode;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * While a DataNode is down that leads a region with unsent rows, SHOW PIPES must not show the pipe
  * as normal.
  */
+@Tag("pipes")
 class DeadLeaderIT {
   private static final Duration ARRIVAL_MAX = Duration.ofSeconds(60);
 

@@ -10,11 +10,13 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** The demo succeeds if every row has arrived, and fails if one is missing or changed. */
+@Tag("pipes")
 class DemoIT {
   private static final int ROWS = 2_000;
 
@@ -35,6 +37,7 @@ class DemoIT {
   }
 
   @Test
+  @Tag("essential")
   void everyRowOfTheExampleAndOfAFileArrives() throws Exception {
     StringBuilder lines = new StringBuilder("timestamp,value\n");
     for (int row = 0; row < ROWS; row++) {

@@ -9,12 +9,14 @@ import io.sluice.it.TestClusters;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The effects of DELETE DATABASE at the edge on its pipe and on the cloud. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("pipes")
 class DroppedDatabaseIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 

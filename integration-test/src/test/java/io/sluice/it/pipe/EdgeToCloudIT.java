@@ -10,10 +10,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Section 7 of the reference page with two clusters, and the transfer of unflushed rows. */
+@Tag("pipes")
+@Tag("essential")
 class EdgeToCloudIT {
   private static final Duration ARRIVAL_MAX = Duration.ofSeconds(60);
   private static final Duration FRESH_MAX = Duration.ofSeconds(2);

@@ -24,10 +24,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An edge and a cloud that accept only TLS, with certificates of the same authority. */
+@Tag("security")
 class EncryptedPipeIT {
   private static final String[] LOCAL = {"dns:localhost", "ip:127.0.0.1"};
   private static final int COMMAND_SECONDS_MAX = 60;

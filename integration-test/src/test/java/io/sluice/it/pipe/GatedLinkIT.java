@@ -4,7 +4,7 @@ import static io.sluice.it.pipe.EdgeAndCloud.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.tls.TestAuthority;
-import io.sluice.it.InstalledPrograms;
+import io.sluice.it.ExternalProgram;
 import io.sluice.it.Meters;
 import io.sluice.it.Sql;
 import io.sluice.it.StoredText;
@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * An edge behind tinyproxy, with TLS and a byte budget. The cloud accepts senders only from the
  * proxy's address.
  */
+@Tag("fleet")
 class GatedLinkIT {
   private static final String PROXY_SOURCE = "127.0.0.9";
   private static final String SECRET = "gate-secret-7";
@@ -38,7 +40,7 @@ class GatedLinkIT {
 
   @BeforeAll
   static void start() throws Exception {
-    InstalledPrograms.assume("the package tinyproxy-bin", "tinyproxy");
+    ExternalProgram.assumeInstalled(ExternalProgram.TINYPROXY);
     authority = TestAuthority.create(CLUSTERS.folder(), "plant");
     edge =
         CLUSTERS

@@ -14,6 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * other.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("pipes")
 class HonestStatusIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 

@@ -24,10 +24,12 @@ import org.apache.tsfile.write.TsFileWriter;
 import org.apache.tsfile.write.record.TSRecord;
 import org.apache.tsfile.write.schema.MeasurementSchema;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A cloud and the pipes of IoTDB 1.3 and 2.x. */
+@Tag("pipes")
 class IotdbSendersIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 

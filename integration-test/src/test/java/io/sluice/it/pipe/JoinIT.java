@@ -23,10 +23,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Boxes join a cloud that admits no sender by its address. */
+@Tag("fleet")
+@Tag("essential")
 class JoinIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 

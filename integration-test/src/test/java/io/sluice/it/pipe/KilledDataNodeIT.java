@@ -11,10 +11,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A DataNode is killed without a shutdown, and restarted. */
+@Tag("pipes")
+@Tag("essential")
 class KilledDataNodeIT {
   private static final Duration RECOVERY_MAX = Duration.ofSeconds(60);
   private static final int DEVICES = 10;

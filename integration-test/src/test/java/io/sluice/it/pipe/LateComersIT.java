@@ -8,10 +8,12 @@ import io.sluice.it.TestClusters;
 import io.sluice.tools.local.LocalCluster;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A running pipe includes databases and DataNodes that are added later. */
+@Tag("pipes")
 class LateComersIT {
   private static final Duration ARRIVAL_MAX = Duration.ofSeconds(60);
   private static final int DEVICES = 20;

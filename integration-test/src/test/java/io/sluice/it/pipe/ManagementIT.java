@@ -13,10 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The cloud changes its edges and asks them for work, within the limits that they have set. */
+@Tag("fleet")
 class ManagementIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 

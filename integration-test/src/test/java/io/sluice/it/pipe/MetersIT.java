@@ -10,10 +10,12 @@ import io.sluice.tools.local.LocalCluster;
 import io.sluice.tools.local.LocalNode;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The nodes' metrics match the work that was done. */
+@Tag("fleet")
 class MetersIT {
   private static final Duration ARRIVAL_MAX = Duration.ofSeconds(60);
   private static final int ROWS = 50;

@@ -14,10 +14,12 @@ import org.apache.tsfile.file.metadata.IDeviceID;
 import org.apache.tsfile.write.chunk.ChunkWriterImpl;
 import org.apache.tsfile.write.schema.MeasurementSchema;
 import org.apache.tsfile.write.writer.TsFileIOWriter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The files that LOAD attaches behave like clients' writes in a region and in its pipes. */
+@Tag("pipes")
 class MigrationIT {
   private static final String DEVICE = "root.plant.pump";
 

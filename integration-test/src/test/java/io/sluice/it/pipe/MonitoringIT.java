@@ -3,16 +3,15 @@ package io.sluice.it.pipe;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.sluice.it.Build;
+import io.sluice.it.ExternalProgram;
 import io.sluice.it.Sql;
 import io.sluice.it.TestClusters;
 import io.sluice.tools.local.FreePorts;
 import io.sluice.tools.local.LocalNode;
-import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -29,6 +28,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs the shipped dashboards and alert rules against a Prometheus that scrapes an edge and a
  * cloud. The edge has a working pipe and one whose receiver is unreachable.
  */
+@Tag("fleet")
 class MonitoringIT {
   private static final Duration ARRIVAL_MAX = Duration.ofSeconds(90);
   private static final Path SHIPPED = Build.root().resolve("monitoring");
@@ -52,12 +53,7 @@ class MonitoringIT {
 
   @BeforeAll
   static void start() throws Exception {
-    boolean installed =
-        Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
-            .anyMatch(directory -> Files.isExecutable(Path.of(directory, "prometheus")));
-    assumeTrue(
-        installed || Boolean.parseBoolean(System.getenv("CI")),
-        "This test needs prometheus and promtool: apt install prometheus");
+    ExternalProgram.assumeInstalled(ExternalProgram.PROMETHEUS);
     LocalNode edge = CLUSTERS.named("edge").addStandalone();
     LocalNode cloud = CLUSTERS.named("cloud").addStandalone();
     edge.begin();

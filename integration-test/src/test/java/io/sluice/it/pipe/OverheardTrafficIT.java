@@ -10,12 +10,14 @@ import io.sluice.tools.local.LocalCluster;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * The traffic of clients and pipes is readable on the network without TLS, and unreadable with it.
  */
+@Tag("security")
 class OverheardTrafficIT {
   private static final String USER = "walter_of_the_pumps";
   private static final String PASSWORD = "whispered-4711";

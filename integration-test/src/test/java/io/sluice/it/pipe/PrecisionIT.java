@@ -14,12 +14,14 @@ import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An edge in microseconds and a cloud in nanoseconds. The cases build on each other. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("pipes")
 class PrecisionIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 

@@ -17,10 +17,12 @@ import java.util.Random;
 import java.util.StringJoiner;
 import java.util.stream.IntStream;
 import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Two edges with identical paths send to one cloud, each with its own prefix and user. */
+@Tag("fleet")
 class PrefixedEdgesIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final int ROWS = 1_000;

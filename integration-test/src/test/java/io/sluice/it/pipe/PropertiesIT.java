@@ -7,10 +7,12 @@ import io.sluice.it.Sql;
 import io.sluice.it.TestClusters;
 import io.sluice.tools.local.LocalNode;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tags, attributes and aliases between two real clusters, through SQL and kill -9. */
+@Tag("pipes")
 class PropertiesIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * A receiver with three DataNodes and three replicas; the node that the pipe sends to is killed or
  * suspended.
  */
+@Tag("pipes")
 class ReceiverNodesIT {
   /** A silent node is noticed after 5 s; the rest is time for elections on a busy machine. */
   private static final Duration GOES_ON_MAX = Duration.ofSeconds(40);

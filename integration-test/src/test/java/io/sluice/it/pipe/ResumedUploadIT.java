@@ -21,6 +21,7 @@ import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import org.apache.iotdb.isession.SessionDataSet;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * by killing either side. It must resume at the last byte that the receiver has. {@code
  * -Dupload.mb=4096} sets another size.
  */
+@Tag("pipes")
 class ResumedUploadIT {
   private static final Duration ARRIVAL_MAX = Duration.ofSeconds(120);
   private static final int MEGABYTES = Integer.getInteger("upload.mb", 40);

@@ -12,10 +12,12 @@ import io.sluice.tools.local.LocalNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** REVOKE SENDER locks an edge out, and a restore of the cloud does not admit it again. */
+@Tag("fleet")
 class RevocationIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 

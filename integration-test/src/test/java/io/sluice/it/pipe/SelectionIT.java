@@ -11,10 +11,12 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Selections, ALTER PIPE and downsampling, as the manual describes them. */
+@Tag("pipes")
 class SelectionIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 

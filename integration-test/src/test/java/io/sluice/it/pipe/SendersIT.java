@@ -9,10 +9,12 @@ import io.sluice.it.TestClusters;
 import io.sluice.tools.local.LocalNode;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Two edges behind one address, as their cloud sees them. */
+@Tag("fleet")
 class SendersIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * command runs as a separate process, since it needs its own version of the client library's
  * dependencies.
  */
+@Tag("pipes")
 class StormIT {
   private static final long RUN_MINUTES_MAX = 10;
   private static final String SMALL = "--standalone --points=0 --writers=0 ";

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * KilledDataNodeIT}'s.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("pipes")
 class TroubledPipeIT {
   @RegisterExtension static final TestClusters CLUSTERS = new TestClusters();
 

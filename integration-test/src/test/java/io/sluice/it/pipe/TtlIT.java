@@ -14,10 +14,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The effects of a TTL at the edge on queries, on the pipe, and on the cloud. */
+@Tag("pipes")
 class TtlIT {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final long HOUR_MS = 3_600_000;

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * while the statements run.
  */
 @Tag("long")
+@Tag("pipes")
 class VerifyNodesIT {
   private static final Duration PATIENCE = Duration.ofSeconds(300);
 

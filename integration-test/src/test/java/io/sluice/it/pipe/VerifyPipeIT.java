@@ -10,10 +10,12 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** VERIFY PIPE and REPAIR PIPE between two real clusters. */
+@Tag("pipes")
 class VerifyPipeIT {
   private static final Duration ARRIVED_WITHIN = Duration.ofSeconds(60);
   private static final int ROWS = 500;

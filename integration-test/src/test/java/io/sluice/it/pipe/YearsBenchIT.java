@@ -14,6 +14,7 @@ import picocli.CommandLine;
 
 /** The benchmark prints figures only if the node has all points that have not expired. */
 @EnabledOnOs(OS.LINUX)
+@Tag("storage")
 class YearsBenchIT {
   private final StringWriter printed = new StringWriter();
 

@@ -2,6 +2,7 @@ package io.sluice.sim.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.SimulationSize;
 import io.sluice.sim.Histories;
 import io.sluice.sim.disk.SimDisk;
 import java.io.IOException;
@@ -15,10 +16,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Fails each file operation of one node in turn, in a history that is otherwise the same. Each
- * history must end like any other: with service, and with every acknowledged point. Two of the
- * scripts take every fifth operation, unless {@code -Dstride=1} is set.
+ * history must end like any other: with service, and with every acknowledged point. A short run
+ * takes a sample of the operations, and {@code -Dstride=N} takes every Nth.
  */
-@Tag("slow")
+@Tag("replicas")
+@Tag("essential")
 @ExtendWith(QuietLogs.class)
 class FailingDiskSimulationTest {
   private static final long SEED = 1;
@@ -63,7 +65,7 @@ class FailingDiskSimulationTest {
       }
       long operations = run(script, failure, Long.MAX_VALUE, false);
       assertThat(operations).isGreaterThan(100);
-      int stride = Integer.getInteger("stride", script == Script.SINGLE_NODE ? 1 : 5);
+      int stride = SimulationSize.of("stride", script == Script.COPY_FROM_THE_LEADER ? 17 : 5, 1);
       Histories.run(
           LongStream.iterate(0, number -> number < operations, number -> number + stride),
           "sluice.replica.seed",

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Random histories in which logs are split, or move between disks. The properties of {@link
  * ReplicaSimulationTest} select the seeds.
  */
-@Tag("slow")
+@Tag("replicas")
+@Tag("essential")
 @ExtendWith(QuietLogs.class)
 class PlacementChangesSimulationTest {
   private static final long SEEDS = Long.getLong("seeds", 100);

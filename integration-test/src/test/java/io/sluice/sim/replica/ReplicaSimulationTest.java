@@ -2,13 +2,13 @@ package io.sluice.sim.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.SimulationSize;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.BacklogOrder;
 import io.sluice.sim.Histories;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -19,11 +19,15 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>{@code -Dsluice.replica.seed=N} runs one seed and prints what happens. {@code mvn verify
  * -Pfuzz -Dseeds=N} runs that many, from {@code -Dfirst.seed=M} on.
  */
-@Tag("slow")
+@Tag("replicas")
+@Tag("essential")
 @ExtendWith(QuietLogs.class)
 class ReplicaSimulationTest {
-  private static final long SEEDS = Long.getLong("seeds", 1_000);
+  private static final long SEEDS = SimulationSize.of("seeds", 300, 2_000);
   private static final long FIRST = Long.getLong("first.seed", 1);
+
+  /** Seeds that have exposed a bug. Every run includes them. */
+  private static final long[] REGRESSIONS = {293, 667, 1402, 1660, 2077};
 
   @Test
   void replicasAgreeAndServiceReturnsWhateverHappens() {
@@ -33,7 +37,7 @@ class ReplicaSimulationTest {
     }
     Map<ReplicaFault, Long> faults =
         Histories.run(
-            LongStream.range(FIRST, FIRST + SEEDS),
+            Histories.seeds(FIRST, SEEDS, REGRESSIONS),
             "sluice.replica.seed",
             seed -> ReplicaHistory.random(seed, false).world.faults);
     assertThat(faults).containsOnlyKeys(ReplicaFault.values());
@@ -47,7 +51,7 @@ class ReplicaSimulationTest {
     }
     var entries = new LongAdder();
     Histories.run(
-        LongStream.range(FIRST, FIRST + SEEDS / 8),
+        Histories.seeds(FIRST, SEEDS / 8, REGRESSIONS),
         "sluice.replica.seed",
         seed -> {
           ReplicaHistory history = liveFirst(seed, false);

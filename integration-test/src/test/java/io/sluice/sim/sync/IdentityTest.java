@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** Cases of copied, restored and recreated clusters, run on the simulation without other faults. */
-@Tag("slow")
+@Tag("pipes")
+@Tag("essential")
 class IdentityTest {
   private static final Logger LOG = (Logger) LoggerFactory.getLogger("sync.receiver");
   private static Level before;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import io.sluice.common.SimulationSize;
 import io.sluice.sim.Histories;
 import io.sluice.sim.sync.ReceivingRegion.Scheme;
 import java.util.EnumSet;
@@ -24,11 +25,17 @@ import org.slf4j.LoggerFactory;
  * <p>A seed that fails prints itself; {@code -Dsluice.sync.seed=N} runs it alone and prints what
  * happens. {@code mvn verify -Pfuzz -Dseeds=N} runs that many, from {@code -Dfirst.seed=M} on.
  */
-@Tag("slow")
+@Tag("pipes")
+@Tag("essential")
 class SyncSimulationTest {
-  private static final long SEEDS = Long.getLong("seeds", 2_400);
+  private static final long SEEDS = SimulationSize.of("seeds", 1_200, 6_200);
   private static final long FIRST = Long.getLong("first.seed", 1);
   private static final Long ONE = Long.getLong("sluice.sync.seed");
+
+  /** Seeds that have exposed a bug. Every run includes them. */
+  private static final long[] REGRESSIONS = {
+    254, 446, 575, 1069, 1460, 1585, 3818, 4226, 5734, 6059
+  };
 
   /** Number of histories within which the scheme that is known to lose points must be caught. */
   private static final int HISTORIES_OF_A_FLAW = 400;
@@ -112,7 +119,7 @@ class SyncSimulationTest {
 
   private static Map<SyncFault, Long> histories(
       long seeds, LongFunction<Map<SyncFault, Long>> history) {
-    return Histories.run(LongStream.range(FIRST, FIRST + seeds), "sluice.sync.seed", history);
+    return Histories.run(Histories.seeds(FIRST, seeds, REGRESSIONS), "sluice.sync.seed", history);
   }
 
   /** Runs one history and returns its faults. */

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@Tag("slow")
+@Tag("storage")
 public class MergingRegionReaderTest {
   public static final SealOptions TINY = new SealOptions(7, 64, 30, 200);
   private static final SeriesKey UNKNOWN = new SeriesKey("root.nowhere.d", "s0");
@@ -34,7 +34,7 @@ public class MergingRegionReaderTest {
   @TempDir Path folder;
 
   static LongStream seeds() {
-    return LongStream.range(0, Long.getLong("seeds", 75));
+    return LongStream.range(0, Long.getLong("seeds", 150));
   }
 
   @ParameterizedTest

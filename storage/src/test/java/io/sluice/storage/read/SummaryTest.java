@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Summaries of random regions against the points that the model has. */
-@Tag("slow")
+@Tag("storage")
 class SummaryTest {
   @TempDir Path folder;
 

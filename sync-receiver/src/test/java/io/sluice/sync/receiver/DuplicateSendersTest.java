@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two senders made from one image: a receiver tells them apart by their logs. */
-@Tag("slow")
+@Tag("fleet")
+@Tag("essential")
 class DuplicateSendersTest extends OneSourceReceiver {
   private static final EpochHistory FIRST = EpochHistory.EMPTY.with(1, 77);
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Connections, disks, nodes and loads that fail on the way; nothing is lost or doubled. */
-@Tag("slow")
+@Tag("pipes")
 class LoopbackFaultsTest extends LoopbackPair {
   @Test
   void everyPointArrivesOnceHoweverConnectionsAreCut() throws Exception {

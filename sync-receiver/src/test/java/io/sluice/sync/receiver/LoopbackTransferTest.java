@@ -43,7 +43,8 @@ import org.junit.jupiter.api.Test;
  *   <li>no deduplication by the targets' records: {@code core.HandshakeTest}
  * </ul>
  */
-@Tag("slow")
+@Tag("pipes")
+@Tag("essential")
 class LoopbackTransferTest extends LoopbackPair {
   @Test
   void historyAndNewRowsArriveOnceAndTheCheckpointFollows() throws Exception {
@@ -218,7 +219,9 @@ class LoopbackTransferTest extends LoopbackPair {
         await()
             .atMost(PATIENCE)
             .pollInterval(Duration.ofMillis(1))
-            .until(() -> sender.reports().get(0), FeedReport::caughtUp);
+            .until(
+                () -> sender.reports().get(0),
+                report -> report.caughtUp() && report.position() >= report.lastDataIndex());
 
     assertThat(passed.health().level()).isEqualTo(Health.Level.WARN);
   }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A sink's byte budget and rate schedule, over loopback, through a proxy that counts. */
-@Tag("slow")
+@Tag("pipes")
 class MeteredLinkTest extends LoopbackPair {
   private static final long DAY_MS = 86_400_000;
   private static final Duration A_WHILE = Duration.ofMillis(400);

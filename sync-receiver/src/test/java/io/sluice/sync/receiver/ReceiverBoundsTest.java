@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What senders may make a receiver hold, however many and however odd they are. */
 @Timeout(300)
-@Tag("slow")
+@Tag("pipes")
 class ReceiverBoundsTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final int CONNECTIONS = 1_000;

@@ -26,7 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who may ask a receiver what it holds, and of what. */
-@Tag("slow")
+@Tag("pipes")
+@Tag("essential")
 class ReceiverDigestsTest {
   private static final DigestPart PART = new DigestPart("root.a.d", List.of("s"));
   private static final TimeRange SPAN = new TimeRange(3, 9);

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a receiver forgets when it hears that a pipe was dropped. */
-@Tag("slow")
+@Tag("pipes")
+@Tag("essential")
 class ReceiverNoticesTest {
   private static final long PIPE = 7;
   private static final byte[] FIRST_HALF = "first half, ".getBytes();

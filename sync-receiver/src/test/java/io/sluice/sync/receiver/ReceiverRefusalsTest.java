@@ -32,7 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a receiver does with senders that are wrong, broken or not senders at all. */
-@Tag("slow")
+@Tag("pipes")
+@Tag("essential")
 class ReceiverRefusalsTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final EpochHistory EPOCH_HISTORY = EpochHistory.EMPTY.with(1, 77);

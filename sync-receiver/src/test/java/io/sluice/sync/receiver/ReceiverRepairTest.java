@@ -31,7 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How rows for a receiver's corrupt file are taken in. */
-@Tag("slow")
+@Tag("pipes")
+@Tag("essential")
 class ReceiverRepairTest {
   private static final String ROWS = "the rows of one region";
 

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which of several senders with one identity may feed a source. */
-@Tag("slow")
+@Tag("pipes")
+@Tag("essential")
 class RestoredAndClonedSendersTest extends OneSourceReceiver {
   private static final EpochHistory ORIGINAL = EpochHistory.EMPTY.with(1, 77).with(50, 66);
   private static final EpochHistory COPY = EpochHistory.EMPTY.with(1, 77).with(50, 88);

@@ -46,7 +46,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a receiver records of its senders, and how it answers heartbeats. */
-@Tag("slow")
+@Tag("fleet")
+@Tag("essential")
 class SenderContactsTest {
   private static final UUID EDGE = new UUID(4, 4);
   private static final Frame INTRODUCTION =

@@ -63,7 +63,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Senders that name a user, and receivers that ask for one. */
-@Tag("slow")
+@Tag("security")
 class SenderCredentialsTest {
   private static final SyncSenderOptions FAST =
       new SyncSenderOptions(2, 5, 50, 200, 5_000, 5_000, 10_000, 4, 1, 1, 60_000);

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Pipes over TLS, and what is wrong with certificates in words at the sender. */
-@Tag("slow")
+@Tag("security")
 class SenderTlsTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final SyncSenderOptions FAST =

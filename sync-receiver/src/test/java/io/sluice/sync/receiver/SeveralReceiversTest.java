@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>The bugs of a sender among several nodes were put into its core one by one, and seen to fail
  * in the sender's {@code FeedMovesTest} and {@code AddressesTest}; not here.
  */
-@Tag("slow")
+@Tag("pipes")
 class SeveralReceiversTest {
   private static final int NODES = 3;
   private static final SyncSenderOptions FAST =

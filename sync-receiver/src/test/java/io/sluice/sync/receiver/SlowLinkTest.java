@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A real sender and receiver with a link between them that the test opens a little at a time. */
-@Tag("slow")
+@Tag("pipes")
+@Tag("essential")
 class SlowLinkTest extends LoopbackPair {
   private static final int BYTES_PER_STEP = 3_000;
   private static final long STEP_MS = 1_000;

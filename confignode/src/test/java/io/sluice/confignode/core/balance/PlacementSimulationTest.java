@@ -2,6 +2,7 @@ package io.sluice.confignode.core.balance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.SimulationSize;
 import java.util.Collections;
 import java.util.Locale;
 import java.util.Map;
@@ -15,9 +16,10 @@ import org.junit.jupiter.api.Test;
  * Grows a cloud with 100 edges for each DataNode. {@code docs/scaling.md} quotes what it prints
  * with {@code -Dnodes=100}.
  */
-@Tag("slow")
+@Tag("replicas")
+@Tag("essential")
 class PlacementSimulationTest {
-  private static final int NODES_MAX = Integer.getInteger("nodes", 20);
+  private static final int NODES_MAX = SimulationSize.of("nodes", 20, 100);
 
   @Test
   void manyNodesEndEvenWithFewLogsAndLittleCopying() {

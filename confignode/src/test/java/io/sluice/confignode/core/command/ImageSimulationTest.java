@@ -2,6 +2,7 @@ package io.sluice.confignode.core.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.SimulationSize;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.continuous.QueryProgress;
 import io.sluice.common.rights.Privilege;
@@ -45,10 +46,11 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Random commands, decided and replayed: the same records give the same image, through bytes too,
  * and what holds of an image holds of every image. A seed is one history.
  */
-@Tag("slow")
+@Tag("cluster")
+@Tag("essential")
 class ImageSimulationTest {
   private static final int COMMANDS = 120;
-  private static final int HISTORIES = Integer.getInteger("seeds", 1_000) / 4;
+  private static final int HISTORIES = SimulationSize.of("seeds", 400, 3_000) / 4;
 
   @ParameterizedTest
   @ValueSource(longs = {1, 10_000, 20_000, 30_000})

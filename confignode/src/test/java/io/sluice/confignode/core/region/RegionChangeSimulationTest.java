@@ -2,6 +2,7 @@ package io.sluice.confignode.core.region;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.SimulationSize;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.status.StatusException;
 import io.sluice.confignode.core.command.Command;
@@ -39,9 +40,10 @@ import org.junit.jupiter.params.provider.ValueSource;
  * <p>Bugs put back and seen here: the old replica let go with the adding of the new one, the adding
  * passed over, the leader told to remove itself.
  */
-@Tag("slow")
+@Tag("replicas")
+@Tag("essential")
 class RegionChangeSimulationTest {
-  private static final int HISTORIES = Integer.getInteger("seeds", 1_000) / 4;
+  private static final int HISTORIES = SimulationSize.of("seeds", 400, 2_000) / 4;
   private static final int STEPS = 200;
   private static final int NODES = 5;
 

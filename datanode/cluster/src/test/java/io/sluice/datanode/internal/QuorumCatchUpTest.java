@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("replicas")
 class QuorumCatchUpTest {
   /** The leader cannot commit anything until the returning member has copied its regions. */
   @Test

@@ -30,7 +30,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("replicas")
+@Tag("essential")
 class LeaderConfigNodeTest {
   @TempDir Path folder;
   private final Deque<AutoCloseable> open = new ArrayDeque<>();

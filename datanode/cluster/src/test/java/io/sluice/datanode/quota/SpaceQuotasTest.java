@@ -29,7 +29,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("replicas")
+@Tag("essential")
 class SpaceQuotasTest {
   private static final long NONE = Long.MAX_VALUE;
   private static final int DEVICES = 8;

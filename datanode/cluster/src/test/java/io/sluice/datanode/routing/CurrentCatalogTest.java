@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A DataNode that knows {@code root.old} and has not heard that another created {@code root.b}. */
-@Tag("slow")
+@Tag("replicas")
+@Tag("essential")
 class CurrentCatalogTest {
   @TempDir Path folder;
   private InProcessCluster<FakeRegionsNode> cluster;

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Like a leader of 0.1.0, a fake region does not check the feature level. */
-@Tag("slow")
+@Tag("replicas")
+@Tag("essential")
 class OlderLeaderTest {
   @TempDir Path folder;
 

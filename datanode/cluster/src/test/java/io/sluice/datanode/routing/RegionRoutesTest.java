@@ -57,7 +57,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("replicas")
 class RegionRoutesTest {
   private static final ScanRequest SCAN =
       new ScanRequest(

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real regions with three replicas, accessed through every node. */
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
-@Tag("slow")
+@Tag("replicas")
 class ReplicatedRegionTest {
   private static final String DEVICE = "root.v.d0";
   private static final Duration LONG = Duration.ofSeconds(60);

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A region with three replicas; the second node leads, and the first one sends calls. */
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
-@Tag("slow")
+@Tag("replicas")
 class RoutedLeaderTest {
   private static final LogEntry ROWS = new LogEntry.InsertRows(List.of());
 

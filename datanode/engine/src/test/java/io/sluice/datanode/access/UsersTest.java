@@ -25,7 +25,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("security")
+@Tag("essential")
 class UsersTest {
   private static final String HERE = "10.0.0.7";
 

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Tests that the operator sees rejected writes in the metrics and in the log. */
-@Tag("slow")
+@Tag("input")
+@Tag("essential")
 class RejectedWritesTest extends SessionFixture {
   private static final long NANOSECONDS = 1_700_000_000_000_000_000L;
 

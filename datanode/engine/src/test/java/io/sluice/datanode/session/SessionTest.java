@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Drives the session API as a protocol adapter would. */
-@Tag("slow")
+@Tag("input")
+@Tag("essential")
 class SessionTest extends SessionFixture {
   private static final String DEVICE = "root.db.d";
   private static final String INSERT = "INSERT INTO root.db.d(time, s) VALUES (9, 9)";

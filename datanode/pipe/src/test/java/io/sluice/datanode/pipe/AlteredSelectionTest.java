@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** ALTER PIPE: the histories in which a changed selection could lose or expose points. */
-@Tag("slow")
+@Tag("pipes")
 class AlteredSelectionTest extends SelectingClusters {
   private static final String TEMP = "root.line.*.temp";
   private static final String RPM = "root.line.*.rpm";

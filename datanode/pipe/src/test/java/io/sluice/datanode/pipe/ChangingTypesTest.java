@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A series has different types over time, or at the two ends of a pipe. */
-@Tag("slow")
+@Tag("pipes")
 class ChangingTypesTest extends SelectingClusters {
   private static final long BEYOND_DOUBLE = (1L << 53) + 1;
 

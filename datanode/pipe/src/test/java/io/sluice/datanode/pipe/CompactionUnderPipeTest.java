@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Simulates twelve hours of slow writing, with a seal every two minutes, through a real pipe and
  * without waiting.
  */
-@Tag("slow")
+@Tag("pipes")
 class CompactionUnderPipeTest extends ConnectedClusters {
   private static final int SEALS = 12 * 30;
   private static final int FILES_MAX = 64;

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A bit flips in files of a receiver that has one replica; its sender has the rows still. */
-@Tag("slow")
+@Tag("pipes")
 class CorruptReceiverTest extends ConnectedClusters {
 
   CorruptReceiverTest() {

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * DROP DATABASE on the edge, with real regions and pipes. The tests execute the ConfigNode's steps
  * themselves.
  */
-@Tag("slow")
+@Tag("pipes")
 class DroppedDatabaseTest extends ConnectedClusters {
   private static final String DEVICE = "root.vehicle.d";
 

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A database with a TTL at the sender's end, none at the receiver's. */
-@Tag("slow")
+@Tag("pipes")
+@Tag("essential")
 class ExpiryThroughPipeTest extends ConnectedClusters {
   private static final long HOUR_MS = 3_600_000;
   private static final String DATABASE = "root.vehicle";

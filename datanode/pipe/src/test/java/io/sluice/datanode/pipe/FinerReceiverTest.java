@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An edge in milliseconds sends to a cloud in nanoseconds. */
-@Tag("slow")
+@Tag("pipes")
 class FinerReceiverTest extends SelectingClusters {
   @BeforeEach
   void storeNanosecondsAtTheCloud() throws Exception {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /**
  * A pipe whose sink leads to a {@link FakeIotdb}, which listens on the port of the stopped cloud.
  */
-@Tag("slow")
+@Tag("pipes")
 class IotdbReceiverTest extends SelectingClusters {
   private FakeIotdb iotdb;
 

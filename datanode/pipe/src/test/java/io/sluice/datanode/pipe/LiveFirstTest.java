@@ -25,7 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** New rows overtake a backlog, and the result is that of delivery in order. */
-@Tag("slow")
+@Tag("pipes")
+@Tag("essential")
 class LiveFirstTest extends SelectingClusters {
   private static final String BULK = "root.line.bulk";
   private static final int BULK_ROWS = 20_000;

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Deletions forwarded from cluster to cluster: in a chain A to B to C, both ways between A and B,
  * and in a ring of three.
  */
-@Tag("slow")
+@Tag("pipes")
 class PassedOnDeletionTest {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 

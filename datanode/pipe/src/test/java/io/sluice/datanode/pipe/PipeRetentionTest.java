@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The floors that keep compaction from removing what a pipe needs. */
-@Tag("slow")
+@Tag("pipes")
+@Tag("essential")
 class PipeRetentionTest {
   private static final String DEVICE = "root.plant.d";
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two clusters of one DataNode each: real regions, real TsFiles, a real pipe between them. */
-@Tag("slow")
+@Tag("pipes")
 class PipeServiceTest extends ConnectedClusters {
 
   PipeServiceTest() {

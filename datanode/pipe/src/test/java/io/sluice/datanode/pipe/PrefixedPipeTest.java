@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A pipe that stores the edge's series below a prefix at the cloud. */
-@Tag("slow")
+@Tag("pipes")
 class PrefixedPipeTest extends ConnectedClusters {
   private static final String OVEN = "root.line.oven";
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tags and aliases in a pipe from two regions to three. */
-@Tag("slow")
+@Tag("pipes")
 class PropertyPipeTest extends ConnectedClusters {
   private static final String DEVICE = "root.x.d";
 

@@ -33,7 +33,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Corrections and deletions at the receiver survive every automatic resend. */
-@Tag("slow")
+@Tag("pipes")
+@Tag("essential")
 class ReceiverEditsTest extends SelectingClusters {
 
   @Test

@@ -26,7 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Equal rows, written in whatever order and batches, have equal hashes. */
-@Tag("slow")
+@Tag("pipes")
+@Tag("essential")
 class RegionDigestsTest {
   private static final List<TSDataType> TYPES =
       List.of(

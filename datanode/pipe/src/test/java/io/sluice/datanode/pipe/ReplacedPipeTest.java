@@ -28,7 +28,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deletions that a pipe sends to a receiver which an earlier pipe has fed. */
-@Tag("slow")
+@Tag("pipes")
+@Tag("essential")
 class ReplacedPipeTest extends ConnectedClusters {
   private static final String DEVICE = "root.plant.d";
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A restored sender with SyncDelOp must not erase later points by repeating an old deletion. */
-@Tag("slow")
+@Tag("pipes")
 class RestoredSenderTest extends SelectingClusters {
   @Test
   void pointsThatWereSentAfterTheBackupStay() throws Exception {

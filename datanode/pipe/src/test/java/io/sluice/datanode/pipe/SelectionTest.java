@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A pipe sends exactly its selection, on every path by which data can leave the edge. */
-@Tag("slow")
+@Tag("pipes")
 class SelectionTest extends SelectingClusters {
   private void selectTemp(long first, long last) {
     scope = scope.with(selection(new TimeRange(first, last), "root.line.*.temp"));

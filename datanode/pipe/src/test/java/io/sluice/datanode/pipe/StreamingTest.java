@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pipes that send rows from memory, between real regions (ADR 58). */
-@Tag("slow")
+@Tag("pipes")
 class StreamingTest extends ConnectedClusters {
   private static final String DEVICE = "root.plant.d";
   private static final String OTHER = "root.plant.e";

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Writes to the same series and timestamp at both ends of a pair of pipes. */
-@Tag("slow")
+@Tag("pipes")
 class TwoWayPipesTest extends ConnectedClusters {
   private static final String DEVICE = "root.plant.d";
   private static final String POINT = DEVICE + ".setpoint 1";

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** VERIFY PIPE between two clusters of one DataNode each, over a real connection. */
-@Tag("slow")
+@Tag("pipes")
 class VerifiedPipeTest extends ConnectedClusters {
 
   VerifiedPipeTest() {

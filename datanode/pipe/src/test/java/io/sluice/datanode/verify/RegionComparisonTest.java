@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
  * Fails with each of these bugs: only counts are compared, not hashes; a run continues across an
  * equal cut; the confirmation ignores local changes between its reads.
  */
-@Tag("slow")
+@Tag("pipes")
+@Tag("essential")
 class RegionComparisonTest {
   private static final TimeRange SENT = new TimeRange(0, Long.MAX_VALUE);
 

@@ -29,7 +29,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The subscription against a broker that the test plays. */
-@Tag("slow")
+@Tag("input")
+@Tag("essential")
 @Timeout(120)
 class BrokerSubscriptionTest extends MqttFixture {
   private final NodeProblems problems = new NodeProblems();

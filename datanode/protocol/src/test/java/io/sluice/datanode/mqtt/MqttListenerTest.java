@@ -38,7 +38,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** MQTT clients against a real port. */
-@Tag("slow")
+@Tag("input")
+@Tag("essential")
 @Timeout(120)
 class MqttListenerTest extends MqttFixture {
   private static final ApplyResult NO_LEADER =

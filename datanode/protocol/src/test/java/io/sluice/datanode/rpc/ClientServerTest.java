@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** What the port does with connections, frames and bytes, over real sockets. */
 @Timeout(180)
-@Tag("slow")
+@Tag("input")
 class ClientServerTest {
   private static final int SYNC_MAGIC = 0xA75C0001;
   private static final int SMALL_FRAME = 4_096;

@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 
 /** The published client library against a port with TLS. */
 @Timeout(180)
-@Tag("slow")
+@Tag("security")
 class ClientTlsTest {
   private static final String[] LOCAL = {"dns:localhost", "ip:127.0.0.1"};
   private static final int TLS_HANDSHAKE = 0x16;

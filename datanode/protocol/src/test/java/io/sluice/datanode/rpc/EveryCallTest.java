@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * with an exception, and the connection stays usable. The two that must close it are left out.
  */
 @Timeout(600)
-@Tag("slow")
+@Tag("input")
 class EveryCallTest {
   private static final Set<String> CLOSING = Set.of("sendFile", "sendPipeData", "pipeTransfer");
   private static final long SEED = 20_220_330;

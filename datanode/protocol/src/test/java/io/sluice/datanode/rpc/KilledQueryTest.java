@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Timeout;
 
 /** What one client has open, another sees and ends. */
 @Timeout(180)
-@Tag("slow")
+@Tag("input")
+@Tag("essential")
 class KilledQueryTest {
   private final FakeCluster cluster = new FakeCluster();
   private final StatementExecutor executor = cluster.executor();

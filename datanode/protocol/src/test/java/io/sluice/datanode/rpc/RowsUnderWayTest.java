@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Timeout;
 
 /** Single rows that are not on disk yet. */
 @Timeout(60)
-@Tag("slow")
+@Tag("input")
+@Tag("essential")
 class RowsUnderWayTest {
   private static final int WORKERS = 2;
   private static final int CLIENTS = 3 * WORKERS;

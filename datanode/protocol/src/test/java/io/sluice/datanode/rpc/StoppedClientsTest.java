@@ -30,7 +30,8 @@ import org.junit.jupiter.api.Timeout;
 
 /** What a client holds when its call fails badly, or when it stops; the test owns the clock. */
 @Timeout(180)
-@Tag("slow")
+@Tag("input")
+@Tag("essential")
 class StoppedClientsTest {
   private static final long QUERY_IDLE_MS = 600_000;
 

@@ -14,7 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Months, which regions summarize, are the same when all points are read for an expression. */
-@Tag("slow")
+@Tag("queries")
+@Tag("essential")
 class MonthsTest {
   private static final int POINTS = 4_000;
   private static final LocalDate FIRST = LocalDate.of(2023, 12, 20);

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
  * has no blocks, columns or operators. A failure names its seed: {@code -Dquery.seed=n} runs it
  * alone.
  */
-@Tag("slow")
+@Tag("queries")
+@Tag("essential")
 class QueryModelTest {
   private static final int SEEDS = 6;
   private static final int QUERIES = 40;

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Replicas that cannot be opened: what goes on without them, and how they are made anew. */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
-@Tag("slow")
+@Tag("replicas")
 class FailedReplicaTest {
   private static final String DEVICE = "root.x.d1";
 

@@ -32,7 +32,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Entries at which a replica of 0.1.0 would stop stay out of the log at feature level 1. */
-@Tag("slow")
+@Tag("replicas")
+@Tag("essential")
 class GatedEntriesTest {
   private static final ClusterFeatures LEVEL_1 =
       new ClusterFeatures(FeatureLevels.OF_0_1_0, List.of());

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Processes that are a region's members are killed (SIGKILL): what any acknowledged stays. */
-@Tag("slow")
+@Tag("replicas")
 class KillGroupTest {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
   private static final int KILLS = 3;

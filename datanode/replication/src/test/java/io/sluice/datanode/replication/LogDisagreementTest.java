@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
 
 /** Nodes whose {@code raft/} and {@code regions/} directories contradict each other. */
-@Tag("slow")
+@Tag("replicas")
 @Timeout(600)
 class LogDisagreementTest {
   private static final String DEVICE = "root.x.d";

@@ -11,9 +11,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A deleted region leaves its shared log, and no node begins it again. */
+@Tag("replicas")
 class RegionEndTest extends SharedLogFixture {
   @Test
   void aRegionThatEndedIsGoneAndItsNeighboursStay() throws Exception {

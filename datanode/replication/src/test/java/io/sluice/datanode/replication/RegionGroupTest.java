@@ -49,7 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
  * others whether it leads still, {@link #withoutAMajorityNothingIsAcknowledgedNorRead}.
  */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
-@Tag("slow")
+@Tag("replicas")
 class RegionGroupTest {
   private static final String DEVICE = "root.x.d";
 

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("replicas")
 class RegionHostTest {
   private static final UUID CLUSTER = new UUID(1, 2);
   private static final String DEVICE = "root.x.d1";

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * A process that hosts a region is killed (SIGKILL) at random moments: what it acknowledged stays.
  */
-@Tag("slow")
+@Tag("replicas")
 class RegionKillTest {
   private static final int KILLS = 5;
   private static final int ROWS_MAX = 4_000;

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Flushes that fail, and folders a crash has left half removed. */
-@Tag("slow")
+@Tag("replicas")
 class RegionTroubleTest {
   private static final UUID CLUSTER = new UUID(1, 2);
   private static final String DEVICE = "root.x.d1";

@@ -32,7 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
  * on running, Ratis's retry cache hides it for some seconds; a restart does not.
  */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
-@Tag("slow")
+@Tag("replicas")
+@Tag("essential")
 class RepeatedWriteTest {
   private static final String DEVICE = "root.x.d";
   private static final LogEntry DELETION =

@@ -29,7 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that an alias cannot lead a restricted entry to another series. */
-@Tag("slow")
+@Tag("replicas")
+@Tag("essential")
 class RestrictedEntriesTest {
   private static final UUID REGION = new UUID(2, 2);
   private static final String DEVICE = "root.x.d";

@@ -31,7 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the limit on schema memory at the leader and at the followers of a region. */
-@Tag("slow")
+@Tag("replicas")
+@Tag("essential")
 class SeriesLimitTest {
   private static final UUID REGION = new UUID(2, 2);
 

@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Members of a shared log that return or leave while the log has no replica to spare. */
+@Tag("replicas")
 class SharedLogCatchUpTest extends SharedLogFixture {
 
   @Test

@@ -26,13 +26,11 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster with one shared log, and the steps that tests of its regions have in common. */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
-@Tag("slow")
 abstract class SharedLogFixture {
   static final String DEVICE = "root.x.d";
 

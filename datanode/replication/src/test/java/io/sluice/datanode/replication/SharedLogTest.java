@@ -27,9 +27,11 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many regions in one log, on one node and on three. */
+@Tag("replicas")
 class SharedLogTest extends SharedLogFixture {
   @Test
   void whatManyRegionsAnsweredIsThereAfterARestart() throws Exception {

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * moved replicas between nodes that died: every change failed for as long as it led, for hours if
  * nobody died. Without the new term in {@code RatisGroup.setMembers} the test here failed.
  */
-@Tag("slow")
+@Tag("replicas")
 class StaleMembersTest {
   private final UUID id = UUID.randomUUID();
 

@@ -28,7 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * many there are, and how often a byte is rewritten. Fails with a rule that only considers the
  * number of files.
  */
-@Tag("slow")
+@Tag("storage")
+@Tag("essential")
 class CompactionSimulationTest {
   private static final long MB = 1 << 20;
   private static final int MINUTES_A_DAY = 24 * 60;

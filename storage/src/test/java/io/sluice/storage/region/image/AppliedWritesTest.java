@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
  * Fails with each of these bugs: a writer that was forgotten taken for a new one; a number below
  * the floor taken for new.
  */
-@Tag("slow")
+@Tag("storage")
+@Tag("essential")
 class AppliedWritesTest {
   private static final UUID WRITER = WriteId.newWriter();
 

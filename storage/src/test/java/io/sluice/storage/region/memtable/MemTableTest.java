@@ -21,7 +21,8 @@ import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("storage")
+@Tag("essential")
 class MemTableTest {
   private static final SeriesInfo SERIES = Writes.series("root.d", "s", TSDataType.INT64);
 

@@ -56,7 +56,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Merges on a region's store with real files. Fails if files are deleted while they are read. */
-@Tag("slow")
+@Tag("storage")
+@Tag("essential")
 class FileMergesTest {
   private static final UUID CLUSTER = new UUID(1, 1);
   private static final UUID REGION = new UUID(2, 2);

@@ -41,7 +41,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two replicas apply one log and merge at their own pace; files of one replace the other's. */
-@Tag("slow")
+@Tag("storage")
+@Tag("essential")
 class FileReplacementTest {
   private static final UUID CLUSTER = new UUID(1, 1);
   private static final UUID REGION = new UUID(2, 2);

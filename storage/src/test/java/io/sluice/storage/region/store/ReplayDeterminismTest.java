@@ -38,7 +38,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The same log gives the same region, with or without crashes on the way. */
-@Tag("slow")
+@Tag("storage")
+@Tag("essential")
 class ReplayDeterminismTest {
   private static final UUID CLUSTER = new UUID(1, 1);
   private static final UUID REGION = new UUID(2, 2);

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that rewriting a file with very many series does not keep its whole index in the heap. */
-@Tag("slow")
+@Tag("storage")
 class LargeIndexTest {
   private static final int SERIES = 200;
 

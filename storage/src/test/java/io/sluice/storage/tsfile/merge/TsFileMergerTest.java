@@ -45,12 +45,12 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compares the results of merges with a model. Fails with each of these bugs: the older of two
  * points wins; a deletion is ignored.
  */
-@Tag("slow")
+@Tag("storage")
 class TsFileMergerTest {
   @TempDir Path folder;
 
   static LongStream seeds() {
-    return LongStream.range(0, Long.getLong("seeds", 20));
+    return LongStream.range(0, Long.getLong("seeds", 40));
   }
 
   @ParameterizedTest

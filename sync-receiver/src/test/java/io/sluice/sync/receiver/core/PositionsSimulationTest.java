@@ -27,7 +27,8 @@ import org.junit.jupiter.api.TestFactory;
  * passing a changeset one target of which has not answered. What only shows with another start time
  * (a new pipe number that keeps the old position or records) is in {@link HandshakeTest}.
  */
-@Tag("slow")
+@Tag("pipes")
+@Tag("essential")
 class PositionsSimulationTest {
   private static final long SEEDS = Long.getLong("seeds", 3_000);
 

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two DataNodes: what runs on one is seen, read and stopped through the other. */
-@Tag("slow")
+@Tag("replicas")
+@Tag("essential")
 class ClusterTasksTest {
   @TempDir Path folder;
   private InProcessCluster<FakeRegionsNode> cluster;

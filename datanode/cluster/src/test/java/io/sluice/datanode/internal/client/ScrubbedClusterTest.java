@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two nodes over loopback, each with a region of its own; what they look at is fake. */
-@Tag("slow")
+@Tag("replicas")
+@Tag("essential")
 class ScrubbedClusterTest {
   @TempDir Path folder;
   private InProcessCluster<FakeRegionsNode> cluster;

@@ -41,7 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Two nodes over loopback: {@code here} copies from {@code there}. Bug put back and seen here: a
  * file that was copied not compared with its checksum.
  */
-@Tag("slow")
+@Tag("replicas")
+@Tag("essential")
 class ThriftPeersTest {
   private static final int LARGE_BYTES = (3 << 20) + 17;
 

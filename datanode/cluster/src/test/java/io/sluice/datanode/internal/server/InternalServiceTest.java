@@ -53,7 +53,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("replicas")
+@Tag("essential")
 class InternalServiceTest {
   @TempDir Path folder;
   private InProcessCluster<FakeRegionsNode> cluster;

@@ -25,7 +25,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("pipes")
+@Tag("essential")
 class FetchedPointsTest {
   private static final String DEVICE = "root.line.d";
   private static final StoredSeries SERIES =

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("pipes")
 class CatalogTargetsTest extends TargetContract {
   @TempDir Path folder;
   private InProcessCluster<PipeNode> cluster;

@@ -48,7 +48,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Fails with this bug: a new leader's log end below the Seal of the former one's range. */
-@Tag("slow")
+@Tag("pipes")
+@Tag("essential")
 class RegionSourceTest extends SourceRegionContract {
   private static final String DEVICE = "root.a.d";
 

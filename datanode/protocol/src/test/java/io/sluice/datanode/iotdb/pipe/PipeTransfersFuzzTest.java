@@ -19,7 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** Damages the recorded requests of real servers, including the files in them. */
-@Tag("slow")
+@Tag("input")
+@Tag("essential")
 class PipeTransfersFuzzTest {
   private static final long SEED = Long.getLong("sluice.iotdb.seed", 1);
   private static final int ROUNDS = Integer.getInteger("sluice.iotdb.rounds", 3);

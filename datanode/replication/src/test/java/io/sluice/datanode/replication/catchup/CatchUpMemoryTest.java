@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>Known bug that was put in: entries are applied whatever memory is in use.
  */
-@Tag("slow")
+@Tag("replicas")
 class CatchUpMemoryTest {
   private static final int REGIONS = 10;
   private static final int RANGES = 5;

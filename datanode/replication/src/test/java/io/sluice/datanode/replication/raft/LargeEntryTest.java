@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Entries larger than the buffer of a log, and those that an earlier version wrote whole. */
-@Tag("slow")
+@Tag("replicas")
 class LargeEntryTest {
   private static final Source SOURCE = new Source(new UUID(3, 3), new UUID(4, 4));
 

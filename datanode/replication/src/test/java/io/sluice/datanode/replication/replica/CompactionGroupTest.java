@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three replicas whose leader orders that files become fewer. */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
-@Tag("slow")
+@Tag("replicas")
 class CompactionGroupTest {
   private static final String DEVICE = "root.x.d";
   private static final Source SOURCE = new Source(new UUID(3, 3), new UUID(4, 4));

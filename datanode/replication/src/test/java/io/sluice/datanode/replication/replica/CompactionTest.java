@@ -43,7 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Twelve hours of a trickle, a seal every two minutes, as fast as it goes. */
-@Tag("slow")
+@Tag("replicas")
 class CompactionTest {
   private static final int SEALS = 12 * 30;
   private static final int FILES_MAX = 64;

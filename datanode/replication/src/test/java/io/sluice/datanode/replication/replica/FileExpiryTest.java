@@ -53,7 +53,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The leader removes expired files that no pipe needs, but not while they are being read. */
-@Tag("slow")
+@Tag("replicas")
 class FileExpiryTest {
   private static final long TTL_MS = 400;
   private static final Duration PATIENCE = Duration.ofSeconds(90);

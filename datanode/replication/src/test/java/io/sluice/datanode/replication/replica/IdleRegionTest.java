@@ -26,7 +26,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("slow")
+@Tag("replicas")
+@Tag("essential")
 class IdleRegionTest {
   /** As many as may be worth a merge; a pipe that has received none of them forbids it. */
   private static final int FILES = 8;

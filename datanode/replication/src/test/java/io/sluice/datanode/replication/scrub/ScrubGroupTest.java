@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A bit flips in sealed files of three replicas, or of one that is alone. */
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
-@Tag("slow")
+@Tag("replicas")
 class ScrubGroupTest {
   private static final String DEVICE = "root.x.d";
   private static final int FILES = 4;

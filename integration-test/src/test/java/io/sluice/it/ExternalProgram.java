@@ -1,0 +1,57 @@
+package io.sluice.it;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The programs of other projects that tests run, each named after its command. */
+public enum ExternalProgram {
+  CHROMIUM("chromium"),
+  CHROMEDRIVER("chromium-driver"),
+  CURL("curl"),
+  MOSQUITTO("mosquitto"),
+  MOSQUITTO_PUB("mosquitto-clients"),
+  PROMETHEUS("prometheus"),
+  TINYPROXY("tinyproxy-bin");
+
+  private final String debianPackage;
+
+  ExternalProgram(String debianPackage) {
+    this.debianPackage = debianPackage;
+  }
+
+  /** Skips the test if a program is not installed. With {@code CI=true}, the test fails instead. */
+  public static void assumeInstalled(ExternalProgram... programs) {
+    List<String> missing = missingPackages(programs);
+    String reason = "not installed: " + String.join(", ", missing);
+    if (!missing.isEmpty() && Boolean.parseBoolean(System.getenv("CI"))) {
+      throw new AssertionError(reason);
+    }
+    assumeTrue(missing.isEmpty(), reason);
+  }
+
+  static List<String> missingPackages(ExternalProgram... programs) {
+    return Arrays.stream(programs)
+        .filter(program -> program.find().isEmpty())
+        .map(program -> program.debianPackage)
+        .toList();
+  }
+
+  /** Returns the path of the installed program, which may be outside an ordinary user's PATH. */
+  public Path path() {
+    return find().orElseThrow();
+  }
+
+  private Optional<Path> find() {
+    return Arrays.stream((System.getenv("PATH") + ":/usr/sbin").split(File.pathSeparator, -1))
+        .map(directory -> Path.of(directory, name().toLowerCase(Locale.ROOT)))
+        .filter(Files::isExecutable)
+        .findFirst();
+  }
+}
