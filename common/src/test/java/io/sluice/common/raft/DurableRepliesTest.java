@@ -11,10 +11,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -56,6 +61,7 @@ class DurableRepliesTest {
 
   private final RaftGroupId id = RaftGroupId.randomId();
   private final Deque<AutoCloseable> resources = new ArrayDeque<>();
+  private final List<Callable<Void>> serverShutdowns = new ArrayList<>();
   private final AtomicBoolean diskWorks = new AtomicBoolean();
   private final AtomicInteger failedSyncs = new AtomicInteger();
 
@@ -68,6 +74,17 @@ class DurableRepliesTest {
   void close() throws Exception {
     while (!resources.isEmpty()) {
       resources.pop().close();
+    }
+    // A gRPC server can miss a connection that arrives during its shutdown, and then waits until
+    // the peer closes it. The servers must therefore close at the same time.
+    ExecutorService threads = Executors.newCachedThreadPool();
+    try {
+      for (Future<Void> closed : threads.invokeAll(serverShutdowns)) {
+        closed.get();
+      }
+    } finally {
+      threads.shutdown();
+      serverShutdowns.clear();
     }
   }
 
@@ -192,7 +209,6 @@ class DurableRepliesTest {
               }
               files.keepVote();
             });
-    resources.push(transport);
     RaftProperties properties = new RaftProperties();
     GrpcConfigKeys.Server.setHost(properties, "127.0.0.1");
     RaftServerConfigKeys.setStorageDir(properties, List.of(folder.resolve(name).toFile()));
@@ -217,7 +233,13 @@ class DurableRepliesTest {
                       }
                     })
             .build();
-    resources.push(server);
+    serverShutdowns.add(
+        () -> {
+          try (transport) {
+            server.close();
+          }
+          return null;
+        });
     server.start();
     return server;
   }
