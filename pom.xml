@@ -246,6 +246,7 @@
             <trimStackTrace>false</trimStackTrace>
             <systemPropertyVariables>
               <sluice.root>${maven.multiModuleProjectDirectory}</sluice.root>
+              <sluice.full>${sluice.full}</sluice.full>
               <!-- A test that stands still fails, with a dump of all threads. -->
               <junit.jupiter.execution.timeout.default>25 m</junit.jupiter.execution.timeout.default>
               <junit.jupiter.execution.timeout.threaddump.enabled>true</junit.jupiter.execution.timeout.threaddump.enabled>
@@ -303,7 +304,7 @@
       <activation><property><name>it.test</name></property></activation>
       <properties><it.groups/><it.excludedGroups/></properties>
     </profile>
-    <!-- Every test, at its full size. -->
+    <!-- Every test, with all seeds. -->
     <profile>
       <id>full</id>
       <properties>
@@ -311,6 +312,14 @@
         <it.excludedGroups/>
         <sluice.full>true</sluice.full>
         <kills.each>1000</kills.each>
+      </properties>
+    </profile>
+    <!-- All areas and the container suites, except the longest tests. -->
+    <profile>
+      <id>containers</id>
+      <properties>
+        <slow.groups>any()</slow.groups>
+        <it.excludedGroups>containers-long,long</it.excludedGroups>
       </properties>
     </profile>
     <!-- -Darea=pipes,fleet runs the unit tests and every test of these areas. -->
@@ -321,14 +330,6 @@
         <slow.groups>${area}</slow.groups>
         <it.excludedGroups/>
         <sluice.full>true</sluice.full>
-      </properties>
-    </profile>
-    <!-- All areas and the container suites, except the longest tests. -->
-    <profile>
-      <id>containers</id>
-      <properties>
-        <slow.groups>any()</slow.groups>
-        <it.excludedGroups>containers-long,long</it.excludedGroups>
       </properties>
     </profile>
     <!-- Of the *IT classes, only the longest test in containers. -->

@@ -15,7 +15,7 @@
   </dependencies>
   <build>
     <plugins>
-      <!-- Jars of an earlier build must not stay on the class path when a version changes. -->
+      <!-- The jars and the archive of an earlier build must not stay when a version changes. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId>
         <executions>
@@ -25,7 +25,8 @@
             <goals><goal>clean</goal></goals>
             <configuration>
               <excludeDefaultDirectories>true</excludeDefaultDirectories>
-              <filesets><fileset><directory>${project.build.directory}/dist/lib</directory><includes><include>**/sluice-*.jar</include><include>**/udf-api-*.jar</include></includes><excludes><exclude>**/udf-api-${iotdb-udf-api.version}.jar</exclude><exclude>**/sluice-*-${project.version}.jar</exclude></excludes></fileset></filesets>
+              <filesets><fileset><directory>${project.build.directory}/dist/lib</directory><includes><include>**/sluice-*.jar</include><include>**/udf-api-*.jar</include></includes><excludes><exclude>**/udf-api-${iotdb-udf-api.version}.jar</exclude><exclude>**/sluice-*-${project.version}.jar</exclude></excludes></fileset>
+                <fileset><directory>${project.build.directory}</directory><includes><include>sluice-*.tar.gz*</include></includes><excludes><exclude>sluice-${project.version}.tar.gz*</exclude></excludes></fileset></filesets>
             </configuration>
           </execution>
         </executions>

@@ -46,6 +46,7 @@
           <groups>${it.groups}</groups>
           <excludedGroups>${it.excludedGroups}</excludedGroups>
           <systemPropertyVariables>
+            <sluice.commit>${git.commit.id.abbrev}</sluice.commit>
             <sluice.kill.each>${kills.each}</sluice.kill.each>
             <sluice.kill.seed>${git.commit.id.abbrev}</sluice.kill.seed>
           </systemPropertyVariables>

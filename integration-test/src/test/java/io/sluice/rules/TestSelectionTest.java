@@ -85,11 +85,19 @@ class TestSelectionTest {
 
   @Test
   void eachSlowClassHasAnArea() throws IOException {
-    List<String> areas = matches(AREA, Files.readString(Build.root().resolve("docs/testing.md")));
+    List<String> areas = areas();
 
     assertThat(slowClasses().filter(source -> source.tags().stream().noneMatch(areas::contains)))
         .as("Tag these classes with one of %s", areas)
         .isEmpty();
+  }
+
+  /** A misspelled area would otherwise select no test, and pass. */
+  @Test
+  void theRequestedAreasExist() throws IOException {
+    assertThat(matches(Pattern.compile("(\\w+)"), System.getProperty("area", "")))
+        .as("-Darea")
+        .isSubsetOf(areas());
   }
 
   @Test
@@ -114,6 +122,10 @@ class TestSelectionTest {
         .filteredOn(source -> !source.hasTestName() && ANY_TAG.matcher(source.text()).find())
         .extracting(Source::name)
         .containsExactly("io.sluice.it.containers.NeedsEngine");
+  }
+
+  private static List<String> areas() throws IOException {
+    return matches(AREA, Files.readString(Build.root().resolve("docs/testing.md")));
   }
 
   private static Stream<Source> slowClasses() {
