@@ -179,6 +179,7 @@ class MetadataGroupTest {
   }
 
   @Test
+  @Tag("essential")
   void aNodeThatAlreadyHasTheWholeLogBecomesAMember() throws Exception {
     HostPort address = freeAddress();
     try (MetadataGroup leader = started();

@@ -37,6 +37,7 @@ class ChangingTypesTest extends SelectingClusters {
   }
 
   @Test
+  @Tag("essential")
   void unsentPointsOfARecreatedSeriesArrive() throws Exception {
     run(1);
     put(edge, "v", TSDataType.INT64, 1, 1L);

@@ -261,6 +261,7 @@ class DroppedDatabaseTest extends ConnectedClusters {
   }
 
   @Test
+  @Tag("essential")
   void heartbeatRepeatsADropForARestoredReceiverAndSparesOtherPoints() throws Exception {
     sinkOptions = sink -> sink.setHeartbeatIntervalSeconds(1);
     scope = new PipeScope(PipeSelection.ALL, PathPrefix.parse("root.site"), false);

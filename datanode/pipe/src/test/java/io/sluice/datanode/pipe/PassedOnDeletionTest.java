@@ -193,6 +193,7 @@ class PassedOnDeletionTest {
   }
 
   @Test
+  @Tag("essential")
   void deletionsFindThePointsThatARelayHasSentAsHistory() throws Exception {
     pipe(a, b);
     pipe(b, c);

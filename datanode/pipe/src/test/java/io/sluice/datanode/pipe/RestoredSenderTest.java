@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 @Tag("pipes")
 class RestoredSenderTest extends SelectingClusters {
   @Test
+  @Tag("essential")
   void pointsThatWereSentAfterTheBackupStay() throws Exception {
     sendRecreatedSeries();
     backUp();

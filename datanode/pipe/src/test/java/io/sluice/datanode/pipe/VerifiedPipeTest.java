@@ -264,6 +264,7 @@ class VerifiedPipeTest extends ConnectedClusters {
   }
 
   @Test
+  @Tag("essential")
   void rowsThatHaveExpiredAtTheReceiverAreNeitherReportedNorSentAgain() throws Exception {
     long nowMs = WallClock.SYSTEM.nowMs();
     edge.write(tablet("root.v.d", 0, 5, 2), "root.v.d");

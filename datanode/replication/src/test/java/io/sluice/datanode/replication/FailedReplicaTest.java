@@ -104,6 +104,7 @@ class FailedReplicaTest {
   }
 
   @Test
+  @Tag("essential")
   void voteAndMembersReturnAfterAFullDiskHasEmptiedTheirFiles() throws Exception {
     cluster.startNode(1);
     cluster.startNode(2);

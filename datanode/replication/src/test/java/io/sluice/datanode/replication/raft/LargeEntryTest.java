@@ -179,6 +179,7 @@ class LargeEntryTest {
   }
 
   @Test
+  @Tag("essential")
   void aLogOfAnEarlierVersionIsReplayed() throws Exception {
     start(1);
     groups.create(id, 1);

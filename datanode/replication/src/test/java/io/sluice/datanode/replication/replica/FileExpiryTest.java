@@ -183,6 +183,7 @@ class FileExpiryTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("essential")
   void aPointInTheFutureKeepsNoOtherPoint(boolean deviceTtl) throws Exception {
     region.propose(row("root.x.d", "s", 99_000, 1)).get();
     region.propose(row("root.x.kept", "s", 50, 1)).get();
