@@ -5,8 +5,6 @@
   <artifactId>sluice-integration-test</artifactId>
   <name>Sluice integration-test</name>
   <properties>
-    <!-- Each simulation uses all cores, and one JVM compiles their common code once. -->
-    <slow.forks>1</slow.forks>
     <!-- Classes at once: tests of processes wait about half of their time, those in containers more. -->
     <it.forks>3</it.forks>
   </properties>
