@@ -8,9 +8,9 @@ import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.opentest4j.TestAbortedException;
 
 /**
- * Skips each test of a class if an assumption fails in its {@code @BeforeAll} method. Maven would
- * otherwise report such a class as passed, with no tests. The extension applies to the whole
- * module.
+ * Skips the tests and the nested classes of a class if an assumption fails in its
+ * {@code @BeforeAll} method. Maven would otherwise report such a class as passed, with no tests.
+ * The extension applies to the whole module.
  */
 public final class AbortedSetUp
     implements LifecycleMethodExecutionExceptionHandler, ExecutionCondition {
@@ -26,8 +26,8 @@ public final class AbortedSetUp
   @Override
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
     Throwable aborted = context.getStore(Namespace.GLOBAL).get(AbortedSetUp.class, Throwable.class);
-    return aborted == null || context.getTestMethod().isEmpty()
-        ? ConditionEvaluationResult.enabled("not a test of an aborted class")
+    return aborted == null
+        ? ConditionEvaluationResult.enabled("not part of an aborted class")
         : ConditionEvaluationResult.disabled(aborted.getMessage());
   }
 }
