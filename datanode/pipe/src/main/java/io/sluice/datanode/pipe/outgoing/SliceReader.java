@@ -9,6 +9,7 @@ import io.sluice.storage.point.ExactConversion;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.read.PartsView;
 import io.sluice.storage.read.RegionReader;
 import io.sluice.storage.read.SeriesWalk;
@@ -137,8 +138,21 @@ final class SliceReader {
       }
     }
     return new Points(
-        List.copyOf(columns.values()),
+        columns.values().stream().map(column -> withChangedType(column, content)).toList(),
         parts.stream().mapToLong(Part::start).reduce(content.slice().file().end(), Math::min));
+  }
+
+  /** A type change that has overtaken the slice may have found no series at the receiver. */
+  private static SeriesPoints withChangedType(SeriesPoints column, Plan.Sliced content) {
+    SeriesInfo stored = SeriesInfo.of(column.series());
+    SeriesSpec spec = content.specOf(stored);
+    PointBatch converted = ExactConversion.points(PointBatch.of(column), spec.type(), misfit -> {});
+    // A value that was deleted before the change need not fit.
+    return converted.count() < column.count()
+        ? column
+        : converted
+            .as(new SeriesInfo(stored.device(), stored.aligned(), spec).stored())
+            .orElseThrow();
   }
 
   /** A slice has several files if it was cut from a merged file that this replica does not have. */

@@ -2,6 +2,9 @@ package io.sluice.datanode.pipe.plan;
 
 import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimeRange;
+import io.sluice.storage.point.ExactConversion;
+import io.sluice.storage.point.SeriesInfo;
+import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.DeletionAt;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
@@ -85,6 +88,19 @@ public sealed interface Plan {
    * @param deliveredTo the receiver may have had the points that were written before this index
    */
   record Sliced(Gap gap, Slice slice, Omissions omissions, long deliveredTo) implements Content {
+
+    /** Returns the definition of a stored series after the type changes that precede the slice. */
+    public SeriesSpec specOf(SeriesInfo stored) {
+      SeriesSpec spec = stored.spec();
+      for (var change : omissions.image().typeChanges().from(slice.file().start() + 1)) {
+        if (change.getKey() < slice.index()
+            && change.getValue().series().equals(stored.key())
+            && ExactConversion.widens(spec.type(), change.getValue().spec().type())) {
+          spec = change.getValue().spec();
+        }
+      }
+      return spec;
+    }
 
     /** Returns what to tell the receiver, if the slice is read from the rows after an index. */
     public long writtenAfter(long index) {
