@@ -83,7 +83,8 @@ class EdgeRegion implements SourceRegion {
   }
 
   @Override
-  public synchronized Backlog backlogAfter(long index) {
+  public synchronized Backlog backlog(long pipeNumber, long position, long filesAfter) {
+    long index = Math.max(position, filesAfter);
     var left = files.tailMap(index, false).values();
     return new Backlog(left.size(), left.stream().mapToLong(Sealed::lengthBytes).sum(), 0, 0);
   }

@@ -40,6 +40,6 @@ class EdgeRegionTest {
       }
     }
     assertThat(region.openNextAfter(region.logEnd(), wanted)).isEmpty();
-    assertThat(region.backlogAfter(20).files()).isEqualTo(2);
+    assertThat(region.backlog(1, 20, 0).files()).isEqualTo(2);
   }
 }

@@ -86,9 +86,8 @@ final class SimSender implements PipeFloors {
             excesses.put(
                 id,
                 new Excess(
-                    List.of(PIPE),
+                    Map.of(PIPE, feed.position),
                     world.random.nextBoolean() ? -1 : feed.begunTo,
-                    feed.source.completeTo(PIPE, feed.position),
                     world.between(1, 2_000),
                     false)));
   }

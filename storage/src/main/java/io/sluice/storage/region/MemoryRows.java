@@ -65,6 +65,11 @@ public interface MemoryRows {
    */
   Optional<RegionView.Memory> heldAfter(Holder holder, long index, SealedFile file);
 
+  /**
+   * Estimates the fraction of a file that {@link #heldAfter} returns, or returns 1 without a hold.
+   */
+  double shareAfter(Holder holder, long index, SealedFile file);
+
   /** Estimates the points after an index in the open range and in the closed ones that are held. */
   long pointsAfter(long index);
 

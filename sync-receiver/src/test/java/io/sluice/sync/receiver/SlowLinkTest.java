@@ -49,7 +49,7 @@ class SlowLinkTest extends LoopbackPair {
   void aFileThatTakesLongerThanEveryTimeOutArrivesOverOneConnection() throws Exception {
     FakeSourceRegion region = regions.add("root.a", folder);
     fill(region, 0, 15_000);
-    long fileBytes = region.backlogAfter(0).bytes();
+    long fileBytes = region.backlog(1, 0, 0).bytes();
     assertThat(fileBytes).isGreaterThan(90 * BYTES_PER_STEP);
     ReceiverServer server = receiver("127.0.0.1/32");
     CuttingProxy link = new CuttingProxy(server::port, 1, 1);

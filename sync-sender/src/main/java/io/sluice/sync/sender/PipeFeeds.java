@@ -221,6 +221,13 @@ final class PipeFeeds {
     return feed != null
         ? feed.shipped()
         : new Shipped(
-            spec.number(), spec.name(), 0, 0, spec.syncDeletions(), spec.scope().selection(), null);
+            spec.number(),
+            spec.name(),
+            0,
+            0,
+            0,
+            spec.syncDeletions(),
+            spec.scope().selection(),
+            null);
   }
 }

@@ -1,7 +1,7 @@
 package io.sluice.datanode.pipe;
 
 import io.sluice.storage.region.SealedFile;
-import io.sluice.storage.region.compact.ExpiryPlan;
+import io.sluice.storage.region.compact.Excess;
 import io.sluice.storage.region.compact.FileExpiry;
 import io.sluice.storage.region.core.FileLayout;
 import io.sluice.storage.region.image.RegionImage;
@@ -18,11 +18,11 @@ import java.util.UUID;
 public record ExpiredFiles(LocalRegions regions, FileExpiry expiry)
     implements PipeBacklog.ExpiredBytes {
   @Override
-  public long of(UUID region, long afterIndex, long sentTo) {
-    return regions.find(region).map(local -> bytes(local, afterIndex, sentTo)).orElse(0L);
+  public long of(UUID region, Excess scope) {
+    return regions.find(region).map(local -> bytes(local, scope)).orElse(0L);
   }
 
-  private long bytes(LocalRegion region, long afterIndex, long sentTo) {
+  private long bytes(LocalRegion region, Excess scope) {
     RegionImage image = region.image();
     if (image.dropped()) {
       return 0; // The TTL under this name belongs to another database.
@@ -30,8 +30,7 @@ public record ExpiredFiles(LocalRegions regions, FileExpiry expiry)
     long beforeMs =
         expiry.of(region.database()).map(one -> one.firstTime(image)).orElse(Long.MIN_VALUE);
     List<SealedFile> files = new FileLayout(image, image).planned().files();
-    return ExpiryPlan.droppable(files, beforeMs, region.durableIndex(), sentTo).stream()
-        .filter(file -> file.end() > afterIndex)
+    return scope.removable(files, image, region.durableIndex(), beforeMs).stream()
         .mapToLong(SealedFile::lengthBytes)
         .sum();
   }

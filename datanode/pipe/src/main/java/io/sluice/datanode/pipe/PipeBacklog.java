@@ -21,15 +21,16 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Measures how much pipes, running or not, have yet to send of the files of regions led here, and
  * enforces the limit. Until a receiver has said in this process what it has, all of a region may
- * have to be sent. Then only data since the start counts against the limit, so that no restart
- * makes a node refuse writes. {@link #look} is called by one thread; the rest is thread-safe and
- * does not block.
+ * have to be sent. Only data since the start counts against the limit, so that neither a restart
+ * nor a new pipe makes a node refuse writes. {@link #look} is called by one thread; the rest is
+ * thread-safe and does not block.
  */
 public final class PipeBacklog implements DiskSpace.Backlog {
   private static final Logger LOG = LoggerFactory.getLogger("sync.sender");
@@ -48,7 +49,7 @@ public final class PipeBacklog implements DiskSpace.Backlog {
   private boolean warned;
   private volatile LongSupplier missingBytes = () -> 0;
   private volatile BooleanSupplier dropSupported = () -> true;
-  private volatile ExpiredBytes expiredBytes = (region, afterIndex, sentTo) -> 0;
+  private volatile ExpiredBytes expiredBytes = (region, scope) -> 0;
   private volatile Limit limit = new Limit(0, false);
   private volatile List<Unsent> unsent = List.of();
 
@@ -66,12 +67,8 @@ public final class PipeBacklog implements DiskSpace.Backlog {
   /** Measures the expired files that are kept because a pipe has not sent them. */
   @FunctionalInterface
   public interface ExpiredBytes {
-    /**
-     * Returns the size of a region's expired files that end above {@code afterIndex}.
-     *
-     * @param sentTo the position of the pipe
-     */
-    long of(UUID region, long afterIndex, long sentTo);
+    /** Returns the size of the expired files that an excess of this scope can remove. */
+    long of(UUID region, Excess scope);
   }
 
   private record PipeRegion(long pipe, UUID region) {}
@@ -79,12 +76,18 @@ public final class PipeBacklog implements DiskSpace.Backlog {
   /**
    * Log indexes in a region.
    *
-   * @param received index up to which the receiver has everything; 0 when unknown
+   * @param received end of the last changeset that the receiver has applied; 0 when unknown
    * @param countedFrom files that end behind this index count against the limit
    */
   private record Position(long received, long countedFrom) {
-    Position past(long index) {
-      return new Position(Math.max(received, index), Math.max(countedFrom, index));
+    /**
+     * A stopped pipe reports no position. What a restored receiver has lost does not count against
+     * the limit, which would drop the only copy.
+     */
+    Position of(Shipped pipe) {
+      return pipe.passedTo() == 0
+          ? this
+          : new Position(pipe.passedTo(), Math.max(countedFrom, pipe.position()));
     }
   }
 
@@ -102,7 +105,16 @@ public final class PipeBacklog implements DiskSpace.Backlog {
       Position position,
       long bytes,
       long countedBytes,
-      long storedBytes) {}
+      long storedBytes) {
+    /** Returns an excess over the limit, or else over the space on the disk. */
+    Excess excess(boolean limited, long freedBytes, boolean expiredOnly) {
+      return new Excess(
+          Map.of(pipe.pipeNumber(), position.received()),
+          limited ? position.countedFrom() : RegionImage.NOTHING,
+          freedBytes,
+          expiredOnly);
+    }
+  }
 
   PipeBacklog(
       Supplier<List<SourceRegion>> led,
@@ -150,14 +162,15 @@ public final class PipeBacklog implements DiskSpace.Backlog {
     for (SourceRegion region : led.get()) {
       for (Shipped pipe : shipped.apply(region.id())) {
         PipeRegion key = new PipeRegion(pipe.pipeNumber(), region.id());
-        Position before = positions.getOrDefault(key, new Position(0, region.logEnd()));
-        Position at = before.past(pipe.position());
+        Position before =
+            positions.getOrDefault(key, new Position(0, Math.max(0, region.logEnd())));
+        Position at = before.of(pipe);
         known.put(key, at);
-        long counted = region.backlogAfter(at.countedFrom()).bytes();
-        boolean all = at.received() == at.countedFrom();
-        long bytes = all ? counted : region.backlogAfter(at.received()).bytes();
+        long counted = region.backlog(key.pipe(), at.received(), at.countedFrom()).bytes();
+        boolean all = pipe.position() >= at.countedFrom();
+        long bytes = all ? counted : region.backlog(key.pipe(), at.received(), 0).bytes();
         boolean sentSome = drops(limit) && at.received() > 0;
-        long stored = sentSome ? region.backlogAfter(0).bytes() : bytes;
+        long stored = sentSome ? region.backlog(key.pipe(), 0, 0).bytes() : bytes;
         now.add(new Unsent(pipe, region.id(), at, bytes, counted, stored));
       }
     }
@@ -175,13 +188,7 @@ public final class PipeBacklog implements DiskSpace.Backlog {
         || largestOfAPipe(feeds, Unsent::countedBytes) < bytesMax) {
       return false;
     }
-    return largestOfAPipe(
-            feeds,
-            one ->
-                one.countedBytes()
-                    - expiredBytes.of(
-                        one.region(), one.position().countedFrom(), one.position().received()))
-        < bytesMax;
+    return largestOfAPipe(feeds, one -> one.countedBytes() - expiredBytes(one, true)) < bytesMax;
   }
 
   private void warn() {
@@ -206,53 +213,42 @@ public final class PipeBacklog implements DiskSpace.Backlog {
     if (!dropSupported.getAsBoolean()) {
       return;
     }
-    boolean limited = overLimit(allowed);
-    long tooMany =
-        limited
-            ? countedBytes() - (long) (KEPT_SHARE * allowed.bytesMax())
-            : missingBytes.getAsLong();
-    if (tooMany <= 0) {
-      return;
+    if (!overLimit(allowed)) {
+      free(unsent, missingBytes.getAsLong(), /* limited= */ false);
     }
-    distribute(tooMany, limited, true);
-    if (excesses.isEmpty() && allowed.dropOldest()) {
-      distribute(tooMany, limited, false);
-    }
-  }
-
-  private void distribute(long tooMany, boolean limited, boolean expiredOnly) {
-    List<Unsent> feeds = unsent;
-    long[] shares =
-        feeds.stream()
-            .mapToLong(
-                one ->
-                    expiredOnly
-                        ? expiredBytes.of(
-                            one.region(), droppedAfter(one, limited), one.position().received())
-                        : goes(one, limited))
-            .toArray();
-    long all = Arrays.stream(shares).sum();
-    for (int i = 0; i < shares.length; i++) {
-      if (shares[i] > 0) {
-        Unsent one = feeds.get(i);
-        Excess excess =
-            new Excess(
-                List.of(one.pipe().pipeNumber()),
-                droppedAfter(one, limited),
-                one.position().received(),
-                1 + (long) ((double) tooMany * shares[i] / all),
-                expiredOnly);
-        excesses.merge(one.region(), excess, Excess::and);
+    for (List<Unsent> pipe :
+        unsent.stream().collect(Collectors.groupingBy(one -> one.pipe().pipeNumber())).values()) {
+      long counted = pipe.stream().mapToLong(Unsent::countedBytes).sum();
+      if (allowed.bytesMax() > 0 && counted >= allowed.bytesMax()) {
+        free(pipe, counted - (long) (KEPT_SHARE * allowed.bytesMax()), /* limited= */ true);
       }
     }
   }
 
-  private static long droppedAfter(Unsent one, boolean limited) {
-    return limited ? one.position().countedFrom() : RegionImage.NOTHING;
+  private void free(List<Unsent> feeds, long bytes, boolean limited) {
+    if (bytes <= 0) {
+      return;
+    }
+    long[] shares = feeds.stream().mapToLong(one -> expiredBytes(one, limited)).toArray();
+    boolean expiredOnly = Arrays.stream(shares).sum() > 0 || !limit.dropOldest();
+    if (!expiredOnly) {
+      shares =
+          feeds.stream().mapToLong(limited ? Unsent::countedBytes : Unsent::storedBytes).toArray();
+    }
+    long all = Arrays.stream(shares).sum();
+    for (int i = 0; i < shares.length; i++) {
+      if (shares[i] > 0) {
+        Unsent one = feeds.get(i);
+        excesses.merge(
+            one.region(),
+            one.excess(limited, 1 + (long) ((double) bytes * shares[i] / all), expiredOnly),
+            Excess::and);
+      }
+    }
   }
 
-  private static long goes(Unsent one, boolean limited) {
-    return limited ? one.countedBytes() : one.storedBytes();
+  private long expiredBytes(Unsent one, boolean limited) {
+    return expiredBytes.of(one.region(), one.excess(limited, 0, /* expiredOnly= */ true));
   }
 
   boolean hasExcess(UUID region) {
@@ -261,7 +257,14 @@ public final class PipeBacklog implements DiskSpace.Backlog {
 
   /** See {@link io.sluice.storage.region.compact.PipeFloors#takeExcess}. */
   Optional<Excess> takeExcess(UUID region) {
-    return Optional.ofNullable(excesses.remove(region));
+    // A pipe below the limit can lose the files too, so its loss must be recorded.
+    Map<Long, Long> all =
+        unsent.stream()
+            .filter(one -> one.region().equals(region) && one.bytes() > 0)
+            .collect(
+                Collectors.toMap(one -> one.pipe().pipeNumber(), one -> one.position().received()));
+    return Optional.ofNullable(excesses.remove(region))
+        .map(excess -> excess.and(new Excess(all, excess.after(), 0, excess.expiredOnly())));
   }
 
   private boolean overLimit(Limit allowed) {

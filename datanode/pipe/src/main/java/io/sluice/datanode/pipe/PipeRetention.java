@@ -3,7 +3,6 @@ package io.sluice.datanode.pipe;
 import io.sluice.storage.region.compact.Excess;
 import io.sluice.storage.region.compact.PipeFloor;
 import io.sluice.storage.region.compact.PipeFloors;
-import io.sluice.storage.region.image.Quarantine;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.region.replica.LocalRegions;
 import io.sluice.sync.sender.report.Shipped;
@@ -86,21 +85,6 @@ final class PipeRetention implements PipeFloors {
 
   @Override
   public Optional<Excess> takeExcess(UUID region) {
-    if (!pipesKnown.getAsBoolean()) {
-      return Optional.empty();
-    }
-    return regions
-        .find(region)
-        .flatMap(local -> backlog.takeExcess(region).map(excess -> withUndelivered(excess, local)));
-  }
-
-  /** Counts files with quarantined series as unsent, so that their removal is recorded. */
-  private static Excess withUndelivered(Excess excess, LocalRegion region) {
-    Quarantine quarantine = region.image().quarantine();
-    long sentTo =
-        excess.pipes().stream()
-            .mapToLong(pipe -> quarantine.deliveredTo(pipe, excess.sentTo()))
-            .reduce(excess.sentTo(), Math::min);
-    return new Excess(excess.pipes(), excess.after(), sentTo, excess.bytes(), excess.expiredOnly());
+    return pipesKnown.getAsBoolean() ? backlog.takeExcess(region) : Optional.empty();
   }
 }

@@ -4,11 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.sluice.common.rpc.PipeOperation;
+import io.sluice.common.sync.PipeSelection;
+import io.sluice.common.sync.Route;
 import io.sluice.storage.point.SeriesProperties;
 import io.sluice.storage.point.SeriesSpec;
+import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.TypeChange;
 import io.sluice.storage.region.Writes;
+import io.sluice.storage.region.compact.Excess;
+import io.sluice.storage.region.compact.UnsentDropPlan;
 import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.region.image.RegionImage;
 import io.sluice.sync.sender.report.FeedReport;
+import io.sluice.sync.sender.report.Shipped;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -65,6 +73,54 @@ class LiveFirstTest extends SelectingClusters {
     int files = line(edge).image().files().size();
     finishAndCompare();
     assertThat(line(edge).image().files()).as("slices wait for no seal").hasSize(files);
+  }
+
+  @Test
+  void filesThatArrivedLiveAreNoBacklogAndAreNotDroppedForIt() throws Exception {
+    writeBacklog();
+    run(1);
+    awaitGap();
+    List<SealedFile> gap = line(edge).image().files();
+    write(edge, "temp", 1L, 1);
+    await().atMost(PATIENCE).until(() -> pointsAtCloud().contains("temp 1"));
+    edge.flush();
+    var backlog =
+        new PipeBacklog(
+            () -> List.of(edge.source(line(edge))),
+            region ->
+                List.of(
+                    new Shipped(
+                        1, "p", 0, line(edge).durableIndex(), 0, true, PipeSelection.ALL, null)),
+            () -> 0);
+    backlog.look();
+    long gapBytes = gap.stream().mapToLong(SealedFile::lengthBytes).sum();
+    assertThat(backlog.bytes()).containsEntry("p", gapBytes);
+    await()
+        .atMost(PATIENCE)
+        .until(() -> edge.pipes().reports().get(0).backlog().bytes() == gapBytes);
+    RegionImage image = line(edge).image();
+    var all = new Excess(Map.of(1L, image.index()), 0, Long.MAX_VALUE, false);
+    assertThat(UnsentDropPlan.of(image, image, image.index(), all, Long.MIN_VALUE).files())
+        .isEqualTo(gap);
+  }
+
+  @Test
+  void aSeriesThatIsCreatedAndWidenedInAGapArrivesWithItsNewType() throws Exception {
+    write(cloud, "temp", 1L, 1);
+    write(edge, "level", 21L, 2);
+    edge.write(
+        new LogEntry.SetDataType(
+            new TypeChange(DEVICE, Writes.spec("level", TSDataType.DOUBLE), Route.HERE)),
+        DEVICE);
+    writeBacklog();
+    write(edge, "level", 21.5, 3);
+    write(edge, "rpm", 1L, 100_000);
+    run(1);
+    awaitGap();
+    finish();
+    assertThat(cloud.points())
+        .containsEntry(DEVICE + ".level 2", "21.0")
+        .containsEntry(DEVICE + ".level 3", "21.5");
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.sluice.sync.sender.port.FakeSourceRegion;
 import io.sluice.sync.sender.report.Shipped;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,9 @@ class PipeBacklogTest {
       new PipeBacklog(
           () -> List.of(log),
           region ->
-              List.of(new Shipped(1, "p", position, position, false, PipeSelection.ALL, null)),
+              List.of(
+                  new Shipped(
+                      1, "p", position, position, position, false, PipeSelection.ALL, null)),
           nowMs::get);
 
   /** A file of {@link #BYTES} ends at each index. */
@@ -100,7 +103,7 @@ class PipeBacklogTest {
     look();
     assertThat(backlog.full()).isFalse();
     assertThat(backlog.takeExcess(log.id()))
-        .contains(new Excess(List.of(1L), 1_000, 1_000, (200 - 90) * BYTES + 1, false));
+        .contains(new Excess(Map.of(1L, 1_000L), 1_000, (200 - 90) * BYTES + 1, false));
     assertThat(backlog.takeExcess(log.id())).as("until it is looked at again").isEmpty();
   }
 
@@ -114,7 +117,7 @@ class PipeBacklogTest {
     assertThat(backlog.takeExcess(log.id())).isEmpty();
     missing.set(50);
     look();
-    assertThat(backlog.takeExcess(log.id())).contains(new Excess(List.of(1L), -1, 900, 51, false));
+    assertThat(backlog.takeExcess(log.id())).contains(new Excess(Map.of(1L, 900L), -1, 51, false));
     backlog.limit(new PipeBacklog.Limit(0, false));
     look();
     assertThat(backlog.takeExcess(log.id())).isEmpty();
@@ -124,7 +127,7 @@ class PipeBacklogTest {
   @ValueSource(booleans = {false, true})
   void expiredFilesGoFirstUnderEitherPolicy(boolean dropOldest) {
     AtomicLong expired = new AtomicLong(150 * BYTES);
-    backlog.dropExpiredFirst((region, afterIndex, sentTo) -> expired.get());
+    backlog.dropExpiredFirst((region, scope) -> expired.get());
     backlog.limit(new PipeBacklog.Limit(100 * BYTES, dropOldest));
     position = 1_000;
     look();
@@ -134,10 +137,51 @@ class PipeBacklogTest {
     look();
     assertThat(backlog.full()).isFalse();
     assertThat(backlog.takeExcess(log.id()))
-        .contains(new Excess(List.of(1L), 1_000, 1_000, (200 - 90) * BYTES + 1, true));
+        .contains(new Excess(Map.of(1L, 1_000L), 1_000, (200 - 90) * BYTES + 1, true));
 
     expired.set(50 * BYTES);
     look();
     assertThat(backlog.full()).isEqualTo(!dropOldest);
+  }
+
+  @Test
+  void whatARestoredReceiverHasLostIsShownButNotDropped() {
+    backlog.limit(new PipeBacklog.Limit(100 * BYTES, true));
+    look();
+    writeUpTo(1_300);
+    position = 1_300;
+    look();
+    position = 1_100;
+    look();
+    assertThat(backlog.bytes()).containsEntry("p", 200 * BYTES);
+    assertThat(backlog.hasExcess(log.id())).isFalse();
+  }
+
+  @Test
+  void aPipeBelowTheLimitLosesNothingForAnother() {
+    var other = new FakeSourceRegion("root.y", Path.of(""), () -> {});
+    var two =
+        new PipeBacklog(
+            () -> List.of(log, other),
+            region ->
+                List.of(
+                    new Shipped(
+                        region.equals(log.id()) ? 1 : 2,
+                        region.toString(),
+                        0,
+                        0,
+                        0,
+                        false,
+                        PipeSelection.ALL,
+                        null)),
+            () -> nowMs.addAndGet(2_000));
+    two.limit(new PipeBacklog.Limit(100 * BYTES, true));
+    two.look();
+    writeUpTo(1_200);
+    other.write("d", 0, "");
+    other.seal();
+    two.look();
+    assertThat(two.hasExcess(log.id())).isTrue();
+    assertThat(two.hasExcess(other.id())).isFalse();
   }
 }

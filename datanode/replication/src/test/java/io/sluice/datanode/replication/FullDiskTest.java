@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
@@ -77,7 +78,7 @@ class FullDiskTest {
         assertThat(region.flush().get(60, TimeUnit.SECONDS)).isInstanceOf(Applied.class);
       }
       assertThat(refused.await(60, TimeUnit.SECONDS)).isTrue();
-      excess = Optional.of(new Excess(List.of(1L), -1, Long.MAX_VALUE, Long.MAX_VALUE, false));
+      excess = Optional.of(new Excess(Map.of(1L, Long.MAX_VALUE), -1, Long.MAX_VALUE, false));
       await().atMost(AT_ONCE).until(() -> region.figures().files() == 0);
     }
   }

@@ -1,28 +1,69 @@
 package io.sluice.storage.region.compact;
 
+import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.image.RegionImage;
+import java.util.HashMap;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
 
 /**
- * Files that a region may remove because its pipes have too much to send.
+ * Files that a region may remove because its pipes have too much to send, or the disk is full.
  *
- * @param pipes numbers of the pipes that ship the region
- * @param after files that end behind this log index may be removed
- * @param sentTo those that end behind this one have not been sent by all pipes
+ * @param positions those of the pipes that send the region, by pipe number
+ * @param after only files of a backlog that end after this log index may be removed. With {@link
+ *     RegionImage#NOTHING}, any file may.
  * @param bytes to be freed, roughly
  * @param expiredOnly whether only files whose points have all expired may be removed
  */
-public record Excess(List<Long> pipes, long after, long sentTo, long bytes, boolean expiredOnly) {
-  /**
-   * Combines the excesses of two pipes: the bytes count once, and what the slower one has not sent
-   * is unsent.
-   */
+public record Excess(Map<Long, Long> positions, long after, long bytes, boolean expiredOnly) {
+  /** Combines the excesses of two pipes. The bytes count once. */
   public Excess and(Excess other) {
+    Map<Long, Long> both = new HashMap<>(positions);
+    both.putAll(other.positions);
     return new Excess(
-        Stream.concat(pipes.stream(), other.pipes.stream()).sorted().toList(),
+        both,
         Math.min(after, other.after),
-        Math.min(sentTo, other.sentTo),
         Math.max(bytes, other.bytes),
         expiredOnly && other.expiredOnly);
+  }
+
+  /**
+   * Returns the files whose removal reduces this excess.
+   *
+   * @param applied has the present state of the pipes
+   * @param last the end of the last file that may be removed
+   */
+  public List<SealedFile> removable(
+      List<SealedFile> files, RegionImage applied, long last, long expiredBefore) {
+    long sentTo =
+        files.stream()
+            .takeWhile(file -> isDelivered(file, applied))
+            .mapToLong(SealedFile::end)
+            .reduce(0, Math::max);
+    List<SealedFile> candidates =
+        expiredOnly ? ExpiryPlan.droppable(files, expiredBefore, last, sentTo) : files;
+    return candidates.stream()
+        .filter(file -> after < file.end() && file.end() <= last)
+        .filter(file -> after == RegionImage.NOTHING || isBacklog(file, applied))
+        .toList();
+  }
+
+  /** Returns whether no pipe needs a file, not even for a quarantined series or for a history. */
+  boolean isDelivered(SealedFile file, RegionImage applied) {
+    return !isBacklog(file, applied)
+        && positions.entrySet().stream()
+            .noneMatch(pipe -> readsAgain(file, applied, pipe.getKey(), pipe.getValue()));
+  }
+
+  private boolean isBacklog(SealedFile file, RegionImage applied) {
+    return positions.entrySet().stream()
+        .anyMatch(pipe -> applied.deferralsOf(pipe.getKey()).owes(file, pipe.getValue()));
+  }
+
+  private static boolean readsAgain(
+      SealedFile file, RegionImage applied, long pipe, long position) {
+    return file.end() > applied.quarantine().deliveredTo(pipe, position)
+        || applied.deferralsOf(pipe).sequels().stream()
+            .anyMatch(sequel -> sequel.index() > position && file.start() < sequel.stepIndex());
   }
 }

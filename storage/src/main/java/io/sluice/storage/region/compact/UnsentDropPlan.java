@@ -15,33 +15,34 @@ import java.util.Set;
  *
  * @param after the end of the file before them
  * @param files by ascending end, at least one
+ * @param delivered whether all pipes have sent them
  */
-public record UnsentDropPlan(Excess excess, long after, List<SealedFile> files) {
+public record UnsentDropPlan(Excess excess, long after, List<SealedFile> files, boolean delivered) {
   private static final TimeRange NONE = new TimeRange(Long.MAX_VALUE, Long.MIN_VALUE);
 
   /**
    * @param durable the region as {@code FileLayout.planned} describes it
+   * @param applied has the present state of the pipes
    * @param settledIndex a file above it may still be asked for by another replica
    * @param expiredBefore points before it have expired; Long.MIN_VALUE when none have
    * @return null when no file may be removed
    */
   public static UnsentDropPlan of(
-      RegionImage durable, long settledIndex, Excess excess, long expiredBefore) {
+      RegionImage durable,
+      RegionImage applied,
+      long settledIndex,
+      Excess excess,
+      long expiredBefore) {
     Set<SealedFile> removable =
-        Set.copyOf(
-            excess.expiredOnly()
-                ? ExpiryPlan.droppable(
-                    durable.files(), expiredBefore, settledIndex, excess.sentTo())
-                : durable.files());
+        Set.copyOf(excess.removable(durable.files(), applied, settledIndex, expiredBefore));
     List<SealedFile> files = new ArrayList<>();
     long bytes = 0;
     long after = RegionImage.NOTHING;
     for (SealedFile file : durable.files()) {
       if (removable.contains(file)
-          && file.end() > excess.after()
-          && file.end() <= settledIndex
           && bytes < excess.bytes()
-          && (files.isEmpty() || sent(files.get(0), excess) == sent(file, excess))) {
+          && (files.isEmpty()
+              || excess.isDelivered(files.get(0), applied) == excess.isDelivered(file, applied))) {
         files.add(file);
         bytes += file.lengthBytes();
       } else if (!files.isEmpty()) {
@@ -50,16 +51,14 @@ public record UnsentDropPlan(Excess excess, long after, List<SealedFile> files) 
         after = file.end();
       }
     }
-    return files.isEmpty() ? null : new UnsentDropPlan(excess, after, files);
-  }
-
-  private static boolean sent(SealedFile file, Excess excess) {
-    return file.end() <= excess.sentTo();
+    return files.isEmpty()
+        ? null
+        : new UnsentDropPlan(excess, after, files, excess.isDelivered(files.get(0), applied));
   }
 
   /** Those that some pipe has not sent. */
   public List<SealedFile> unsent() {
-    return files.stream().filter(file -> !sent(file, excess)).toList();
+    return delivered ? List.of() : files;
   }
 
   /**
@@ -70,6 +69,13 @@ public record UnsentDropPlan(Excess excess, long after, List<SealedFile> files) 
     long bytes = unsent().stream().mapToLong(SealedFile::lengthBytes).sum();
 
     long last = files.get(files.size() - 1).end();
-    return new UnsentDrop(excess.pipes(), after, last, atMs, bytes, series, times);
+    return new UnsentDrop(
+        excess.positions().keySet().stream().sorted().toList(),
+        after,
+        last,
+        atMs,
+        bytes,
+        series,
+        times);
   }
 }

@@ -44,11 +44,9 @@ public record Deferrals(List<Gap> gaps, List<Sequel> sequels, long boundary) {
     return complete;
   }
 
-  /**
-   * Returns whether a receiver at this position lacks points of a file that the pipe has passed.
-   */
+  /** Returns whether a file belongs to the backlog of a pipe at this position. */
   public boolean owes(SealedFile file, long position) {
-    return gaps.stream().anyMatch(gap -> gap.owes(file, position));
+    return file.end() > position || gaps.stream().anyMatch(gap -> gap.owes(file, position));
   }
 
   /** Returns the index of the first slice after a position, or Long.MAX_VALUE. */

@@ -18,6 +18,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Gives pipes the rows of the open range and of the closed ranges that they hold. {@link
@@ -206,13 +207,7 @@ final class StreamedRanges implements MemoryRows {
   @Override
   public synchronized Optional<RegionView.Memory> heldAfter(
       Holder holder, long index, SealedFile file) {
-    return closed.stream()
-        .filter(
-            range ->
-                range.start <= file.start()
-                    && file.end() <= range.end
-                    && !range.thinned
-                    && range.isHeldBy(holder))
+    return rangesOf(holder, file)
         .flatMap(range -> range.rows.routes().stream())
         .filter(
             rows ->
@@ -222,6 +217,27 @@ final class StreamedRanges implements MemoryRows {
         .<RegionView.Memory>map(
             rows -> new StoreView.Points(rows.table, rows.route, index, file.end(), file.end()))
         .findFirst();
+  }
+
+  @Override
+  public synchronized double shareAfter(Holder holder, long index, SealedFile file) {
+    if (index <= file.start()) {
+      return 1;
+    }
+    return rangesOf(holder, file)
+        .mapToDouble(range -> (double) range.rows.rowsAfter(index) / range.rows.rowsAfter(-1))
+        .findFirst()
+        .orElse(1);
+  }
+
+  private Stream<Range> rangesOf(Holder holder, SealedFile file) {
+    return closed.stream()
+        .filter(
+            range ->
+                range.start <= file.start()
+                    && file.end() <= range.end
+                    && !range.thinned
+                    && range.isHeldBy(holder));
   }
 
   @Override

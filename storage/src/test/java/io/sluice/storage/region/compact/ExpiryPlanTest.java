@@ -12,6 +12,7 @@ import io.sluice.storage.region.image.Change;
 import io.sluice.storage.region.image.RegionImage;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -109,22 +110,22 @@ class ExpiryPlanTest {
     file(100, 199);
     file(1_000, 1_099);
     file(200, 299);
-    Excess excess = new Excess(List.of(1L), RegionImage.NOTHING, 10, Long.MAX_VALUE, true);
+    Excess excess = new Excess(Map.of(1L, 10L), RegionImage.NOTHING, Long.MAX_VALUE, true);
 
-    UnsentDropPlan plan = UnsentDropPlan.of(image, 50, excess, 500);
+    UnsentDropPlan plan = UnsentDropPlan.of(image, image, 50, excess, 500);
 
     assertThat(plan.files()).extracting(SealedFile::end).containsExactly(20L, 30L);
     assertThat(plan.drop(1, 0).times()).isEqualTo(new TimeRange(0, 199));
-    assertThat(UnsentDropPlan.of(image, 50, excess, Long.MIN_VALUE)).isNull();
+    assertThat(UnsentDropPlan.of(image, image, 50, excess, Long.MIN_VALUE)).isNull();
   }
 
   @Test
   void sentFilesAreDroppedApartFromUnsentOnes() {
     file(0, 99);
     file(100, 199);
-    Excess excess = new Excess(List.of(1L), RegionImage.NOTHING, 10, Long.MAX_VALUE, true);
+    Excess excess = new Excess(Map.of(1L, 10L), RegionImage.NOTHING, Long.MAX_VALUE, true);
 
-    UnsentDropPlan plan = UnsentDropPlan.of(image, 50, excess, 500);
+    UnsentDropPlan plan = UnsentDropPlan.of(image, image, 50, excess, 500);
 
     assertThat(plan.files()).extracting(SealedFile::end).containsExactly(10L);
     assertThat(plan.drop(0, 0).concerns(1)).isFalse();

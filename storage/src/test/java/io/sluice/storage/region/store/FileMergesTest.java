@@ -408,9 +408,10 @@ class FileMergesTest {
       seal();
     }
     List<SealedFile> files = store.durable().files();
-    Excess excess = new Excess(List.of(7L), -1, -1, files.get(0).lengthBytes() + 1, false);
+    Excess excess = new Excess(Map.of(7L, -1L), -1, files.get(0).lengthBytes() + 1, false);
     UnsentDropPlan plan =
-        UnsentDropPlan.of(store.durable(), files.get(2).end(), excess, Long.MIN_VALUE);
+        UnsentDropPlan.of(
+            store.durable(), store.durable(), files.get(2).end(), excess, Long.MIN_VALUE);
     assertThat(plan.files()).isEqualTo(files.subList(0, 2));
     UnsentDrop drop = plan.drop(1, 1_000);
     assertThat(drop.bytes()).isEqualTo(files.get(0).lengthBytes() + files.get(1).lengthBytes());
@@ -439,8 +440,9 @@ class FileMergesTest {
     write("root.x.d1", 1, 2);
     seal();
     long last = store.durable().files().get(1).end();
-    Excess excess = new Excess(List.of(7L), -1, -1, Long.MAX_VALUE, true);
-    UnsentDrop drop = UnsentDropPlan.of(store.durable(), last, excess, 500).drop(1, 0);
+    Excess excess = new Excess(Map.of(7L, -1L), -1, Long.MAX_VALUE, true);
+    UnsentDrop drop =
+        UnsentDropPlan.of(store.durable(), store.durable(), last, excess, 500).drop(1, 0);
     apply(new Compact(-1, last, true));
     apply(new LogEntry.DropUnsent(drop));
 

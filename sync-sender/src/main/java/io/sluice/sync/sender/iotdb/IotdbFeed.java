@@ -300,6 +300,7 @@ public final class IotdbFeed implements Feed {
         pipe.name(),
         position,
         position,
+        position,
         pipe.syncDeletions(),
         pipe.scope().selection(),
         null);
@@ -309,7 +310,7 @@ public final class IotdbFeed implements Feed {
   public FeedReport report() {
     boolean connected = connected();
     long position = connected ? delivery.sentTo() : delivery.position();
-    Backlog backlog = region.backlogAfter(position);
+    Backlog backlog = region.backlog(pipe.number(), position, 0);
     long lastDataIndex = region.lastDataIndex();
     synchronized (this) {
       return new FeedReport(

@@ -54,8 +54,13 @@ public interface SourceRegion {
    */
   long lastDataIndex();
 
-  /** The sealed files whose end is above {@code index}, and what is in no file yet. */
-  Backlog backlogAfter(long index);
+  /**
+   * Returns what a pipe at this position has yet to send, including the files of gaps. The status,
+   * the heartbeat and the backlog limit all use this figure.
+   *
+   * @param filesAfter only files that end after this log index count
+   */
+  Backlog backlog(long pipeNumber, long position, long filesAfter);
 
   /**
    * The first durable range whose end is above {@code index}, and what to ship of it as it looks
@@ -137,11 +142,6 @@ public interface SourceRegion {
    */
   default long completeTo(long pipeNumber, long position) {
     return position;
-  }
-
-  /** Returns what a receiver at this position lacks, including the files of gaps. */
-  default Backlog backlogOf(long pipeNumber, long position) {
-    return backlogAfter(position);
   }
 
   /** Learns that the receiver's checkpoint has reached a position. */

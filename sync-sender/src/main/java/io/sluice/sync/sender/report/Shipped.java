@@ -10,6 +10,7 @@ import java.util.UUID;
  * @param pipeNumber of the pipe
  * @param pipe its name
  * @param position log index up to which the receiver has everything; 0 when it has not said
+ * @param passedTo end of the last applied changeset; above the position while the pipe has a gap
  * @param begunTo end of the last range that was offered to it, at or above the position
  * @param deletions whether the pipe sends deletions
  * @param selection the points that the pipe sends
@@ -19,6 +20,7 @@ public record Shipped(
     long pipeNumber,
     String pipe,
     long position,
+    long passedTo,
     long begunTo,
     boolean deletions,
     PipeSelection selection,

@@ -163,7 +163,8 @@ public final class FakeSourceRegion implements SourceRegion {
   }
 
   @Override
-  public synchronized Backlog backlogAfter(long index) {
+  public synchronized Backlog backlog(long pipeNumber, long position, long filesAfter) {
+    long index = Math.max(position, filesAfter);
     long bytes = 0;
     for (Sealed range : sealed.tailMap(index, false).values()) {
       bytes += text(range.points(), Long.MIN_VALUE).length;

@@ -20,9 +20,7 @@ import io.sluice.storage.region.Delivery;
 import io.sluice.storage.region.MemoryRows;
 import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.RegionView;
-import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.defer.Deferral;
-import io.sluice.storage.region.defer.Deferrals;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.replica.LocalRegion;
@@ -32,7 +30,6 @@ import io.sluice.sync.sender.port.ReadyRange;
 import io.sluice.sync.sender.port.SourceRegion;
 import io.sluice.sync.sender.port.Wanted;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -150,46 +147,8 @@ public final class RegionSource implements SourceRegion {
   }
 
   @Override
-  public Backlog backlogAfter(long index) {
-    return backlog(Deferrals.NONE, index);
-  }
-
-  @Override
-  public Backlog backlogOf(long pipeNumber, long position) {
-    return backlog(region.image().deferralsOf(pipeNumber), position);
-  }
-
-  private Backlog backlog(Deferrals deferrals, long index) {
-    long files = 0;
-    long bytes = 0;
-    SealedFile oldest = null;
-    try (RegionView view = region.view()) {
-      for (SealedFile file : view.files()) {
-        if (file.end() > index || deferrals.owes(file, index)) {
-          files++;
-          bytes += file.lengthBytes();
-          oldest = oldest == null ? file : oldest;
-        }
-      }
-      long flushing =
-          view.memory().stream()
-              .filter(memory -> index < memory.end() && memory.end() < Long.MAX_VALUE)
-              .mapToLong(RegionView.Memory::rows)
-              .sum();
-      long streamedTo =
-          deferrals.openGap().map(gap -> Math.min(index, gap.doneTo(index))).orElse(index);
-      long unsent = flushing + region.memoryRows().rowsAfter(streamedTo);
-      return new Backlog(files, bytes, oldest == null ? 0 : writtenAtMs(oldest), unsent);
-    }
-  }
-
-  private static long writtenAtMs(SealedFile file) {
-    try {
-      return Files.getLastModifiedTime(file.path()).toMillis();
-    } catch (IOException e) {
-      LOG.debug("no time of {}", file.path(), e);
-      return 0;
-    }
+  public Backlog backlog(long pipeNumber, long position, long filesAfter) {
+    return new RegionBacklog(region, rows.holder(pipeNumber), position).after(filesAfter);
   }
 
   @Override

@@ -98,10 +98,10 @@ class RegionSourceTest extends SourceRegionContract {
   void rowsInMemoryAreCountedUntilTheyAreInAFile() throws Exception {
     write(10);
     write(11);
-    assertThat(region().backlogAfter(0).unsealedRows()).isEqualTo(2);
+    assertThat(region().backlog(1, 0, 0).unsealedRows()).isEqualTo(2);
     seal();
-    assertThat(region().backlogAfter(0).unsealedRows()).isZero();
-    assertThat(region().backlogAfter(0).files()).isEqualTo(1);
+    assertThat(region().backlog(1, 0, 0).unsealedRows()).isZero();
+    assertThat(region().backlog(1, 0, 0).files()).isEqualTo(1);
   }
 
   /** The receiver would refuse its bytes forever. */

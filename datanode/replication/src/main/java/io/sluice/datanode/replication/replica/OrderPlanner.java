@@ -89,7 +89,9 @@ final class OrderPlanner {
         tools
             .floors()
             .takeExcess(id)
-            .map(excess -> UnsentDropPlan.of(planned, settledIndex, excess, beforeMs));
+            .map(
+                excess ->
+                    UnsentDropPlan.of(planned, store.image(), settledIndex, excess, beforeMs));
     if (drop.isPresent()) {
       return Optional.of(dropOrder(drop.get(), store.durable()));
     }
