@@ -80,6 +80,8 @@ class LiveFirstTest extends SelectingClusters {
     writeBacklog();
     run(1);
     awaitGap();
+    // The gap is visible before the rows that it defers have been written to a file.
+    await().atMost(PATIENCE).until(() -> line(edge).image().files().size() == 2);
     List<SealedFile> gap = line(edge).image().files();
     write(edge, "temp", 1L, 1);
     await().atMost(PATIENCE).until(() -> pointsAtCloud().contains("temp 1"));
