@@ -186,15 +186,26 @@ class MetadataGroupTest {
         MetadataGroup other = member(1, "other", address)) {
       Map<Integer, HostPort> both = Map.of(0, leader.members().voting().get(0), 1, address);
       leader.proposals().propose(sink("a", leader.leadingTerm().getAsLong(), 0), 30_000);
-      // The first attempt times out, but its entries arrive.
-      CountDownLatch resumed = StalledFollower.begin("confignode-1");
-      try {
-        assertThatThrownBy(() -> leader.members().change(both, 30_000))
-            .isInstanceOf(IOException.class);
-      } finally {
-        resumed.countDown();
-      }
-      await().until(() -> other.image().revision() == 1);
+      // An attempt times out, but its entries arrive. On a busy machine, it can end before it has
+      // sent any.
+      await()
+          .atMost(Duration.ofSeconds(90))
+          .pollDelay(Duration.ZERO)
+          .pollInterval(Duration.ofSeconds(1))
+          .until(
+              () -> {
+                if (other.image().revision() == 1) {
+                  return true;
+                }
+                CountDownLatch resumed = StalledFollower.begin("confignode-1");
+                try {
+                  assertThatThrownBy(() -> leader.members().change(both, 30_000))
+                      .isInstanceOf(IOException.class);
+                } finally {
+                  resumed.countDown();
+                }
+                return false;
+              });
 
       await()
           .atMost(Duration.ofSeconds(60))
