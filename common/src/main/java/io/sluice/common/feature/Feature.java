@@ -43,7 +43,8 @@ public enum Feature {
   DEFERRED_BACKLOGS(4, "the sink attributes backlog_order and priority"),
   CONTINUOUS_PROGRESS(4, "continuous queries that follow the changes of their rows"),
   BALANCING(4, "the balancer and changes of the replication factor"),
-  SENDER_MANAGEMENT(4, "the management of senders from their receiver");
+  SENDER_MANAGEMENT(4, "the management of senders from their receiver"),
+  DELIVERY_RECORDS(5, "the records by which a receiver recognizes repeated points");
 
   private final int level;
   private final String description;

@@ -20,6 +20,7 @@ import java.util.UUID;
  * @param lastRecords the last record known to be applied, per target; a target without one is
  *     absent
  * @param pipe what SHOW PIPES on the receiver shows
+ * @param coverages what this pipe and earlier ones have delivered
  */
 public record SourceCheckpoint(
     Source source,
@@ -30,7 +31,31 @@ public record SourceCheckpoint(
     EpochHistory epochs,
     List<UUID> targets,
     Map<UUID, AppliedPosition> lastRecords,
-    PipeFacts pipe) {
+    PipeFacts pipe,
+    Coverages coverages) {
+  /** Creates a checkpoint without coverages. */
+  public SourceCheckpoint(
+      Source source,
+      long session,
+      long pipeNumber,
+      long position,
+      long cutBy,
+      EpochHistory epochs,
+      List<UUID> targets,
+      Map<UUID, AppliedPosition> lastRecords,
+      PipeFacts pipe) {
+    this(
+        source,
+        session,
+        pipeNumber,
+        position,
+        cutBy,
+        epochs,
+        targets,
+        lastRecords,
+        pipe,
+        Coverages.NONE);
+  }
 
   /**
    * @param name the pipe's name on its sender

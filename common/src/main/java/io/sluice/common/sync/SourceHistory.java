@@ -16,11 +16,21 @@ import java.util.List;
  * @param sentUpTo the index up to which earlier pipes have delivered the present sender's log
  * @param lostAfter the last index after which the sender has lost entries that it had delivered; 0
  *     for none
+ * @param coverages those of the last checkpoint, while the source has none
  */
 public record SourceHistory(
-    String user, String database, List<Claimant> formerSenders, long sentUpTo, long lostAfter) {
+    String user,
+    String database,
+    List<Claimant> formerSenders,
+    long sentUpTo,
+    long lostAfter,
+    Coverages coverages) {
+  /** Set in the number of former senders if coverages follow. */
+  private static final int COVERAGES = 0x80;
+
   /** The history of a source of which nothing is remembered. */
-  public static final SourceHistory NONE = new SourceHistory("", "", List.of(), 0, 0);
+  public static final SourceHistory NONE =
+      new SourceHistory("", "", List.of(), 0, 0, Coverages.NONE);
 
   public SourceHistory {
     formerSenders = List.copyOf(formerSenders);
@@ -28,24 +38,30 @@ public record SourceHistory(
 
   /** Returns this history with another user. */
   public SourceHistory boundTo(String newUser, String newDatabase) {
-    return new SourceHistory(newUser, newDatabase, formerSenders, sentUpTo, lostAfter);
+    return new SourceHistory(newUser, newDatabase, formerSenders, sentUpTo, lostAfter, coverages);
   }
 
   /** Returns this history with other former senders. */
   public SourceHistory withFormerSenders(List<Claimant> senders) {
-    return new SourceHistory(user, database, senders, sentUpTo, lostAfter);
+    return new SourceHistory(user, database, senders, sentUpTo, lostAfter, coverages);
   }
 
   /** Returns this history with other log indexes. */
   public SourceHistory withIndexes(long newSentUpTo, long newLostAfter) {
-    return new SourceHistory(user, database, formerSenders, newSentUpTo, newLostAfter);
+    return new SourceHistory(user, database, formerSenders, newSentUpTo, newLostAfter, coverages);
+  }
+
+  /** Returns this history with other coverages. */
+  public SourceHistory withCoverages(Coverages known) {
+    return new SourceHistory(user, database, formerSenders, sentUpTo, lostAfter, known);
   }
 
   /** Writes the bytes that {@code docs/formats/sync-state.md} describes. */
   public void write(DataOutput out) throws IOException {
     out.writeUTF(user);
     out.writeUTF(database);
-    out.writeByte(formerSenders.size());
+    boolean covers = !coverages.equals(Coverages.NONE);
+    out.writeByte(formerSenders.size() | (covers ? COVERAGES : 0));
     for (Claimant sender : formerSenders) {
       out.writeLong(sender.pipe().number());
       out.writeLong(sender.pipe().createdAtMs());
@@ -55,6 +71,9 @@ public record SourceHistory(
     }
     out.writeLong(sentUpTo);
     out.writeLong(lostAfter);
+    if (covers) {
+      coverages.write(out);
+    }
   }
 
   /** Reverses {@link #write}. */
@@ -62,10 +81,17 @@ public record SourceHistory(
     String user = in.readUTF();
     String database = in.readUTF();
     List<Claimant> senders = new ArrayList<>();
-    for (int left = in.readUnsignedByte(); left > 0; left--) {
+    int count = in.readUnsignedByte();
+    for (int left = count & ~COVERAGES; left > 0; left--) {
       PipeId pipe = new PipeId(in.readLong(), in.readLong());
       senders.add(new Claimant(pipe, SyncBytes.readEpochHistory(in), in.readLong(), in.readUTF()));
     }
-    return new SourceHistory(user, database, senders, in.readLong(), in.readLong());
+    return new SourceHistory(
+        user,
+        database,
+        senders,
+        in.readLong(),
+        in.readLong(),
+        (count & COVERAGES) == 0 ? Coverages.NONE : Coverages.read(in));
   }
 }

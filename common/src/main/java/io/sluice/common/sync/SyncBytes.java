@@ -30,6 +30,7 @@ public final class SyncBytes {
 
   private static final int CUT = 2;
   private static final int SUBJECT = 4;
+  private static final int COVERAGES = 8;
 
   private SyncBytes() {}
 
@@ -141,15 +142,20 @@ public final class SyncBytes {
     out.writeLong(pipe.createdAtMs());
     out.writeUTF(pipe.senderAddress());
     out.writeUTF(pipe.database());
+    boolean covers = !checkpoint.coverages().equals(Coverages.NONE);
     out.writeByte(
         (pipe.running() ? RUNNING : 0)
             | (checkpoint.cutBy() == 0 ? 0 : CUT)
-            | (pipe.subject().isEmpty() ? 0 : SUBJECT));
+            | (pipe.subject().isEmpty() ? 0 : SUBJECT)
+            | (covers ? COVERAGES : 0));
     if (checkpoint.cutBy() != 0) {
       out.writeLong(checkpoint.cutBy());
     }
     if (!pipe.subject().isEmpty()) {
       out.writeUTF(pipe.subject());
+    }
+    if (covers) {
+      checkpoint.coverages().write(out);
     }
   }
 
@@ -175,7 +181,7 @@ public final class SyncBytes {
     String senderAddress = in.readUTF();
     String database = in.readUTF();
     int bits = in.readUnsignedByte();
-    if ((bits & ~(RUNNING | CUT | SUBJECT)) != 0) {
+    if ((bits & ~(RUNNING | CUT | SUBJECT | COVERAGES)) != 0) {
       throw new IOException("unknown bits of a source checkpoint: " + bits);
     }
     long cutBy = (bits & CUT) == 0 ? 0 : in.readLong();
@@ -191,7 +197,8 @@ public final class SyncBytes {
         targets,
         records,
         new SourceCheckpoint.PipeFacts(
-            name, createdAtMs, senderAddress, subject, database, running));
+            name, createdAtMs, senderAddress, subject, database, running),
+        (bits & COVERAGES) == 0 ? Coverages.NONE : Coverages.read(in));
   }
 
   private static int readCount(DataInput in) throws IOException {

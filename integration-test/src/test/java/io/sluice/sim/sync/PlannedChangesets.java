@@ -1,11 +1,14 @@
 package io.sluice.sim.sync;
 
+import io.sluice.common.sync.Coverage;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.rows.RowBatch;
+import io.sluice.datanode.pipe.plan.CoverageRules;
 import io.sluice.datanode.pipe.plan.Omissions;
 import io.sluice.datanode.pipe.plan.Plan;
 import io.sluice.datanode.pipe.plan.Planner;
+import io.sluice.datanode.pipe.plan.RegionFacts;
 import io.sluice.sim.SimWorld;
 import io.sluice.sim.sync.SendingRegion.Sealed;
 import io.sluice.storage.region.SealedFile;
@@ -19,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -30,6 +32,9 @@ final class PlannedChangesets {
 
   /** Whether the feed may write to the log. */
   private final boolean leads;
+
+  private Optional<Coverage> completes;
+  private long overwrittenBy;
 
   /** A changeset, with the bytes of its file unless it has rows or nothing. */
   @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
@@ -43,13 +48,13 @@ final class PlannedChangesets {
 
   Optional<Ready> next(long position, Wanted first) throws IOException {
     for (Wanted wanted = first; ; wanted = wanted.withoutLag()) {
-      Plan plan =
-          Planner.plan(
-              region.facts(position, wanted, 1 + world.random.nextInt(6)), position, wanted);
+      RegionFacts facts = region.facts(position, wanted, 1 + world.random.nextInt(6));
+      Plan plan = Planner.plan(facts, position, wanted);
       if (plan instanceof Plan.Wait) {
         return Optional.empty();
       }
       if (plan instanceof Plan.Send send) {
+        completes = CoverageRules.completedBy(facts, send.end(), wanted);
         Ready ready = changeset(send, wanted);
         region.skip(position, send.passesRowsTo());
         return Optional.of(ready);
@@ -71,30 +76,59 @@ final class PlannedChangesets {
     if (content instanceof Plan.StreamedRows rows) {
       return ofRows(
           send,
-          kept(region.pointsIn(send.start(), send.end()), send.end(), rows.omissions()),
-          OptionalLong.empty());
+          newest(
+              kept(region.pointsIn(send.start(), send.end()), send.end(), rows.omissions()),
+              send,
+              wanted),
+          Optional.empty());
     } else if (content instanceof Plan.WholeFile whole) {
       return ofFile(
           send,
-          Point.bytes(kept(fileAt(whole.file()).points(), send.end(), whole.omissions())),
+          Point.bytes(
+              newest(
+                  kept(fileAt(whole.file()).points(), send.end(), whole.omissions()),
+                  send,
+                  wanted)),
           Frame.Content.POINTS,
-          OptionalLong.empty());
+          Optional.empty());
     } else if (content instanceof Plan.DeletedPoints deleted) {
       return ofFile(
           send,
           region.log().get((int) deleted.at().index() - 1).deletion().bytes(),
           Frame.Content.DELETION,
-          OptionalLong.empty());
+          Optional.empty());
     } else if (content instanceof Plan.History history) {
       return ofFile(
           send,
-          Point.bytes(history(history, send.end())),
+          Point.bytes(newest(history(history, send.end()), send, wanted)),
           Frame.Content.POINTS,
-          OptionalLong.of(send.end() - 1));
+          Optional.of(history.written(region.image().files(), send.end())));
     } else if (content instanceof Plan.Sliced sliced) {
       return slice(send, sliced, wanted.rows().isPresent());
     }
-    return ofFile(send, new byte[0], Frame.Content.POINTS, OptionalLong.empty());
+    return ofFile(send, new byte[0], Frame.Content.POINTS, Optional.empty());
+  }
+
+  /** Omits from a repeat the points that have been overwritten. */
+  private List<Point> newest(List<Point> points, Plan.Send send, Wanted wanted) {
+    if (!wanted.deliveredAfter(send.end())) {
+      return points;
+    }
+    List<Point> later = new ArrayList<>(region.openRows());
+    region.files().stream()
+        .filter(file -> file.end() > send.end())
+        .forEach(file -> later.addAll(file.points()));
+    List<Point> rest =
+        points.stream()
+            .filter(
+                point ->
+                    later.stream()
+                        .noneMatch(
+                            one ->
+                                one.place().equals(point.place()) && one.value() > point.value()))
+            .toList();
+    overwrittenBy = rest.size() < points.size() ? region.lastDataIndex() : 0;
+    return rest;
   }
 
   private Ready slice(Plan.Send send, Plan.Sliced sliced, boolean asRows) {
@@ -115,10 +149,16 @@ final class PlannedChangesets {
           .filter(point -> later.stream().noneMatch(one -> one.place().equals(point.place())))
           .forEach(points::add);
     }
-    OptionalLong writtenAfter = OptionalLong.of(sliced.writtenAfter(after));
+    var written =
+        Optional.of(
+            sliced.written(
+                after,
+                filesOf(sliced.slice()).stream()
+                    .mapToLong(Sealed::end)
+                    .reduce(sliced.slice().file().end(), Math::max)));
     return asRows
-        ? ofRows(send, points, writtenAfter)
-        : ofFile(send, Point.bytes(points), Frame.Content.POINTS, writtenAfter);
+        ? ofRows(send, points, written)
+        : ofFile(send, Point.bytes(points), Frame.Content.POINTS, written);
   }
 
   private Deferral cut(Plan.CutSlice plan) {
@@ -173,37 +213,38 @@ final class PlannedChangesets {
     return List.copyOf(last.values());
   }
 
-  private Ready ofRows(Plan.Send send, List<Point> points, OptionalLong writtenAfter) {
+  private Ready ofRows(Plan.Send send, List<Point> points, Optional<ReadyRange.Written> written) {
     List<RowBatch> batches =
         points.isEmpty()
             ? List.of()
             : List.of(new RowBatch(points.stream().map(Point::column).toList()));
-    var rows =
-        new ReadyRows(batches, writtenAfter.isPresent() || send.end() < region.lastDataIndex());
+    var rows = new ReadyRows(batches, written.isPresent() || send.end() < region.lastDataIndex());
     return new Ready(
         new ReadyRange(
             send.start(),
             send.end(),
-            send.cutBy(),
+            Math.max(send.cutBy(), overwrittenBy),
             send.route(),
             Optional.empty(),
             Optional.of(rows),
-            writtenAfter),
+            written,
+            completes),
         new byte[0],
         Frame.Content.POINTS);
   }
 
-  private static Ready ofFile(
-      Plan.Send send, byte[] content, Frame.Content kind, OptionalLong writtenAfter) {
+  private Ready ofFile(
+      Plan.Send send, byte[] content, Frame.Content kind, Optional<ReadyRange.Written> written) {
     return new Ready(
         new ReadyRange(
             send.start(),
             send.end(),
-            send.cutBy(),
+            Math.max(send.cutBy(), overwrittenBy),
             send.route(),
             Optional.empty(),
             Optional.empty(),
-            writtenAfter),
+            written,
+            completes),
         content,
         kind);
   }

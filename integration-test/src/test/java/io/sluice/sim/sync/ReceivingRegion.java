@@ -9,7 +9,6 @@ import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.common.time.TimeRange;
 import io.sluice.sim.disk.SimFile;
 import io.sluice.sim.sync.Point.Place;
-import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.Deletion;
@@ -19,14 +18,13 @@ import io.sluice.storage.region.image.DeviceSchema;
 import io.sluice.storage.region.image.EntryRules;
 import io.sluice.storage.region.image.EntryRules.Decision;
 import io.sluice.storage.region.image.RegionImage;
-import io.sluice.storage.repeat.RefilledTimes;
 import io.sluice.storage.repeat.RepeatRules;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -62,7 +60,7 @@ final class ReceivingRegion {
   private RegionImage image = RegionImage.EMPTY;
 
   /** A client corrects every point as soon as it arrives: these are the values that it replaced. */
-  private final Set<Long> corrected = new HashSet<>();
+  final Set<Long> corrected = new HashSet<>();
 
   /** The values that arrived again, and so undid a correction. */
   final Set<Long> undone = new TreeSet<>();
@@ -70,8 +68,11 @@ final class ReceivingRegion {
   /** The places that a client has edited, with the sender's value that it saw there. */
   private final Map<Place, Long> edits = new TreeMap<>();
 
-  /** The values that have replaced an edit although they were not written after the edited one. */
-  final Set<Long> overridden = new TreeSet<>();
+  /** The values that have replaced an edit of themselves. */
+  final Set<Long> repeatedOverEdit = new TreeSet<>();
+
+  /** The values that have replaced an edit of a later value. */
+  final Set<Long> olderOverEdit = new TreeSet<>();
 
   private long index;
 
@@ -160,7 +161,7 @@ final class ReceivingRegion {
     for (Point point : Point.read(loaded.as())) {
       Long edited = edits.remove(point.place());
       if (edited != null && point.value() <= edited) {
-        overridden.add(point.value());
+        (point.value() == edited ? repeatedOverEdit : olderOverEdit).add(point.value());
       }
       if (!corrected.add(point.value())) {
         undone.add(point.value());
@@ -271,20 +272,16 @@ final class ReceivingRegion {
       return apply(load, file);
     }
     RepeatRules.tracking(image, load.source(), overlap).ifPresent(track -> apply(track, null));
-    var rules =
-        new RepeatRules(
-            image.sourceProgress().get(load.source()), overlap.writtenAfter(), load.set().index());
+    var rules = new RepeatRules(image, load, overlap);
     if (overlap.repeats() && load instanceof LogEntry.LoadDeletion deletion) {
-      Deletion late = rules.unapplied(deletion, image.hidden());
+      for (Deletion part : rules.unapplied(deletion.deletion(), image.hidden())) {
+        apply(
+            new LogEntry.LoadDeletion(
+                load.source(), load.via(), load.expect(), load.set(), part, true),
+            null);
+      }
       return apply(
-          new LogEntry.LoadDeletion(
-              load.source(),
-              load.via(),
-              load.expect(),
-              load.set(),
-              late,
-              refilled(rules, late.range())),
-          null);
+          new LogEntry.LoadDeletion(load.source(), load.expect(), load.set(), Deletion.NONE), null);
     }
     if (!overlap.repeats() || !rules.mayHavePoints()) {
       return apply(load, file);
@@ -299,11 +296,14 @@ final class ReceivingRegion {
         sent.stream()
             .filter(
                 point ->
-                    RepeatRules.verdict(
-                            point.value(),
-                            visible.get(point.place()),
-                            own.get(point.place()),
-                            deleted(rules, point.place()))
+                    rules
+                            .of(point.place().key(), deletions(point.place()))
+                            .verdict(
+                                point.place().time(),
+                                point.value(),
+                                new RepeatRules.Values(
+                                    visible.get(point.place()), own.get(point.place())),
+                                stored(point.place()))
                         == RepeatRules.Verdict.APPLY)
             .map(Point::column)
             .toList();
@@ -311,26 +311,21 @@ final class ReceivingRegion {
         new LogEntry.LoadRows(load.source(), load.via(), load.expect(), load.set(), rest), null);
   }
 
-  private boolean deleted(RepeatRules rules, Place place) {
-    List<Hidden> deletions = image.hidden().get(place.key());
-    return deletions != null
-        && rules.deletedTimes(deletions).touch(new TimeRange(place.time(), place.time()));
+  private List<Hidden> deletions(Place place) {
+    return Objects.requireNonNullElse(image.hidden().get(place.key()), List.of());
   }
 
-  private Map<SeriesKey, List<TimeRange>> refilled(RepeatRules rules, TimeRange late) {
-    Set<Place> own = visible(route -> !route.isHere()).keySet();
-    Map<SeriesKey, List<TimeRange>> refilled = new HashMap<>();
-    image
-        .hidden()
-        .forEach(
-            (key, deletions) -> {
-              RefilledTimes times = rules.refilledTimes(late, deletions);
-              own.stream()
-                  .filter(place -> place.key().equals(key))
-                  .forEach(place -> times.add(place.time()));
-              refilled.put(key, times.ranges(Integer.MAX_VALUE));
-            });
-    refilled.values().removeIf(List::isEmpty);
-    return refilled;
+  private RepeatRules.Values stored(Place place) {
+    var newest = new RepeatRules.Values(null, null);
+    for (Loaded loaded : files) {
+      for (Point point : Point.read(loaded.content())) {
+        if (point.place().equals(place)) {
+          newest =
+              new RepeatRules.Values(
+                  point.value(), loaded.route().isHere() ? newest.own() : point.value());
+        }
+      }
+    }
+    return newest;
   }
 }

@@ -365,10 +365,6 @@ final class SendingRegion {
     return image.deferralsOf(pipe).completeTo(position);
   }
 
-  boolean hasDeferred(long pipe) {
-    return image.deferrals().containsKey(pipe);
-  }
-
   Collection<Sealed> files() {
     return sealed.values();
   }

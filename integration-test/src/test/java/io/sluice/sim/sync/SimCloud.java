@@ -13,8 +13,10 @@ import io.sluice.storage.region.ApplyResult.Unavailable;
 import io.sluice.storage.region.entry.LogEntry;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 
@@ -46,6 +48,9 @@ final class SimCloud {
    * Whether some regions were restored and others not, so that they disagree on what has arrived.
    */
   boolean partlyRestored;
+
+  /** Values of a former session that arrived after a gap had taken them for unsent. */
+  final Set<Long> late = new HashSet<>();
 
   SimCloud(SimWorld<SyncFault> world, SyncTruth truth, Scheme scheme) {
     this.world = world;
@@ -157,7 +162,13 @@ final class SimCloud {
                 instanceof LogEntry.LoadFile load
             ? staged.get(region.id + load.stagedName())
             : null;
+    Set<Long> known = Set.copyOf(region.corrected);
     ApplyResult result = region.apply(proposal.entry(), file);
+    if (proposal.entry() instanceof LogEntry.Received received
+        && received.entry() instanceof LogEntry.LoadPoints load
+        && truth.deferredSince(load.set())) {
+      region.corrected.stream().filter(value -> !known.contains(value)).forEach(late::add);
+    }
     world.trace(() -> "apply " + proposal.number() + " " + proposal.entry() + ": " + result);
     if (proposal.entry() instanceof LogEntry.WriteCheckpoint write
         && result instanceof ApplyResult.Applied) {

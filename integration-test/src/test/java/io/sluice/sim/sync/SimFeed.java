@@ -120,7 +120,7 @@ final class SimFeed {
     } else if (effect instanceof FeedEffect.Disconnect) {
       disconnect();
     } else if (effect instanceof FeedEffect.Send send) {
-      notes.before(send.frame()).ifPresent(this::send);
+      notes.before(send.frame(), Opening.VERSION).forEach(this::send);
       send(send.frame());
     } else if (effect instanceof FeedEffect.SendHello) {
       if (edge.streams) {
@@ -199,6 +199,8 @@ final class SimFeed {
         lostAfter = lost.index();
       } else if (frame instanceof Frame.DeliveredTo delivered) {
         deliveredTo = delivered.index();
+      } else if (frame instanceof Frame.KnownCoverage known) {
+        notes.received(known);
       } else {
         step(new FeedEvent.Received((Frame.FromReceiver) frame));
       }

@@ -97,8 +97,15 @@ final class SyncHistory {
     run();
     if (!cloud.partlyRestored) {
       assertThat(cloud.regions())
-          .flatMap(region -> region.overridden)
+          .flatMap(region -> region.repeatedOverEdit)
           .as("values that have undone an edit")
+          .isSubsetOf(cloud.late);
+    }
+    // A restored sender can have a value that the receiver has never seen, and therefore keeps.
+    if (!cloud.partlyRestored && !world.faults.containsKey(SyncFault.SENDER_RESTORED)) {
+      assertThat(cloud.regions())
+          .flatMap(region -> region.olderOverEdit)
+          .as("older values that have undone an edit")
           .isEmpty();
     }
   }

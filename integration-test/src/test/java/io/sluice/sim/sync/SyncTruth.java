@@ -2,6 +2,7 @@ package io.sluice.sim.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.sim.sync.Point.Place;
@@ -215,7 +216,7 @@ final class SyncTruth {
             (place, value) -> {
               if (!deleted(place, edge.deletions ? region.completeTo(pipe, end) : 0)
                   && !cloud.edited(place)
-                  && !(region.hasDeferred(pipe) && rewritten(place, value))
+                  && !rewritten(place, value)
                   && !onlyOnALostTimeline(place)
                   && !quarantined(region, pipe, place, region.completeTo(pipe, end))) {
                 assertThat(there.getOrDefault(place, -1L))
@@ -347,10 +348,16 @@ final class SyncTruth {
     return !edge.deletions && goneUnsent && !edge.region().state(true).containsKey(place);
   }
 
-  /** Whether the sender has written a later value. A gap then omits this one. */
+  /** Whether the sender has written a later value. A gap or a repeat then omits this one. */
   private boolean rewritten(Place place, long value) {
     return edge.region().log().stream()
         .flatMap(entry -> entry.points().stream())
         .anyMatch(point -> point.place().equals(place) && point.value() > value);
+  }
+
+  /** Returns whether a later session has left the rows of a changeset to a gap. */
+  boolean deferredSince(AppliedPosition sent) {
+    return edge.region().image().deferralsOf(sent.pipeNumber()).gaps().stream()
+        .anyMatch(gap -> gap.repeatedTo() < sent.index() && sent.reach() < gap.id());
   }
 }

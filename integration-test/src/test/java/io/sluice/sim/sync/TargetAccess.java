@@ -71,6 +71,7 @@ final class TargetAccess implements RegionAccess {
     boolean waits =
         entry instanceof LogEntry.WriteCheckpoint
             || entry instanceof LogEntry.WriteSourceHistory
+            || entry instanceof LogEntry.TrackSource
             || entry instanceof LogEntry.ForgetSource;
     return waits ? CompletableFuture.completedFuture(decided(entry)) : proposed(entry);
   }

@@ -14,6 +14,7 @@ import io.sluice.maintenance.store.ClusterState;
 import io.sluice.maintenance.store.NodeBackup;
 import io.sluice.maintenance.store.PrivateFiles;
 import io.sluice.maintenance.store.StoredFile;
+import io.sluice.storage.region.store.RegionFolder;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -231,6 +232,10 @@ public final class Restore {
       }
       chunks.extract(file.getValue(), file.getKey(), target);
       changed.add(target.getParent());
+      if (name[0].equals(Parameters.DN_DATA_DIR.key())
+          && target.getFileName().toString().startsWith("manifest-")) {
+        PrivateFiles.create(new RegionFolder(target.getParent()).restoredMark()).close();
+      }
       if (target.endsWith("current/raft-meta")) {
         // Ratis logs an error if a log has no directory for snapshots.
         PrivateFiles.createDirectories(target.getParent().resolveSibling("sm"));

@@ -43,7 +43,7 @@ public interface RegionView extends AutoCloseable {
   /** Deletions of this series, oldest first. */
   List<Hidden> hidden(SeriesKey key);
 
-  /** Log index of the newest deletion of any series, 0 for none. Looks at all of them. */
+  /** Log index of the newest deletion of any series, 0 for none. */
   long lastDeletion();
 
   /**

@@ -16,6 +16,7 @@ import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.replica.LocalRegion;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
@@ -76,21 +77,39 @@ public final class ReceivedChangesets {
       }
       return CompletableFuture.completedFuture(current);
     }
-    var rules =
-        new RepeatRules(
-            image.sourceProgress().get(load.source()), overlap.writtenAfter(), load.set().index());
+    var rules = new RepeatRules(image, load, overlap);
     if (overlap.repeats() && load instanceof LogEntry.LoadDeletion deletion) {
-      try (RegionView view = region.view()) {
-        LogEntry.LoadDeletion late =
-            new RepeatFilter(reader, view, rules).filter(deletion, image.hidden());
-        return late.refilled().isEmpty()
-            ? region.propose(late, write)
-            : region.proposeUnlessEdited(late, view.appliedIndex(), write);
-      }
+      return proposeLate(deletion, rules.unapplied(deletion.deletion(), image.hidden()), write);
     }
     return overlap.repeats() && rules.mayHavePoints()
         ? proposeRepeat(load, rules, conversion, write)
         : proposeWhole(load, conversion, write);
+  }
+
+  private CompletableFuture<ApplyResult> proposeLate(
+      LogEntry.LoadDeletion load, List<Deletion> parts, WriteId write) {
+    for (Deletion part : parts) {
+      ApplyResult result =
+          region
+              .propose(
+                  new LogEntry.LoadDeletion(
+                      load.source(), load.via(), load.expect(), load.set(), part, /* late= */ true))
+              .join();
+      if (result instanceof ApplyResult.Unavailable no && no.code() == StatusCode.UNSUPPORTED) {
+        // During an upgrade, the whole deletion is applied. The pipe sends the newer points again.
+        return region.propose(load, write);
+      } else if (!(result instanceof ApplyResult.Applied)) {
+        return CompletableFuture.completedFuture(result);
+      }
+    }
+    return movePosition(load, write);
+  }
+
+  private CompletableFuture<ApplyResult> movePosition(LogEntry.LoadChangeset load, WriteId write) {
+    return region.propose(
+        new LogEntry.LoadDeletion(
+            load.source(), load.via(), load.expect(), load.set(), Deletion.NONE),
+        write);
   }
 
   private CompletableFuture<ApplyResult> proposeWhole(
@@ -130,10 +149,7 @@ public final class ReceivedChangesets {
       }
     }
     if (rest.isEmpty()) {
-      return region.propose(
-          new LogEntry.LoadDeletion(
-              load.source(), load.via(), load.expect(), load.set(), Deletion.NONE),
-          write);
+      return movePosition(load, write);
     }
     return conversion.propose(rest.get(), entry -> proposeUnlessEdited(entry, readIndex, write));
   }

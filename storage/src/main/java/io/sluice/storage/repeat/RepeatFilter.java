@@ -15,11 +15,9 @@ import io.sluice.storage.read.PartsView;
 import io.sluice.storage.read.RegionReader;
 import io.sluice.storage.read.SeriesWalk;
 import io.sluice.storage.read.ViewPart;
-import io.sluice.storage.region.Deletion;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.entry.LogEntry;
-import io.sluice.storage.region.image.Tombstones;
 import io.sluice.storage.region.memtable.TimeOrder;
 import io.sluice.storage.tsfile.cut.ChunkCutter;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
@@ -31,7 +29,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,20 +46,16 @@ final class RepeatFilter {
   private static final Logger LOG = LoggerFactory.getLogger("sync.receiver");
   private static final TsFileCutter CUTTER = new ChunkCutter(SealOptions.DEFAULT);
 
-  /** Keeps a late deletion of many series within one log entry. */
-  private static final int EXACT_RANGES_MAX = 100_000;
-
   private final RegionReader reader;
   private final RegionView view;
   private final Predicate<Route> ofSender;
   private final RepeatRules rules;
   private long editedPoints;
-  private int refilledRanges;
 
   RepeatFilter(RegionReader reader, RegionView view, RepeatRules rules) {
     this.reader = reader;
     this.view = view;
-    this.ofSender = route -> route.broughtBy(rules.progress().source().clusterId());
+    this.ofSender = rules::isOwn;
     this.rules = rules;
   }
 
@@ -116,41 +109,6 @@ final class RepeatFilter {
     }
   }
 
-  /** Returns a repeated deletion for the series to which the region has not applied it. */
-  LogEntry.LoadDeletion filter(LogEntry.LoadDeletion load, Tombstones tombstones) {
-    Deletion late = rules.unapplied(load, tombstones);
-    Map<SeriesKey, List<TimeRange>> refilled = new LinkedHashMap<>();
-    for (Deletion.Device device : late.devices()) {
-      for (String measurement : device.measurements()) {
-        view.series(new SeriesKey(device.device(), measurement))
-            .ifPresent(series -> refilled.put(series.key(), refilled(series, late.range())));
-      }
-    }
-    refilled.values().removeIf(List::isEmpty);
-    return new LogEntry.LoadDeletion(
-        load.source(), load.via(), load.expect(), load.set(), late, refilled);
-  }
-
-  private List<TimeRange> refilled(SeriesInfo series, TimeRange late) {
-    RefilledTimes refilled = rules.refilledTimes(late, view.hidden(series.key()));
-    if (refilled.span().empty()) {
-      return List.of();
-    }
-    try (var own =
-        new SeriesWalk(reader, ViewPart.ofRoutes(view, ofSender), series, refilled.span())) {
-      while (own.next()) {
-        refilled.add(own.time());
-      }
-      List<TimeRange> ranges = refilled.ranges(EXACT_RANGES_MAX - refilledRanges);
-      refilledRanges += ranges.size();
-      return ranges;
-    } catch (StatusException e) {
-      // A corrupt file may have points at any of these times.
-      LOG.warn("Cannot read {} before a late deletion: {}", series.key().path(), e.getMessage());
-      return List.of(refilled.span());
-    }
-  }
-
   private Optional<SealedFileWriter.Facts> cut(LogEntry.LoadFile load, Path source, Path target)
       throws IOException, StatusException {
     // The copy gets a new checksum, which would hide that the staged file is corrupt.
@@ -196,24 +154,79 @@ final class RepeatFilter {
       RegionView sent, RegionView stored, SeriesInfo series, TimeRange times)
       throws StatusException {
     SeriesInfo here = view.series(series.key()).orElse(series);
-    DeletedRanges deleted = rules.deletedTimes(view.hidden(series.key()));
+    List<RegionView.Hidden> deletions = view.hidden(series.key());
+    RepeatRules.Series rule = rules.of(series.key(), deletions);
     var omitted = new TimeRuns();
     try (var points = new SeriesWalk(reader, sent, series, times);
-        var visible = new SeriesWalk(reader, stored, here, times);
-        var own = new SeriesWalk(reader, ViewPart.ofRoutes(stored, ofSender), here, times)) {
+        var visible = new NewestValues(stored, here, times);
+        var undeleted =
+            deletions.isEmpty()
+                ? null
+                : new NewestValues(withDeletedPoints(stored, here, times), here, times)) {
       while (points.next()) {
         long time = points.time();
+        RepeatRules.Values shown = visible.at(time);
         RepeatRules.Verdict verdict =
-            RepeatRules.verdict(
+            rule.verdict(
+                time,
                 asStored(points.value(), series, here),
-                visible.valueAt(time),
-                own.valueAt(time),
-                deleted.touch(new TimeRange(time, time)));
+                shown,
+                undeleted == null ? shown : undeleted.at(time));
         omitted.add(time, verdict != RepeatRules.Verdict.APPLY);
-        editedPoints += verdict == RepeatRules.Verdict.EDITED ? 1 : 0;
+        editedPoints += verdict == RepeatRules.Verdict.CHANGED ? 1 : 0;
       }
     }
     return omitted.finish();
+  }
+
+  /** Skips the points of a deleted series whose type cannot be read as the present one. */
+  private RegionView withDeletedPoints(RegionView stored, SeriesInfo series, TimeRange times)
+      throws StatusException {
+    TSDataType wanted = series.spec().type();
+    Predicate<TSDataType> readable = type -> type == wanted || ExactConversion.widens(type, wanted);
+    List<SealedFile> files = new ArrayList<>();
+    for (SealedFile file : stored.files()) {
+      if (file.times().overlaps(times)
+          && reader.storedType(file, series.key()).filter(readable).isPresent()) {
+        files.add(file);
+      }
+    }
+    List<RegionView.Memory> memory =
+        stored.memory().stream()
+            .filter(
+                rows ->
+                    Optional.ofNullable(rows.points(series.key()))
+                        .map(PointBatch::type)
+                        .filter(readable)
+                        .isPresent())
+            .toList();
+    return new PartsView(files, memory, key -> List.of());
+  }
+
+  /** Reads the values of one series at ascending times. */
+  private final class NewestValues implements AutoCloseable {
+    private final SeriesWalk any;
+    private final SeriesWalk own;
+
+    NewestValues(RegionView parts, SeriesInfo series, TimeRange times) throws StatusException {
+      any = new SeriesWalk(reader, parts, series, times);
+      try {
+        own = new SeriesWalk(reader, ViewPart.ofRoutes(parts, ofSender), series, times);
+      } catch (StatusException e) {
+        any.close();
+        throw e;
+      }
+    }
+
+    RepeatRules.Values at(long time) throws StatusException {
+      return new RepeatRules.Values(any.valueAt(time), own.valueAt(time));
+    }
+
+    @Override
+    public void close() {
+      any.close();
+      own.close();
+    }
   }
 
   /** Returns a value as this region would store it, or unchanged if it cannot. */

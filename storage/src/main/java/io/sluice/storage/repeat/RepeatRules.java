@@ -1,6 +1,8 @@
 package io.sluice.storage.repeat;
 
+import io.sluice.common.sync.Coverage;
 import io.sluice.common.sync.Overlap;
+import io.sluice.common.sync.Route;
 import io.sluice.common.sync.Source;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.DeletedRanges;
@@ -13,24 +15,48 @@ import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.image.Tombstones;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
- * Decides which parts of a repeated changeset a region still applies. Performs no I/O.
- *
- * @param writtenAfter the changeset's content was written after this index of the sender's log
- * @param end the end of the changeset
+ * Decides what a region applies of a changeset that may repeat earlier ones (ADR 74). A point is
+ * omitted only if it is known to have arrived before, and a later change explains why the region
+ * does not show it. Performs no I/O.
  */
-public record RepeatRules(SourceProgress progress, long writtenAfter, long end) {
+public final class RepeatRules {
+  private final SourceProgress progress;
+  private final long writtenAfter;
+  private final Route route;
+  private final List<Function<String, TimeRange>> delivered;
 
   /** What becomes of one point. */
   public enum Verdict {
     APPLY,
     /** The region shows this value already. */
     PRESENT,
-    /** A client or another sender has replaced or deleted the point. */
-    EDITED
+    /** The point has been replaced or deleted since it arrived. */
+    CHANGED
+  }
+
+  /**
+   * The newest values that a region has at one timestamp. Null stands for none.
+   *
+   * @param any of all writers
+   * @param own of the changeset's sender
+   */
+  public record Values(Object any, Object own) {}
+
+  /** Creates the rules for a changeset of a source that the region tracks. */
+  public RepeatRules(RegionImage image, LogEntry.LoadChangeset load, Overlap overlap) {
+    this.progress = image.sourceProgress().get(load.source());
+    this.writtenAfter = overlap.writtenAfter();
+    this.route = load.via().then(load.source().clusterId());
+    this.delivered = overlap.delivered().stream().map(Coverage::times).toList();
   }
 
   /** Returns whether this region can have received any of the changeset's points. */
@@ -38,120 +64,123 @@ public record RepeatRules(SourceProgress progress, long writtenAfter, long end) 
     return writtenAfter < progress.deliveredTo();
   }
 
-  /**
-   * Judges a point.
-   *
-   * @param visible the value that a query returns, or null
-   * @param own the value if only the points of the changeset's sender counted, or null
-   * @param deleted whether the timestamp is in {@link #deletedTimes}
-   */
-  public static Verdict verdict(Object sent, Object visible, Object own, boolean deleted) {
-    if (visible == null) {
-      return deleted ? Verdict.EDITED : Verdict.APPLY;
-    }
-    if (visible.equals(sent)) {
-      return Verdict.PRESENT;
-    }
-    return visible.equals(own) ? Verdict.APPLY : Verdict.EDITED;
+  /** Returns whether the changeset's sender has brought the points of a route. */
+  public boolean isOwn(Route stored) {
+    return stored.broughtBy(progress.source().clusterId());
   }
 
   /**
-   * Returns the times at which a client can have deleted points of this changeset. A deletion
-   * without a time range must not discard rows that arrive for the first time.
+   * The rule for the points of one series.
    *
-   * @param deletions those of one series, oldest first
+   * @param covered the times at which a pipe is known to have delivered the changeset's points
+   * @param deleted the times whose last deletion was a client's, and may have followed these points
+   * @param withdrawn the times at which the sender has deleted points here that it still has
+   * @param restored whether the region has changes that the sender has lost
    */
-  public DeletedRanges deletedTimes(List<Hidden> deletions) {
-    List<TimeRange> times = new ArrayList<>();
+  public record Series(
+      DeletedRanges covered, DeletedRanges deleted, DeletedRanges withdrawn, boolean restored) {
+    /**
+     * Judges a point.
+     *
+     * @param stored like {@code visible}, with the deleted values that no merge has removed yet
+     */
+    public Verdict verdict(long time, Object sent, Values visible, Values stored) {
+      if (sent.equals(visible.any())) {
+        return Verdict.PRESENT;
+      }
+      var point = new TimeRange(time, time);
+      boolean recorded = covered.touch(point);
+      boolean hasCopy = sent.equals(stored.own());
+      boolean changed;
+      if (visible.any() == null) {
+        changed = (recorded || hasCopy) && deleted.touch(point);
+      } else if (visible.any().equals(visible.own())) {
+        changed = recorded && restored;
+      } else {
+        // Another writer's value is the newer one, unless the sender's deletion has uncovered it.
+        changed = (recorded && !withdrawn.touch(point)) || (hasCopy && !sent.equals(stored.any()));
+      }
+      return changed ? Verdict.CHANGED : Verdict.APPLY;
+    }
+  }
+
+  /** Returns the rule for a series with these deletions, oldest first. */
+  public Series of(SeriesKey series, List<Hidden> deletions) {
+    List<TimeRange> deleted = new ArrayList<>();
+    List<TimeRange> withdrawn = new ArrayList<>();
     for (Hidden deletion : deletions) {
       if (deletion.route().isHere()) {
-        times.addAll(
-            progress
-                .markOf(deletion)
-                .map(mark -> timesOf(deletion, mark, deletions))
-                .orElseGet(() -> List.of(timesOfUnmarked(deletion, deletions))));
+        if (markAfterContent(deletion).isPresent() || deletion.atIndex() < progress.trackedAt()) {
+          deleted.add(deletion.range());
+          withdrawn = without(withdrawn, deletion.range());
+        }
+      } else if (deletion.hides(0, route)) {
+        deleted = without(deleted, deletion.range());
+        if (markAfterContent(deletion).filter(SourceProgress.Mark::outOfOrder).isPresent()) {
+          withdrawn.add(deletion.range());
+        }
       }
     }
-    return DeletedRanges.of(times);
+    return new Series(
+        DeletedRanges.of(delivered.stream().map(times -> times.apply(series.path())).toList()),
+        DeletedRanges.of(deleted),
+        DeletedRanges.of(withdrawn),
+        progress.rewoundAt() > 0);
   }
 
-  /** A later deletion of the source relies on the resend of the refilled points that it removed. */
-  private List<TimeRange> timesOf(Hidden deletion, SourceProgress.Mark mark, List<Hidden> all) {
-    if (writtenAfter >= mark.index()) {
-      return List.of();
-    }
-    List<TimeRange> refilled =
-        all.stream()
-            .filter(later -> later.atIndex() > deletion.atIndex() && !later.route().isHere())
-            .flatMap(later -> later.marks().stream())
-            .filter(later -> later.source().equals(progress.source()))
-            .map(SourceProgress.Mark::times)
-            .toList();
-    return DeletedRanges.of(refilled).spared(deletion.range().intersect(mark.times()));
+  private static List<TimeRange> without(List<TimeRange> ranges, TimeRange removed) {
+    DeletedRanges hole = DeletedRanges.of(List.of(removed));
+    return ranges.stream()
+        .flatMap(range -> hole.spared(range).stream())
+        .collect(Collectors.toCollection(ArrayList::new));
   }
 
-  /** An older deletion counts only if nothing else explains why a delivered point is missing. */
-  private TimeRange timesOfUnmarked(Hidden deletion, List<Hidden> all) {
-    boolean alone =
-        all.stream()
-            .noneMatch(
-                other ->
-                    other.atIndex() > deletion.atIndex()
-                        && !other.route().isHere()
-                        && other.range().overlaps(deletion.range()));
-    return alone && deletion.atIndex() < progress.trackedAt() && end <= progress.deliveredTo()
-        ? deletion.range()
-        : TimeRange.NONE;
+  /** Returns a deletion's mark if the source had reached the changeset's content by then. */
+  private Optional<SourceProgress.Mark> markAfterContent(Hidden deletion) {
+    return progress.markOf(deletion).filter(mark -> writtenAfter < mark.index());
   }
 
   /**
-   * Returns a collector for the points that a late deletion removes although a client has deleted
-   * their times before.
-   *
-   * @param deletions those of one series
+   * Returns the parts of a repeated deletion that are still to be applied. Where a client has
+   * deleted since, its work is done: any point there has arrived later and must stay.
    */
-  public RefilledTimes refilledTimes(TimeRange late, List<Hidden> deletions) {
-    return new RefilledTimes(
-        deletions.stream()
-            .filter(deletion -> deletion.route().isHere())
-            .flatMap(
-                deletion ->
-                    progress
-                        .markOf(deletion)
-                        .map(mark -> mark.times().intersect(deletion.range()).intersect(late))
-                        .stream())
-            .filter(range -> !range.empty())
-            .toList());
-  }
-
-  /** Returns a repeated deletion without the series to which the region has applied it. */
-  public Deletion unapplied(LogEntry.LoadDeletion load, Tombstones tombstones) {
-    List<Deletion.Device> devices = new ArrayList<>();
-    for (Deletion.Device device : load.deletion().devices()) {
-      List<String> names =
-          device.measurements().stream()
-              .filter(
-                  name -> !isApplied(load, tombstones.get(new SeriesKey(device.device(), name))))
-              .toList();
-      if (!names.isEmpty()) {
-        devices.add(new Deletion.Device(device.device(), names));
+  public List<Deletion> unapplied(Deletion deletion, Tombstones tombstones) {
+    Map<TimeRange, Map<String, List<String>>> parts = new LinkedHashMap<>();
+    for (Deletion.Device device : deletion.devices()) {
+      for (String name : device.measurements()) {
+        List<Hidden> known =
+            Objects.requireNonNullElse(
+                tombstones.get(new SeriesKey(device.device(), name)), List.of());
+        DeletedRanges applied = deletedSince(known, route);
+        for (TimeRange times : deletedSince(known, Route.HERE).spared(deletion.range())) {
+          if (!applied.cover(times)) {
+            parts
+                .computeIfAbsent(times, any -> new LinkedHashMap<>())
+                .computeIfAbsent(device.device(), any -> new ArrayList<>())
+                .add(name);
+          }
+        }
       }
     }
-    return new Deletion(load.deletion().range(), load.deletion().series(), devices);
+    List<Deletion> rest = new ArrayList<>();
+    parts.forEach(
+        (times, devices) ->
+            rest.add(
+                new Deletion(
+                    times,
+                    deletion.series() && times.equals(deletion.range()),
+                    devices.entrySet().stream()
+                        .map(one -> new Deletion.Device(one.getKey(), one.getValue()))
+                        .toList())));
+    return rest;
   }
 
-  /** A later deletion of the same times may have replaced the record of this one. */
-  private boolean isApplied(LogEntry.LoadDeletion load, List<Hidden> deletions) {
-    return deletions != null
-        && deletions.stream()
-            .anyMatch(
-                one ->
-                    one.route().equals(load.route())
-                        && one.range().contains(load.deletion().range())
-                        && progress
-                            .markOf(one)
-                            .filter(mark -> writtenAfter < mark.index())
-                            .isPresent());
+  private DeletedRanges deletedSince(List<Hidden> deletions, Route by) {
+    return DeletedRanges.of(
+        deletions.stream()
+            .filter(one -> one.route().equals(by) && markAfterContent(one).isPresent())
+            .map(Hidden::range)
+            .toList());
   }
 
   /** Returns the entry that must precede a changeset of a new or restored source. */

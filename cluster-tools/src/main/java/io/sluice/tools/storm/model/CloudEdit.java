@@ -9,13 +9,17 @@ package io.sluice.tools.storm.model;
 record CloudEdit(WriteVersion version, Standing standing, boolean disturbed) {
 
   enum Standing {
-    /** The edit has replaced the edge's present value, so no automatic resend may undo it. */
-    PROTECTED,
-    /** The pipe is sending a newer value. That loses if a fault makes it travel with older rows. */
-    CHALLENGED,
     /**
-     * The edge's value was never sent. The cloud cannot tell it from a repeat, so either may win.
+     * The edit has replaced the edge's present value, which returns only if the cloud cannot
+     * recognize it as a repeat.
      */
+    PROTECTED,
+    /**
+     * The pipe is sending a newer value. After a fault, one that equals the edited value counts as
+     * a repeat.
+     */
+    CHALLENGED,
+    /** It is unknown whether the edge's value has arrived, so either may win. */
     UNDECIDABLE
   }
 

@@ -160,9 +160,6 @@ final class PointState {
     advance(
         certain,
         pair -> {
-          if (isProtected(pair)) {
-            return Stream.of(pair);
-          }
           Set<WriteVersion> passing = new HashSet<>(values.apply(pair));
           passing.addAll(afterDeletion);
           inTransit.addAll(passing);
@@ -222,7 +219,9 @@ final class PointState {
     }
   }
 
-  /** After a failure a sender may repeat files. That undoes no edit of a delivered value. */
+  /**
+   * After a failure a sender may repeat files. That can undo an edit which the cloud has merged.
+   */
   void mayRepeatHistory(boolean syncDeletions) {
     if (edit != null) {
       sendEverythingStored(syncDeletions, false);

@@ -278,14 +278,15 @@ class StormModelTest {
   }
 
   @Test
-  void neitherAFaultNorANewPipeMayUndoAnEditAtTheCloud() throws Exception {
+  void onlyAResendMayUndoAnEditAtTheCloudAndItLosesNoPoint() throws Exception {
     deliver('a', 3, true);
     model.deleteAtCloud(SERIES, times(0, 1));
     model.writeAtCloud(batch('c', 1, 2));
+    rejects(CLOUD, "aca", ".aa", "aaa");
     model.faultInjected();
     replacePipe(0, true);
-    rejects(CLOUD, "aca", ".aa", "aaa");
-    sees(CLOUD, ".ca");
+    rejects(CLOUD, "..a", ".c.");
+    sees(CLOUD, "aca");
   }
 
   @Test

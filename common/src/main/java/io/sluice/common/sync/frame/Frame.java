@@ -4,6 +4,7 @@ import io.sluice.common.config.HostPort;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.Compression;
+import io.sluice.common.sync.Coverage;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.common.sync.PathPrefix;
@@ -368,6 +369,21 @@ public sealed interface Frame {
    * version 5.
    */
   record WrittenAfter(long index) implements FromSender {}
+
+  /** The frames by which a receiver learns what has been delivered. Since version 6. */
+  sealed interface OfCoverage extends Frame {}
+
+  /** The content of the next changeset was written up to {@code index}, whatever its range. */
+  record WrittenUpTo(long index) implements FromSender, OfCoverage {}
+
+  /** Precedes WELCOME: the session begins with the coverage that has this fingerprint. */
+  record KnownCoverage(UUID fingerprint) implements FromReceiver, OfCoverage {}
+
+  /** Replaces the coverage of the session. */
+  record Covers(Coverage coverage) implements FromSender, OfCoverage {}
+
+  /** Whether each following changeset leaves no earlier point of the coverage to be sent. */
+  record Complete(boolean complete) implements FromSender, OfCoverage {}
 
   /** The receiver holds the first {@code offset} bytes: go on from there. */
   record FileAccept(long end, long offset) implements FromReceiver {}

@@ -5,6 +5,7 @@ import io.sluice.common.credential.Challenge;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.credential.Verifier;
 import io.sluice.common.sync.Compression;
+import io.sluice.common.sync.Coverage;
 import io.sluice.common.sync.SyncBytes;
 import io.sluice.common.time.TimePrecision;
 import java.io.DataInput;
@@ -81,6 +82,8 @@ final class FrameBody {
       return PRECISION;
     } else if (frame instanceof Frame.OfProcess process) {
       return ProcessBody.type(process);
+    } else if (frame instanceof Frame.OfCoverage coverage) {
+      return CoverageBody.type(coverage);
     } else if (frame instanceof Frame.OfManagement management) {
       return ManagementBody.type(management);
     } else if (frame instanceof Frame.Notice) {
@@ -186,6 +189,8 @@ final class FrameBody {
       out.writeByte(named.precision().code());
     } else if (frame instanceof Frame.SenderProcess process) {
       ProcessBody.write(process, out);
+    } else if (frame instanceof Frame.OfCoverage coverage) {
+      CoverageBody.write(coverage, out);
     } else if (frame instanceof Frame.Heartbeat heartbeat) {
       HeartbeatBody.write(heartbeat.condition(), out);
     } else if (frame instanceof Frame.Notice notice) {
@@ -312,6 +317,10 @@ final class FrameBody {
         yield new Frame.Passed(start, end, in.readLong());
       }
       case WRITTEN_AFTER -> new Frame.WrittenAfter(in.readLong());
+      case CoverageBody.WRITTEN_UP_TO -> new Frame.WrittenUpTo(in.readLong());
+      case CoverageBody.KNOWN_COVERAGE -> new Frame.KnownCoverage(SyncBytes.readUuid(in));
+      case CoverageBody.COVERS -> new Frame.Covers(Coverage.read(in));
+      case CoverageBody.COMPLETE -> new Frame.Complete(in.readBoolean());
       case CUT_BY -> new Frame.CutBy(in.readLong());
       case VIA -> new Frame.Via(SyncBytes.readRoute(in));
       case PING -> new Frame.Ping(in.readLong());

@@ -27,8 +27,11 @@ public record Opening(int lowestVersion, int highestVersion) {
   /** The version that 0.4.0 added. Its frames must not be sent if an older one was negotiated. */
   public static final int VERSION_5 = 5;
 
+  /** The version that 0.5.0 added. Its frames must not be sent if an older one was negotiated. */
+  public static final int VERSION_6 = 6;
+
   /** The highest version that this build supports. */
-  public static final int VERSION = VERSION_5;
+  public static final int VERSION = VERSION_6;
 
   public static final Opening OURS = new Opening(VERSION_MIN, VERSION);
 

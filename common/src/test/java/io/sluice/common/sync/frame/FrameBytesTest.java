@@ -11,8 +11,10 @@ import io.sluice.common.config.HostPort;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.Compression;
+import io.sluice.common.sync.Coverage;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.HeartbeatInterval;
+import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.PipeCondition;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.PropertyPosition;
@@ -177,6 +179,18 @@ class FrameBytesTest {
     frames.put(
         "heartbeat_with_live_lag",
         new Frame.Heartbeat(new PipeCondition(PipeCondition.State.BEHIND, "x", gap)));
+    frames.put("written_up_to", new Frame.WrittenUpTo(41));
+    frames.put("known_coverage", new Frame.KnownCoverage(new UUID(1, 2)));
+    frames.put(
+        "covers",
+        new Frame.Covers(
+            new Coverage(
+                PathPrefix.parse("root.e"),
+                "root.e.v",
+                PipeSelection.from(5),
+                List.of("root.v.d.a"),
+                3)));
+    frames.put("complete", new Frame.Complete(true));
     return frames;
   }
 

@@ -15,8 +15,8 @@ class OpeningTest {
   }
 
   @Test
-  void twoNodesOfThisBuildUseVersion4() {
-    assertThat(Opening.OURS.negotiate(Opening.OURS)).hasValue(5);
+  void twoNodesOfThisBuildUseVersion6() {
+    assertThat(Opening.OURS.negotiate(Opening.OURS)).hasValue(6);
   }
 
   @Test

@@ -293,7 +293,7 @@ public final class FakeRegion implements LocalRegion {
 
   @Override
   public CompletableFuture<ApplyResult> proposeUnlessEdited(
-      LogEntry.LoadChangeset load, long readIndex, WriteId write) {
+      LogEntry.LoadPoints load, long readIndex, WriteId write) {
     return propose(load, write);
   }
 }

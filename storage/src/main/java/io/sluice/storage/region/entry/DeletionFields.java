@@ -1,15 +1,12 @@
 package io.sluice.storage.region.entry;
 
 import io.sluice.common.time.TimeRange;
-import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.Deletion;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /** A deletion's fields, in log entries and in the changesets that ship it. */
 public final class DeletionFields {
@@ -44,31 +41,5 @@ public final class DeletionFields {
       devices.add(new Deletion.Device(device, names));
     }
     return new Deletion(range, series, devices);
-  }
-
-  static void writeRefilled(DataOutputStream out, Map<SeriesKey, List<TimeRange>> refilled)
-      throws IOException {
-    for (var series : refilled.entrySet()) {
-      EntryFields.writeText(out, series.getKey().device());
-      EntryFields.writeText(out, series.getKey().measurement());
-      out.writeInt(series.getValue().size());
-      for (TimeRange range : series.getValue()) {
-        EntryFields.writeRange(out, range);
-      }
-    }
-  }
-
-  /** Reads to the end of the entry. */
-  static Map<SeriesKey, List<TimeRange>> readRefilled(ByteBuffer in) {
-    Map<SeriesKey, List<TimeRange>> refilled = new LinkedHashMap<>();
-    while (in.hasRemaining()) {
-      var series = new SeriesKey(EntryFields.readText(in), EntryFields.readText(in));
-      List<TimeRange> ranges = new ArrayList<>();
-      for (int left = EntryFields.readCount(in, 2 * Long.BYTES); left > 0; left--) {
-        ranges.add(EntryFields.readRange(in));
-      }
-      refilled.put(series, ranges);
-    }
-    return refilled;
   }
 }

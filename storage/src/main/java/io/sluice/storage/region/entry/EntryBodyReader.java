@@ -2,6 +2,7 @@ package io.sluice.storage.region.entry;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.AppliedPosition;
+import io.sluice.common.sync.Coverage;
 import io.sluice.common.sync.Overlap;
 import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.Route;
@@ -58,6 +59,8 @@ final class EntryBodyReader {
   static final int RECEIVED = 71;
   static final int CHANGE_DEFERRALS = 72;
   static final int SET_DATA_TYPE = 85;
+  static final int LATE_DELETION = 90;
+  static final int RESTORED_LEADER = 91;
 
   private EntryBodyReader() {}
 
@@ -95,8 +98,9 @@ final class EntryBodyReader {
         return new LogEntry.DeleteData(patterns, EntryFields.readRange(in));
       case SEAL:
         return new LogEntry.Seal();
-      case NEW_LEADER:
-        return new LogEntry.NewLeader(in.getLong(), in.hasRemaining() ? in.getLong() : 0);
+      case NEW_LEADER, RESTORED_LEADER:
+        return new LogEntry.NewLeader(
+            in.getLong(), in.hasRemaining() ? in.getLong() : 0, kind == RESTORED_LEADER);
       case LOAD_FILE:
         return readLoadFile(in, sync);
       case LOAD_ROWS:
@@ -115,13 +119,14 @@ final class EntryBodyReader {
       case FORGET_SOURCE:
         Source source = SyncBytes.readSource(sync);
         return new LogEntry.ForgetSource(source, in.getLong());
-      case LOAD_DELETION:
+      case LOAD_DELETION, LATE_DELETION:
         Source from = SyncBytes.readSource(sync);
         AppliedPosition expect = SyncBytes.readRecord(sync);
         AppliedPosition set = SyncBytes.readRecord(sync);
         Deletion deletion = DeletionFields.read(in);
-        return new LogEntry.LoadDeletion(
-            from, readVia(in, sync), expect, set, deletion, DeletionFields.readRefilled(in));
+        Route via = readVia(in, sync);
+        in.position(in.limit()); // Version 0.4.0 appends time ranges that are no longer needed.
+        return new LogEntry.LoadDeletion(from, via, expect, set, deletion, kind == LATE_DELETION);
       case HOLD_BACK:
         long pipeNumber = in.getLong();
         long sinceIndex = in.getLong();
@@ -138,8 +143,7 @@ final class EntryBodyReader {
       case RESTRICTED:
         return new LogEntry.Restricted(EntryFields.readPatterns(in), readInner(in));
       case RECEIVED:
-        return new LogEntry.Received(
-            new Overlap(in.getLong(), in.getLong()), EntryFields.readFlag(in), readInner(in));
+        return readReceived(in, sync);
       case CHANGE_DEFERRALS:
         return new LogEntry.ChangeDeferrals(in.getLong(), DeferralFields.readChange(in));
       case TRACK_SOURCE:
@@ -177,6 +181,18 @@ final class EntryBodyReader {
       default:
         throw new CorruptLogEntryException("log entry of unknown kind " + kind);
     }
+  }
+
+  private static LogEntry readReceived(ByteBuffer in, DataInputStream sync) throws IOException {
+    long deliveredTo = in.getLong();
+    long writtenAfter = in.getLong();
+    int bits = sync.readUnsignedByte();
+    List<Coverage> delivered = new ArrayList<>();
+    for (int left = bits >> 1; left > 0; left--) {
+      delivered.add(Coverage.read(sync));
+    }
+    return new LogEntry.Received(
+        new Overlap(deliveredTo, writtenAfter, delivered), (bits & 1) != 0, readInner(in));
   }
 
   private static LogEntry readInner(ByteBuffer in) throws IOException {

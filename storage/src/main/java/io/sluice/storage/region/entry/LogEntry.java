@@ -27,7 +27,6 @@ import io.sluice.storage.region.defer.Deferral;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.apache.tsfile.file.metadata.enums.CompressionType;
@@ -153,8 +152,15 @@ public sealed interface LogEntry {
    *
    * @param number random, never 0
    * @param firstIndex of the epoch, if it begins before this entry; otherwise 0
+   * @param restored whether the region comes from a backup. Its rows in memory then get files of
+   *     their own, so that a receiver can tell them from new rows (ADR 74).
    */
-  record NewLeader(long number, long firstIndex) implements LogEntry {
+  record NewLeader(long number, long firstIndex, boolean restored) implements LogEntry {
+    /** An epoch of a region that continues its log. */
+    public NewLeader(long number, long firstIndex) {
+      this(number, firstIndex, /* restored= */ false);
+    }
+
     /** An epoch that begins with this entry. */
     public NewLeader(long number) {
       this(number, 0);
@@ -266,7 +272,8 @@ public sealed interface LogEntry {
    * @param via the clusters that it had passed before the source's
    * @param expect the applied position that the region must have, null for none
    * @param set the applied position afterwards
-   * @param refilled where it removes points that arrived after a client had deleted their times
+   * @param late whether later points may have arrived before it. It then leaves the position
+   *     unchanged, because one changeset can need several such entries.
    */
   record LoadDeletion(
       Source source,
@@ -274,11 +281,11 @@ public sealed interface LogEntry {
       AppliedPosition expect,
       AppliedPosition set,
       Deletion deletion,
-      Map<SeriesKey, List<TimeRange>> refilled)
+      boolean late)
       implements LoadChangeset {
     public LoadDeletion(
         Source source, Route via, AppliedPosition expect, AppliedPosition set, Deletion deletion) {
-      this(source, via, expect, set, deletion, Map.of());
+      this(source, via, expect, set, deletion, /* late= */ false);
     }
 
     /** Made at the source's cluster. */

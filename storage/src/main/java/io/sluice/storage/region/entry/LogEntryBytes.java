@@ -1,6 +1,7 @@
 package io.sluice.storage.region.entry;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.sync.Coverage;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SyncBytes;
 import io.sluice.storage.point.SeriesInfo;
@@ -246,8 +247,8 @@ public final class LogEntryBytes {
       return EntryBodyReader.DELETE_DATA;
     } else if (entry instanceof Seal) {
       return EntryBodyReader.SEAL;
-    } else if (entry instanceof NewLeader) {
-      return EntryBodyReader.NEW_LEADER;
+    } else if (entry instanceof NewLeader leader) {
+      return leader.restored() ? EntryBodyReader.RESTORED_LEADER : EntryBodyReader.NEW_LEADER;
     } else if (entry instanceof LoadFile) {
       return EntryBodyReader.LOAD_FILE;
     } else if (entry instanceof LogEntry.LoadRows) {
@@ -256,8 +257,8 @@ public final class LogEntryBytes {
       return EntryBodyReader.WRITE_CHECKPOINT;
     } else if (entry instanceof ForgetSource) {
       return EntryBodyReader.FORGET_SOURCE;
-    } else if (entry instanceof LoadDeletion) {
-      return EntryBodyReader.LOAD_DELETION;
+    } else if (entry instanceof LoadDeletion load) {
+      return load.late() ? EntryBodyReader.LATE_DELETION : EntryBodyReader.LOAD_DELETION;
     } else if (entry instanceof QuarantineSeries) {
       return EntryBodyReader.HOLD_BACK;
     } else if (entry instanceof Rejoin) {
@@ -369,12 +370,7 @@ public final class LogEntryBytes {
       SyncBytes.write(out, load.expect());
       SyncBytes.write(out, load.set());
       DeletionFields.write(out, load.deletion());
-      if (load.refilled().isEmpty()) {
-        writeVia(out, load.via());
-      } else {
-        SyncBytes.write(out, load.via());
-        DeletionFields.writeRefilled(out, load.refilled());
-      }
+      writeVia(out, load.via());
     } else if (entry instanceof QuarantineSeries hold) {
       out.writeLong(hold.pipeNumber());
       out.writeLong(hold.sinceIndex());
@@ -400,7 +396,10 @@ public final class LogEntryBytes {
     } else if (entry instanceof LogEntry.Received received) {
       out.writeLong(received.overlap().deliveredTo());
       out.writeLong(received.overlap().writtenAfter());
-      out.writeBoolean(received.rescaled());
+      out.writeByte(received.overlap().delivered().size() << 1 | (received.rescaled() ? 1 : 0));
+      for (Coverage coverage : received.overlap().delivered()) {
+        out.write(coverage.bytes());
+      }
       out.write(encode(received.entry()));
     } else if (entry instanceof LogEntry.TrackSource track) {
       SyncBytes.write(out, track.source());

@@ -275,7 +275,10 @@ public final class EntryRules {
       changes.addAll(deleteFrom(image, index, load, deleted));
     }
     boolean changesData = !changes.isEmpty();
-    changes.add(new Change.AppliedPositionSet(load.source(), load.set()));
+    if (!load.late()) {
+      changes.add(new Change.AppliedPositionSet(load.source(), load.set()));
+      SourceTracking.loaded(image, load).filter(progress -> changesData).ifPresent(changes::add);
+    }
     // As with a client's deletion, since pipes may ship this one further.
     return new Decision(new Applied(index), changes, Set.of(), changesData, changesData);
   }
@@ -299,14 +302,15 @@ public final class EntryRules {
     boolean removes =
         load.deletion().series() && (known.isEmpty() || device.onlyFrom(load.source().clusterId()));
     List<Change> changes = new ArrayList<>();
-    SourceTracking.marks(progress, load, deleted.device(), recorded)
-        .forEach(
-            (marks, names) ->
-                changes.add(
-                    new Change.PointsHidden(
-                        deleted.device(),
-                        names,
-                        new Hidden(load.deletion().range(), index, load.route(), removes, marks))));
+    List<SourceProgress.Mark> marks =
+        progress == null
+            ? List.of()
+            : List.of(progress.after(load.set().index()).mark(load.late()));
+    changes.add(
+        new Change.PointsHidden(
+            deleted.device(),
+            recorded,
+            new Hidden(load.deletion().range(), index, load.route(), removes, marks)));
     if (removes && !known.isEmpty()) {
       changes.add(new Change.SeriesRemoved(deleted.device(), known));
     }

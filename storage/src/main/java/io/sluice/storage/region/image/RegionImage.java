@@ -248,9 +248,7 @@ public record RegionImage(
 
   /** Log index of the newest deletion, 0 for none. Takes time proportional to their number. */
   public long lastDeletion() {
-    long[] last = {0};
-    hidden.forEach((key, all) -> all.forEach(one -> last[0] = Math.max(last[0], one.atIndex())));
-    return last[0];
+    return hidden.lastIndex();
   }
 
   private DeviceSchema extended(Change.SeriesAdded added) {

@@ -1,14 +1,10 @@
 package io.sluice.storage.region.image;
 
 import io.sluice.common.sync.Source;
-import io.sluice.common.time.TimeRange;
-import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.SourceProgress;
 import io.sluice.storage.region.entry.LogEntry;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -25,14 +21,13 @@ final class SourceTracking {
     long trackedAt = track.times().empty() ? 0 : index;
     return new Change.SourceProgressSet(
         known == null
-            ? new SourceProgress(
-                track.source(), trackedAt, track.deliveredTo(), track.times(), 0, 0)
+            ? new SourceProgress(track.source(), trackedAt, track.deliveredTo(), 0, 0)
             : known.rewound(index, track.deliveredTo()));
   }
 
-  static Optional<Change> loaded(RegionImage image, LogEntry.LoadPoints load) {
+  static Optional<Change> loaded(RegionImage image, LogEntry.LoadChangeset load) {
     return Optional.ofNullable(image.sourceProgress().get(load.source()))
-        .map(known -> new Change.SourceProgressSet(known.after(load.set().index(), load.range())));
+        .map(known -> new Change.SourceProgressSet(known.after(load.set().index())));
   }
 
   /**
@@ -47,33 +42,9 @@ final class SourceTracking {
         if (!known.getKey().clusterId().equals(cluster)) {
           break;
         }
-        marks.add(known.getValue().mark());
+        marks.add(known.getValue().mark(/* late= */ false));
       }
     }
     return List.copyOf(marks);
-  }
-
-  /**
-   * Groups the measurements of a replicated deletion by their marks.
-   *
-   * @param progress null if the source is not tracked
-   */
-  static Map<List<SourceProgress.Mark>, List<String>> marks(
-      SourceProgress progress,
-      LogEntry.LoadDeletion load,
-      String device,
-      List<String> measurements) {
-    if (progress == null) {
-      return Map.of(List.of(), measurements);
-    }
-    Map<List<SourceProgress.Mark>, List<String>> groups = new LinkedHashMap<>();
-    for (String measurement : measurements) {
-      List<TimeRange> refilled =
-          load.refilled().getOrDefault(new SeriesKey(device, measurement), List.of(TimeRange.NONE));
-      groups
-          .computeIfAbsent(progress.marks(load.set().index(), refilled), marks -> new ArrayList<>())
-          .add(measurement);
-    }
-    return groups;
   }
 }

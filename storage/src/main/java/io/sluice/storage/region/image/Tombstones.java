@@ -24,7 +24,7 @@ import java.util.function.BiConsumer;
  * neighboring devices with the same measurements share their names. Immutable.
  */
 public final class Tombstones {
-  static final Tombstones NONE = new Tombstones(PersistentMap.empty(), List.of(), 0);
+  static final Tombstones NONE = new Tombstones(PersistentMap.empty(), List.of(), 0, 0);
 
   /** A device's entry and its lists, without their elements. */
   private static final int DEVICE_BYTES = 160;
@@ -40,6 +40,7 @@ public final class Tombstones {
   private final List<String> lastNames;
 
   private final long heapBytes;
+  private final long lastIndex;
 
   /**
    * The deletions of one device.
@@ -59,7 +60,11 @@ public final class Tombstones {
   }
 
   private Tombstones(
-      PersistentMap<String, Device> devices, List<String> lastNames, long heapBytes) {
+      PersistentMap<String, Device> devices,
+      List<String> lastNames,
+      long heapBytes,
+      long lastIndex) {
+    this.lastIndex = lastIndex;
     this.devices = devices;
     this.lastNames = lastNames;
     this.heapBytes = heapBytes;
@@ -103,6 +108,11 @@ public final class Tombstones {
     return changes;
   }
 
+  /** Returns the log index of the newest deletion, or 0. */
+  long lastIndex() {
+    return lastIndex;
+  }
+
   long heapBytes() {
     return heapBytes;
   }
@@ -128,7 +138,10 @@ public final class Tombstones {
     return new Tombstones(
         devices.with(path, after),
         after.names(),
-        heapBytes - before.heapBytes() + after.heapBytes());
+        heapBytes - before.heapBytes() + after.heapBytes(),
+        changes.stream()
+            .mapToLong(change -> change.hidden().atIndex())
+            .reduce(lastIndex, Math::max));
   }
 
   private Device merged(String path, Device before, NavigableMap<String, List<Hidden>> changed) {
@@ -188,9 +201,7 @@ public final class Tombstones {
         && newer.range().contains(older.range())
         && older.route().equals(newer.route())
         && (newer.series() || !older.series())
-        && sourcesOf(newer).containsAll(sourcesOf(older))
-        && (older.route().isHere()
-            || older.marks().stream().allMatch(mark -> mark.times().empty()));
+        && sourcesOf(newer).containsAll(sourcesOf(older));
   }
 
   private static List<Source> sourcesOf(Hidden deletion) {

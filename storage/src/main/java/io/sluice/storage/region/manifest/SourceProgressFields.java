@@ -1,6 +1,8 @@
 package io.sluice.storage.region.manifest;
 
+import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SyncBytes;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.SourceProgress;
 import io.sluice.storage.region.entry.EntryFields;
 import java.io.DataInputStream;
@@ -20,19 +22,17 @@ final class SourceProgressFields {
     SyncBytes.write(out, progress.source());
     out.writeLong(progress.trackedAt());
     out.writeLong(progress.deliveredTo());
-    EntryFields.writeRange(out, progress.times());
+    EntryFields.writeRange(out, TimeRange.NONE);
     out.writeLong(progress.rewoundAt());
     out.writeLong(progress.rewoundTo());
   }
 
   static SourceProgress read(ByteBuffer in, DataInputStream sync) throws IOException {
-    return new SourceProgress(
-        SyncBytes.readSource(sync),
-        in.getLong(),
-        in.getLong(),
-        EntryFields.readRange(in),
-        in.getLong(),
-        in.getLong());
+    Source source = SyncBytes.readSource(sync);
+    long trackedAt = in.getLong();
+    long deliveredTo = in.getLong();
+    EntryFields.readRange(in); // Only version 0.4.0 uses it.
+    return new SourceProgress(source, trackedAt, deliveredTo, in.getLong(), in.getLong());
   }
 
   static void writeMarks(DataOutputStream out, List<SourceProgress.Mark> marks) throws IOException {
@@ -40,7 +40,7 @@ final class SourceProgressFields {
     for (SourceProgress.Mark mark : marks) {
       SyncBytes.write(out, mark.source());
       out.writeLong(mark.index());
-      EntryFields.writeRange(out, mark.times());
+      EntryFields.writeRange(out, mark.outOfOrder() ? TimeRange.ALL : TimeRange.NONE);
     }
   }
 
@@ -50,7 +50,7 @@ final class SourceProgressFields {
     for (int left = EntryFields.readCount(in, MARK_BYTES); left > 0; left--) {
       marks.add(
           new SourceProgress.Mark(
-              SyncBytes.readSource(sync), in.getLong(), EntryFields.readRange(in)));
+              SyncBytes.readSource(sync), in.getLong(), !EntryFields.readRange(in).empty()));
     }
     return List.copyOf(marks);
   }

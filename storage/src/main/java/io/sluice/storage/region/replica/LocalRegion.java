@@ -59,7 +59,7 @@ public interface LocalRegion extends AutoCloseable {
    * another sender may have changed them since, the result is a position mismatch.
    */
   CompletableFuture<ApplyResult> proposeUnlessEdited(
-      LogEntry.LoadChangeset load, long readIndex, WriteId write);
+      LogEntry.LoadPoints load, long readIndex, WriteId write);
 
   /**
    * Begins this leader's epoch in the region, unless it has begun. Completes like {@link #propose}.

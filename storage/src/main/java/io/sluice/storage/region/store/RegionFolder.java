@@ -76,6 +76,20 @@ public record RegionFolder(Path root) {
     return root.resolve("installed");
   }
 
+  /** Exists from a restore until the region's next epoch. */
+  public Path restoredMark() {
+    return root.resolve("restored");
+  }
+
+  void unmarkRestored() {
+    try {
+      Files.deleteIfExists(restoredMark());
+    } catch (IOException e) {
+      LOG.warn(
+          "Cannot delete {}. The next start seals the region's rows again.", restoredMark(), e);
+    }
+  }
+
   /** Creates missing folders. They become durable with the first durable file in them. */
   void create() throws IOException {
     for (Path folder : List.of(files(), staging())) {

@@ -293,6 +293,15 @@ final class RegionMemory {
     }
   }
 
+  /** Closes the open range if it has rows, which come from a backup. */
+  void sealRestored() {
+    synchronized (lock) {
+      if (!open.empty()) {
+        closeRange(/* fromBackup= */ true);
+      }
+    }
+  }
+
   /** Nothing changes at {@code index}. */
   void passed(long term, long index) {
     synchronized (lock) {
@@ -346,6 +355,10 @@ final class RegionMemory {
 
   /** Closes the open range at the image's index. */
   private void closeRange() {
+    closeRange(/* fromBackup= */ false);
+  }
+
+  private void closeRange(boolean fromBackup) {
     budget.leaving(open.bytes());
     if (image.writes() != writesBefore) {
       writesBefore = image.writes();
@@ -359,7 +372,9 @@ final class RegionMemory {
       image = image.replay(reached);
       changes.add(reached);
     }
-    sealing.add(new SealedRange(openStart, openFirst, image, open, keptToMs, changes, stagedNames));
+    sealing.add(
+        new SealedRange(
+            openStart, openFirst, image, open, keptToMs, changes, stagedNames, fromBackup));
     idle = false;
     openStart = image.index();
     openFirst = NONE;

@@ -116,6 +116,10 @@ public final class RegionStore implements AutoCloseable {
       return insert(term, index, List.of(new Insert(entry, points, part))).get(0);
     }
     long dataBefore = memory.applied().lastDataIndex();
+    if (entry instanceof LogEntry.NewLeader leader && leader.restored()) {
+      memory.sealRestored();
+      folder.unmarkRestored();
+    }
     ApplyResult result = entries.apply(term, index, entry, part);
     tellOfData(dataBefore);
     return result;

@@ -16,6 +16,7 @@ import java.util.Set;
  * @param keptToMs points up to there are always written, whatever the series' deadband
  * @param changes since the previous range's end, in order
  * @param stagedNames files to remove from the staging folder once the range is durable
+ * @param fromBackup whether the rows precede a restore of the region
  */
 record SealedRange(
     long start,
@@ -24,7 +25,8 @@ record SealedRange(
     RangeRows points,
     long keptToMs,
     List<Change> changes,
-    List<String> stagedNames) {
+    List<String> stagedNames,
+    boolean fromBackup) {
   long end() {
     return image.index();
   }
@@ -51,8 +53,8 @@ record SealedRange(
    * end, which may be that of a loaded file or a deletion of other devices.
    */
   private long pointsEnd() {
-    if (changes.stream().anyMatch(Change.DeferralsSet.class::isInstance)) {
-      // Any later index of the range may be that of a slice.
+    if (fromBackup || changes.stream().anyMatch(Change.DeferralsSet.class::isInstance)) {
+      // Any later index of the range may be that of a slice, or belong to the new epoch.
       return points.lastIndex();
     }
     Set<Long> taken = new HashSet<>();

@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.AppliedPosition;
+import io.sluice.common.sync.Coverage;
 import io.sluice.common.sync.EpochHistory;
+import io.sluice.common.sync.Overlap;
+import io.sluice.common.sync.PathPrefix;
+import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.Source;
@@ -158,9 +162,8 @@ class LogEntryBytesTest {
                 new TimeRange(1, 9),
                 false,
                 List.of(new Deletion.Device("root.v.d0", List.of("a")))),
-            Map.of(
-                new SeriesKey("root.v.d0", "a"),
-                List.of(new TimeRange(2, 2), new TimeRange(4, 8)))));
+            /* late= */ true));
+    all.put("RestoredLeader", new LogEntry.NewLeader(7, 9, /* restored= */ true));
     all.put(
         "SendAgain",
         new LogEntry.SendAgain(3, List.of(new Resend.Part("root.v.d0", new TimeRange(-1, 7)))));
@@ -349,5 +352,37 @@ class LogEntryBytesTest {
     byte[] bytes = LogEntryBytes.encode(entry);
     assertThat(HexFormat.of().formatHex(bytes)).startsWith("53450159").endsWith("0000000000000005");
     assertThat(LogEntryBytes.decode(ByteBuffer.wrap(bytes))).isEqualTo(entry);
+  }
+
+  @Test
+  void aLateDeletionOfVersion040IsReadAsAnOrdinaryOne() throws Exception {
+    String hex =
+        "534501130000009ce243717800000000000000010000000000000002000000000000000300000000"
+            + "00000004000100000000000000070000000000000008000000000000000900000000000000010000"
+            + "000000000009000000000100000009726f6f742e762e64300000000100000001610000000009726f"
+            + "6f742e762e6430000000016100000002000000000000000200000000000000020000000000000004"
+            + "0000000000000008";
+    var deletion =
+        new Deletion(
+            new TimeRange(1, 9), false, List.of(new Deletion.Device("root.v.d0", List.of("a"))));
+    assertThat(LogEntryBytes.decode(ByteBuffer.wrap(HexFormat.of().parseHex(hex))))
+        .isEqualTo(new LoadDeletion(SOURCE, null, RECORD, deletion));
+  }
+
+  @Test
+  void aReceivedChangesetBringsItsCoveragesToTheLeader() throws Exception {
+    var coverage =
+        new Coverage(
+            PathPrefix.parse("root.e"),
+            "root.e.v",
+            PipeSelection.from(5),
+            List.of("root.v.d0.a"),
+            3);
+    var entry =
+        new LogEntry.Received(
+            new Overlap(9, 2, List.of(coverage)),
+            true,
+            new LoadDeletion(SOURCE, null, RECORD, Deletion.NONE));
+    assertThat(LogEntryBytes.decode(ByteBuffer.wrap(LogEntryBytes.encode(entry)))).isEqualTo(entry);
   }
 }

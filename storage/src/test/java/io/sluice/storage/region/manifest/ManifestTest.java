@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Claimant;
+import io.sluice.common.sync.Coverages;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.Source;
@@ -386,7 +387,8 @@ class ManifestTest {
                     true)),
             new Change.SourceHistorySet(
                 checkpoint(9).source(),
-                new SourceHistory("edge", "root.x", List.of(Claimant.of(checkpoint(9))), 9, 8)),
+                new SourceHistory(
+                    "edge", "root.x", List.of(Claimant.of(checkpoint(9))), 9, 8, Coverages.NONE)),
             new Change.TimesReached(77),
             new Change.TypeChanged(
                 7, new TypeChange("root.x.d1", Writes.spec("a", TSDataType.DOUBLE), way)),

@@ -134,7 +134,7 @@ final class ChangesetFlow {
       long loadMsMax, SessionPositions positions, SourceCheckpoint checkpoint, Outbox out) {
     this.loadMsMax = loadMsMax;
     this.positions = positions;
-    this.overlaps = new Overlaps(positions.deliveredBefore());
+    this.overlaps = new Overlaps(positions.deliveredBefore(), checkpoint.coverages());
     this.checkpoint = checkpoint;
     this.out = out;
   }
@@ -153,6 +153,10 @@ final class ChangesetFlow {
       positions.cutBy(cut.index());
     } else if (frame instanceof Frame.WrittenAfter written) {
       overlaps.declare(written.index());
+    } else if (frame instanceof Frame.WrittenUpTo written) {
+      overlaps.declareUpTo(written.index());
+    } else if (frame instanceof Frame.OfCoverage told) {
+      positions.coverages().receive(told);
     } else if (frame instanceof Frame.Via told) {
       via = told.route();
     } else if (frame instanceof Frame.Chunk chunk) {

@@ -1,6 +1,7 @@
 package io.sluice.sync.receiver.core;
 
 import io.sluice.common.sync.AppliedPosition;
+import io.sluice.common.sync.Coverages;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
 public final class SessionPositions {
   private final Timeline timeline;
   private final long deliveredBefore;
+  private final SessionCoverages coverages;
 
   /** What each target will have once all changesets planned so far are applied. */
   private final Map<UUID, AppliedPosition> expected;
@@ -35,13 +37,15 @@ public final class SessionPositions {
 
   /** Begins a session whose source has delivered nothing beyond the start. */
   public SessionPositions(Timeline timeline, Handshake.Start start) {
-    this(timeline, start, start.position());
+    this(timeline, start, start.position(), Coverages.NONE);
   }
 
   /**
    * Begins a session of a source whose pipes have delivered its log up to {@code deliveredBefore}.
    */
-  public SessionPositions(Timeline timeline, Handshake.Start start, long deliveredBefore) {
+  public SessionPositions(
+      Timeline timeline, Handshake.Start start, long deliveredBefore, Coverages delivered) {
+    this.coverages = new SessionCoverages(delivered);
     this.deliveredBefore = deliveredBefore;
     this.timeline = timeline;
     this.expected = new HashMap<>(start.positions());
@@ -74,6 +78,7 @@ public final class SessionPositions {
       return Announcement.OTHER_EPOCH_HISTORY;
     }
     announcedTo = end;
+    coverages.announce(end, cutBy);
     return Announcement.WELCOME;
   }
 
@@ -159,6 +164,7 @@ public final class SessionPositions {
       position = Math.max(position, open.firstKey());
       open.remove(open.firstKey());
     }
+    coverages.applied(position);
   }
 
   /** All of the source up to here is applied in every target. */
@@ -174,5 +180,9 @@ public final class SessionPositions {
   /** For the checkpoint: never ahead of what targets have applied. */
   public Map<UUID, AppliedPosition> last() {
     return Map.copyOf(last);
+  }
+
+  public SessionCoverages coverages() {
+    return coverages;
   }
 }

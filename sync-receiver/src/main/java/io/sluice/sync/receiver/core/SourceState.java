@@ -2,6 +2,7 @@ package io.sluice.sync.receiver.core;
 
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Claimant;
+import io.sluice.common.sync.Coverages;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.sync.SourceHistory;
@@ -49,7 +50,8 @@ public record SourceState(
   public SourceHistory afterDrop() {
     return history
         .withFormerSenders(formerSenders().with(Claimant.of(checkpoint)).senders())
-        .withIndexes(sentUpTo(), history.lostAfter());
+        .withIndexes(sentUpTo(), history.lostAfter())
+        .withCoverages(storedCoverages());
   }
 
   /** Returns the index up to which pipes have delivered the log of a sender. */
@@ -61,15 +63,54 @@ public record SourceState(
         .reduce(agreedUpTo(claimant), Math::max);
   }
 
+  /** Returns what is known to be delivered of the log of a sender. */
+  public Coverages coverages(Claimant claimant) {
+    return hasLostEntries(claimant)
+        ? storedCoverages().keptTo(agreedUpTo(claimant))
+        : storedCoverages();
+  }
+
+  /** Returns whether a sender lacks log entries that were delivered before this handshake. */
+  public boolean hasLostEntries(Claimant claimant) {
+    return agreedUpTo(claimant) < sentUpTo();
+  }
+
+  /**
+   * A backup copies regions at different times, so a restored target can lack what the coverages
+   * record.
+   */
+  private Coverages storedCoverages() {
+    if (checkpoint == null) {
+      return positions.values().stream().allMatch(AppliedPosition::isDropped)
+          ? history.coverages()
+          : Coverages.NONE;
+    }
+    return checkpoint.lastRecords().entrySet().stream()
+            .allMatch(last -> hasReached(positions.get(last.getKey()), last.getValue()))
+        ? checkpoint.coverages()
+        : Coverages.NONE;
+  }
+
+  private boolean hasReached(AppliedPosition actual, AppliedPosition known) {
+    return known.equals(actual)
+        || (actual != null
+            && actual.pipeNumber() == known.pipeNumber()
+            && isOnLog(actual)
+            && (actual.index() >= known.index() || !isOnLog(known)));
+  }
+
+  private boolean isOnLog(AppliedPosition applied) {
+    return checkpoint.epochs().numberAt(applied.reach()) == applied.epoch();
+  }
+
   private long agreedUpTo(Claimant claimant) {
     return claimant.epochs().agreesUpTo(lastLog(), Math.min(sentUpTo(), claimant.reach()));
   }
 
   /** Returns the history with indexes that refer to the log of a newly admitted sender. */
   public SourceHistory continuedBy(Claimant claimant, long start) {
-    long sent = sentUpTo();
-    long agreed = agreedUpTo(claimant);
-    if (agreed < sent) {
+    if (hasLostEntries(claimant)) {
+      long agreed = agreedUpTo(claimant);
       return history.withIndexes(agreed, agreed);
     }
     // The checkpoint has the progress of its own pipe, so a reconnection changes nothing.
@@ -94,7 +135,7 @@ public record SourceState(
       return history.sentUpTo();
     }
     return positions.values().stream()
-        .filter(applied -> checkpoint.epochs().numberAt(applied.reach()) == applied.epoch())
+        .filter(this::isOnLog)
         .mapToLong(AppliedPosition::index)
         .reduce(Math.max(checkpoint.position(), history.sentUpTo()), Math::max);
   }

@@ -5,6 +5,7 @@ import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
 import io.sluice.common.sync.rows.SeriesPoints;
+import io.sluice.common.time.TimeScale;
 import io.sluice.sync.receiver.core.SessionEffect;
 import io.sluice.sync.receiver.core.SessionEvent;
 import io.sluice.sync.receiver.core.SessionPositions.Step;
@@ -156,7 +157,7 @@ final class ChangesetParts {
   }
 
   /** Hands each part over that a step speaks of; the others go. */
-  void load(SessionEffect.Load load) {
+  void load(SessionEffect.Load load, TimeScale scale) {
     long end = load.end();
     List<Step> steps = load.steps();
     loadingParts = steps.size();
@@ -165,7 +166,12 @@ final class ChangesetParts {
     }
     for (Step step : steps) {
       ChangesetPart part = parts.remove(step.target());
-      part.load(source, load.via(), step.expect(), step.set(), Optional.of(load.overlap()))
+      part.load(
+              source,
+              load.via(),
+              step.expect(),
+              step.set(),
+              Optional.of(load.overlap().toFine(scale)))
           .whenComplete(
               (outcome, bug) -> lane.execute(() -> loaded(end, part, step, outcome, bug)));
     }

@@ -334,7 +334,7 @@ public final class ReceiverSession {
     } else if (effect instanceof SessionEffect.SplitRows split) {
       rows.split(split);
     } else if (effect instanceof SessionEffect.Load load) {
-      feeding.parts().load(load);
+      feeding.parts().load(load, precision.scale());
     } else if (effect instanceof SessionEffect.Release release) {
       staged.release(release.end());
     } else if (effect instanceof SessionEffect.Discard discard) {
@@ -362,7 +362,8 @@ public final class ReceiverSession {
   private void open(Frame.Hello hello) throws TargetUnavailableException {
     try {
       SessionOpening opening =
-          SessionOpening.shakeHands(host, hello, sender, subject, identity.owner(), currentPipes);
+          SessionOpening.shakeHands(
+              host, hello, sender, subject, identity.owner(), currentPipes, version());
       if (opening instanceof SessionOpening.Refused refused) {
         happened(new SessionEvent.Failed(refused.code(), refused.text()));
       } else if (opening instanceof SessionOpening.Opened opened) {
@@ -376,7 +377,9 @@ public final class ReceiverSession {
 
   private void feed(SessionOpening.Opened opened, Frame.Hello hello) {
     SourceCheckpoint checkpoint = opened.checkpoint();
-    var positions = new SessionPositions(opened.timeline(), opened.start(), opened.deliveredTo());
+    var positions =
+        new SessionPositions(
+            opened.timeline(), opened.start(), opened.deliveredTo(), checkpoint.coverages());
     feeding =
         new Feeding(
             checkpoint.source(),
@@ -403,6 +406,10 @@ public final class ReceiverSession {
     if (opened.deliveredTo() > checkpoint.position() && replies.version() >= Opening.VERSION_5) {
       replies.send(new Frame.DeliveredTo(opened.deliveredTo()));
     }
+    checkpoint
+        .coverages()
+        .latest()
+        .ifPresent(known -> replies.send(new Frame.KnownCoverage(known.fingerprint())));
     if (!core.over()) {
       acceptRows();
     }

@@ -144,7 +144,10 @@ final class SessionCheckpoint {
             written.epochs(),
             written.targets(),
             last,
-            written.pipe());
+            written.pipe(),
+            host.cluster().storesCoverages()
+                ? positions.coverages().delivered()
+                : written.coverages());
     writtenAtMs = host.clock().nowMs();
     if (!home.writeCheckpoint(next, written.session())) {
       return false;
@@ -187,6 +190,7 @@ final class SessionCheckpoint {
             pipe.senderAddress(),
             pipe.subject(),
             pipe.database(),
-            false));
+            false),
+        checkpoint.coverages());
   }
 }

@@ -3,10 +3,12 @@ package io.sluice.sync.receiver.net;
 import io.netty.util.NetUtil;
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.CloneMessages;
+import io.sluice.common.sync.Coverages;
 import io.sluice.common.sync.PipeId;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.sync.SourceHistory;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
 import io.sluice.sync.receiver.core.Handshake;
 import io.sluice.sync.receiver.core.SourceState;
@@ -50,6 +52,7 @@ sealed interface SessionOpening {
   /**
    * @param subject of the sender's certificate; empty for none
    * @param currentPipes as the sender has confirmed them; empty if it has not
+   * @param version of the protocol
    */
   static SessionOpening shakeHands(
       SessionHost host,
@@ -57,7 +60,8 @@ sealed interface SessionOpening {
       InetSocketAddress sender,
       String subject,
       SourceOwner owner,
-      List<PipeId> currentPipes)
+      List<PipeId> currentPipes,
+      int version)
       throws TargetUnavailableException, DatabaseImpossibleException {
     String database = host.cluster().ensureDatabase(hello.database());
     List<TargetRegion> targets = host.cluster().targets(database);
@@ -106,6 +110,12 @@ sealed interface SessionOpening {
       return duplicate.get();
     }
     SourceHistory history = admission.history(owner, hello.database(), start.position());
+    if (admission.hasLostEntries()) {
+      // A target may get its next changeset only after the new log has outgrown the lost one.
+      for (TargetRegion target : targets) {
+        target.rewind(hello.source(), history.lostAfter());
+      }
+    }
     if (!stored.write(state, history)) {
       return OVERTAKEN;
     }
@@ -116,6 +126,9 @@ sealed interface SessionOpening {
       }
       former = null;
     }
+    // An older sender repeats overwritten values, after which the newest must be applied again.
+    Coverages coverages =
+        version < Opening.VERSION_6 ? Coverages.NONE : admission.coverages().of(hello.database());
     SourceCheckpoint checkpoint =
         new SourceCheckpoint(
             hello.source(),
@@ -132,7 +145,8 @@ sealed interface SessionOpening {
                 sender.getAddress().getHostAddress(),
                 subject,
                 database,
-                true));
+                true),
+            coverages);
     if (!home.writeCheckpoint(checkpoint, former == null ? 0 : former.session())) {
       return OVERTAKEN;
     }

@@ -3,6 +3,7 @@ package io.sluice.sync.receiver.net;
 import io.netty.util.NetUtil;
 import io.sluice.common.sync.Claimant;
 import io.sluice.common.sync.CloneMessages;
+import io.sluice.common.sync.Coverages;
 import io.sluice.common.sync.PipeId;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceCheckpoint;
@@ -75,7 +76,10 @@ final class SourceAdmission {
   /** Returns the history to store after {@link #admit} has accepted the sender. */
   SourceHistory history(SourceOwner owner, String database, long start) {
     SourceHistory history =
-        state.continuedBy(claimant, start).withFormerSenders(formerSenders.senders());
+        state
+            .continuedBy(claimant, start)
+            .withFormerSenders(formerSenders.senders())
+            .withCoverages(checkpoint == null ? coverages() : Coverages.NONE);
     // A log without an epoch has sent nothing, and could not be recognized under another user.
     return owner.user().isEmpty() || claimant.epochs().spans().isEmpty()
         ? history
@@ -170,5 +174,14 @@ final class SourceAdmission {
   /** Returns the index up to which pipes have delivered this sender's log. */
   long deliveredTo() {
     return state.deliveredTo(claimant);
+  }
+
+  /** Returns what is known to be delivered of this sender's log. */
+  Coverages coverages() {
+    return state.coverages(claimant);
+  }
+
+  boolean hasLostEntries() {
+    return state.hasLostEntries(claimant);
   }
 }

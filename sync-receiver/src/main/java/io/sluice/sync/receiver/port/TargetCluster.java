@@ -61,6 +61,11 @@ public interface TargetCluster {
     return false;
   }
 
+  /** Returns whether all nodes can read a checkpoint with coverages. Does not block. */
+  default boolean storesCoverages() {
+    return true;
+  }
+
   /** Where the tags, attributes and aliases of a source go. */
   TargetProperties properties(Source source, String database);
 

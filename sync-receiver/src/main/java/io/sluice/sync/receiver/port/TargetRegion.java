@@ -47,4 +47,10 @@ public interface TargetRegion {
   boolean deleteSeries(
       Source source, AppliedPosition expect, AppliedPosition set, List<DeviceSeries> series)
       throws TargetUnavailableException;
+
+  /**
+   * Records that the sender has lost its log after an index. The default suits a region that
+   * filters no repeats.
+   */
+  default void rewind(Source source, long keptTo) throws TargetUnavailableException {}
 }

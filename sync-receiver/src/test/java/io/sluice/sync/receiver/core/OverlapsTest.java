@@ -2,6 +2,7 @@ package io.sluice.sync.receiver.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.sync.Coverages;
 import io.sluice.common.sync.Overlap;
 import io.sluice.common.sync.Route;
 import java.util.UUID;
@@ -12,7 +13,7 @@ class OverlapsTest {
 
   @Test
   void whatStartsBelowTheDeliveredIndexIsARepeat() {
-    var overlaps = new Overlaps(100);
+    var overlaps = new Overlaps(100, Coverages.NONE);
     assertThat(overlaps.ofPoints(0, 90, Route.HERE)).isEqualTo(new Overlap(100, 0));
     assertThat(overlaps.ofEntry(91).repeats()).isTrue();
     assertThat(overlaps.ofPoints(91, 120, Route.HERE)).isEqualTo(new Overlap(100, 91));
@@ -22,7 +23,7 @@ class OverlapsTest {
 
   @Test
   void otherRoutesDeletionsAndSlicesMakeNoFileARepeat() {
-    var overlaps = new Overlaps(0);
+    var overlaps = new Overlaps(0, Coverages.NONE);
     overlaps.ofPoints(0, 9, RELAYED);
     overlaps.ofEntry(10);
     overlaps.declare(10);
@@ -32,7 +33,7 @@ class OverlapsTest {
 
   @Test
   void aDeclarationAppliesToOneChangeset() {
-    var overlaps = new Overlaps(10);
+    var overlaps = new Overlaps(10, Coverages.NONE);
     overlaps.declare(0);
     assertThat(overlaps.ofPoints(10, 11, Route.HERE)).isEqualTo(new Overlap(10, 0));
     assertThat(overlaps.ofPoints(11, 12, Route.HERE).repeats()).isFalse();

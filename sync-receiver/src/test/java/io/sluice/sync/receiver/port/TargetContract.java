@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Claimant;
+import io.sluice.common.sync.Coverages;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.Source;
@@ -161,7 +162,8 @@ public abstract class TargetContract {
   protected void aHistoryIsWrittenOnlyForTheExpectedSessionAndOutlivesThePipe() throws Exception {
     TargetRegion home = cluster().targets(cluster().ensureDatabase("root.a")).get(0);
     SourceHistory history =
-        new SourceHistory("edge", "root.a", List.of(Claimant.of(checkpoint(11, 5))), 5, 3);
+        new SourceHistory(
+            "edge", "root.a", List.of(Claimant.of(checkpoint(11, 5))), 5, 3, Coverages.NONE);
     home.writeCheckpoint(checkpoint(11, 5), 0);
     assertThat(home.writeHistory(SOURCE, history, 11)).isTrue();
     assertThat(home.writeHistory(SOURCE, SourceHistory.NONE, 0)).isFalse();

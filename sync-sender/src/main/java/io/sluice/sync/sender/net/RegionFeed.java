@@ -336,10 +336,7 @@ public final class RegionFeed implements Feed {
     } else if (effect instanceof FeedEffect.SendHello) {
       sendHello();
     } else if (effect instanceof FeedEffect.Send send) {
-      notes
-          .before(send.frame())
-          .filter(frame -> connection.version() >= Opening.VERSION_5)
-          .ifPresent(connection::send);
+      notes.before(send.frame(), connection.version()).forEach(connection::send);
       connection.send(send.frame());
     } else if (effect instanceof FeedEffect.SendNotice notice) {
       connection.send(
@@ -421,7 +418,11 @@ public final class RegionFeed implements Feed {
   }
 
   private void fromConnection(FeedConnection sender, FeedEvent event) {
-    if (sender == connection) {
+    if (sender == connection
+        && event instanceof FeedEvent.Received received
+        && received.frame() instanceof Frame.KnownCoverage known) {
+      notes.received(known);
+    } else if (sender == connection) {
       if (event instanceof FeedEvent.Received received) {
         noteRows(received.frame());
       }

@@ -66,7 +66,7 @@ public final class RowStream {
     for (Frame frame : frames) {
       bytes += FrameEncoder.lengthBytes(frame);
     }
-    if (range.writtenAfter().isPresent() && !rows.batches().isEmpty()) {
+    if (range.written().isPresent() && !rows.batches().isEmpty()) {
       slices.sent(bytes);
     }
     long lingerMs = rows.more() ? 0 : Math.max(leastLingerMs(range, rows), linger.ms());

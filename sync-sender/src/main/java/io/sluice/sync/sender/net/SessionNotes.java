@@ -1,12 +1,17 @@
 package io.sluice.sync.sender.net;
 
+import io.sluice.common.sync.Coverage;
 import io.sluice.common.sync.Linger;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.sync.frame.Opening;
 import io.sluice.sync.sender.port.Pace;
 import io.sluice.sync.sender.port.ReadyRange;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /**
  * What a feed notes about the changesets of one connection, between opening and announcing them.
@@ -16,7 +21,21 @@ public final class SessionNotes {
   private final LagMeter lag = new LagMeter();
 
   /** By the end of the changeset. */
-  private final NavigableMap<Long, Long> writtenAfter = new TreeMap<>();
+  private final NavigableMap<Long, Note> notes = new TreeMap<>();
+
+  /** The fingerprint of the coverage that the receiver has; null for none. */
+  private UUID told;
+
+  private Coverage latest;
+  private boolean fits;
+  private boolean complete;
+
+  private record Note(Optional<ReadyRange.Written> written, Optional<Coverage> completes) {}
+
+  /** Notes the coverage with which the session begins. */
+  public synchronized void received(Frame.KnownCoverage known) {
+    told = known.fingerprint();
+  }
 
   /** Returns the lag for the next changeset. */
   public synchronized Pace.Lag lag(long nowMs) {
@@ -26,20 +45,52 @@ public final class SessionNotes {
   /** Notes what the region has answered. */
   public synchronized void opened(Optional<ReadyRange> next, Linger linger, long nowMs) {
     lag.opened(next, linger, nowMs);
-    next.ifPresent(
-        range -> range.writtenAfter().ifPresent(index -> writtenAfter.put(range.end(), index)));
+    next.ifPresent(range -> notes.put(range.end(), new Note(range.written(), range.completes())));
   }
 
-  /** Returns the frame that must precede this one if the receiver supports version 5. */
-  public synchronized Optional<Frame.WrittenAfter> before(Frame.FromSender frame) {
-    long end = 0;
-    if (frame instanceof Frame.FileBegin file) {
-      end = file.end();
-    } else if (frame instanceof Frame.RowRange rows) {
-      end = rows.end();
+  /** Returns the frames that must precede this one in a version of the protocol. */
+  public synchronized List<Frame.FromSender> before(Frame.FromSender frame, int version) {
+    long end = endOf(frame);
+    Note note = notes.get(end);
+    notes.headMap(end, true).clear();
+    if (note == null || version < Opening.VERSION_5) {
+      return List.of();
     }
-    Long index = writtenAfter.get(end);
-    writtenAfter.headMap(end, true).clear();
-    return Optional.ofNullable(index).map(Frame.WrittenAfter::new);
+    List<Frame.FromSender> frames = new ArrayList<>();
+    Optional<ReadyRange.Written> written =
+        note.written().filter(any -> !(frame instanceof Frame.Passed));
+    written.ifPresent(range -> frames.add(new Frame.WrittenAfter(range.after())));
+    if (version >= Opening.VERSION_6) {
+      written
+          .filter(range -> range.upTo() < end)
+          .ifPresent(range -> frames.add(new Frame.WrittenUpTo(range.upTo())));
+      tell(note.completes(), frames);
+    }
+    return frames;
+  }
+
+  private void tell(Optional<Coverage> completes, List<Frame.FromSender> frames) {
+    if (completes.isPresent() && !completes.get().equals(latest)) {
+      latest = completes.get();
+      fits = latest.bytes().length <= Coverage.BYTES_MAX;
+      if (fits && !latest.fingerprint().equals(told)) {
+        told = latest.fingerprint();
+        frames.add(new Frame.Covers(latest));
+      }
+    }
+    if (complete != (completes.isPresent() && fits)) {
+      complete = !complete;
+      frames.add(new Frame.Complete(complete));
+    }
+  }
+
+  /** Returns the end of the changeset that a frame announces, or 0. */
+  private static long endOf(Frame.FromSender frame) {
+    if (frame instanceof Frame.FileBegin file) {
+      return file.end();
+    } else if (frame instanceof Frame.RowRange rows) {
+      return rows.end();
+    }
+    return frame instanceof Frame.Passed passed ? passed.end() : 0;
   }
 }

@@ -1,9 +1,8 @@
 package io.sluice.sync.sender.port;
 
+import io.sluice.common.sync.Coverage;
 import io.sluice.common.sync.Route;
-import io.sluice.common.sync.frame.Frame;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * A range of a region's log, ready to ship.
@@ -15,8 +14,8 @@ import java.util.OptionalLong;
  * @param via the clusters that it had passed before it came to this one
  * @param file what to ship, empty when there is nothing in the range
  * @param rows present instead of a file if the range is sent from memory
- * @param writtenAfter present if the content is older than the range; see {@link
- *     Frame.WrittenAfter}
+ * @param written present if the content is older than the range
+ * @param completes present if no point of this coverage up to the end remains to be sent afterwards
  */
 public record ReadyRange(
     long start,
@@ -25,7 +24,11 @@ public record ReadyRange(
     Route via,
     Optional<ChangesetFile> file,
     Optional<ReadyRows> rows,
-    OptionalLong writtenAfter) {
+    Optional<Written> written,
+    Optional<Coverage> completes) {
+  /** The content was written in the log range {@code (after, upTo]}. */
+  public record Written(long after, long upTo) {}
+
   /** Creates a range whose content was written in it. */
   public ReadyRange(
       long start,
@@ -34,7 +37,7 @@ public record ReadyRange(
       Route via,
       Optional<ChangesetFile> file,
       Optional<ReadyRows> rows) {
-    this(start, end, cutBy, via, file, rows, OptionalLong.empty());
+    this(start, end, cutBy, via, file, rows, Optional.empty(), Optional.empty());
   }
 
   /** Creates a range that is not sent from memory. */
@@ -44,6 +47,6 @@ public record ReadyRange(
 
   /** Returns whether no newer row was waiting. A slice of a gap is planned only then. */
   public boolean reachesNewestRows() {
-    return rows.filter(ready -> !ready.more() || writtenAfter.isPresent()).isPresent();
+    return rows.filter(ready -> !ready.more() || written.isPresent()).isPresent();
   }
 }

@@ -53,6 +53,11 @@ public record Wanted(
     this(pipeNumber, scope, deletions, receiver, 0, Optional.empty());
   }
 
+  /** Returns whether a Sluice receiver may have writes that follow a log index. */
+  public boolean deliveredAfter(long index) {
+    return index < deliveredTo && deliveredTo != Long.MAX_VALUE;
+  }
+
   /** Returns this request for the time after the feed has acted on its lag. */
   public Wanted withoutLag() {
     return new Wanted(

@@ -133,6 +133,11 @@ public final class CatalogTargets implements TargetCluster {
   }
 
   @Override
+  public boolean storesCoverages() {
+    return regions.features().supports(Feature.DELIVERY_RECORDS);
+  }
+
+  @Override
   public TargetHistory history() {
     return new CatalogHistory(regions, scale.get());
   }

@@ -58,8 +58,17 @@ public record RoutedTarget(RegionAccess region, TargetCalls calls) implements Ta
   @Override
   public boolean writeHistory(Source source, SourceHistory history, long expectSession)
       throws TargetUnavailableException {
-    ApplyResult result = resultOf(new LogEntry.WriteSourceHistory(source, history, expectSession));
-    // Pipes must keep running during a rolling upgrade.
+    return proposeIfSupported(new LogEntry.WriteSourceHistory(source, history, expectSession));
+  }
+
+  @Override
+  public void rewind(Source source, long keptTo) throws TargetUnavailableException {
+    proposeIfSupported(new LogEntry.TrackSource(source, keptTo, TimeRange.ALL));
+  }
+
+  /** Returns false if the entry is refused. Pipes must keep running during a rolling upgrade. */
+  private boolean proposeIfSupported(LogEntry entry) throws TargetUnavailableException {
+    ApplyResult result = resultOf(entry);
     return (result instanceof ApplyResult.Unavailable no && no.code() == StatusCode.UNSUPPORTED)
         || available(result) instanceof ApplyResult.Applied;
   }

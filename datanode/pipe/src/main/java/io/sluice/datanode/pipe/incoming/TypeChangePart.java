@@ -6,6 +6,7 @@ import io.sluice.common.sync.Overlap;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.Source;
 import io.sluice.datanode.routing.RegionAccess;
+import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.Deletion;
@@ -53,11 +54,16 @@ record TypeChangePart(RegionAccess region, String device, SeriesSpec spec, Execu
         overlap,
         () -> {
           // A repeat must not undo what a client of this cluster has done since.
-          if (overlap.filter(Overlap::repeats).isEmpty()) {
+          if (overlap.filter(this::wasDelivered).isEmpty()) {
             change(via.then(source.clusterId()));
           }
         },
         loaders);
+  }
+
+  private boolean wasDelivered(Overlap overlap) {
+    String path = new SeriesKey(device, spec.measurement()).path();
+    return overlap.delivered().stream().anyMatch(coverage -> !coverage.times().apply(path).empty());
   }
 
   /** A refusal loses nothing: the sender's later points are converted or quarantined. */

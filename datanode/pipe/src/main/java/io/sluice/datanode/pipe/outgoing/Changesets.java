@@ -4,10 +4,13 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.rows.RowBatch;
 import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.pipe.plan.CoverageRules;
 import io.sluice.datanode.pipe.plan.Plan;
+import io.sluice.datanode.pipe.plan.RegionFacts;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.RegionReader;
+import io.sluice.storage.read.ViewPart;
 import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.Deletion;
 import io.sluice.storage.region.MemoryRows;
@@ -21,11 +24,11 @@ import io.sluice.sync.sender.port.ReadyRows;
 import io.sluice.sync.sender.port.Wanted;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 
@@ -33,6 +36,7 @@ import java.util.function.UnaryOperator;
 final class Changesets {
   private final LocalRegion region;
   private final TsFileCutter cutter;
+  private final RegionReader reader;
   private final Path outgoing;
   private final SealedFileChangeset sealedFiles;
   private final ReleasedChangeset histories;
@@ -50,6 +54,7 @@ final class Changesets {
       Path outgoing) {
     this.region = region;
     this.cutter = cutter;
+    this.reader = reader;
     this.outgoing = outgoing;
     this.sealedFiles = new SealedFileChangeset(region, cutter);
     this.histories = histories;
@@ -68,82 +73,62 @@ final class Changesets {
       Plan.Send plan,
       RegionView view,
       Optional<MemoryRows.Slice> offered,
-      Baseline baseline,
+      RegionFacts facts,
       Wanted wanted)
       throws IOException, StatusException {
     Plan.Content content = plan.content();
+    var overwritten = new OverwrittenPoints(reader, view, plan.end(), wanted);
+    Body body = Body.of(Optional.empty());
+    ReadyRange.Written written = null;
     if (content instanceof Plan.StreamedRows streamed) {
-      boolean asFile = plan.start() < wanted.rows().orElseThrow().fileEnd();
       MemoryRows.Slice slice = offered.orElseThrow();
-      return ofRows(
-          plan,
-          RowChangesets.columns(slice, streamed.omissions()),
-          asFile,
-          slice.more(),
-          wanted,
-          OptionalLong.empty());
+      List<SeriesPoints> columns = RowChangesets.columns(slice, streamed.omissions());
+      body =
+          ofRows(plan, overwritten.removeFrom(columns, streamed.omissions()), slice.more(), wanted);
     } else if (content instanceof Plan.Sliced sliced) {
       SliceReader.Points points = slices.read(view, sliced, rows.holder(wanted.pipeNumber()));
-      boolean asFile = wanted.rows().map(bounds -> plan.start() < bounds.fileEnd()).orElse(true);
-      return ofRows(
-          plan,
-          points.columns(),
-          asFile,
-          true,
-          wanted,
-          OptionalLong.of(sliced.writtenAfter(points.writtenAfter())));
+      body = ofRows(plan, points.columns(), true, wanted);
+      written = points.written();
     } else if (content instanceof Plan.WholeFile whole) {
-      return ofFile(
-          plan,
-          sealedFiles.make(whole.file(), whole.omissions(), fresh(plan)),
-          OptionalLong.empty());
+      body = Body.of(sealedFiles.make(whole.file(), whole.omissions(), overwritten, fresh(plan)));
     } else if (content instanceof Plan.DeletedPoints deleted) {
-      return ofFile(
-          plan, deletion(plan, view, deleted, baseline), OptionalLong.of(deleted.at().index() - 1));
+      body = Body.of(deletion(plan, view, deleted, facts.baseline()));
+      written = new ReadyRange.Written(deleted.at().index() - 1, plan.end());
     } else if (content instanceof Plan.ChangedType changed) {
-      return ofFile(
-          plan,
-          Optional.of(TypeChangeset.write(fresh(plan), changed.change())),
-          OptionalLong.empty());
+      body = Body.of(Optional.of(TypeChangeset.write(fresh(plan), changed.change())));
     } else if (content instanceof Plan.History history) {
-      return ofFile(
-          plan,
-          history(plan, view, history),
-          OptionalLong.of(history.overwrites() ? plan.end() - 1 : 0));
+      body = Body.of(history(plan, view, history, overwritten));
+      written = history.written(view.files(), plan.end());
     }
-    return ofFile(plan, Optional.empty(), OptionalLong.empty());
-  }
-
-  private static ReadyRange ofFile(
-      Plan.Send plan, Optional<ChangesetFile> file, OptionalLong writtenAfter) {
-    return new ReadyRange(
-        plan.start(), plan.end(), plan.cutBy(), plan.route(), file, Optional.empty(), writtenAfter);
-  }
-
-  private ReadyRange ofRows(
-      Plan.Send plan,
-      List<SeriesPoints> columns,
-      boolean asFile,
-      boolean more,
-      Wanted wanted,
-      OptionalLong writtenAfter)
-      throws IOException {
-    Optional<List<RowBatch>> batches =
-        asFile ? Optional.empty() : RowChangesets.batches(columns, wanted.scope().prefix());
-    if (batches.isEmpty()) {
-      return ofFile(
-          plan,
-          columns.isEmpty() ? Optional.empty() : Optional.of(rows.file(columns, fresh(plan))),
-          writtenAfter);
-    }
+    long cutBy = Math.max(plan.cutBy(), overwritten.found() ? facts.image().lastDataIndex() : 0);
     return new ReadyRange(
         plan.start(),
         plan.end(),
-        plan.cutBy(),
+        cutBy,
         plan.route(),
-        Optional.empty(),
-        Optional.of(new ReadyRows(batches.get(), more)),
-        writtenAfter);
+        body.file(),
+        body.rows(),
+        Optional.ofNullable(written),
+        CoverageRules.completedBy(facts, plan.end(), wanted));
+  }
+
+  /** The content of a changeset: a file, rows, or neither. */
+  private record Body(Optional<ChangesetFile> file, Optional<ReadyRows> rows) {
+    static Body of(Optional<ChangesetFile> file) {
+      return new Body(file, Optional.empty());
+    }
+  }
+
+  private Body ofRows(Plan.Send plan, List<SeriesPoints> columns, boolean more, Wanted wanted)
+      throws IOException {
+    boolean asFile = wanted.rows().map(bounds -> plan.start() < bounds.fileEnd()).orElse(true);
+    Optional<List<RowBatch>> batches =
+        asFile ? Optional.empty() : RowChangesets.batches(columns, wanted.scope().prefix());
+    if (batches.isPresent()) {
+      return new Body(Optional.empty(), Optional.of(new ReadyRows(batches.get(), more)));
+    }
+    return Body.of(
+        columns.isEmpty() ? Optional.empty() : Optional.of(rows.file(columns, fresh(plan))));
   }
 
   private Optional<ChangesetFile> deletion(
@@ -158,7 +143,8 @@ final class Changesets {
         : Optional.of(OutgoingDeletion.write(fresh(plan), DeletionChangeset.bytes(deletion)));
   }
 
-  private Optional<ChangesetFile> history(Plan.Send plan, RegionView view, Plan.History history)
+  private Optional<ChangesetFile> history(
+      Plan.Send plan, RegionView view, Plan.History history, OverwrittenPoints overwritten)
       throws IOException, StatusException {
     Path target = fresh(plan);
     Optional<OutgoingFile> written =
@@ -166,13 +152,22 @@ final class Changesets {
             .write(view, history, plan.end(), target)
             .map(facts -> new OutgoingFile(target, facts.lengthBytes(), facts.crc32c()));
     if (written.isEmpty()
-        || view.files().stream().map(SealedFile::route).allMatch(history.routes())) {
+        || (!overwritten.possible()
+            && view.files().stream().map(SealedFile::route).allMatch(history.routes()))) {
       return written.map(file -> file);
     }
     try (OutgoingFile all = written.get()) {
       Map<SeriesKey, List<TimeRange>> replaced = new HashMap<>();
       for (SeriesInfo series : cutter.series(all.path())) {
-        replaced.put(series.key(), histories.replaced(view, history, plan.end(), series));
+        List<TimeRange> times =
+            new ArrayList<>(histories.replaced(view, history, plan.end(), series));
+        times.addAll(
+            overwritten.in(
+                ViewPart.ofRanges(view, 0, plan.end()),
+                series,
+                history.filter().times(),
+                view.hidden(series.key())));
+        replaced.put(series.key(), times);
       }
       Path rest = fresh(plan);
       return cutter

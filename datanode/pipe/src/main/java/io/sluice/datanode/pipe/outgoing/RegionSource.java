@@ -168,7 +168,7 @@ public final class RegionSource implements SourceRegion {
           return Optional.empty();
         }
         if (plan instanceof Plan.Send send) {
-          ReadyRange range = changesets.of(send, view, offered, facts.baseline(), now);
+          ReadyRange range = changesets.of(send, view, offered, facts, now);
           passed(send, offered, index, now);
           return Optional.of(range);
         }

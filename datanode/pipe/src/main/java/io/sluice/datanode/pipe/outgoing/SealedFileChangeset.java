@@ -1,9 +1,11 @@
 package io.sluice.datanode.pipe.outgoing;
 
+import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.pipe.plan.Omissions;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.read.PartsView;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
@@ -14,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,14 +41,21 @@ final class SealedFileChangeset {
    *
    * @param target does not exist
    */
-  Optional<ChangesetFile> make(SealedFile file, Omissions omissions, Path target)
-      throws IOException {
+  Optional<ChangesetFile> make(
+      SealedFile file, Omissions omissions, OverwrittenPoints overwritten, Path target)
+      throws IOException, StatusException {
     // The receiver would refuse a corrupt file, and a copy's new checksum would hide the damage.
     whole(file);
     Map<SeriesKey, List<TimeRange>> omitted = new HashMap<>();
-    if (!omissions.sparesAll(file)) {
+    if (!omissions.sparesAll(file) || overwritten.possible()) {
       for (SeriesInfo series : cutter.series(file.path())) {
-        omitted.put(series.key(), omissions.of(series, file.end(), file.route()));
+        List<TimeRange> times = new ArrayList<>(omissions.of(series, file.end(), file.route()));
+        if (!times.contains(TimeRange.ALL)) {
+          times.addAll(
+              overwritten.in(
+                  PartsView.of(file), series, file.times(), omissions.deletions(series)));
+        }
+        omitted.put(series.key(), times);
       }
     }
     if (omitted.values().stream()

@@ -21,6 +21,7 @@ import io.sluice.storage.region.defer.Slice;
 import io.sluice.storage.region.memtable.TimeOrder;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
+import io.sluice.sync.sender.port.ReadyRange;
 import java.io.IOException;
 import java.lang.reflect.Array;
 import java.util.ArrayList;
@@ -50,12 +51,8 @@ final class SliceReader {
 
   private record Listing(SealedFile file, List<SeriesInfo> series) {}
 
-  /**
-   * The content of a slice.
-   *
-   * @param writtenAfter the points were written after this log index
-   */
-  record Points(List<SeriesPoints> columns, long writtenAfter) {}
+  /** The content of a slice. */
+  record Points(List<SeriesPoints> columns, ReadyRange.Written written) {}
 
   /**
    * One file of a slice; or only its unsent rows, if the pipe has streamed the others and still
@@ -139,7 +136,11 @@ final class SliceReader {
     }
     return new Points(
         columns.values().stream().map(column -> withChangedType(column, content)).toList(),
-        parts.stream().mapToLong(Part::start).reduce(content.slice().file().end(), Math::min));
+        content.written(
+            parts.stream().mapToLong(Part::start).reduce(content.slice().file().end(), Math::min),
+            parts.stream()
+                .mapToLong(part -> part.file().end())
+                .reduce(content.slice().file().end(), Math::max)));
   }
 
   /** A type change that has overtaken the slice may have found no series at the receiver. */

@@ -2,6 +2,7 @@ package io.sluice.datanode.pipe.outgoing;
 
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
+import io.sluice.storage.point.ExactConversion;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.read.PartsView;
@@ -22,9 +23,11 @@ import org.apache.tsfile.enums.TSDataType;
  */
 final class StoredTimes implements AutoCloseable {
   private final List<SeriesWalk> walks = new ArrayList<>();
+  private final TSDataType type;
 
   StoredTimes(RegionReader reader, RegionView view, SeriesInfo series, TimeRange times)
       throws StatusException {
+    this.type = series.spec().type();
     Map<TSDataType, PartsView> byType = new EnumMap<>(TSDataType.class);
     Function<TSDataType, PartsView> empty =
         type -> new PartsView(new ArrayList<>(), new ArrayList<>(), view::hidden);
@@ -44,6 +47,27 @@ final class StoredTimes implements AutoCloseable {
     for (Map.Entry<TSDataType, PartsView> parts : byType.entrySet()) {
       walks.add(new SeriesWalk(reader, parts.getValue(), series.withType(parts.getKey()), times));
     }
+  }
+
+  /** Returns whether there is no point at all. Call this before any other method. */
+  boolean isEmpty() throws StatusException {
+    for (SeriesWalk walk : walks) {
+      if (walk.next()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Like {@link #contains}, for a point with another value than this one of the series' type. */
+  boolean contradicts(long time, Object value) throws StatusException {
+    for (SeriesWalk walk : walks) {
+      Object stored = walk.valueAt(time);
+      if (stored != null && !value.equals(ExactConversion.value(type, stored))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns whether there is a point at a time. The times of the calls must ascend. */

@@ -12,6 +12,7 @@ import io.sluice.storage.region.TypeChange;
 import io.sluice.storage.region.defer.Deferral;
 import io.sluice.storage.region.defer.Gap;
 import io.sluice.storage.region.defer.Slice;
+import io.sluice.sync.sender.port.ReadyRange;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -75,6 +76,21 @@ public sealed interface Plan {
   record History(
       PointFilter filter, List<Resend.Part> parts, Predicate<Route> routes, boolean overwrites)
       implements Content {
+    /**
+     * Returns the log range in which the points of the changeset with this end count as written.
+     */
+    public ReadyRange.Written written(List<SealedFile> files, long end) {
+      return overwrites
+          ? new ReadyRange.Written(end - 1, end)
+          : new ReadyRange.Written(
+              0,
+              files.stream()
+                  .filter(file -> file.end() < end && overlaps(file.times()))
+                  .mapToLong(SealedFile::end)
+                  .max()
+                  .orElse(end));
+    }
+
     boolean overlaps(TimeRange times) {
       TimeRange selected = times.intersect(filter.times());
       return !selected.empty()
@@ -102,9 +118,11 @@ public sealed interface Plan {
       return spec;
     }
 
-    /** Returns what to tell the receiver, if the slice is read from the rows after an index. */
-    public long writtenAfter(long index) {
-      return index < deliveredTo ? index : slice.index() - 1;
+    /** Returns what to tell the receiver, if the slice is read from the rows of a log range. */
+    public ReadyRange.Written written(long after, long upTo) {
+      return after < deliveredTo
+          ? new ReadyRange.Written(after, upTo)
+          : new ReadyRange.Written(slice.index() - 1, slice.index());
     }
   }
 }

@@ -139,17 +139,20 @@ final class StepRules {
       return Optional.of(
           new Plan.History(added, List.of(), route -> !route.passes(wanted.receiver()), false));
     }
+    // A request that a restored sender passes again must not undo the edits that followed it.
+    boolean overwrites = stepIndex == index || stepIndex > wanted.lostAfter();
     // The receiver may have lost or overwritten its own points, so these two send them too.
     PointFilter selected = outlook.unquarantined(outlook.selections.filterAt(stepIndex), index);
     Set<SeriesKey> released = outlook.rejoining(stepIndex);
     if (!released.isEmpty()) {
       return Optional.of(
-          new Plan.History(selected.only(released::contains), List.of(), route -> true, true));
+          new Plan.History(
+              selected.only(released::contains), List.of(), route -> true, overwrites));
     }
     return outlook.image.quarantine().resends(wanted.pipeNumber()).stream()
         .filter(resend -> resend.index() == stepIndex && !resend.parts().isEmpty())
         .findFirst()
-        .map(resend -> new Plan.History(selected, resend.parts(), route -> true, true));
+        .map(resend -> new Plan.History(selected, resend.parts(), route -> true, overwrites));
   }
 
   /** Leaves each relayed route to a sequel, and every route while the bulk is paused. */

@@ -170,7 +170,7 @@ public final class UnusedRegion implements LocalRegion {
 
   @Override
   public CompletableFuture<ApplyResult> proposeUnlessEdited(
-      LogEntry.LoadChangeset load, long readIndex, WriteId write) {
+      LogEntry.LoadPoints load, long readIndex, WriteId write) {
     throw unused();
   }
 }

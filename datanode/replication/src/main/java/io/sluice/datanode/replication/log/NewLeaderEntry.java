@@ -4,6 +4,8 @@ import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.feature.Feature;
 import io.sluice.datanode.replication.raft.EntryEncoder;
 import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.region.store.RegionFolder;
+import java.nio.file.Files;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -24,8 +26,11 @@ public final class NewLeaderEntry {
    *
    * @param firstIndex the first index that the region has not used under an earlier leader
    */
-  public static EntryEncoder.Prepared withNewEpoch(long firstIndex, ClusterFeatures cluster) {
+  public static EntryEncoder.Prepared withNewEpoch(
+      RegionFolder region, long firstIndex, ClusterFeatures cluster) {
     long first = cluster.supports(Feature.GAPLESS_EPOCHS) ? firstIndex : 0;
-    return EntryEncoder.prepareSmall(new LogEntry.NewLeader(draw().number(), first));
+    boolean restored =
+        cluster.supports(Feature.DELIVERY_RECORDS) && Files.exists(region.restoredMark());
+    return EntryEncoder.prepareSmall(new LogEntry.NewLeader(draw().number(), first, restored));
   }
 }

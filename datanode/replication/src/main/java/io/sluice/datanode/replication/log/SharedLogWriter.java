@@ -79,7 +79,9 @@ public final class SharedLogWriter implements LogWriter {
     RegionImage image = store.image();
     CompletableFuture<ApplyResult> all =
         batches.append(
-            region, NewLeaderEntry.withNewEpoch(image.index() + 1, features.get()), null);
+            region,
+            NewLeaderEntry.withNewEpoch(store.folder(), image.index() + 1, features.get()),
+            null);
     if (image.lastDataIndex() == 0) {
       for (LogEntry entry : firstEntries.of(store.identity().database())) {
         all =

@@ -78,7 +78,7 @@ final class EditGuard {
           .orElseGet(() -> appendUnless(values::run, log));
     }
     if (readIndex.isPresent()) {
-      return appendUnless(() -> check((LogEntry.LoadChangeset) entry, readIndex.getAsLong()), log);
+      return appendUnless(() -> check((LogEntry.LoadPoints) entry, readIndex.getAsLong()), log);
     }
     Lock lock = order.readLock();
     lock.lock();
@@ -107,21 +107,13 @@ final class EditGuard {
     }
   }
 
-  private Optional<ApplyResult> check(LogEntry.LoadChangeset load, long readIndex) {
+  private Optional<ApplyResult> check(LogEntry.LoadPoints load, long readIndex) {
     if (store.image().lastDataIndex() <= readIndex) {
       // The last file may end after that index, but only because of the entry that has sealed it.
       return Optional.empty();
     }
-    Set<SeriesKey> series;
-    TimeRange times;
-    if (load instanceof LogEntry.LoadPoints points) {
-      series = points.series().stream().map(SeriesInfo::key).collect(Collectors.toSet());
-      times = points.range();
-    } else {
-      var late = (LogEntry.LoadDeletion) load;
-      series = late.refilled().keySet();
-      times = late.deletion().range();
-    }
+    Set<SeriesKey> series = load.series().stream().map(SeriesInfo::key).collect(Collectors.toSet());
+    TimeRange times = load.range();
     // A sender's own changesets arrive one by one, but a fetch can meet the pipe of the same
     // cluster.
     Predicate<Route> foreign =

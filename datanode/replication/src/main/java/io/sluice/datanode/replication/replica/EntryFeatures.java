@@ -55,6 +55,9 @@ public final class EntryFeatures {
     if (entry instanceof LogEntry.SetDataType) {
       return unless(Feature.TYPE_CHANGES, cluster);
     }
+    if (entry instanceof LogEntry.LoadDeletion load && load.late()) {
+      return unless(Feature.DELIVERY_RECORDS, cluster);
+    }
     if (entry instanceof LogEntry.TrackSource) {
       return unless(Feature.RECEIVER_EDITS, cluster);
     }

@@ -213,7 +213,8 @@ public final class RegionReplica implements LocalRegion {
   /** This node leads its log; completes when that stands there. */
   public CompletableFuture<ApplyResult> beginTerm() {
     goLive();
-    return writer.append(NewLeaderEntry.withNewEpoch(termStart, shared.features().get()), null);
+    return writer.append(
+        NewLeaderEntry.withNewEpoch(store.folder(), termStart, shared.features().get()), null);
   }
 
   /** Appends an entry without effect. */
@@ -269,7 +270,7 @@ public final class RegionReplica implements LocalRegion {
 
   @Override
   public CompletableFuture<ApplyResult> proposeUnlessEdited(
-      LogEntry.LoadChangeset load, long readIndex, WriteId write) {
+      LogEntry.LoadPoints load, long readIndex, WriteId write) {
     return propose(load, write, OptionalLong.of(readIndex));
   }
 

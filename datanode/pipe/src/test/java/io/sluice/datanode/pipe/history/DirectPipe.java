@@ -1,0 +1,218 @@
+package io.sluice.datanode.pipe.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.common.sync.BacklogOrder;
+import io.sluice.common.sync.Linger;
+import io.sluice.common.sync.PipeId;
+import io.sluice.common.sync.PipeScope;
+import io.sluice.common.sync.Source;
+import io.sluice.common.sync.frame.Frame;
+import io.sluice.common.sync.frame.Opening;
+import io.sluice.common.time.TimePrecision;
+import io.sluice.datanode.pipe.outgoing.PipeBaselines;
+import io.sluice.datanode.pipe.outgoing.RegionSource;
+import io.sluice.datanode.pipe.outgoing.ReleasedChangeset;
+import io.sluice.storage.region.Baseline;
+import io.sluice.storage.region.defer.Deferral;
+import io.sluice.storage.region.defer.PriorityClass;
+import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.region.image.RegionImage;
+import io.sluice.sync.receiver.net.DirectSession;
+import io.sluice.sync.receiver.staging.StagingArea;
+import io.sluice.sync.sender.net.RowStream;
+import io.sluice.sync.sender.net.SessionNotes;
+import io.sluice.sync.sender.port.ChangesetFile;
+import io.sluice.sync.sender.port.Pace;
+import io.sluice.sync.sender.port.ReadyRange;
+import io.sluice.sync.sender.port.RowBounds;
+import io.sluice.sync.sender.port.Wanted;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Carries the changesets of the production source to the production receiver, one at a time. */
+final class DirectPipe {
+  private final DirectRegion edge;
+  private final DirectCloud cloud;
+  private final Path folder;
+  private final StagingArea staging;
+  private final Source source;
+  private long sessions;
+
+  /** The pipe as the edge's ConfigNode has it. */
+  record Definition(PipeId id, PipeScope scope, boolean deletions) {}
+
+  DirectPipe(DirectRegion edge, DirectRegion cloud, Path folder) throws IOException {
+    this.edge = edge;
+    this.cloud = new DirectCloud(cloud);
+    this.folder = folder;
+    this.staging = StagingArea.open(folder.resolve("staging"), 1 << 30);
+    this.source = new Source(edge.id(), edge.id());
+  }
+
+  Definition create(long number, boolean deletions) {
+    RegionImage image = edge.image();
+    edge.apply(
+        new LogEntry.SetBaseline(
+            number,
+            new Baseline(
+                image.index(),
+                image.epochs().numberAt(image.index()),
+                image.lastDataIndex(),
+                Long.MIN_VALUE,
+                false)));
+    return new Definition(new PipeId(number, sessions), PipeScope.from(Long.MIN_VALUE), deletions);
+  }
+
+  void drop(Definition pipe) {
+    regionSource().forgetPipe(pipe.id().number());
+    try (DirectSession session = connect()) {
+      session.send(new Frame.LogHistory(edge.image().epochs(), edge.image().index()));
+      session.send(
+          new Frame.Notice(source, pipe.id().number(), edge.database(), Frame.Notice.What.DROP));
+    }
+  }
+
+  /** Sends everything, or only passes the backlog and leaves it as a gap. */
+  void send(Definition pipe, boolean leavesGap) throws IOException {
+    try (DirectSession session = connect()) {
+      var feed = new Feed(pipe, session);
+      feed.shakeHands();
+      feed.run(leavesGap);
+    }
+  }
+
+  private DirectSession connect() {
+    return new DirectSession(cloud, cloud, staging, ++sessions, Opening.VERSION);
+  }
+
+  private RegionSource regionSource() {
+    return new RegionSource(
+        edge,
+        DirectRegion.CUTTER,
+        edge.reader,
+        new ReleasedChangeset(edge.reader, DirectRegion.WRITER),
+        new PipeBaselines(folder, List::of, any -> Long.MIN_VALUE, () -> true),
+        null,
+        null,
+        folder,
+        () -> true,
+        () -> true,
+        TimePrecision.MILLISECOND);
+  }
+
+  private final class Feed {
+    private final Definition pipe;
+    private final DirectSession session;
+    private final RegionSource region = regionSource();
+    private final SessionNotes notes = new SessionNotes();
+    private Frame.RowsAccepted accepted;
+    private RowStream rows;
+    private long position;
+    private long lostAfter;
+    private long deliveredTo;
+
+    Feed(Definition pipe, DirectSession session) {
+      this.pipe = pipe;
+      this.session = session;
+    }
+
+    void shakeHands() {
+      session.send(new Frame.CurrentPipes(List.of(pipe.id())));
+      session.send(new Frame.RowsOffered());
+      var hello =
+          new Frame.Hello(
+              source,
+              "p",
+              pipe.id().number(),
+              pipe.id().createdAtMs(),
+              edge.database(),
+              Long.MIN_VALUE,
+              pipe.deletions(),
+              TimePrecision.MILLISECOND.code(),
+              region.epochs(),
+              region.logEnd());
+      for (Frame.FromReceiver answer : session.send(hello)) {
+        if (answer instanceof Frame.LostAfter lost) {
+          lostAfter = lost.index();
+        } else if (answer instanceof Frame.DeliveredTo delivered) {
+          deliveredTo = delivered.index();
+        } else if (answer instanceof Frame.KnownCoverage known) {
+          notes.received(known);
+        } else if (answer instanceof Frame.RowsAccepted bounds) {
+          accepted = bounds;
+          rows = new RowStream(bounds);
+        } else {
+          position = ((Frame.Welcome) answer).start();
+        }
+      }
+      deliveredTo = Math.max(deliveredTo, position);
+    }
+
+    void run(boolean leavesGap) throws IOException {
+      long number = pipe.id().number();
+      if (leavesGap) {
+        edge.apply(
+            new LogEntry.ChangeDeferrals(
+                number,
+                new Deferral.Defer(position, deliveredTo, List.of(PriorityClass.ALL), false)));
+      }
+      var wanted =
+          new Wanted(
+              number,
+              pipe.scope(),
+              pipe.deletions(),
+              cloud.id(),
+              lostAfter,
+              Optional.of(new RowBounds(accepted.positions(), 1, 0, 10_000)),
+              deliveredTo,
+              new Pace(BacklogOrder.IN_ORDER, leavesGap, Pace.Lag.NONE),
+              true);
+      for (int steps = 0; ; steps++) {
+        assertThat(steps).as("steps of one session").isLessThan(1_000);
+        Optional<ReadyRange> next = region.openNextAfter(position, wanted);
+        notes.opened(next, new Linger(0), 0);
+        if (next.isPresent()) {
+          send(next.get());
+        } else if (position < region.lastDataIndex()) {
+          region.sealSoon();
+        } else {
+          break;
+        }
+      }
+      region.checkpointed(number, cloud.id(), position);
+    }
+
+    private void send(ReadyRange range) throws IOException {
+      long epoch = region.epochs().numberAt(range.end());
+      session.send(new Frame.CutBy(range.cutBy()));
+      if (range.rows().isPresent()) {
+        rows.encode(1, range, epoch, new Linger(0)).frames().forEach(this::announce);
+      } else if (range.file().isEmpty()) {
+        announce(new Frame.Passed(range.start(), range.end(), epoch));
+      } else {
+        try (ChangesetFile file = range.file().get()) {
+          announce(
+              new Frame.FileBegin(
+                  range.start(),
+                  range.end(),
+                  epoch,
+                  file.lengthBytes(),
+                  file.crc32c(),
+                  file.content()));
+          session.send(new Frame.Chunk(range.end(), 0, (int) file.lengthBytes(), file.crc32c()));
+          session.sendContent(Files.readAllBytes(file.path()));
+        }
+      }
+      position = range.end();
+    }
+
+    private void announce(Frame.FromSender frame) {
+      notes.before(frame, Opening.VERSION).forEach(session::send);
+      session.send(frame);
+    }
+  }
+}

@@ -1,0 +1,280 @@
+package io.sluice.datanode.pipe.history;
+
+import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.PipeSelection;
+import io.sluice.common.time.TimeRange;
+import io.sluice.storage.point.SeriesInfo;
+import io.sluice.storage.read.MergingRegionReader;
+import io.sluice.storage.read.ReadOptions;
+import io.sluice.storage.read.RegionReader;
+import io.sluice.storage.read.SeriesWalk;
+import io.sluice.storage.region.ApplyResult;
+import io.sluice.storage.region.DurableImage;
+import io.sluice.storage.region.MemoryRows;
+import io.sluice.storage.region.RegionFigures;
+import io.sluice.storage.region.RegionView;
+import io.sluice.storage.region.ReplicaState;
+import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.WriteId;
+import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.region.image.RegionImage;
+import io.sluice.storage.region.manifest.ManifestIdentity;
+import io.sluice.storage.region.replica.LocalRegion;
+import io.sluice.storage.region.store.MemoryBudget;
+import io.sluice.storage.region.store.MissingFiles;
+import io.sluice.storage.region.store.RegionStore;
+import io.sluice.storage.tsfile.cut.ChunkCutter;
+import io.sluice.storage.tsfile.merge.TsFileMerger;
+import io.sluice.storage.tsfile.read.ReadCacheOptions;
+import io.sluice.storage.tsfile.read.SealedFileReader;
+import io.sluice.storage.tsfile.write.SealOptions;
+import io.sluice.storage.tsfile.write.TsFileSealer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** A production store with real files, whose log is a list. Flushes and merges finish at once. */
+final class DirectRegion implements LocalRegion {
+  static final String DATABASE = "root.line";
+  static final TsFileSealer WRITER = new TsFileSealer(SealOptions.DEFAULT);
+  static final ChunkCutter CUTTER = new ChunkCutter(SealOptions.DEFAULT);
+
+  private final SealedFileReader files = new SealedFileReader(ReadCacheOptions.DEFAULT);
+  final RegionReader reader = new MergingRegionReader(files, ReadOptions.DEFAULT);
+
+  private final Path home;
+  private final UUID id;
+  private final List<LogEntry> log = new ArrayList<>();
+  private RegionStore store;
+  private long term;
+  private int backedUpTo;
+
+  /** Creates the only region of a cluster, which has the same ID. */
+  DirectRegion(Path home, UUID id) throws IOException {
+    this.home = home;
+    this.id = id;
+    RegionStore.create(home.resolve("first"), new ManifestIdentity(id, id, DATABASE));
+    open(home.resolve("first"), /* restored= */ false);
+  }
+
+  private void open(Path folder, boolean restored) throws IOException {
+    store =
+        RegionStore.open(folder, id, id, WRITER, new MemoryBudget(1 << 30), MissingFiles.NOWHERE);
+    for (int index = (int) Math.max(0, durableIndex()); index < log.size(); index++) {
+      store.apply(term, index + 1L, log.get(index), null);
+    }
+    apply(new LogEntry.NewLeader(++term, 0, restored));
+  }
+
+  void restart() throws IOException {
+    store.close();
+    open(store.folder().root(), /* restored= */ false);
+  }
+
+  void backUp() throws IOException {
+    backedUpTo = log.size();
+    copy(store.folder().root(), home.resolve("backup"));
+  }
+
+  void restore() throws IOException {
+    store.close();
+    log.subList(backedUpTo, log.size()).clear();
+    Path folder = home.resolve("restored-" + term);
+    copy(home.resolve("backup"), folder);
+    open(folder, /* restored= */ true);
+  }
+
+  private static void copy(Path from, Path to) throws IOException {
+    try (Stream<Path> all = Files.walk(from)) {
+      for (Path file : all.toList()) {
+        Files.copy(file, to.resolve(from.relativize(file)));
+      }
+    }
+  }
+
+  /** Leaves one file of each route, without deleted or overwritten points. */
+  void mergeAll() {
+    sealSoon();
+    apply(new LogEntry.Compact(-1, durableIndex(), true));
+    image().files().forEach(file -> apply(new LogEntry.RemoveDeleted(file.end())));
+    sealSoon();
+  }
+
+  /** Returns the values of all series by their timestamps, which must differ. */
+  Map<Long, Long> values() throws StatusException {
+    Map<Long, Long> values = new HashMap<>();
+    try (RegionView view = view()) {
+      for (SeriesInfo series : view.series(PipeSelection.ALL.patterns())) {
+        try (var points = new SeriesWalk(reader, view, series, TimeRange.ALL)) {
+          while (points.next()) {
+            values.put(points.time(), (Long) points.value());
+          }
+        }
+      }
+    }
+    return values;
+  }
+
+  ApplyResult apply(LogEntry entry) {
+    try {
+      log.add(entry);
+      ApplyResult result = store.apply(term, log.size(), entry, null);
+      for (boolean busy = true; busy; ) {
+        busy =
+            store.flushNext()
+                || (store.mergeWaits()
+                    && store.mergeNext(
+                        new TsFileMerger(SealOptions.DEFAULT), path -> false, files::forget));
+      }
+      return result;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public CompletableFuture<ApplyResult> propose(LogEntry entry, WriteId write) {
+    return CompletableFuture.completedFuture(apply(entry));
+  }
+
+  @Override
+  public CompletableFuture<ApplyResult> proposeUnlessEdited(
+      LogEntry.LoadPoints load, long readIndex, WriteId write) {
+    return propose(load);
+  }
+
+  @Override
+  public CompletableFuture<ApplyResult> readBarrier() {
+    return CompletableFuture.completedFuture(new ApplyResult.Applied(log.size()));
+  }
+
+  @Override
+  public UUID id() {
+    return id;
+  }
+
+  @Override
+  public String database() {
+    return DATABASE;
+  }
+
+  @Override
+  public boolean leads() {
+    return true;
+  }
+
+  @Override
+  public ReplicaState state() {
+    return new ReplicaState(
+        id, true, term, true, List.of(), List.of(), log.size(), durableIndex(), "");
+  }
+
+  @Override
+  public RegionView view() {
+    return store.view();
+  }
+
+  @Override
+  public void sealSoon() {
+    apply(new LogEntry.Seal());
+  }
+
+  @Override
+  public MemoryRows memoryRows() {
+    return store.memoryRows();
+  }
+
+  @Override
+  public RegionImage image() {
+    return store.image();
+  }
+
+  @Override
+  public long expiredBefore() throws IOException {
+    return store.expiredBefore();
+  }
+
+  @Override
+  public long lastExpiredIndex() throws IOException {
+    return store.lastExpiredIndex();
+  }
+
+  @Override
+  public long durableIndex() {
+    return store.durable().index();
+  }
+
+  @Override
+  public Path stagingFolder() {
+    return store.folder().staging();
+  }
+
+  @Override
+  public void close() {
+    try (files) {
+      store.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public OptionalInt leader() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public CompletableFuture<ApplyResult> beginEpoch() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public CompletableFuture<ApplyResult> flush() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public RegionFigures figures() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public void onAdvance(Runnable listener) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public void suspect(Path file) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public List<SealedFile> corrupt() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Path replaceCorrupt(SealedFile corrupt, Optional<SealedFile> made) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public DurableImage openImage() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Optional<Path> loadFile(String stagedName, long lengthBytes, int crc32c) {
+    throw new UnsupportedOperationException();
+  }
+}
