@@ -12,6 +12,7 @@
       <exclusions><exclusion><groupId>io.netty</groupId><artifactId>netty-codec-socks</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport</artifactId></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-resolver</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-base</artifactId></dependency>
     <dependency><groupId>org.apache.iotdb</groupId><artifactId>iotdb-thrift</artifactId></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>

@@ -44,7 +44,8 @@ public enum Feature {
   CONTINUOUS_PROGRESS(4, "continuous queries that follow the changes of their rows"),
   BALANCING(4, "the balancer and changes of the replication factor"),
   SENDER_MANAGEMENT(4, "the management of senders from their receiver"),
-  DELIVERY_RECORDS(5, "the records by which a receiver recognizes repeated points");
+  DELIVERY_RECORDS(5, "the records by which a receiver recognizes repeated points"),
+  DIVISIBLE_BACKLOGS(5, "history in slices, and priorities for an existing backlog");
 
   private final int level;
   private final String description;

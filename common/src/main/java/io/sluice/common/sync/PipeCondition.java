@@ -60,7 +60,7 @@ public record PipeCondition(State state, String cause, Optional<Unsent> backlog)
    * The data that the receiver does not have yet.
    *
    * @param bytes in sealed files
-   * @param seconds the age of the oldest of these files
+   * @param seconds the age of the oldest write
    * @param liveSeconds the lag of the newest rows
    */
   public record Unsent(long bytes, int unsealedRows, int seconds, int liveSeconds) {

@@ -17,10 +17,10 @@ import io.sluice.storage.region.compact.PipeFloor;
 import io.sluice.storage.region.compact.PipeFloors;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.replica.LocalRegion;
+import io.sluice.sync.sender.core.link.SendTurns;
 import io.sluice.sync.sender.net.SessionNotes;
 import io.sluice.sync.sender.port.ChangesetFile;
 import io.sluice.sync.sender.port.DeletedPoints;
-import io.sluice.sync.sender.port.Pace;
 import io.sluice.sync.sender.port.ReadyRange;
 import io.sluice.sync.sender.port.RowBounds;
 import io.sluice.sync.sender.port.Wanted;
@@ -166,7 +166,7 @@ final class SimSender implements PipeFloors {
               null,
               outgoing,
               cluster.scenario::streams,
-              () -> true,
+              feature -> true,
               TimePrecision.MILLISECOND);
       source.holdRows(PIPE);
     }
@@ -204,7 +204,8 @@ final class SimSender implements PipeFloors {
           0,
           wanted.rows(),
           position,
-          new Pace(cluster.backlogOrder, false, notes.lag(world.nowMs())),
+          notes.pace(
+              cluster.backlogOrder, false, new SendTurns.Turn(Integer.MAX_VALUE, 0), world.nowMs()),
           true);
     }
 

@@ -424,7 +424,7 @@ final class SendingRegion {
         now,
         Baseline.NONE,
         Long.MIN_VALUE,
-        true);
+        feature -> true);
   }
 
   private Optional<RegionFacts.Rows> offer(MemoryRows.Request request, int entries) {
@@ -442,7 +442,9 @@ final class SendingRegion {
       return Optional.empty();
     }
     heldRanges.add(start);
-    return Optional.of(new RegionFacts.Rows(end, Route.HERE, closed));
+    return Optional.of(
+        new RegionFacts.Rows(
+            end, Route.HERE, closed, pointsIn(index, end).stream().map(Point::column).toList()));
   }
 
   /** Ends the holds on the closed ranges with rows in (after, end]. */

@@ -11,6 +11,7 @@ import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.FrameDecoder;
 import io.sluice.common.sync.frame.FrameEncoder;
 import io.sluice.common.sync.frame.Opening;
+import io.sluice.datanode.pipe.plan.Urgency;
 import io.sluice.sim.SimWorld;
 import io.sluice.sim.sync.PlannedChangesets.Ready;
 import io.sluice.sync.sender.config.SyncSenderOptions;
@@ -19,7 +20,6 @@ import io.sluice.sync.sender.core.FeedEffect;
 import io.sluice.sync.sender.core.FeedEvent;
 import io.sluice.sync.sender.net.RowStream;
 import io.sluice.sync.sender.net.SessionNotes;
-import io.sluice.sync.sender.port.Pace;
 import io.sluice.sync.sender.port.ReadyRange;
 import io.sluice.sync.sender.port.RowBounds;
 import io.sluice.sync.sender.port.Wanted;
@@ -239,8 +239,7 @@ final class SimFeed {
     // Small changesets make even these short histories a backlog.
     Optional<RowBounds> bounds =
         Optional.ofNullable(stream)
-            .map(
-                accepted -> new RowBounds(accepted.bounds(open, 0).positions(), 2, open.fileEnd()));
+            .map(accepted -> new RowBounds(accepted.bounds(open).positions(), 2, open.fileEnd()));
     var wanted =
         new Wanted(
             pipeNumber,
@@ -250,12 +249,15 @@ final class SimFeed {
             lostAfter,
             bounds,
             deliveredTo,
-            new Pace(edge.order, edge.bulkPaused, session.lag(world.nowMs())),
+            session.pace(edge.order, edge.bulkPaused, open.turn(), world.nowMs()),
             true);
     Linger linger = new Linger(world.random.nextInt(4) == 0 ? world.random.nextInt(3_000) : 0);
     try {
       Optional<Ready> next =
           new PlannedChangesets(region, world, edge.current() == this).next(open.index(), wanted);
+      step(
+          new FeedEvent.Owes(
+              token, Urgency.ofNextSlice(region.image().deferralsOf(pipeNumber), wanted.pace())));
       session.opened(next.map(Ready::range), linger, world.nowMs());
       step(
           next.isEmpty()

@@ -97,4 +97,7 @@ public interface MemoryRows {
    * Returns whether the open range began with received rows that replaced rows of another route.
    */
   boolean overwrites();
+
+  /** Returns the first timestamp of the write that follows an index, if that is in memory. */
+  OptionalLong firstTimeAfter(long index);
 }

@@ -1,6 +1,5 @@
 package io.sluice.sync.sender;
 
-import io.netty.channel.EventLoopGroup;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.node.NodeProblems;
 import io.sluice.common.sync.PathPrefix;
@@ -9,16 +8,15 @@ import io.sluice.common.sync.PipeCondition.State;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.SenderStatus;
-import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
-import io.sluice.common.time.WallClock;
-import io.sluice.sync.sender.budget.Restriction;
 import io.sluice.sync.sender.config.PipeSpec;
 import io.sluice.sync.sender.core.Health;
+import io.sluice.sync.sender.core.link.Allowance;
 import io.sluice.sync.sender.net.CurrentTerms;
 import io.sluice.sync.sender.net.HeartbeatLink;
 import io.sluice.sync.sender.net.KnownReceivers;
 import io.sluice.sync.sender.port.PipeManagement;
+import io.sluice.sync.sender.port.SenderRuntime;
 import io.sluice.sync.sender.port.SourceRegion;
 import io.sluice.sync.sender.port.SourceRegions;
 import io.sluice.sync.sender.report.FeedReport;
@@ -28,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -39,11 +38,11 @@ final class PipeHeartbeats {
   private final SyncSender sender;
   private final SourceRegions regions;
   private final KnownReceivers receivers;
-  private final EventLoopGroup loops;
+  private final SenderRuntime runtime;
   private final MonotonicClock clock;
 
   /** Measuring a backlog may wait for a region, but must not wait for files that are being cut. */
-  private final Lane measurements = Lane.serial("sync-heartbeat");
+  private final Executor measurements;
 
   private final Map<Long, MonitoredPipe> pipes = new HashMap<>();
 
@@ -58,12 +57,13 @@ final class PipeHeartbeats {
       SyncSender sender,
       SourceRegions regions,
       KnownReceivers receivers,
-      EventLoopGroup loops,
+      SenderRuntime runtime,
       MonotonicClock clock) {
     this.sender = sender;
     this.regions = regions;
     this.receivers = receivers;
-    this.loops = loops;
+    this.runtime = runtime;
+    this.measurements = runtime.newLane("sync-heartbeat");
     this.clock = clock;
   }
 
@@ -118,7 +118,6 @@ final class PipeHeartbeats {
   void close() {
     clusterName = null;
     pipes.values().forEach(MonitoredPipe::disconnect);
-    measurements.shutdown();
   }
 
   private boolean hasRun(PipeSpec spec) {
@@ -158,7 +157,8 @@ final class PipeHeartbeats {
               prefix.isNone() ? "" : prefix.toString(),
               spec.terms().heartbeatInterval());
       link =
-          new HeartbeatLink(introduction, sink(spec), terms, receivers, this, loops.next(), clock);
+          new HeartbeatLink(
+              introduction, sink(spec), terms, receivers, this, runtime.nextLoop(), clock);
       link.start();
     }
 
@@ -177,7 +177,7 @@ final class PipeHeartbeats {
         return State.STOPPED;
       }
       boolean failing = sender.health(spec.number()).level() == Health.Level.ERROR;
-      return failing || terms.restriction().mode() != Restriction.Mode.NONE
+      return failing || terms.restriction().mode() != Allowance.EVERYTHING
           ? State.BEHIND
           : State.CURRENT;
     }
@@ -196,7 +196,7 @@ final class PipeHeartbeats {
 
     @Override
     public void measure(Consumer<PipeCondition> result) {
-      measurements.offer(() -> result.accept(condition().withWarnings(warnings())));
+      measurements.execute(() -> result.accept(condition().withWarnings(warnings())));
     }
 
     private PipeCondition condition() {
@@ -211,7 +211,7 @@ final class PipeHeartbeats {
               .toList();
       List<FeedReport> feeds =
           sender.reports().stream().filter(feed -> feed.pipeNumber() == number).toList();
-      PipeConditions conditions = new PipeConditions(clock.nowMs(), WallClock.SYSTEM.nowMs());
+      PipeConditions conditions = new PipeConditions(clock.nowMs(), terms.epochMs());
       // A region without a feed has no known position.
       boolean complete = feeds.size() >= shipped.size();
       if (!running) {
@@ -221,7 +221,11 @@ final class PipeHeartbeats {
       boolean quarantined = shipped.stream().anyMatch(region -> region.quarantined(number) > 0);
       Health paused = sender.resting() ? sender.health(number) : terms.restriction().health();
       PipeCondition condition =
-          conditions.running(feeds, paused, quarantined, spec.terms().heartbeatInterval());
+          conditions.running(
+              feeds,
+              paused,
+              quarantined,
+              spec.terms().heartbeatInterval().timeoutMs() + spec.terms().linger().ms());
       return complete
           ? condition
           : new PipeCondition(condition.state(), condition.cause(), Optional.empty());

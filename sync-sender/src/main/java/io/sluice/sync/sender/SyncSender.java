@@ -1,15 +1,10 @@
 package io.sluice.sync.sender;
 
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.node.NodeProblems;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.frame.Frame;
-import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.sync.sender.budget.BudgetState;
@@ -20,6 +15,7 @@ import io.sluice.sync.sender.config.SinkTarget;
 import io.sluice.sync.sender.config.SinkTerms;
 import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.core.Health;
+import io.sluice.sync.sender.core.link.LinkScheduler;
 import io.sluice.sync.sender.iotdb.IotdbClient;
 import io.sluice.sync.sender.iotdb.IotdbFeed;
 import io.sluice.sync.sender.iotdb.IotdbLink;
@@ -33,6 +29,7 @@ import io.sluice.sync.sender.net.PipeDrops;
 import io.sluice.sync.sender.net.ReceiverQuestions;
 import io.sluice.sync.sender.net.RegionFeed;
 import io.sluice.sync.sender.port.PipeManagement;
+import io.sluice.sync.sender.port.SenderRuntime;
 import io.sluice.sync.sender.port.SourceRegion;
 import io.sluice.sync.sender.port.SourceRegions;
 import io.sluice.sync.sender.port.TlsContexts;
@@ -50,7 +47,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -72,11 +70,13 @@ public final class SyncSender implements AutoCloseable {
   private final SourceRegions regions;
   private final TlsContexts contexts;
   private final MonotonicClock clock;
-  private final EventLoopGroup loops;
-  private final Lane openers;
-  private final Lane handshakes = Lane.serial("sync-handshake");
-  private final Lane budgetWriter = Lane.serial("sync-budget");
+  private final SenderRuntime runtime;
+  private final Executor handshakes;
   private final SinkMeters meters;
+
+  /** By the name of the sink. */
+  private final Map<String, LinkScheduler> schedulers = new HashMap<>();
+
   private final FeedClaims claims = new FeedClaims();
   private final KnownReceivers receivers;
   private final Map<Long, PipeFeeds> pipes = new HashMap<>();
@@ -119,21 +119,28 @@ public final class SyncSender implements AutoCloseable {
       TlsContexts contexts,
       MonotonicClock clock,
       WallClock wallClock) {
-    this.meters = new SinkMeters(wallClock, clock, budgetWriter::offer);
+    this(options, regions, contexts, clock, wallClock, new ThreadedRuntime(options));
+  }
+
+  /** Creates a sender that owns {@code runtime}. */
+  public SyncSender(
+      SyncSenderOptions options,
+      SourceRegions regions,
+      TlsContexts contexts,
+      MonotonicClock clock,
+      WallClock wallClock,
+      SenderRuntime runtime) {
+    this.meters = new SinkMeters(wallClock, clock, runtime.newLane("sync-budget"));
     this.contexts = contexts;
     this.options = options;
     this.regions = regions;
     this.clock = clock;
-    this.loops =
-        new MultiThreadIoEventLoopGroup(
-            options.eventLoops(),
-            new DefaultThreadFactory("sync-sender", true),
-            NioIoHandler.newFactory());
-    this.openers = Lane.of("sync-opener", options.openers(), Lane.UNLIMITED);
+    this.runtime = runtime;
+    this.handshakes = runtime.newLane("sync-handshake");
 
     this.receivers = new KnownReceivers(this::write);
     this.dropNotices = new DropNotices(clock);
-    this.heartbeats = new PipeHeartbeats(this, regions, receivers, loops, clock);
+    this.heartbeats = new PipeHeartbeats(this, regions, receivers, runtime, clock);
     regions.listen(
         new SourceRegions.Listener() {
           @Override
@@ -193,6 +200,7 @@ public final class SyncSender implements AutoCloseable {
   private PipeFeeds moved(PipeFeeds old, PipeSpec spec) {
     old.all().forEach(Feed::close);
     claims.rests(spec.number());
+    schedulers.remove(spec.sinkName());
     PipeFeeds pipe = newFeeds(spec);
     pipe.succeed(old);
     // What was once learned through the new address may lead back to the old one.
@@ -211,7 +219,13 @@ public final class SyncSender implements AutoCloseable {
   private PipeFeeds newFeeds(PipeSpec spec) {
     CurrentTerms terms =
         new CurrentTerms(
-            spec.terms(), spec.receiverCluster(), meters.of(spec.sinkName()), contexts, handshakes);
+            spec.terms(),
+            spec.receiverCluster(),
+            meters.of(spec.sinkName()),
+            schedulers.computeIfAbsent(spec.sinkName(), name -> new LinkScheduler()),
+            contexts,
+            handshakes,
+            runtime::newSocket);
 
     terms.repeat(new PipeDrops(regions.clusterId(), spec.number(), spec.scope().prefix(), drops));
     terms.announce(regions.precision());
@@ -224,7 +238,7 @@ public final class SyncSender implements AutoCloseable {
             regions.clusterId(),
             terms,
             () -> spec.receiverCluster().isPresent() || receivers.clusterAt(sink).isPresent(),
-            loops.next(),
+            runtime.nextLoop(),
             clock);
     var pipe = new PipeFeeds(spec, terms, iotdb, this::newFeed);
     iotdb.watch(() -> receiverChanged(pipe));
@@ -333,7 +347,9 @@ public final class SyncSender implements AutoCloseable {
   }
 
   private void write(Runnable task) {
-    if (!openers.offer(task)) {
+    try {
+      runtime.openers().execute(task);
+    } catch (RejectedExecutionException e) {
       LOG.debug("closing: it is learned again");
     }
   }
@@ -458,7 +474,12 @@ public final class SyncSender implements AutoCloseable {
         addresses,
         address ->
             DigestLink.open(
-                loops.next(), address, pipe.terms(), addresses.get().size() == 1, options, clock),
+                runtime.nextLoop(),
+                address,
+                pipe.terms(),
+                addresses.get().size() == 1,
+                options,
+                clock),
         clock);
   }
 
@@ -474,7 +495,8 @@ public final class SyncSender implements AutoCloseable {
    */
   public UUID clusterAt(SinkTarget target) throws IOException {
     try (DigestLink link =
-        DigestLink.open(loops.next(), target.address(), anonymous(target), true, options, clock)) {
+        DigestLink.open(
+            runtime.nextLoop(), target.address(), anonymous(target), true, options, clock)) {
       return link.receiver();
     }
   }
@@ -483,7 +505,7 @@ public final class SyncSender implements AutoCloseable {
   public boolean isIotdb(SinkTarget target) {
     return sendsToIotdbAt(target.address())
         || IotdbClient.answersAt(
-            target.address(), anonymous(target), options.connectMsMax(), loops.next(), clock);
+            target.address(), anonymous(target), options.connectMsMax(), runtime.nextLoop(), clock);
   }
 
   private synchronized boolean sendsToIotdbAt(HostPort address) {
@@ -496,8 +518,10 @@ public final class SyncSender implements AutoCloseable {
         new SinkTerms(null, Compression.NONE, 0, target.trustStore()).with(target.link()),
         Optional.empty(),
         meters.of(target.sinkName()),
+        new LinkScheduler(),
         contexts,
-        handshakes);
+        handshakes,
+        runtime::newSocket);
   }
 
   /**
@@ -579,8 +603,8 @@ public final class SyncSender implements AutoCloseable {
         region,
         claims,
         receivers,
-        loops.next(),
-        openers,
+        runtime.nextLoop(),
+        runtime.openers(),
         clock,
         () -> receiverKnowsOfDrop(number, region.id()));
   }
@@ -600,7 +624,7 @@ public final class SyncSender implements AutoCloseable {
   /** Called on the feed's event loop. */
   private synchronized void receiverKnowsOfDrop(long pipeNumber, UUID region) {
     if (dropNotices.told(pipeNumber, region, led()) && !closed) {
-      openers.execute(() -> told.accept(pipeNumber));
+      write(() -> told.accept(pipeNumber));
       receivers.keepOnly(sinksInUse());
     }
   }
@@ -637,15 +661,7 @@ public final class SyncSender implements AutoCloseable {
       heartbeats.close();
     }
     links.forEach(link -> link.close(CLOSE_WAIT_MS));
-    handshakes.shutdown();
-    // The event loops must outlive the openers, because they close files that are opened too late.
-    if (!openers.drain(CLOSE_WAIT_MS)) {
-      LOG.warn("files are still being opened");
-    }
-    loops
-        .shutdownGracefully(0, CLOSE_WAIT_MS, TimeUnit.MILLISECONDS)
-        .awaitUninterruptibly(CLOSE_WAIT_MS);
-    budgetWriter.shutdown();
+    runtime.close();
     meters.close();
   }
 }

@@ -33,7 +33,7 @@ record FeedRows(long monotonicMs, long epochMs) {
     details.setBytesSent(report.sentBytes());
     report.iotdbVersion().ifPresent(details::setIotdbVersion);
     details.setDatabaseRefused(report.databaseRefused());
-    secondsBehind(report).ifPresent(details::setSecondsBehind);
+    report.lagMs(monotonicMs, epochMs).ifPresent(ms -> details.setSecondsBehind(ms / 1_000));
     report.liveLagMs(monotonicMs).ifPresent(ms -> details.setLiveLagSeconds(ms / 1_000));
     secondsToGo(report).ifPresent(details::setSecondsToGo);
     if (report.appliedAtMs() != 0) {
@@ -48,23 +48,6 @@ record FeedRows(long monotonicMs, long epochMs) {
 
   private long epochMs(long atMs) {
     return epochMs - (monotonicMs - atMs);
-  }
-
-  /**
-   * The age of the oldest data that is not sent. Rows still in memory are younger than any file;
-   * their age is measured from the time up to which the feed has caught up.
-   */
-  private OptionalLong secondsBehind(FeedReport report) {
-    if (done(report)) {
-      return OptionalLong.of(0);
-    }
-    long sinceMs = report.backlog().oldestAtMs();
-    if (sinceMs == 0 && report.caughtUpAtMs() != 0) {
-      sinceMs = epochMs(report.caughtUpAtMs());
-    }
-    return sinceMs == 0
-        ? OptionalLong.empty()
-        : OptionalLong.of(Math.max(0, (epochMs - sinceMs) / 1_000));
   }
 
   private static OptionalLong secondsToGo(FeedReport report) {

@@ -124,7 +124,7 @@ public final class PipeService implements AutoCloseable {
             new ConfigNodePipes(configNode),
             outgoing,
             () -> options.streaming() && clusterRegions.features().supports(Feature.STREAMED_ROWS),
-            () -> clusterRegions.features().supports(Feature.DEFERRED_BACKLOGS),
+            feature -> clusterRegions.features().supports(feature),
             clusterRegions.precision());
     sources.poll();
     sender = new SyncSender(options.sender(), sources, options.contexts(), clock);

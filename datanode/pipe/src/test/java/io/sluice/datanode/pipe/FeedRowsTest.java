@@ -51,8 +51,7 @@ class FeedRowsTest {
 
   @Test
   void whatIsLeftIsMeasuredInBytesSecondsAndTheAgeOfTheOldest() {
-    FeedDetails row =
-        row(5, 90, new Backlog(3, 1_001, EPOCH_MS - 7_500, 12), 100, MONOTONIC_MS - 1_000, null);
+    FeedDetails row = row(5, 90, new Backlog(3, 1_001, EPOCH_MS - 7_500, 12), 100, 0, null);
     assertThat(row.getUnsealedRows()).isEqualTo(12);
     assertThat(row.getSecondsBehind()).isEqualTo(7);
     assertThat(row.getSecondsToGo()).isEqualTo(11);

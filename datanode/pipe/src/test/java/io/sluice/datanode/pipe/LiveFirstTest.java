@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.sluice.common.rpc.PipeOperation;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.Route;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesProperties;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.SealedFile;
@@ -242,6 +243,55 @@ class LiveFirstTest extends SelectingClusters {
 
     await().atMost(PATIENCE).until(() -> pointsAtCloud().contains("temp 1"));
     assertThat(cloud.points().size()).isLessThan(BULK_ROWS);
+    finishAndCompare();
+  }
+
+  @Test
+  void aNewPriorityAppliesToThePresentBacklog() throws Exception {
+    writeBacklog();
+    write(edge, "temp", 1L, 1);
+    edge.flush();
+    run(1);
+    await().atMost(PATIENCE).until(() -> !cloud.points().isEmpty());
+    attributes.put("priority", "root.**.temp");
+    operate(PipeOperation.START, 1);
+
+    await().atMost(PATIENCE).until(() -> pointsAtCloud().contains("temp 1"));
+    assertThat(cloud.points().size()).isLessThan(BULK_ROWS);
+    finishAndCompare();
+  }
+
+  @Test
+  void aPriorityRowOvertakesOneLargeWrite() throws Exception {
+    attributes.putAll(Map.of("backlog_order", "", "priority", "root.**.temp"));
+    run(1);
+    write(edge, "temp", 1L, 1);
+    awaitCaughtUp();
+    writeBacklog();
+    write(edge, "temp", 1L, 2);
+
+    await().atMost(PATIENCE).until(() -> pointsAtCloud().contains("temp 2"));
+    assertThat(cloud.points().size()).isLessThan(BULK_ROWS);
+    finishAndCompare();
+  }
+
+  @Test
+  void addedHistoryArrivesInPartsBehindNewRowsAndSurvivesARestart() throws Exception {
+    scope = scope.alteredTo(selection(TimeRange.ALL, DEVICE + ".*"));
+    run(1);
+    write(edge, "temp", 1L, 1);
+    awaitCaughtUp();
+    writeBacklog();
+    awaitCaughtUp();
+    alter(TimeRange.ALL, "root.**");
+    await().atMost(PATIENCE).until(() -> cloud.points().size() > 1);
+    write(edge, "temp", 1L, 2);
+
+    await().atMost(PATIENCE).until(() -> pointsAtCloud().contains("temp 2"));
+    assertThat(cloud.points().size()).isLessThan(BULK_ROWS);
+    edge.flush();
+    edge.stop();
+    edge.start();
     finishAndCompare();
   }
 

@@ -267,7 +267,7 @@ public final class PipeNode extends LoopbackNode {
         null,
         folder,
         () -> true,
-        () -> true,
+        feature -> true,
         TimePrecision.MILLISECOND);
   }
 

@@ -207,7 +207,7 @@ class StreamingTest extends ConnectedClusters {
   }
 
   @Test
-  void deadbandAtTheSenderStopsStreamingWithoutRepeatingRows() throws Exception {
+  void deadbandAtTheSenderThinsStreamedRowsAndRepeatsNone() throws Exception {
     streamAndCorrect();
     var deadband = new SeriesProperties(null, Map.of(), Map.of(), Map.of("compdev", "100"));
     edge.write(

@@ -1,5 +1,6 @@
 package io.sluice.storage.region.defer;
 
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.Route;
 import java.util.List;
 
@@ -46,6 +47,22 @@ public sealed interface Deferral {
     @Override
     public boolean seals() {
       return !postponed;
+    }
+  }
+
+  /** Leaves the points of a backfill, a rejoin or a resend to a gap. */
+  record DeferHistory(long stepIndex) implements Deferral {
+    @Override
+    public boolean seals() {
+      return false;
+    }
+  }
+
+  /** Gives the series of a pattern a gap of their own, because the priorities have changed. */
+  record Divide(long gapId, PriorityClass series, PathPattern pattern) implements Deferral {
+    @Override
+    public boolean seals() {
+      return false;
     }
   }
 }

@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Everything that one pipe has passed in a region's log and sends later. No change ever uncovers a
@@ -36,7 +37,7 @@ public record Deferrals(List<Gap> gaps, List<Sequel> sequels, long boundary) {
   public long completeTo(long position) {
     long complete = position;
     for (Gap gap : gaps) {
-      complete = gap.isFinishedAt(position) ? complete : Math.min(complete, gap.doneTo(position));
+      complete = Math.min(complete, gap.completeTo(position));
     }
     for (Sequel sequel : sequels) {
       complete = sequel.index() <= position ? complete : Math.min(complete, sequel.stepIndex() - 1);
@@ -61,12 +62,36 @@ public record Deferrals(List<Gap> gaps, List<Sequel> sequels, long boundary) {
   public Optional<Gap> extendedFrom(long position) {
     boolean crowded = isCrowded(gaps);
     return gaps.stream()
-        .filter(gap -> crowded || gap.upTo() > position)
+        .filter(gap -> !gap.history() && (crowded || gap.upTo() > position))
         .reduce((older, newer) -> newer);
   }
 
   private static boolean isCrowded(List<Gap> all) {
-    return all.stream().filter(gap -> !gap.isFinishedAt(Long.MAX_VALUE)).count() >= UNFINISHED_MAX;
+    return all.stream().filter(gap -> !gap.history() && !gap.isFinishedAt(Long.MAX_VALUE)).count()
+        >= UNFINISHED_MAX;
+  }
+
+  /** Returns the gap that has the points of a backfill, a rejoin or a resend, if there is one. */
+  public Optional<Gap> historyOf(long stepIndex) {
+    return gaps.stream().filter(gap -> gap.history() && gap.upTo() == stepIndex).findFirst();
+  }
+
+  /**
+   * Returns the index up to which a receiver at this position has the newest rows. Passing a gap
+   * delivers none.
+   *
+   * @param streamedTo the end of the last changeset with points that was not a slice
+   */
+  public long liveTo(long position, long streamedTo) {
+    return gaps.stream()
+        .filter(
+            gap ->
+                !gap.history()
+                    && streamedTo < gap.upTo()
+                    && gap.upTo() != Gap.OPEN
+                    && gap.series().times().last() == Long.MAX_VALUE)
+        .mapToLong(gap -> Math.max(streamedTo, gap.completeTo(position)))
+        .reduce(position, Math::min);
   }
 
   /** Returns the gap that takes new rows, if there is one. */
@@ -98,6 +123,10 @@ public record Deferrals(List<Gap> gaps, List<Sequel> sequels, long boundary) {
           mapped(gaps, gap -> continues(gap, add) ? gap.with(add.slice().at(index)) : gap),
           sequels,
           boundary);
+    } else if (change instanceof Deferral.DeferHistory history) {
+      return new Deferrals(withHistory(index, history.stepIndex(), isStep), sequels, boundary);
+    } else if (change instanceof Deferral.Divide divide) {
+      return new Deferrals(divided(index, divide), sequels, boundary);
     } else if (change instanceof Deferral.SetSequel set) {
       List<Sequel> kept = new ArrayList<>(sequels);
       kept.removeIf(
@@ -112,6 +141,27 @@ public record Deferrals(List<Gap> gaps, List<Sequel> sequels, long boundary) {
         mapped(gaps, gap -> gap.endingAt(Math.min(gap.upTo(), index))), sequels, index);
   }
 
+  private List<Gap> withHistory(long index, long stepIndex, LongPredicate isStep) {
+    List<Gap> all = new ArrayList<>(gaps);
+    all.removeIf(gap -> gap.history() && !isStep.test(gap.upTo()));
+    if (historyOf(stepIndex).isEmpty()) {
+      all.add(new Gap(index, PriorityClass.ALL, 0, stepIndex, 0, List.of(), true));
+    }
+    return all;
+  }
+
+  private List<Gap> divided(long index, Deferral.Divide divide) {
+    List<Gap> all = new ArrayList<>();
+    for (Gap gap : gaps) {
+      boolean named =
+          gap.id() == divide.gapId()
+              && gap.series().equals(divide.series())
+              && gap.upTo() != Gap.OPEN;
+      all.addAll(named ? gap.divided(index, divide.pattern()) : List.of(gap));
+    }
+    return all;
+  }
+
   private static boolean continues(Gap gap, Deferral.AddSlice add) {
     return gap.id() == add.gapId()
         && gap.series().equals(add.series())
@@ -120,6 +170,8 @@ public record Deferrals(List<Gap> gaps, List<Sequel> sequels, long boundary) {
 
   private List<Gap> deferred(long index, Deferral.Defer defer) {
     List<Gap> all = mapped(gaps, gap -> gap.rewound(defer.position(), defer.deliveredTo()));
+    List<Gap> histories = all.stream().filter(Gap::history).toList();
+    all.removeIf(Gap::history);
     for (PriorityClass series : defer.classes()) {
       // Gaps of different partitions can have the same points.
       Predicate<Gap> overlaps =
@@ -127,9 +179,9 @@ public record Deferrals(List<Gap> gaps, List<Sequel> sequels, long boundary) {
       long repeatedTo = all.stream().anyMatch(overlaps) ? index : defer.deliveredTo();
       all.replaceAll(gap -> overlaps.test(gap) ? gap.repeatedUpTo(index) : gap);
       long upTo = series.isBulk() && defer.keepsBulkOpen() ? Gap.OPEN : index;
-      cover(all, new Gap(index, series, defer.position(), upTo, repeatedTo, List.of()));
+      cover(all, new Gap(index, series, defer.position(), upTo, repeatedTo, List.of(), false));
     }
-    return withFewFinished(all);
+    return Stream.concat(withFewFinished(all).stream(), histories.stream()).toList();
   }
 
   /**

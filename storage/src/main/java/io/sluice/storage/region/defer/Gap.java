@@ -1,5 +1,6 @@
 package io.sluice.storage.region.defer;
 
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.Route;
 import io.sluice.storage.region.SealedFile;
 import java.util.ArrayList;
@@ -15,9 +16,17 @@ import java.util.Optional;
  * @param repeatedTo points that were written before this index may have been delivered already
  * @param slices by ascending index. Older ones are thinned out, because only a restored receiver
  *     needs them.
+ * @param history whether it has the points that a backfill, a rejoin or a resend at {@code upTo}
+ *     asks for. Such a gap takes nothing from other changesets.
  */
 public record Gap(
-    long id, PriorityClass series, long after, long upTo, long repeatedTo, List<Slice> slices) {
+    long id,
+    PriorityClass series,
+    long after,
+    long upTo,
+    long repeatedTo,
+    List<Slice> slices,
+    boolean history) {
   public static final long OPEN = Long.MAX_VALUE;
 
   private static final int SLICES_MAX = 32;
@@ -28,7 +37,7 @@ public record Gap(
 
   /** Returns whether the changeset from a position up to {@code end} omits this gap's series. */
   public boolean takes(long position, long end) {
-    return after <= position && end <= upTo;
+    return !history && after <= position && end <= upTo;
   }
 
   public Optional<Slice> lastSlice() {
@@ -36,9 +45,12 @@ public record Gap(
   }
 
   private Optional<Slice> lastSliceUpTo(long position) {
-    return slices.stream()
-        .filter(slice -> slice.index() <= position)
-        .reduce((earlier, later) -> later);
+    for (int i = slices.size() - 1; i >= 0; i--) {
+      if (slices.get(i).index() <= position) {
+        return Optional.of(slices.get(i));
+      }
+    }
+    return Optional.empty();
   }
 
   public Optional<Slice> sliceAfter(long position) {
@@ -57,9 +69,19 @@ public record Gap(
     return lastSliceUpTo(position).map(Slice::doneAfter).orElse(after);
   }
 
+  /** Returns the index up to which this gap leaves a receiver at a position nothing to miss. */
+  public long completeTo(long position) {
+    return isFinishedAt(position)
+        ? position
+        : Math.min(position, history ? upTo - 1 : doneTo(position));
+  }
+
   /** Returns whether a receiver at this position lacks points of a file because of this gap. */
   public boolean owes(SealedFile file, long position) {
-    return !isFinishedAt(position) && file.end() > doneTo(position) && file.start() < upTo;
+    return !history
+        && !isFinishedAt(position)
+        && file.end() > doneTo(position)
+        && file.start() < upTo;
   }
 
   /** Returns whether a receiver at this position needs slices that have been thinned out. */
@@ -95,20 +117,32 @@ public record Gap(
       }
     }
     kept.add(slice);
-    return new Gap(id, series, after, upTo, repeatedTo, kept);
+    return new Gap(id, series, after, upTo, repeatedTo, kept, history);
+  }
+
+  /**
+   * Divides this gap into the series of a pattern and the others. Both continue where it stands.
+   */
+  List<Gap> divided(long index, PathPattern pattern) {
+    // Only the bulk is certain to contain the pattern's series. Others may have been sent already.
+    long repeated = Math.max(repeatedTo, series.isBulk() ? doneTo(OPEN) : upTo);
+    List<Slice> begun = lastSlice().map(last -> last.emptySuccessor(index)).stream().toList();
+    return List.of(
+        new Gap(index, series.matching(pattern), after, upTo, repeated, begun, history),
+        new Gap(id, series.without(pattern), after, upTo, repeatedTo, slices, history));
   }
 
   Gap endingAt(long index) {
-    return new Gap(id, series, after, index, repeatedTo, slices);
+    return new Gap(id, series, after, index, repeatedTo, slices, history);
   }
 
   Gap repeatedUpTo(long index) {
-    return new Gap(id, series, after, upTo, Math.max(repeatedTo, index), slices);
+    return new Gap(id, series, after, upTo, Math.max(repeatedTo, index), slices, history);
   }
 
   /** Keeps only the last slice of a finished gap. */
   Gap summarized() {
-    return new Gap(id, series, after, upTo, repeatedTo, lastSlice().stream().toList());
+    return new Gap(id, series, after, upTo, repeatedTo, lastSlice().stream().toList(), history);
   }
 
   /**
@@ -128,7 +162,7 @@ public record Gap(
       }
       before = slice.index();
     }
-    return new Gap(id, series, after, upTo, repeated, kept);
+    return new Gap(id, series, after, upTo, repeated, kept, history);
   }
 
   /** Returns one finished gap for all series that covers this finished gap and another. */
@@ -149,6 +183,7 @@ public record Gap(
         Math.min(after, other.after),
         end,
         end,
-        List.of(slice));
+        List.of(slice),
+        false);
   }
 }

@@ -5,6 +5,7 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The series whose first matching pattern is the one at {@code rank}. The rank after the last
@@ -70,5 +71,37 @@ public record PriorityClass(List<PathPattern> priorities, int rank, TimeRange ti
       first++;
     }
     return first == rank;
+  }
+
+  /**
+   * Returns the rank that this class has among other priorities, which is their number for the
+   * bulk.
+   */
+  public int rankIn(List<PathPattern> current) {
+    int found = 0;
+    while (found < current.size()
+        && (isBulk() || !current.get(found).includes(priorities.get(rank)))) {
+      found++;
+    }
+    return found;
+  }
+
+  /** Returns the first of other priorities that may rank some of these series above the rest. */
+  public Optional<PathPattern> firstOvertaking(List<PathPattern> current) {
+    return current.subList(0, rankIn(current)).stream()
+        .filter(pattern -> !priorities.subList(0, rank).contains(pattern))
+        .filter(pattern -> isBulk() || pattern.overlaps(priorities.get(rank)))
+        .findFirst();
+  }
+
+  /** Returns the series of a pattern that no higher rank has. */
+  PriorityClass matching(PathPattern pattern) {
+    List<PathPattern> extended = new ArrayList<>(priorities);
+    extended.add(rank, pattern);
+    return new PriorityClass(extended, rank, times);
+  }
+
+  PriorityClass without(PathPattern pattern) {
+    return new PriorityClass(matching(pattern).priorities, rank + 1, times);
   }
 }

@@ -76,4 +76,10 @@ public record Slice(
   Slice at(long logIndex) {
     return new Slice(logIndex, previous, doneTo, file, from, until);
   }
+
+  /** Returns a slice without points that ends where this one does. */
+  Slice emptySuccessor(long logIndex) {
+    FileRange rest = until.isPresent() ? file : new FileRange(doneAfter(), doneAfter(), Route.HERE);
+    return new Slice(logIndex, index, doneAfter(), rest, until.orElse(Place.FIRST), until);
+  }
 }

@@ -1,5 +1,6 @@
 package io.sluice.storage.region.entry;
 
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.SyncBytes;
 import io.sluice.common.time.TimeRange;
@@ -24,6 +25,8 @@ public final class DeferralFields {
   private static final int RESUME = 2;
   private static final int ADD_SLICE = 3;
   private static final int SET_SEQUEL = 4;
+  private static final int DEFER_HISTORY = 5;
+  private static final int DIVIDE = 6;
 
   private DeferralFields() {}
 
@@ -47,13 +50,22 @@ public final class DeferralFields {
       out.writeLong(set.stepIndex());
       SyncBytes.write(out, set.route());
       out.writeBoolean(set.postponed());
+    } else if (change instanceof Deferral.DeferHistory history) {
+      out.writeByte(DEFER_HISTORY);
+      out.writeLong(history.stepIndex());
+    } else if (change instanceof Deferral.Divide divide) {
+      out.writeByte(DIVIDE);
+      out.writeLong(divide.gapId());
+      write(out, divide.series());
+      EntryFields.writeText(out, divide.pattern().toString());
     } else {
       out.writeByte(RESUME);
     }
   }
 
   /** Writes the whole state of a pipe. */
-  public static void write(DataOutputStream out, Deferrals all) throws IOException {
+  public static void write(DataOutputStream out, Deferrals all, boolean flagsHistory)
+      throws IOException {
     out.writeInt(all.gaps().size());
     for (Gap gap : all.gaps()) {
       out.writeLong(gap.id());
@@ -64,6 +76,9 @@ public final class DeferralFields {
       out.writeInt(gap.slices().size());
       for (Slice slice : gap.slices()) {
         write(out, slice);
+      }
+      if (flagsHistory) {
+        out.writeBoolean(gap.history());
       }
     }
     out.writeInt(all.sequels().size());
@@ -115,26 +130,31 @@ public final class DeferralFields {
       case ADD_SLICE -> new Deferral.AddSlice(in.getLong(), readClass(in), readSlice(in));
       case SET_SEQUEL ->
           new Deferral.SetSequel(in.getLong(), readRoute(in), EntryFields.readFlag(in));
+      case DEFER_HISTORY -> new Deferral.DeferHistory(in.getLong());
+      case DIVIDE ->
+          new Deferral.Divide(
+              in.getLong(), readClass(in), PathPattern.parse(EntryFields.readText(in)));
       default -> throw new IllegalArgumentException("deferral of unknown kind " + kind);
     };
   }
 
   /** Reads the whole state of a pipe. */
-  public static Deferrals read(ByteBuffer in) throws IOException {
+  public static Deferrals read(ByteBuffer in, boolean flagsHistory) throws IOException {
     return new Deferrals(
-        readList(in, DeferralFields::readGap),
+        readList(in, from -> readGap(from, flagsHistory)),
         readList(in, from -> new Sequel(from.getLong(), readRoute(from), from.getLong())),
         in.getLong());
   }
 
-  private static Gap readGap(ByteBuffer in) throws IOException {
+  private static Gap readGap(ByteBuffer in, boolean flagsHistory) throws IOException {
     return new Gap(
         in.getLong(),
         readClass(in),
         in.getLong(),
         in.getLong(),
         in.getLong(),
-        readList(in, DeferralFields::readSlice));
+        readList(in, DeferralFields::readSlice),
+        flagsHistory && EntryFields.readFlag(in));
   }
 
   private static PriorityClass readClass(ByteBuffer in) {

@@ -11,6 +11,7 @@ import io.sluice.storage.region.RegionView.Hidden;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.SourceProgress;
+import io.sluice.storage.region.defer.Gap;
 import io.sluice.storage.region.entry.BaselineFields;
 import io.sluice.storage.region.entry.ByteBufferStream;
 import io.sluice.storage.region.entry.DeferralFields;
@@ -65,6 +66,7 @@ final class ManifestRecords {
   private static final int SOURCE_PROGRESS_SET = 70;
   private static final int MARKED_DELETION = 71;
   private static final int TYPE_CHANGED = 85;
+  private static final int DEFERRALS_WITH_HISTORY_SET = 92;
 
   private ManifestRecords() {}
 
@@ -130,9 +132,10 @@ final class ManifestRecords {
       out.writeByte(SOURCE_PROGRESS_SET);
       SourceProgressFields.write(out, set.progress());
     } else if (change instanceof Change.DeferralsSet set) {
-      out.writeByte(DEFERRALS_SET);
+      boolean history = set.deferrals().gaps().stream().anyMatch(Gap::history);
+      out.writeByte(history ? DEFERRALS_WITH_HISTORY_SET : DEFERRALS_SET);
       out.writeLong(set.pipeNumber());
-      DeferralFields.write(out, set.deferrals());
+      DeferralFields.write(out, set.deferrals(), history);
     } else if (change instanceof Change.LeaderBegan leader) {
       out.writeByte(LEADER_BEGAN);
       out.writeLong(leader.firstIndex());
@@ -270,7 +273,9 @@ final class ManifestRecords {
       case DELIVERY_SET:
         return new Change.DeliverySet(in.getLong(), DeliveryFields.read(in));
       case DEFERRALS_SET:
-        return new Change.DeferralsSet(in.getLong(), DeferralFields.read(in));
+        return new Change.DeferralsSet(in.getLong(), DeferralFields.read(in, false));
+      case DEFERRALS_WITH_HISTORY_SET:
+        return new Change.DeferralsSet(in.getLong(), DeferralFields.read(in, true));
       case PIPE_FORGOTTEN:
         return new Change.PipeForgotten(in.getLong());
       case WRITES_APPLIED:

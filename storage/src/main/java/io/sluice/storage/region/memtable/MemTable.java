@@ -3,6 +3,7 @@ package io.sluice.storage.region.memtable;
 import io.sluice.common.sync.StoredSeries;
 import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.storage.point.PointBatch;
+import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesProperties;
 import io.sluice.storage.point.SeriesSpec;
@@ -211,6 +212,18 @@ public final class MemTable {
             .sorted(Map.Entry.comparingByKey())
             .map(Map.Entry::getValue);
     return sorted.toList().stream().map(device -> devicePoints(device, keptToMs, asked)).iterator();
+  }
+
+  /** Returns the points of a series in a log range whose timestamps its deadband keeps, or null. */
+  public PointBatch thinnedPoints(
+      SeriesInfo series, long keptToMs, long afterIndex, long upToIndex) {
+    PointBatch part = points(series.key(), afterIndex, upToIndex);
+    if (part == null || series.aligned()) {
+      return part;
+    }
+    PointBatch all = points(series.key(), Long.MIN_VALUE, Long.MAX_VALUE);
+    return SwingingDoor.atTimesOf(
+        SwingingDoor.kept(series.properties().deadband(), keptToMs, all), part);
   }
 
   private static DevicePoints devicePoints(

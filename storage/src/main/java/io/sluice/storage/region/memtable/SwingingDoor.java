@@ -4,6 +4,7 @@ import io.sluice.storage.point.PointBatch;
 import java.lang.reflect.Array;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * {@code LOSS=SDT}: leaves out points that lie close to the line between the points that stay, for
@@ -98,6 +99,15 @@ record SwingingDoor(double deviation, long shortestMs, long longestMs) {
 
   private static double value(PointBatch points, int at) {
     return ((Number) Array.get(points.values(), at)).doubleValue();
+  }
+
+  /** Returns the points of a part that have the timestamp of a kept point. */
+  static PointBatch atTimesOf(PointBatch kept, PointBatch part) {
+    return chosen(
+        part,
+        IntStream.range(0, part.count())
+            .filter(i -> Arrays.binarySearch(kept.times(), 0, kept.count(), part.times()[i]) >= 0)
+            .toArray());
   }
 
   private static PointBatch chosen(PointBatch points, int[] kept) {

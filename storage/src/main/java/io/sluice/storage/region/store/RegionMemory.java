@@ -183,6 +183,9 @@ final class RegionMemory {
         replay(decided);
       }
     }
+    if (route.isHere()) {
+      streamed.writing(index, written);
+    }
     long bytesBefore = open.bytes();
     long pointsBefore = open.points();
     open.append(index, route, withSchemaSpecs(written), rows);
@@ -379,7 +382,7 @@ final class RegionMemory {
     openStart = image.index();
     openFirst = NONE;
     open = new RangeRows();
-    streamed.close(image, open);
+    streamed.close(image, keptToMs, open);
     changes = new ArrayList<>();
     latestChanges.clear();
     stagedNames = new ArrayList<>();

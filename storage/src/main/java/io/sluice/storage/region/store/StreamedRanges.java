@@ -7,6 +7,7 @@ import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.image.Change;
 import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.memtable.MemTable;
+import io.sluice.storage.region.memtable.WrittenPoints;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -54,13 +55,19 @@ final class StreamedRanges implements MemoryRows {
     /** The last deletion or other entry that is a changeset of its own. It precedes all rows. */
     long lastBarrier;
 
-    boolean thinned;
+    /** Whether the region has a series with a deadband. */
+    boolean mayThin;
+
+    /** The first write that a deadband may thin. Its fate is unknown until the range is closed. */
+    long firstThinned = OPEN;
+
+    Thinning thinning = Thinning.NONE;
     boolean overwrites;
 
-    Range(long start, RangeRows rows, boolean thinned) {
+    Range(long start, RangeRows rows, boolean mayThin) {
       this.start = start;
       this.rows = rows;
-      this.thinned = thinned;
+      this.mayThin = mayThin;
     }
 
     boolean isHeldBy(Holder holder) {
@@ -96,14 +103,24 @@ final class StreamedRanges implements MemoryRows {
       if (change instanceof Change.FileAdded added) {
         open.loaded.put(index, added.file().route());
       } else if (change instanceof Change.PropertiesSet set) {
-        open.thinned |= !set.properties().deadband().isEmpty();
+        open.mayThin |= !set.properties().deadband().isEmpty();
       }
     }
   }
 
+  /** Records the rows that a client has written. */
+  synchronized void writing(long index, List<WrittenPoints> written) {
+    if (open.mayThin && open.firstThinned == OPEN && Thinning.affects(applied.get(), written)) {
+      open.firstThinned = index;
+    }
+  }
+
   /** Closes the open range at the image's index, and opens one with the given rows. */
-  synchronized void close(RegionImage image, RangeRows next) {
+  synchronized void close(RegionImage image, long keptToMs, RangeRows next) {
     open.end = image.index();
+    if (open.firstThinned != OPEN) {
+      open.thinning = new Thinning(image, keptToMs);
+    }
     if (!open.holds.isEmpty() && !open.rows.empty()) {
       closed.add(open);
     }
@@ -142,6 +159,7 @@ final class StreamedRanges implements MemoryRows {
     long available;
     long upTo;
     boolean isClosed;
+    Thinning thinning;
     synchronized (this) {
       range = streamable(holder, request);
       if (range == null) {
@@ -154,6 +172,11 @@ final class StreamedRanges implements MemoryRows {
         return Optional.empty();
       }
       range.holds.put(holder.pipeNumber(), holder.term());
+      upTo = isClosed ? upTo : Math.min(upTo, range.firstThinned - 1);
+      thinning = range.thinning;
+    }
+    if (upTo <= after) {
+      return Optional.empty();
     }
     RangeRows rows = range.rows;
     RangeRows.Run run = rows.run(after, upTo, request.sent(), request.points());
@@ -168,7 +191,7 @@ final class StreamedRanges implements MemoryRows {
         new Slice(
             run.end(),
             run.rows().route,
-            table.points(after, run.end()),
+            thinning.kept(run.rows(), after, run.end()),
             isClosed,
             more,
             farBehind));
@@ -178,14 +201,17 @@ final class StreamedRanges implements MemoryRows {
   private Range streamable(Holder holder, Request request) {
     long after = request.after();
     Range range = closed.stream().filter(one -> one.end > after).findFirst().orElse(open);
-    if (after < range.start || after < range.lastBarrier || range.thinned) {
+    if (after < range.start || after < range.lastBarrier) {
       return null;
     }
     boolean begun = Math.max(after, request.receivedTo()) >= range.rows.firstIndexAfter(-1);
+    boolean small = range.rows.points() <= BACKLOG_POINTS_MAX;
     if (range == open) {
-      return begun || range.rows.points() <= BACKLOG_POINTS_MAX ? range : null;
+      return begun || small ? range : null;
     }
-    return range.isHeldBy(holder) && begun ? range : null;
+    return range.isHeldBy(holder) && (begun || (small && range.firstThinned != OPEN))
+        ? range
+        : null;
   }
 
   private static long nextLoadedFile(Range range, Request request) {
@@ -208,14 +234,15 @@ final class StreamedRanges implements MemoryRows {
   public synchronized Optional<RegionView.Memory> heldAfter(
       Holder holder, long index, SealedFile file) {
     return rangesOf(holder, file)
-        .flatMap(range -> range.rows.routes().stream())
-        .filter(
-            rows ->
-                rows.route.equals(file.route())
-                    && rows.firstIndex - 1 == file.start()
-                    && rows.lastIndex <= file.end())
-        .<RegionView.Memory>map(
-            rows -> new StoreView.Points(rows.table, rows.route, index, file.end(), file.end()))
+        .flatMap(
+            range ->
+                range.rows.routes().stream()
+                    .filter(
+                        rows ->
+                            rows.route.equals(file.route())
+                                && rows.firstIndex - 1 == file.start()
+                                && rows.lastIndex <= file.end())
+                    .map(rows -> range.thinning.view(rows, index, file.end())))
         .findFirst();
   }
 
@@ -234,10 +261,7 @@ final class StreamedRanges implements MemoryRows {
     return closed.stream()
         .filter(
             range ->
-                range.start <= file.start()
-                    && file.end() <= range.end
-                    && !range.thinned
-                    && range.isHeldBy(holder));
+                range.start <= file.start() && file.end() <= range.end && range.isHeldBy(holder));
   }
 
   @Override
@@ -280,7 +304,7 @@ final class StreamedRanges implements MemoryRows {
 
   @Override
   public synchronized boolean held() {
-    return !open.holds.isEmpty() && !open.thinned;
+    return !open.holds.isEmpty() && open.firstThinned == OPEN;
   }
 
   @Override
@@ -291,5 +315,16 @@ final class StreamedRanges implements MemoryRows {
   @Override
   public synchronized boolean overwrites() {
     return open.overwrites;
+  }
+
+  @Override
+  public synchronized OptionalLong firstTimeAfter(long index) {
+    Range range = closed.stream().filter(one -> one.end > index).findFirst().orElse(open);
+    RangeRows.Run run = range.rows.run(index, applied.get().index(), route -> true, 1);
+    return index < range.start || run.rows() == null
+        ? OptionalLong.empty()
+        : run.rows().table.points(index, run.end()).stream()
+            .mapToLong(column -> column.times()[0])
+            .min();
   }
 }

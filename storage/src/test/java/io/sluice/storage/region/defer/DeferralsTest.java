@@ -92,6 +92,8 @@ class DeferralsTest {
                 3, 4, List.of(urgent, PriorityClass.bulk(urgent.priorities())), true),
             new Deferral.AddSlice(index + 1, urgent, slice),
             new Deferral.SetSequel(9, route, true),
+            new Deferral.DeferHistory(9),
+            new Deferral.Divide(7, PriorityClass.ALL, PathPattern.parse("root.`a.b`.**")),
             new Deferral.Resume())) {
       LogEntry entry = new LogEntry.ChangeDeferrals(7, change);
       assertThat(LogEntryBytes.decode(ByteBuffer.wrap(LogEntryBytes.encode(entry))))
@@ -99,10 +101,11 @@ class DeferralsTest {
       apply(change);
     }
     var bytes = new ByteArrayOutputStream();
-    DeferralFields.write(new DataOutputStream(bytes), deferrals);
+    DeferralFields.write(new DataOutputStream(bytes), deferrals, true);
 
     assertThat(deferrals.gaps().get(0).slices()).hasSize(1);
-    assertThat(DeferralFields.read(ByteBuffer.wrap(bytes.toByteArray()))).isEqualTo(deferrals);
+    assertThat(DeferralFields.read(ByteBuffer.wrap(bytes.toByteArray()), true))
+        .isEqualTo(deferrals);
   }
 
   private void apply(Deferral change) {

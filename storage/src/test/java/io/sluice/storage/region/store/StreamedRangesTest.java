@@ -7,6 +7,7 @@ import io.sluice.common.sync.StoredSeries;
 import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesProperties;
+import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.MemoryRows;
 import io.sluice.storage.region.Writes;
@@ -158,17 +159,25 @@ class StreamedRangesTest extends StoreFixture {
   }
 
   @Test
-  void regionWithADeadbandIsNotStreamed() throws Exception {
+  void pointsWithADeadbandWaitForTheEndOfTheirRangeAndAreThinned() throws Exception {
     SeriesProperties deadband =
         new SeriesProperties(null, Map.of(), Map.of(), Map.of("loss", "sdt", "compdev", "1"));
     apply(
         new LogEntry.CreateSeries(
             List.of(Writes.series("root.x.local", "s", TSDataType.INT64).with(deadband)), false));
-    write(10);
-    assertThat(next(0)).isEmpty();
+    List<SeriesSpec> specs = List.of(Writes.spec("s", TSDataType.INT64));
+    apply(
+        new LogEntry.InsertRows(
+            List.of(new LogEntry.Row("root.x.other", false, 5, specs, List.of(1L)))));
+    for (long time = 10; time <= 13; time++) {
+      apply(
+          new LogEntry.InsertRows(
+              List.of(new LogEntry.Row("root.x.local", false, time, specs, List.of(1L)))));
+    }
+    assertSlice(0, 2, 5);
+    assertThat(next(2)).isEmpty();
     seal();
-    write(11);
-    assertThat(next(3)).isEmpty();
+    assertSlice(2, 7, 10, 13);
   }
 
   @Test

@@ -37,7 +37,8 @@ record BudgetUsage(LocalDate day, long dayBytes, long monthBytes, long behindMs)
   }
 
   BudgetUsage plus(long bytes) {
-    return new BudgetUsage(day, dayBytes + bytes, monthBytes + bytes, behindMs);
+    return new BudgetUsage(
+        day, Math.max(0, dayBytes + bytes), Math.max(0, monthBytes + bytes), behindMs);
   }
 
   long bytes(ByteBudget.Period period) {

@@ -4,6 +4,7 @@ import io.sluice.common.sync.BacklogOrder;
 import io.sluice.common.sync.LinkPolicy;
 import io.sluice.common.sync.RateSchedule;
 import io.sluice.sync.sender.core.Health;
+import io.sluice.sync.sender.core.link.Allowance;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -18,18 +19,11 @@ import java.util.OptionalLong;
  * @param notice tells the operator what is held back and until when; empty if there is nothing to
  *     tell
  */
-public record Restriction(Mode mode, String notice) {
-  public static final Restriction NONE = new Restriction(Mode.NONE, "");
+public record Restriction(Allowance mode, String notice) {
+  public static final Restriction NONE = new Restriction(Allowance.EVERYTHING, "");
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mmXXX", Locale.ROOT);
-
-  /** Which data is held back. Heartbeats never are. */
-  public enum Mode {
-    NONE,
-    PRIORITY_ONLY,
-    PAUSED
-  }
 
   /**
    * Decides at a time in epoch milliseconds. IoTDB as the receiver gets everything in order or
@@ -40,20 +34,20 @@ public record Restriction(Mode mode, String notice) {
     boolean scheduled = policy.schedule().rateAt(nowMs, policy.zone(), 0) == RateSchedule.PAUSE;
     Optional<BudgetState> usedUp = budget.filter(BudgetState::usedUp);
     boolean priorities = !iotdb && !policy.backlogOrder().priorities().isEmpty();
-    Mode mode = Mode.NONE;
+    Allowance mode = Allowance.EVERYTHING;
     List<String> notices = new ArrayList<>();
     if (usedUp.isPresent() && !priorities) {
-      mode = Mode.PAUSED;
+      mode = Allowance.NOTHING;
       notices.add(
           "the sink's byte_budget is used up, so sending is paused until "
               + resumption(policy, usedUp.get().renewsAtMs()));
     } else {
       if (scheduled) {
-        mode = Mode.PAUSED;
+        mode = Allowance.NOTHING;
         notices.add("the sink's rate_schedule pauses sending until " + resumption(policy, nowMs));
       }
       if (usedUp.isPresent()) {
-        mode = scheduled ? Mode.PAUSED : Mode.PRIORITY_ONLY;
+        mode = scheduled ? Allowance.NOTHING : Allowance.PRIORITY_ONLY;
         notices.add(
             "the sink's byte_budget is used up, so only priority series are sent until "
                 + resumption(policy, usedUp.get().renewsAtMs()));

@@ -49,7 +49,7 @@ public final class SinkMeter {
     this.savedAtMs = updatedAtMs;
   }
 
-  /** Adds bytes that were sent or received. */
+  /** Adds bytes that were sent or received. A negative number refunds them. */
   public void count(long bytes, LinkPolicy policy) {
     policy.budget().ifPresent(budget -> update(bytes, budget, policy.zone(), nowMs()));
   }
@@ -69,7 +69,8 @@ public final class SinkMeter {
             });
   }
 
-  long nowMs() {
+  /** Returns the time in epoch milliseconds. */
+  public long nowMs() {
     return wallClock.nowMs();
   }
 
@@ -79,10 +80,11 @@ public final class SinkMeter {
 
   private synchronized BudgetUsage update(long bytes, ByteBudget budget, ZoneId zone, long wallMs) {
     long nowMs = clock.nowMs();
-    usage =
-        usage
-            .on(BudgetUsage.dateAt(wallMs, zone), budget.period(), nowMs - updatedAtMs)
-            .plus(bytes);
+    usage = usage.on(BudgetUsage.dateAt(wallMs, zone), budget.period(), nowMs - updatedAtMs);
+    // Reopening a used-up budget for less than this would only buy handshakes.
+    long leftBytes = budget.bytes() - usage.bytes(budget.period());
+    boolean staysUsedUp = leftBytes <= 0 && leftBytes - bytes < UNSAVED_BYTES_MIN;
+    usage = usage.plus(staysUsedUp ? Math.max(bytes, leftBytes) : bytes);
     updatedAtMs = nowMs;
     if (worthSaving(budget, nowMs)) {
       saved = usage;

@@ -4,6 +4,10 @@ import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.sync.sender.config.SyncSenderOptions;
+import io.sluice.sync.sender.core.link.Allowance;
+import io.sluice.sync.sender.core.link.ConnectTurns;
+import io.sluice.sync.sender.core.link.LinkScheduler;
+import io.sluice.sync.sender.core.link.SendTurns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -14,10 +18,6 @@ import java.util.UUID;
  * survive a restart: at each handshake the receiver says where to continue.
  */
 public final class FeedCore {
-  /** After so many failures in a row, the handshakes of a paused feed must stop costing bytes. */
-  private static final int PAUSED_ATTEMPTS = 10;
-
-  private static final long PAUSED_RETRY_MS = 300_000;
 
   private final SyncSenderOptions options;
   private final Receivers receivers;
@@ -25,6 +25,8 @@ public final class FeedCore {
   private final PropertyFlow properties;
   private final FeedHealth health;
   private final Watchdog watchdog;
+  private final ConnectTurns.Caller caller;
+  private final SendTurns sends;
   private final FeedLink link;
 
   private final List<FeedEffect> effects = new ArrayList<>();
@@ -37,10 +39,15 @@ public final class FeedCore {
   private long nowMs;
 
   /**
-   * Whether no data may be sent. The feed still shakes hands once, because only the receiver knows
-   * the position.
+   * Even if nothing may be sent, the feed shakes hands once, because only the receiver knows the
+   * position.
    */
-  private boolean paused;
+  private Allowance allowance = Allowance.EVERYTHING;
+
+  /** Whether the region has grown since a quiet feed last looked for priority series. */
+  private boolean unexamined;
+
+  private long sessionStart;
 
   private Health restrictionNotice = Health.NORMAL;
 
@@ -58,27 +65,29 @@ public final class FeedCore {
    * @param region decides which of the receiver's DataNodes the feed prefers
    */
   public FeedCore(SyncSenderOptions options, UUID region, HostPort sink) {
-    this(options, region, sink, false, new RoundTrip());
+    this(options, region, sink, false, new LinkScheduler());
   }
 
   /**
    * Creates a feed that also sends tags, attributes and aliases if {@code syncProperties} is set.
    *
-   * @param roundTrip measured by the host
+   * @param scheduler shared by all feeds of the sink
    */
   public FeedCore(
       SyncSenderOptions options,
       UUID region,
       HostPort sink,
       boolean syncProperties,
-      RoundTrip roundTrip) {
+      LinkScheduler scheduler) {
     this.options = options;
     this.health = new FeedHealth(options);
-    this.watchdog = new Watchdog(options, roundTrip);
+    this.watchdog = new Watchdog(options, scheduler.roundTrip());
     this.receivers = new Receivers(region, sink, effects);
-    this.ranges = new RangeFlow(options.windowChangesets(), effects);
+    this.sends = scheduler.sends();
+    this.ranges = new RangeFlow(options.windowChangesets(), sends, effects);
     this.properties = new PropertyFlow(syncProperties, ranges, effects);
-    this.link = new FeedLink(options, receivers, ranges, health, watchdog, effects);
+    this.caller = scheduler.connects().caller(options.retryDelayMsFirst());
+    this.link = new FeedLink(options, caller, receivers, ranges, health, watchdog, effects);
   }
 
   /** Handles an event; returns what to do, in this order. */
@@ -87,6 +96,9 @@ public final class FeedCore {
     effects.clear();
     if (event instanceof FeedEvent.Received || event instanceof FeedEvent.Heard) {
       link.heard(nowMs);
+      if (!feeding()) {
+        sends.handshakeProgressed(nowMs);
+      }
     }
     switch (link.phase().fit(event)) {
       case EXPECTED -> happened(event);
@@ -145,9 +157,13 @@ public final class FeedCore {
       health.shared(overwritten.shared(), nowMs);
     } else if (event instanceof FeedEvent.Heard) {
       watchdog.moved(nowMs);
+    } else if (event instanceof FeedEvent.PrioritiesFound) {
+      if (quiet() && allowance == Allowance.PRIORITY_ONLY) {
+        link.connect(nowMs);
+      }
     } else if (event instanceof FeedEvent.Restricted restricted) {
       restricted(restricted);
-    } else if (paused && meansData(event)) {
+    } else if (paused() && meansData(event)) {
       pause();
     } else if (event instanceof FeedEvent.Tick) {
       tick();
@@ -176,19 +192,22 @@ public final class FeedCore {
   }
 
   private void restricted(FeedEvent.Restricted restricted) {
-    paused = restricted.paused();
+    allowance = restricted.allowance();
+    link.allow(allowance);
     restrictionNotice = restricted.notice();
     if (!restricted.newSession()) {
       return;
     }
-    if (feeding() && paused && ranges.nothingLeft() && !properties.pending()) {
+    if (feeding() && paused() && ranges.nothingLeft() && !properties.pending()) {
       link.closeWhileIdle(nowMs);
-    } else if (feeding() && paused) {
+    } else if (feeding() && paused()) {
       pause();
     } else if (feeding()) {
       link.close(FeedPhase.CONNECTING);
       link.connect(nowMs);
-    } else if (!paused && resting()) {
+    } else if (!paused()
+        && (resting()
+            || (allowance == Allowance.EVERYTHING && link.phase() == FeedPhase.WAITING))) {
       link.connect(nowMs);
     }
   }
@@ -205,16 +224,18 @@ public final class FeedCore {
     link.close(FeedPhase.PAUSED);
   }
 
-  /**
-   * Returns whether it is time to connect again. A paused feed that has sent everything has no
-   * reason to.
-   */
-  private boolean retryDue() {
-    if (paused && quiet()) {
-      return false;
+  /** A restricted feed that has sent all that it may connects only for a priority series. */
+  private void connectIfDue() {
+    if (!quiet() || allowance == Allowance.EVERYTHING) {
+      link.connectIfDue(nowMs);
+    } else if (unexamined) {
+      unexamined = false;
+      effects.add(new FeedEffect.LookForPriorities(ranges.position()));
     }
-    boolean sparing = paused && goal == Goal.RUN && health.failuresInRow() > PAUSED_ATTEMPTS;
-    return link.retryDue(sparing ? nowMs - PAUSED_RETRY_MS : nowMs);
+  }
+
+  private boolean paused() {
+    return allowance == Allowance.NOTHING;
   }
 
   private boolean feeding() {
@@ -281,7 +302,8 @@ public final class FeedCore {
     link.enter(FeedPhase.FEEDING, nowMs);
     health.welcomed(welcome.diverged());
     effects.add(FeedLog.connected(receivers.currentText(), welcome));
-    ranges.begin(welcome.start());
+    ranges.begin(welcome.start(), nowMs);
+    sessionStart = welcome.start();
     properties.begin();
     receivers.lookForBetter(nowMs);
   }
@@ -328,6 +350,7 @@ public final class FeedCore {
   private void dataFlows() {
     health.dataFlows();
     receivers.takesData();
+    caller.succeeded();
   }
 
   // ------------------------------------------------------------------ stop and drop
@@ -341,6 +364,7 @@ public final class FeedCore {
 
   private void noticeDone() {
     link.close(FeedPhase.IDLE);
+    caller.succeeded();
     health.dataFlows();
     if (goal == told) {
       goal = Goal.REST;
@@ -357,11 +381,7 @@ public final class FeedCore {
     health.tick(nowMs);
     switch (link.phase()) {
       case IDLE, PAUSED, QUARANTINING -> {}
-      case WAITING, QUIET -> {
-        if (retryDue()) {
-          link.connect(nowMs);
-        }
-      }
+      case WAITING, QUIET -> connectIfDue();
       case CONNECTING, OPENING, HELLO, FEEDING, NOTICE -> {
         if (link.onTime(owed(), dropped(), nowMs) && feeding()) {
           keepFeeding();
@@ -382,18 +402,23 @@ public final class FeedCore {
 
   private void keepFeeding() {
     properties.tick(nowMs);
+    ranges.tick(nowMs);
+    // After a priority row, the pings of an idle connection cost about as much as a handshake.
+    boolean needless =
+        paused() || (allowance == Allowance.PRIORITY_ONLY && ranges.position() == sessionStart);
     if (ranges.nothingLeft()
         && !properties.pending()
         && !properties.reading()
-        && (paused || watchdog.unmovedMs(nowMs) >= options.idleMsMax())) {
+        && (needless || watchdog.unmovedMs(nowMs) >= options.idleMsMax())) {
       // A receiver of a thousand feeds need not keep connections of those with nothing to send.
       link.closeWhileIdle(nowMs);
+      unexamined = allowance == Allowance.PRIORITY_ONLY;
       return;
     }
     if (watchdog.heartbeatDue(nowMs)) {
       effects.add(new FeedEffect.Send(new Frame.Ping(nowMs)));
       // If an Advanced event was lost, rows wait for one heartbeat at most.
-      ranges.lookAgain();
+      ranges.lookAgain(nowMs);
     }
     receivers.lookForBetter(nowMs);
   }
@@ -412,21 +437,25 @@ public final class FeedCore {
   // ------------------------------------------------------------------ ranges
 
   private void feed(FeedEvent event) {
-    if (event instanceof FeedEvent.Advanced && quiet()) {
+    if (event instanceof FeedEvent.Advanced && quiet() && allowance == Allowance.PRIORITY_ONLY) {
+      unexamined = true;
+    } else if (event instanceof FeedEvent.Advanced && quiet()) {
       link.connect(nowMs);
     } else if (event instanceof FeedEvent.Advanced) {
-      ranges.advanced();
+      ranges.advanced(nowMs);
     } else if (event instanceof FeedEvent.OpenedRows opened) {
       announcing();
       ranges.openedRows(opened, nowMs);
+    } else if (event instanceof FeedEvent.Owes owes) {
+      ranges.owes(owes, nowMs);
     } else if (event instanceof FeedEvent.Lingered lingered) {
-      ranges.lingered(lingered.token());
+      ranges.lingered(lingered.token(), nowMs);
     } else if (event instanceof FeedEvent.Opened opened) {
       announcing();
-      ranges.opened(opened);
+      ranges.opened(opened, nowMs);
     } else if (event instanceof FeedEvent.OpenedEmpty empty) {
       announcing();
-      ranges.openedEmpty(empty);
+      ranges.openedEmpty(empty, nowMs);
     } else if (event instanceof FeedEvent.NoRange none) {
       if (ranges.noRange(none, nowMs)) {
         dataFlows();
@@ -447,7 +476,7 @@ public final class FeedCore {
       ranges.delivered(delivered, nowMs);
       link.delivered(nowMs);
     } else if (event instanceof FeedEvent.Capacity capacity) {
-      ranges.capacity(capacity.bytes());
+      ranges.capacity(capacity.bytes(), nowMs);
     } else if (event instanceof FeedEvent.Streamed streamed) {
       ranges.streamed(streamed.token(), nowMs);
       watchdog.moved(nowMs);
@@ -463,6 +492,24 @@ public final class FeedCore {
   }
 
   // ------------------------------------------------------------------ what can be seen
+
+  /**
+   * Returns the feed's place in the scheduler, to which the host reports the bytes of each
+   * connection.
+   */
+  public ConnectTurns.Caller caller() {
+    return caller;
+  }
+
+  /** Ends the feed, so that it holds back no other. The host closes the connection. */
+  public void close() {
+    link.close(FeedPhase.IDLE);
+  }
+
+  /** Returns whether rows are sent and not yet applied. */
+  public boolean hasRowsInFlight() {
+    return ranges.hasRowsInFlight();
+  }
 
   /** Failures in a row, beyond the first, before WARN becomes ERROR. */
   public void retriesMax(int max) {
@@ -515,7 +562,6 @@ public final class FeedCore {
         ranges.announcedTo(),
         ranges.appliedAtMs(),
         caughtUp(),
-        caughtUp() ? nowMs : ranges.caughtUpAtMs(),
         ranges.bytesPerSecond(nowMs),
         ranges.receivedBytes(),
         goal == Goal.RUN && health.databaseRefused(),

@@ -4,6 +4,7 @@ import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.SeriesConflict;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.sync.sender.core.link.SendTurns;
 import java.util.List;
 import java.util.UUID;
 
@@ -44,7 +45,13 @@ public sealed interface FeedEffect {
    * @param rowPoints the size at which a changeset of rows ends
    * @param fileEnd the index up to which rows must go as a file; 0 for none
    */
-  record OpenNext(long token, long index, int rowPoints, long fileEnd) implements FeedEffect {}
+  record OpenNext(long token, long index, int rowPoints, long fileEnd, SendTurns.Turn turn)
+      implements FeedEffect {}
+
+  /**
+   * Check whether a series with a priority follows the position; answered by PrioritiesFound if so.
+   */
+  record LookForPriorities(long position) implements FeedEffect {}
 
   /** Send the file's content from {@code offset} on; answered by Streamed. */
   record Stream(long token, long offset) implements FeedEffect {}

@@ -3,8 +3,10 @@ package io.sluice.sync.sender.core;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.sync.sender.core.link.Allowance;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.UUID;
 
 /** What happens to a feed. */
@@ -74,8 +76,6 @@ public sealed interface FeedEvent {
    * @param frames its announcement and content
    * @param bytes the length of the frames
    * @param lingerMs how long to wait before the next range is opened; 0 if that is ready already
-   * @param newest whether no newer row was waiting
-   * @param delayMs how long the rows have waited for the rate limit
    */
   record OpenedRows(
       long token,
@@ -84,27 +84,18 @@ public sealed interface FeedEvent {
       Route via,
       List<Frame.FromSender> frames,
       long bytes,
-      long lingerMs,
-      boolean newest,
-      long delayMs)
-      implements FeedEvent {
-    /** Creates a range after which the feed lingers exactly if it has the newest rows. */
-    public OpenedRows(
-        long token,
-        long end,
-        long cutBy,
-        Route via,
-        List<Frame.FromSender> frames,
-        long bytes,
-        long lingerMs) {
-      this(token, end, cutBy, via, frames, bytes, lingerMs, lingerMs > 0, 0);
-    }
+      long lingerMs)
+      implements FeedEvent {}
 
-    /** Returns the same rows after they have waited for the rate limit. */
-    public OpenedRows delayedBy(long ms) {
-      return new OpenedRows(token, end, cutBy, via, frames, bytes, lingerMs, newest, ms);
-    }
-  }
+  /**
+   * Precedes the answer to an {@link FeedEffect.OpenNext}.
+   *
+   * @param urgency of the next slice; empty if the region has no gap to fill
+   */
+  record Owes(long token, OptionalInt urgency) implements FeedEvent {}
+
+  /** Answer to {@link FeedEffect.LookForPriorities}. */
+  record PrioritiesFound() implements FeedEvent {}
 
   /** Answer to {@link FeedEffect.Linger}. */
   record Lingered(long token) implements FeedEvent {}
@@ -160,12 +151,11 @@ public sealed interface FeedEvent {
   /**
    * The sink's budget or schedule allows something else than before.
    *
-   * @param paused whether no data may be sent
    * @param newSession whether the data that may be sent has changed, so that an open session must
    *     end
    * @param notice the warning that says what is held back
    */
-  record Restricted(boolean paused, boolean newSession, Health notice) implements FeedEvent {}
+  record Restricted(Allowance allowance, boolean newSession, Health notice) implements FeedEvent {}
 
   /** Time passes. */
   record Tick() implements FeedEvent {}

@@ -4,6 +4,8 @@ import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
 import io.sluice.sync.sender.config.SyncSenderOptions;
+import io.sluice.sync.sender.core.link.Allowance;
+import io.sluice.sync.sender.core.link.ConnectTurns;
 import java.util.List;
 
 /**
@@ -27,6 +29,7 @@ final class FeedLink {
   private static final long INTERMITTENT_RETRY_MS = 500;
 
   private final SyncSenderOptions options;
+  private final ConnectTurns.Caller caller;
   private final Receivers receivers;
   private final RangeFlow ranges;
   private final FeedHealth health;
@@ -40,6 +43,10 @@ final class FeedLink {
 
   private boolean onlyNotifies;
   private boolean liveFirst;
+  private Allowance allowance = Allowance.EVERYTHING;
+
+  /** Whether TCP has connected in the present attempt. */
+  private boolean reached;
 
   /** Null unless the connection is silent and is kept nevertheless. */
   private Outage outage;
@@ -51,12 +58,14 @@ final class FeedLink {
 
   FeedLink(
       SyncSenderOptions options,
+      ConnectTurns.Caller caller,
       Receivers receivers,
       RangeFlow ranges,
       FeedHealth health,
       Watchdog watchdog,
       List<FeedEffect> effects) {
     this.options = options;
+    this.caller = caller;
     this.receivers = receivers;
     this.ranges = ranges;
     this.health = health;
@@ -74,8 +83,13 @@ final class FeedLink {
     liveFirst = wanted;
   }
 
+  void allow(Allowance allowed) {
+    allowance = allowed;
+  }
+
+  /** A feed gives up connections early only while new ones are easy to get. */
   private boolean eager() {
-    return liveFirst && !onlyNotifies;
+    return liveFirst && !onlyNotifies && !caller.keepsFailing();
   }
 
   FeedPhase phase() {
@@ -93,6 +107,8 @@ final class FeedLink {
   void enter(FeedPhase next, long nowMs) {
     if (next == FeedPhase.HELLO || next == FeedPhase.NOTICE) {
       watchdog.connected();
+    } else if (next == FeedPhase.FEEDING) {
+      caller.handshakeEnded();
     }
     outage = null;
     phase = next;
@@ -111,6 +127,8 @@ final class FeedLink {
   }
 
   private void connectTo(HostPort address, long nowMs) {
+    caller.connecting();
+    reached = false;
     enter(FeedPhase.CONNECTING, nowMs);
     effects.add(new FeedEffect.Connect(address));
   }
@@ -118,6 +136,7 @@ final class FeedLink {
   /** Ends the connection, and with it the session and its open files. */
   void close(FeedPhase next) {
     effects.add(new FeedEffect.Disconnect());
+    caller.handshakeEnded();
     ranges.end();
     receivers.disconnected();
     outage = null;
@@ -136,12 +155,15 @@ final class FeedLink {
     retryAtMs = nowMs + options.retryDelayMsFirst();
   }
 
-  boolean retryDue(long nowMs) {
-    return nowMs >= retryAtMs;
+  void connectIfDue(long nowMs) {
+    if (nowMs >= retryAtMs && caller.takeTurn(nowMs)) {
+      connect(nowMs);
+    }
   }
 
   /** Bytes have come from the receiver. */
   void heard(long nowMs) {
+    reached = true;
     watchdog.heard(nowMs);
     if (outage != null) {
       outage = null;
@@ -155,6 +177,9 @@ final class FeedLink {
   void delivered(long nowMs) {
     watchdog.moved(nowMs);
     health.bytesArrive();
+    if (health.failuresInRow() == 0) {
+      caller.succeeded();
+    }
     intermittentUntilMs = nowMs + INTERMITTENT_MS;
     countsFromMs = nowMs;
   }
@@ -222,7 +247,7 @@ final class FeedLink {
     Trouble overdue =
         switch (phase) {
           case CONNECTING ->
-              eager()
+              eager() && !reached
                   ? watchdog.eagerConnectOverdue(receivers, nowMs)
                   : watchdog.connectOverdue(receivers, nowMs);
           case OPENING -> watchdog.connectOverdue(receivers, nowMs);
@@ -279,6 +304,7 @@ final class FeedLink {
    * @param dropped whether the pipe was dropped, so that the receiver only has to be told
    */
   void fail(Trouble what, boolean dropped, long nowMs) {
+    caller.failed(allowance, nowMs);
     boolean intermittent =
         what.cause() == Trouble.Cause.UNREACHABLE
             && (eager()

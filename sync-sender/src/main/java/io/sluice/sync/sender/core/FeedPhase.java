@@ -29,6 +29,7 @@ import io.sluice.common.sync.frame.Frame;
  * QUIET         Advanced, Tick at its      CONNECTING
  *               time, Run, Stop, Drop
  *               Advanced while paused      PAUSED
+ *               PrioritiesFound            CONNECTING
  * PAUSED        Restricted, Run, Stop,     CONNECTING
  *               Drop
  * QUARANTINING  SeriesQuarantined          CONNECTING, or WAITING when all were quarantined already
@@ -80,6 +81,7 @@ enum FeedPhase {
         || event instanceof FeedEvent.OpenedEmpty
         || event instanceof FeedEvent.OpenedRows
         || event instanceof FeedEvent.Lingered
+        || event instanceof FeedEvent.Owes
         || event instanceof FeedEvent.NoRange
         || event instanceof FeedEvent.OpenFailed
         || event instanceof FeedEvent.PropertiesRead

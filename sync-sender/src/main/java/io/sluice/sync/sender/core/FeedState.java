@@ -14,7 +14,6 @@ import java.util.Map;
  * @param begunTo end of the last range that was offered to the receiver; at or above the position
  * @param appliedAtMs when the receiver last said so
  * @param caughtUp everything that was in the region when it was last asked is applied
- * @param caughtUpAtMs all data written before this time is applied; 0 if unknown
  * @param bytesPerSecond over the last minute, or since the first byte
  * @param receivedBytes what the receiver has of the files above the position
  * @param databaseRefused nothing flows because the receiver cannot make the database
@@ -31,7 +30,6 @@ public record FeedState(
     long begunTo,
     long appliedAtMs,
     boolean caughtUp,
-    long caughtUpAtMs,
     long bytesPerSecond,
     long receivedBytes,
     boolean databaseRefused,

@@ -2,6 +2,7 @@ package io.sluice.sync.sender.core;
 
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.sync.sender.core.link.SendTurns;
 import java.util.List;
 
 /**
@@ -12,11 +13,18 @@ final class RangeFlow {
   /** Each announced file stays open at both ends. */
   private static final int ANNOUNCED_MAX = 128;
 
+  /** A longer linger would make a waiting slice miss its turn. */
+  private static final long WAITING_LINGER_MS_MAX = 200;
+
   private final int changesetsMax;
   private final List<FeedEffect> effects;
   private final Window window = new Window();
   private final RateMeter rate = new RateMeter();
+  private final SendTurns turns;
   private RowWindow rows = new RowWindow();
+
+  /** Null between two sessions. */
+  private SendTurns.Session share;
 
   /** Token of the range after which the feed lingers, 0 for none. */
   private long lingering;
@@ -26,10 +34,6 @@ final class RangeFlow {
    * sooner, and would use up a brief connection before the files make any progress.
    */
   private FeedEvent.OpenedRows waiting;
-
-  private long waitingSinceMs;
-
-  private boolean flowing;
 
   /** Begins no further ranges, since the feed is about to move to another address. */
   private boolean draining;
@@ -52,7 +56,10 @@ final class RangeFlow {
    */
   private long interruptedTo;
 
-  /** The end of such a step that was interrupted too. One write cannot be divided any further. */
+  /**
+   * The end of such a step that was interrupted too, or of an interrupted file. It continues as a
+   * file.
+   */
   private long fileEnd;
 
   private long tokens;
@@ -69,22 +76,18 @@ final class RangeFlow {
   private boolean exhausted;
 
   private boolean caughtUp;
-  private long caughtUpAtMs;
 
-  /** The region's last data index at {@link #unsealedAtMs}. Kept until it is applied. */
-  private long unsealedIndex;
-
-  private long unsealedAtMs;
   private long appliedAtMs;
 
-  RangeFlow(int changesetsMax, List<FeedEffect> effects) {
+  RangeFlow(int changesetsMax, SendTurns turns, List<FeedEffect> effects) {
+    this.turns = turns;
     this.changesetsMax = changesetsMax;
     this.effects = effects;
   }
 
   /** A session begins: ranges that end above {@code start} are to be shipped. */
-  void begin(long start) {
-    flowing = true;
+  void begin(long start, long nowMs) {
+    share = turns.open(nowMs);
     capacityBytes = 0;
     toldCutBy = 0;
     toldVia = Route.HERE;
@@ -93,13 +96,19 @@ final class RangeFlow {
     announcedTo = start;
     exhausted = false;
     caughtUp = false;
-    openNext();
+    openNext(nowMs);
   }
 
   /** The session has ended, and with it all its ranges. */
   void end() {
     stagedBytes = receivedBytes();
-    flowing = false;
+    if (flowing()) {
+      share.close();
+    }
+    share = null;
+    if (window.receivedBytes() > 0) {
+      fileEnd = Math.max(fileEnd, window.oldestEnd());
+    }
     window.clear();
     long largeEnd = rows.firstLargeEnd();
     if (largeEnd <= interruptedTo) {
@@ -118,9 +127,9 @@ final class RangeFlow {
     draining = true;
   }
 
-  /** Whether the connection can be closed without sending any bytes of a file again. */
+  /** Whether the connection can be closed without sending any bytes again. */
   boolean drained() {
-    return !window.travelling();
+    return !window.travelling() && rows.isEmpty();
   }
 
   boolean isEmpty() {
@@ -128,20 +137,21 @@ final class RangeFlow {
   }
 
   /** The region may have grown: asks for the next range. */
-  void lookAgain() {
+  void lookAgain(long nowMs) {
     exhausted = false;
-    if (flowing) {
-      openNext();
+    if (flowing()) {
+      openNext(nowMs);
     }
   }
 
-  void opened(FeedEvent.Opened opened) {
+  void opened(FeedEvent.Opened opened, long nowMs) {
     if (!takes(opened.token())) {
       // It was opened for an earlier connection.
       effects.add(new FeedEffect.Release(opened.token()));
       return;
     }
     window.add(opened.token(), opened.end(), opened.lengthBytes());
+    countFiles(nowMs);
     announcedTo = opened.end();
     exhausted = false;
     tellCut(opened.cutBy());
@@ -155,13 +165,13 @@ final class RangeFlow {
                 opened.lengthBytes(),
                 opened.crc32c(),
                 opened.content())));
-    openNext();
+    openNext(nowMs);
   }
 
   void openedRows(FeedEvent.OpenedRows opened, long nowMs) {
     if (opened.token() == opening) {
       waiting = opened;
-      waitingSinceMs = nowMs - opened.delayMs();
+
       sendWaitingRows(nowMs);
     }
   }
@@ -173,9 +183,8 @@ final class RangeFlow {
     }
     waiting = null;
     boolean last = opened.lingerMs() > 0;
-    rows.add(
-        new RowWindow.Sent(
-            opened.end(), opened.bytes(), nowMs, opened.newest() ? waitingSinceMs : 0));
+    rows.add(new RowWindow.Sent(opened.end(), opened.bytes()));
+    share.sent(opened.end(), opened.bytes(), nowMs);
     if (announcedTo < interruptedTo) {
       // The last step also takes rows that were written after the interruption.
       interruptedTo = Math.max(interruptedTo, opened.end());
@@ -190,32 +199,33 @@ final class RangeFlow {
     opened.frames().forEach(frame -> effects.add(new FeedEffect.Send(frame)));
     if (last) {
       lingering = opened.token();
-      effects.add(new FeedEffect.Linger(lingering, opened.lingerMs()));
+      long lingerMsMax = share.waits() ? WAITING_LINGER_MS_MAX : Long.MAX_VALUE;
+      effects.add(new FeedEffect.Linger(lingering, Math.min(lingerMsMax, opened.lingerMs())));
     }
-    openNext();
+    openNext(nowMs);
   }
 
-  void lingered(long token) {
+  void lingered(long token, long nowMs) {
     if (token == lingering) {
       lingering = 0;
-      openNext();
+      openNext(nowMs);
     }
   }
 
   /** The region has grown. */
-  void advanced() {
-    caughtUp &= lingering == 0 && rows.hasRoom();
-    lookAgain();
+  void advanced(long nowMs) {
+    caughtUp &= flowing() && lingering == 0 && hasRoom();
+    lookAgain(nowMs);
   }
 
-  void openedEmpty(FeedEvent.OpenedEmpty empty) {
+  void openedEmpty(FeedEvent.OpenedEmpty empty, long nowMs) {
     if (takes(empty.token())) {
       window.add(empty.token(), empty.end(), 0);
       announcedTo = empty.end();
       exhausted = false;
       tellCut(empty.cutBy());
       effects.add(new FeedEffect.Send(new Frame.Passed(empty.start(), empty.end(), empty.epoch())));
-      openNext();
+      openNext(nowMs);
     }
   }
 
@@ -242,30 +252,23 @@ final class RangeFlow {
     }
     if (!exhausted) {
       // The region grew while it was asked.
-      openNext();
+      openNext(nowMs);
       return false;
     }
     caughtUp = none.lastDataIndex() <= announcedTo;
     if (!caughtUp) {
       effects.add(new FeedEffect.SealSoon());
-      if (unsealedIndex <= position) {
-        unsealedIndex = none.lastDataIndex();
-        unsealedAtMs = nowMs;
-      }
     }
-    if (!caughtUp()) {
-      return false;
-    }
-    caughtUpAtMs = nowMs;
-    return true;
+    return caughtUp();
   }
 
   /** Whether the token is that of the range being opened; if so, none is any more. */
   boolean takes(long token) {
-    if (opening != token || !flowing) {
+    if (opening != token || !flowing()) {
       return false;
     }
     opening = 0;
+    share.endTurn();
     return true;
   }
 
@@ -281,6 +284,23 @@ final class RangeFlow {
   void delivered(FeedEvent.Delivered delivered, long nowMs) {
     rate.add(nowMs, delivered.bytes());
     window.delivered(delivered.end(), delivered.bytes());
+    countFiles(nowMs);
+  }
+
+  private void countFiles(long nowMs) {
+    share.filesLeft(window.lengthBytes() - window.receivedBytes(), nowMs);
+  }
+
+  void owes(FeedEvent.Owes owes, long nowMs) {
+    if (owes.token() == opening && share.owes(owes.urgency(), nowMs)) {
+      exhausted = false;
+    }
+  }
+
+  /** Continues if other feeds have made room on the link. */
+  void tick(long nowMs) {
+    exhausted &= !(share.waits() && share.hasTurn(nowMs));
+    openNext(nowMs);
   }
 
   /** Starts the measurement of the rate with the first byte sent, not the first that arrives. */
@@ -288,18 +308,18 @@ final class RangeFlow {
     rate.add(nowMs, 0);
   }
 
-  void capacity(long bytes) {
+  void capacity(long bytes, long nowMs) {
     capacityBytes = bytes;
-    openNext();
+    openNext(nowMs);
   }
 
   /** Returns how much the receiver has of the files above the position. */
   long receivedBytes() {
-    return flowing ? window.receivedBytes() : stagedBytes;
+    return flowing() ? window.receivedBytes() : stagedBytes;
   }
 
   void streamed(long token, long nowMs) {
-    if (flowing) {
+    if (flowing()) {
       window.streamed(token);
       sendNext(nowMs);
     }
@@ -316,34 +336,39 @@ final class RangeFlow {
     for (long token : window.applied(end)) {
       effects.add(new FeedEffect.Release(token));
     }
-    for (RowWindow.Sent sent : rows.applied(end, nowMs)) {
-      rate.add(nowMs, sent.bytes());
-      caughtUpAtMs = Math.max(caughtUpAtMs, sent.completeAtMs());
+    long rowBytes = rows.applied(end);
+    if (rowBytes > 0) {
+      rate.add(nowMs, rowBytes);
     }
-    if (position < unsealedIndex && unsealedIndex <= end) {
-      caughtUpAtMs = Math.max(caughtUpAtMs, unsealedAtMs);
-    }
+    share.applied(end, nowMs);
+    countFiles(nowMs);
     position = end;
     appliedAtMs = nowMs;
     sendWaitingRows(nowMs);
-    openNext();
+    tick(nowMs);
     return true;
   }
 
-  private void openNext() {
-    if (opening == 0 && !exhausted && !draining && lingering == 0 && hasRoom() && rows.hasRoom()) {
+  private void openNext(long nowMs) {
+    if (opening == 0 && !exhausted && !draining && lingering == 0 && hasRoom()) {
       // Assumed until the answer comes; lookAgain takes it back when the region grows meanwhile.
       exhausted = true;
       opening = ++tokens;
       boolean repeats = announcedTo < interruptedTo;
-      int points = repeats ? RowWindow.REPEATED_CHANGESET_POINTS : rows.changesetPoints();
-      effects.add(new FeedEffect.OpenNext(opening, announcedTo, points, fileEnd));
+      SendTurns.Turn turn = share.takeTurn(nowMs);
+      int points =
+          repeats
+              ? RowWindow.REPEATED_CHANGESET_POINTS
+              : RowWindow.changesetPoints(turn.windowBytes());
+      effects.add(new FeedEffect.OpenNext(opening, announcedTo, points, fileEnd, turn));
     }
   }
 
   private boolean hasRoom() {
-    return window.size() < changesetsMax
-        || (window.size() < ANNOUNCED_MAX && window.lengthBytes() < capacityBytes);
+    boolean forFiles =
+        window.size() < changesetsMax
+            || (window.size() < ANNOUNCED_MAX && window.lengthBytes() < capacityBytes);
+    return forFiles && rows.hasRoom() && share.hasRoom();
   }
 
   private void sendNext(long nowMs) {
@@ -368,11 +393,6 @@ final class RangeFlow {
     return appliedAtMs;
   }
 
-  /** A time before which all data of the region is known to be applied; 0 for none. */
-  long caughtUpAtMs() {
-    return caughtUpAtMs;
-  }
-
   /** End of the oldest range that is not applied yet. */
   long oldestEnd() {
     return window.isEmpty() ? rows.oldestEnd() : Math.min(window.oldestEnd(), rows.oldestEnd());
@@ -380,11 +400,19 @@ final class RangeFlow {
 
   /** Everything that was in the region when it was last asked is applied. */
   boolean caughtUp() {
-    return flowing && caughtUp && isEmpty();
+    return flowing() && caughtUp && isEmpty();
   }
 
   /** Whether it is caught up and the region is not being asked for more. */
   boolean nothingLeft() {
-    return caughtUp() && opening == 0;
+    return caughtUp() && opening == 0 && !share.waits();
+  }
+
+  private boolean flowing() {
+    return share != null;
+  }
+
+  boolean hasRowsInFlight() {
+    return !rows.isEmpty();
   }
 }

@@ -2,20 +2,14 @@ package io.sluice.sync.sender.core;
 
 import io.sluice.common.sync.frame.RowContent;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
- * The changesets of rows that are sent and not yet applied. Their total size is limited to what the
- * link delivers without a long queue. While the window is full, rows accumulate at the sender and
- * travel in larger changesets, which take fewer bytes per point. Pure; owned by one feed.
+ * The changesets of rows that are sent and not yet applied. Their number and size are limited to
+ * what a receiver accepts. Pure; owned by one feed.
  */
 final class RowWindow {
   /** Enough for 40 changesets per second on a link with a round trip of 6 seconds. */
   private static final int CHANGESETS_MAX = 256;
-
-  private static final long FIRST_LIMIT_BYTES = 16 << 10;
-  private static final long LIMIT_BYTES_MIN = 2 << 10;
 
   /** The size of a changeset on a slow link, about ten seconds at 9.6 kbit/s. */
   static final int CHANGESET_POINTS_MIN = 8192;
@@ -29,50 +23,33 @@ final class RowWindow {
   /** A full window holds about this many changesets, at one byte per point. */
   private static final int CHANGESETS_PER_WINDOW = 8;
 
-  /** The limit grows while acknowledgements are at most this much slower than the fastest. */
-  private static final long QUEUE_MS = 1_000;
-
   private final ArrayDeque<Sent> unapplied = new ArrayDeque<>();
   private long bytes;
-  private long limitBytes = FIRST_LIMIT_BYTES;
-  private long fastestMs = Long.MAX_VALUE;
 
-  /**
-   * One changeset.
-   *
-   * @param completeAtMs when the region had no later rows; 0 if it had some
-   */
-  record Sent(long end, long bytes, long atMs, long completeAtMs) {}
+  /** One changeset. */
+  record Sent(long end, long bytes) {}
 
   void add(Sent sent) {
     unapplied.add(sent);
     bytes += sent.bytes();
   }
 
-  /** Removes and returns the changesets that end at or before the index. */
-  List<Sent> applied(long end, long nowMs) {
-    List<Sent> applied = new ArrayList<>(1);
+  /** Removes the changesets that end at or before the index, and returns their size. */
+  long applied(long end) {
+    long before = bytes;
     while (!unapplied.isEmpty() && unapplied.peek().end() <= end) {
-      Sent sent = unapplied.remove();
-      applied.add(sent);
-      bytes -= sent.bytes();
-      long delayMs = nowMs - sent.atMs();
-      fastestMs = Math.min(fastestMs, delayMs);
-      limitBytes =
-          delayMs - fastestMs < QUEUE_MS
-              ? Math.min(RowContent.WINDOW_BYTES, limitBytes + sent.bytes())
-              : Math.max(
-                  LIMIT_BYTES_MIN, Math.min(limitBytes, bytes + sent.bytes()) - sent.bytes() / 2);
+      bytes -= unapplied.remove().bytes();
     }
-    return applied;
+    return before - bytes;
   }
 
   boolean hasRoom() {
-    return unapplied.size() < CHANGESETS_MAX && bytes < limitBytes;
+    return unapplied.size() < CHANGESETS_MAX && bytes < RowContent.WINDOW_BYTES;
   }
 
   /** Returns the size for the next changeset. Large ones cost a fast link fewer thread changes. */
-  int changesetPoints() {
+  static int changesetPoints(long windowBytes) {
+    long limitBytes = Math.min(RowContent.WINDOW_BYTES, 2 * windowBytes);
     return (int) Math.max(CHANGESET_POINTS_MIN, limitBytes / CHANGESETS_PER_WINDOW);
   }
 

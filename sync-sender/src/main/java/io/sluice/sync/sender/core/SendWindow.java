@@ -144,4 +144,12 @@ public final class SendWindow {
   public boolean needsKeepAlive(long nowMs) {
     return marks.isEmpty() || nowMs - marks.getLast().sentAtMs() >= KEEP_ALIVE_MS;
   }
+
+  /** Estimates how many of the unacknowledged bytes still wait in queues before the link. */
+  public long queuedBytes(long nowMs) {
+    long delayMs = marks.isEmpty() ? 0 : Math.max(lastRoundTripMs, nowMs - marks.peek().sentAtMs());
+    return delayMs <= baseMs
+        ? 0
+        : (inFlightBytes - marks.peek().wireBytes() / 2) * (delayMs - baseMs) / delayMs;
+  }
 }

@@ -1,6 +1,7 @@
 package io.sluice.sync.sender.core;
 
 import io.sluice.sync.sender.config.SyncSenderOptions;
+import io.sluice.sync.sender.core.link.RoundTrip;
 
 /**
  * Measures silence and lack of progress on a feed's connection, and says when they last too long.
@@ -85,7 +86,8 @@ final class Watchdog {
       eagerTimeouts = overdue == null ? eagerTimeouts : 0;
       return overdue;
     }
-    if (unmovedMs(nowMs) < (eagerTimeouts % 4 == 0 ? 2 * EAGER_CONNECT_MS : EAGER_CONNECT_MS)) {
+    long attemptMs = Math.max(EAGER_CONNECT_MS, roundTrip.firstExchangeMs() * 5 / 4);
+    if (unmovedMs(nowMs) < (eagerTimeouts % 4 == 0 ? 2 * attemptMs : attemptMs)) {
       return null;
     }
     eagerTimeouts++;
@@ -95,7 +97,7 @@ final class Watchdog {
   /** A connection was opened in time. */
   void connected() {
     connectTimeouts = 0;
-    eagerTimeouts = eagerTimeouts == EAGER_ATTEMPTS_MAX ? eagerTimeouts : 0;
+    eagerTimeouts = 0;
   }
 
   boolean heartbeatDue(long nowMs) {

@@ -1,13 +1,13 @@
 package io.sluice.sync.sender.iotdb;
 
 import io.sluice.common.time.MonotonicClock;
-import io.sluice.sync.sender.budget.Restriction;
 import io.sluice.sync.sender.config.PipeSpec;
 import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.core.FeedHealth;
 import io.sluice.sync.sender.core.Health;
 import io.sluice.sync.sender.core.RateMeter;
 import io.sluice.sync.sender.core.Trouble;
+import io.sluice.sync.sender.core.link.Allowance;
 import io.sluice.sync.sender.net.Feed;
 import io.sluice.sync.sender.port.Backlog;
 import io.sluice.sync.sender.port.SourceRegion;
@@ -134,7 +134,7 @@ public final class IotdbFeed implements Feed {
   }
 
   private boolean paused() {
-    return link.restriction().mode() == Restriction.Mode.PAUSED;
+    return link.restriction().mode() == Allowance.NOTHING;
   }
 
   private boolean caughtUp() {

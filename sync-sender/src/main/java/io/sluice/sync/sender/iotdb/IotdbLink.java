@@ -8,6 +8,7 @@ import io.sluice.sync.sender.budget.Restriction;
 import io.sluice.sync.sender.config.SinkTerms;
 import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.core.Trouble;
+import io.sluice.sync.sender.core.link.ConnectTurns;
 import io.sluice.sync.sender.net.CallConnection;
 import io.sluice.sync.sender.net.CurrentTerms;
 import java.io.IOException;
@@ -41,6 +42,7 @@ public final class IotdbLink {
   private final BooleanSupplier wasSluice;
   private final EventLoop loop;
   private final MonotonicClock clock;
+  private final ConnectTurns.Caller caller;
   private final Lane lane = Lane.serial("sync-iotdb");
   private final AtomicBoolean probing = new AtomicBoolean();
 
@@ -86,6 +88,7 @@ public final class IotdbLink {
     this.wasSluice = wasSluice;
     this.loop = loop;
     this.clock = clock;
+    this.caller = terms.scheduler().connects().caller(options.retryDelayMsFirst());
   }
 
   /**
@@ -151,22 +154,28 @@ public final class IotdbLink {
     if (isLoggedIn()) {
       return session;
     }
-    if (clock.nowMs() < retryAtMs) {
+    if (clock.nowMs() < retryAtMs || !caller.takeTurn(clock.nowMs())) {
       throw failure;
     }
+    caller.connecting();
     CallConnection fresh = connect();
     try {
       session = logIn(new IotdbClient(fresh));
+      caller.succeeded();
       return session;
     } catch (IOException e) {
       fresh.close();
       failure = e;
+      caller.exchanged(fresh.sentBytes(), fresh.receivedBytes());
+      caller.failed(restriction().mode(), clock.nowMs());
       retryAtMs =
           clock.nowMs()
               + (e instanceof RejectedException
                   ? REJECTED_RETRY_MS
                   : options.retryDelayMsMax() / 2);
       throw e;
+    } finally {
+      caller.handshakeEnded();
     }
   }
 
@@ -202,6 +211,7 @@ public final class IotdbLink {
    */
   synchronized void join(Runnable tick) {
     retryAtMs = Long.MIN_VALUE;
+    caller.connecting();
     ticks.add(tick);
     if (ticker == null) {
       long periodMs = options.heartbeatMs();

@@ -37,6 +37,7 @@ public final class CallConnection implements AutoCloseable {
   private final CurrentTerms terms;
   private final MonotonicClock clock;
   private final LongAdder sentBytes = new LongAdder();
+  private final LongAdder receivedBytes = new LongAdder();
   private final CompletableFuture<Void> connected = new CompletableFuture<>();
 
   /** Completes with the reason why the connection has ended. */
@@ -51,9 +52,13 @@ public final class CallConnection implements AutoCloseable {
     this.address = address;
     this.terms = terms;
     this.clock = clock;
-    var wire = new WireMonitor(clock, roundTripMs -> {}, () -> {});
-    wire.countSentBytes(sentBytes::add);
-    this.channel = SinkChannel.open(loop, address, terms, wire, this::addHandlers, this::end);
+    var traffic = new TrafficCounter(terms::count, () -> 0);
+    traffic.listen(
+        (sent, received) -> {
+          sentBytes.add(sent);
+          receivedBytes.add(received);
+        });
+    this.channel = SinkChannel.open(loop, address, terms, traffic, this::addHandlers, this::end);
   }
 
   private void addHandlers(Channel made) {
@@ -123,6 +128,11 @@ public final class CallConnection implements AutoCloseable {
   /** Returns the number of bytes written so far, after encryption. */
   public long sentBytes() {
     return sentBytes.sum();
+  }
+
+  /** Returns the number of bytes read so far, before decryption. */
+  public long receivedBytes() {
+    return receivedBytes.sum();
   }
 
   private void end(String reason) {

@@ -1,5 +1,8 @@
 package io.sluice.sync.sender.net;
 
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.sync.sender.budget.BudgetState;
@@ -9,7 +12,10 @@ import io.sluice.sync.sender.budget.SinkMeter;
 import io.sluice.sync.sender.config.SinkCredentials;
 import io.sluice.sync.sender.config.SinkTerms;
 import io.sluice.sync.sender.core.RateLimit;
-import io.sluice.sync.sender.core.RoundTrip;
+import io.sluice.sync.sender.core.WriteTimes;
+import io.sluice.sync.sender.core.link.Allowance;
+import io.sluice.sync.sender.core.link.LinkScheduler;
+import io.sluice.sync.sender.core.link.RoundTrip;
 import io.sluice.sync.sender.port.SourceRegion;
 import io.sluice.sync.sender.port.TlsContexts;
 import java.io.IOException;
@@ -26,9 +32,11 @@ import java.util.function.Consumer;
 public final class CurrentTerms {
   private final SinkMeter meter;
   private final LinkGovernor governor;
-  private final RoundTrip roundTrip = new RoundTrip();
+  private final LinkScheduler scheduler;
+  private final Map<UUID, WriteTimes> writeTimes = new ConcurrentHashMap<>();
   private final TlsContexts contexts;
   private final Executor handshakes;
+  private final ChannelFactory<Channel> sockets;
   private final Optional<UUID> receiverCluster;
   private final Map<UUID, HandshakeRecovery> recoveries = new ConcurrentHashMap<>();
   private final AtomicLong acceptedSessions = new AtomicLong();
@@ -44,7 +52,14 @@ public final class CurrentTerms {
    *     file to read. Never behind the files of changesets, or nobody could connect for minutes
    */
   public CurrentTerms(SinkTerms terms, TlsContexts contexts, Executor handshakes) {
-    this(terms, Optional.empty(), new SinkMeter(), contexts, handshakes);
+    this(
+        terms,
+        Optional.empty(),
+        new SinkMeter(),
+        new LinkScheduler(),
+        contexts,
+        handshakes,
+        NioSocketChannel::new);
   }
 
   /** Creates terms whose connections accept only {@code receiverCluster}, if it is present. */
@@ -52,13 +67,17 @@ public final class CurrentTerms {
       SinkTerms terms,
       Optional<UUID> receiverCluster,
       SinkMeter meter,
+      LinkScheduler scheduler,
       TlsContexts contexts,
-      Executor handshakes) {
+      Executor handshakes,
+      ChannelFactory<Channel> sockets) {
+    this.sockets = sockets;
     this.receiverCluster = receiverCluster;
     this.terms = terms;
     this.contexts = contexts;
     this.handshakes = handshakes;
     this.meter = meter;
+    this.scheduler = scheduler;
     this.governor = new LinkGovernor(meter);
   }
 
@@ -135,6 +154,7 @@ public final class CurrentTerms {
   /** Forgets the regions that this node no longer leads. */
   public void retainRegions(Set<UUID> led) {
     recoveries.keySet().retainAll(led);
+    writeTimes.keySet().retainAll(led);
   }
 
   Optional<HandshakeRecovery> recovery(UUID region) {
@@ -174,12 +194,15 @@ public final class CurrentTerms {
    */
   long burstBytes() {
     long rate = limit().bytesPerSecondMax();
-    long left =
-        budget()
-            .filter(state -> !state.usedUp())
-            .map(state -> state.limitBytes() - state.usedBytes())
-            .orElse(Long.MAX_VALUE);
-    return Math.min(rate == 0 ? Long.MAX_VALUE : rate / 2, left / 8);
+    return Math.min(rate == 0 ? Long.MAX_VALUE : rate / 2, budgetLeft() / 8);
+  }
+
+  /** Returns the bytes until the budget is used up, or Long.MAX_VALUE if that is not ahead. */
+  long budgetLeft() {
+    return budget()
+        .filter(state -> !state.usedUp())
+        .map(state -> state.limitBytes() - state.usedBytes())
+        .orElse(Long.MAX_VALUE);
   }
 
   /** Returns the state of the sink's byte budget, if it has one. */
@@ -208,7 +231,7 @@ public final class CurrentTerms {
    */
   public void requireUnrestricted() throws IOException {
     Restriction now = restriction();
-    if (now.mode() != Restriction.Mode.NONE) {
+    if (now.mode() != Allowance.EVERYTHING) {
       throw new IOException(
           now.notice() + ". Wait until then, or change the attribute with ALTER PIPESINK");
     }
@@ -219,11 +242,29 @@ public final class CurrentTerms {
   }
 
   RoundTrip roundTrip() {
-    return roundTrip;
+    return scheduler.roundTrip();
+  }
+
+  public LinkScheduler scheduler() {
+    return scheduler;
+  }
+
+  /** Returns the times of a region's writes. They outlive a feed, which ALTER PIPE replaces. */
+  WriteTimes writeTimes(UUID region) {
+    return writeTimes.computeIfAbsent(region, any -> new WriteTimes());
   }
 
   RateLimit limit() {
     SinkTerms now = terms;
     return governor.limit(now.link(), now.bytesPerSecondMax());
+  }
+
+  ChannelFactory<Channel> sockets() {
+    return sockets;
+  }
+
+  /** Returns the time on the wall clock of the sender. */
+  public long epochMs() {
+    return meter.nowMs();
   }
 }

@@ -12,7 +12,7 @@ import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.core.FeedEvent;
 import io.sluice.sync.sender.core.RateLimit;
-import io.sluice.sync.sender.core.RoundTrip;
+import io.sluice.sync.sender.core.link.RoundTrip;
 import java.io.IOException;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;

@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import javax.net.ssl.SSLException;
 
 /**
@@ -36,6 +35,7 @@ final class FeedConnection {
   private final MonotonicClock clock;
   private final Consumer<FeedEvent> events;
   private final WireMonitor wire;
+  private final TrafficCounter traffic;
   private final SendWindow window = new SendWindow();
   private Runnable whenAcknowledged = () -> {};
   private BooleanSupplier mayStream = () -> true;
@@ -65,6 +65,7 @@ final class FeedConnection {
     this.terms = terms;
     this.clock = clock;
     this.wire = new WireMonitor(clock, this::firstRoundTrip, () -> report(new FeedEvent.Heard()));
+    this.traffic = new TrafficCounter(terms::count, () -> window.queuedBytes(clock.nowMs()));
     this.events = events;
     this.greetingChecks = greetingChecks;
   }
@@ -91,9 +92,10 @@ final class FeedConnection {
         loop,
         address,
         terms,
-        wire,
+        traffic,
         made -> {
           channel = made;
+          made.pipeline().addBefore(made.pipeline().context(traffic).name(), null, wire);
           made.pipeline().addLast(new FrameDecoder(false), new FrameEncoder());
           expectedCluster.ifPresent(
               id -> made.pipeline().addLast(new ReceiverClusterCheck(address, id)));
@@ -111,9 +113,9 @@ final class FeedConnection {
         this::lost);
   }
 
-  /** Reports the length of everything that is written from now on, after encryption. */
-  void countSentBytes(LongConsumer counter) {
-    wire.countSentBytes(counter);
+  /** Reports the length of everything that is written or read from now on, after encryption. */
+  void countBytes(TrafficCounter.Listener listener) {
+    traffic.listen(listener);
   }
 
   Channel channel() {
@@ -161,7 +163,7 @@ final class FeedConnection {
   }
 
   private void firstRoundTrip(long ms) {
-    terms.roundTrip().add(ms, clock.nowMs());
+    terms.roundTrip().addFirstExchange(ms, clock.nowMs());
     window.opened(ms);
   }
 
@@ -188,7 +190,16 @@ final class FeedConnection {
     }
   }
 
+  /** Writes a frame that shares a TLS record and a segment with the next one. */
+  void prefix(Frame.FromSender frame) {
+    channel.write(frame, channel.voidPromise());
+  }
+
   void send(Frame.FromSender frame) {
+    if (frame instanceof Frame.CutBy || frame instanceof Frame.Via) {
+      prefix(frame);
+      return;
+    }
     if (frame instanceof Frame.Ping) {
       keepAlive();
       return;

@@ -3,6 +3,7 @@ package io.sluice.sync.sender.net;
 import io.sluice.common.sync.BacklogOrder;
 import io.sluice.sync.sender.budget.Restriction;
 import io.sluice.sync.sender.core.FeedEvent;
+import io.sluice.sync.sender.core.link.Allowance;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -28,20 +29,23 @@ final class FeedRestriction {
 
   /** Returns whether the feed knows which data may be sent now. */
   boolean isCurrent() {
-    return terms.restriction().mode() == told.mode();
+    return !drains() && terms.restriction().mode() == told.mode();
+  }
+
+  /** Returns whether the session ends as soon as its bytes in flight have arrived. */
+  boolean drains() {
+    return drainsUntilMs.isPresent();
   }
 
   /**
    * Returns the event that the feed has yet to handle.
    *
-   * @param inFlight whether chunks of a file are unacknowledged
+   * @param inFlight whether rows or chunks of a file are unacknowledged
    */
   Optional<FeedEvent> poll(boolean inFlight, long nowMs) {
     Restriction now = terms.restriction();
     BacklogOrder order = terms.now().backlogOrder();
-    boolean newSession =
-        now.mode() != told.mode()
-            || (now.mode() == Restriction.Mode.PRIORITY_ONLY && !order.equals(toldOrder));
+    boolean newSession = drains() || now.mode() != told.mode() || !order.equals(toldOrder);
     if (newSession && inFlight) {
       drainsUntilMs = OptionalLong.of(drainsUntilMs.orElse(nowMs + DRAIN_MS_MAX));
       if (nowMs < drainsUntilMs.getAsLong()) {
@@ -54,7 +58,11 @@ final class FeedRestriction {
     }
     told = now;
     toldOrder = order;
-    return Optional.of(
-        new FeedEvent.Restricted(now.mode() == Restriction.Mode.PAUSED, newSession, now.health()));
+    return Optional.of(new FeedEvent.Restricted(now.mode(), newSession, now.health()));
+  }
+
+  /** Returns what the feed has been told last. */
+  Allowance allowance() {
+    return told.mode();
   }
 }

@@ -14,6 +14,8 @@ import io.sluice.sync.sender.core.Health;
 import io.sluice.sync.sender.core.HeartbeatSchedule;
 import io.sluice.sync.sender.core.SinkRoute;
 import io.sluice.sync.sender.core.Trouble;
+import io.sluice.sync.sender.core.link.Allowance;
+import io.sluice.sync.sender.core.link.ConnectTurns;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -63,9 +65,13 @@ public final class HeartbeatLink {
   private final EventLoop loop;
   private final MonotonicClock clock;
   private final HeartbeatSchedule schedule;
+  private final ConnectTurns.Caller caller;
 
   private int addressIndex;
   private boolean atSink;
+
+  /** Whether the receiver has refused the latest connection. */
+  private boolean refused;
 
   /** Null while there is no connection. */
   private FeedConnection connection;
@@ -113,6 +119,7 @@ public final class HeartbeatLink {
     this.pipe = pipe;
     this.loop = loop;
     this.clock = clock;
+    this.caller = terms.scheduler().connects().caller(TICK_MS);
     this.schedule = new HeartbeatSchedule(clock.nowMs());
   }
 
@@ -144,7 +151,7 @@ public final class HeartbeatLink {
     scheduleTick();
     if (schedule.overdue(nowMs - terms.roundTrip().allowanceMs())) {
       failed("the receiver did not answer in time");
-    } else if (schedule.due(hasNews(), nowMs) || mayBeAcceptedAgain()) {
+    } else if ((schedule.due(hasNews(), nowMs) && hasTurn(nowMs)) || mayBeAcceptedAgain()) {
       schedule.begin(nowMs);
       sessionsBefore = terms.acceptedSessions();
       if (receiver == null) {
@@ -153,6 +160,13 @@ public final class HeartbeatLink {
         sendHeartbeat();
       }
     }
+  }
+
+  /**
+   * A receiver lists a refused sender only while its heartbeats continue, so those need no turn.
+   */
+  private boolean hasTurn(long nowMs) {
+    return refused || caller.takeTurn(nowMs);
   }
 
   private boolean hasNews() {
@@ -184,6 +198,9 @@ public final class HeartbeatLink {
             new ProtocolVersionCheck(),
             new SenderIntroduction(introduction, cluster -> isReceiver(address, cluster)));
     connection = made[0];
+    refused = false;
+    caller.connecting();
+    connection.countBytes(caller::exchanged);
     connection.connect(loop, address);
   }
 
@@ -268,11 +285,14 @@ public final class HeartbeatLink {
     if (refused.code() == Refusal.DUPLICATE && receiver != null) {
       terms.process().ifPresent(own -> own.refusedAsCopyBy(receiver));
     }
+    this.refused = true;
     failed(refused.text());
   }
 
   private void answered(Frame.HeartbeatAck ack) {
     schedule.answered(introduction.interval());
+    caller.succeeded();
+    caller.handshakeEnded();
     health = Health.NORMAL;
     terms.process().ifPresent(own -> own.acceptedBy(receiver));
     FeedEvent.Learned known = receivers.behind(sink);
@@ -287,6 +307,8 @@ public final class HeartbeatLink {
   }
 
   private void failed(String reason) {
+    caller.failed(
+        terms.budgetUsedUp() ? Allowance.PRIORITY_ONLY : Allowance.EVERYTHING, clock.nowMs());
     giveUp(reason);
     schedule.failed(introduction.interval(), receivers.addresses(sink).size(), clock.nowMs());
   }
@@ -306,6 +328,7 @@ public final class HeartbeatLink {
     if (connection != null) {
       connection.close();
     }
+    caller.handshakeEnded();
     connection = null;
     used = false;
     receiver = null;

@@ -2,12 +2,14 @@ package io.sluice.sync.sender.net;
 
 import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.SslHandler;
+import io.sluice.common.sync.BacklogOrder;
 import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.sender.config.PipeSpec;
 import io.sluice.sync.sender.core.FeedEffect;
 import io.sluice.sync.sender.core.FeedEvent;
+import io.sluice.sync.sender.core.link.Allowance;
 import io.sluice.sync.sender.port.ChangesetFile;
 import io.sluice.sync.sender.port.Pace;
 import io.sluice.sync.sender.port.ReadyRange;
@@ -102,30 +104,22 @@ final class OpenChangesets {
       UUID receiver,
       Optional<RowStream> rows,
       SessionNotes session,
+      Allowance allowance,
       int version) {
     long token = wanted.token();
     try {
       // Read before asking for a range: what is sealed meanwhile brings an Advanced of its own.
       long lastDataIndex = region.lastDataIndex();
-      Optional<HandshakeRecovery> handshake = terms.recovery(region.id());
-      var pace =
-          new Pace(terms.now().backlogOrder(), terms.budgetUsedUp(), session.lag(clock.nowMs()));
-      Optional<ReadyRange> next =
-          region.openNextAfter(
-              wanted.index(),
-              new Wanted(
-                  pipe.number(),
-                  pipe.scope(),
-                  pipe.syncDeletions(),
-                  receiver,
-                  handshake.map(HandshakeRecovery::lostAfter).orElse(0L),
-                  rows.map(stream -> stream.bounds(wanted, terms.burstBytes())),
-                  handshake.map(HandshakeRecovery::deliveredTo).orElse(0L),
-                  pace,
-                  version >= Opening.VERSION_5));
+      BacklogOrder order = terms.now().backlogOrder();
+      Pace pace = session.pace(order, terms.budgetUsedUp(), wanted.turn(), clock.nowMs());
+      Wanted request = request(receiver, pace, version);
+      boolean allowed =
+          allowance != Allowance.PRIORITY_ONLY || region.owesPriorities(wanted.index(), request);
+      Optional<ReadyRange> next = allowed ? open(wanted, request, rows) : Optional.empty();
+      post.accept(new FeedEvent.Owes(token, region.sliceUrgency(pipe.number(), pace)));
       session.opened(next, terms.now().linger(), clock.nowMs());
       if (next.isEmpty()) {
-        post.accept(new FeedEvent.NoRange(token, lastDataIndex));
+        post.accept(new FeedEvent.NoRange(token, allowed ? lastDataIndex : wanted.index()));
         return;
       }
       ReadyRange range = next.get();
@@ -144,6 +138,44 @@ final class OpenChangesets {
     }
   }
 
+  private Optional<ReadyRange> open(
+      FeedEffect.OpenNext wanted, Wanted request, Optional<RowStream> rows) throws IOException {
+    return rows.isEmpty()
+        ? region.openNextAfter(wanted.index(), request)
+        : rows.get()
+            .open(
+                wanted,
+                terms.budgetLeft(),
+                bounds -> region.openNextAfter(wanted.index(), request.with(bounds)));
+  }
+
+  /** Answers {@link FeedEffect.LookForPriorities}, on an opener. */
+  void lookForPriorities(long position, UUID receiver) {
+    var pace = new Pace(terms.now().backlogOrder(), true, Pace.Lag.NONE);
+    try {
+      if (!region.owesPriorities(position, request(receiver, pace, Opening.VERSION))) {
+        return;
+      }
+    } catch (IOException | RuntimeException e) {
+      LOG.debug("The next session reports that region {} cannot be read", region.id(), e);
+    }
+    post.accept(new FeedEvent.PrioritiesFound());
+  }
+
+  private Wanted request(UUID receiver, Pace pace, int version) {
+    Optional<HandshakeRecovery> handshake = terms.recovery(region.id());
+    return new Wanted(
+        pipe.number(),
+        pipe.scope(),
+        pipe.syncDeletions(),
+        receiver,
+        handshake.map(HandshakeRecovery::lostAfter).orElse(0L),
+        Optional.empty(),
+        handshake.map(HandshakeRecovery::deliveredTo).orElse(0L),
+        pace,
+        version >= Opening.VERSION_5);
+  }
+
   /** Hands rows to the feed when the pipe's rate limit allows them to be sent. */
   private void postInTurn(FeedEvent.OpenedRows opened) {
     long nowMs = clock.nowMs();
@@ -151,9 +183,7 @@ final class OpenChangesets {
     if (delayMs <= 0) {
       post.accept(opened);
     } else {
-      var unused =
-          loop.schedule(
-              () -> step.accept(opened.delayedBy(delayMs)), delayMs, TimeUnit.MILLISECONDS);
+      var unused = loop.schedule(() -> step.accept(opened), delayMs, TimeUnit.MILLISECONDS);
     }
   }
 

@@ -15,6 +15,8 @@ import io.sluice.sync.sender.core.FeedEffect;
 import io.sluice.sync.sender.core.FeedEvent;
 import io.sluice.sync.sender.core.FeedState;
 import io.sluice.sync.sender.core.Health;
+import io.sluice.sync.sender.core.link.Allowance;
+import io.sluice.sync.sender.port.Backlog;
 import io.sluice.sync.sender.port.SourceRegion;
 import io.sluice.sync.sender.report.FeedReport;
 import io.sluice.sync.sender.report.Shipped;
@@ -60,6 +62,10 @@ public final class RegionFeed implements Feed {
 
   private final AdvanceSignal advances;
   private final FeedRestriction restriction;
+  private final FeedLag lag;
+
+  /** See {@link SourceRegion#liveTo}. */
+  private volatile long streamedTo;
 
   /** Bytes written to all connections so far. */
   private final LongAdder sentBytes = new LongAdder();
@@ -119,7 +125,8 @@ public final class RegionFeed implements Feed {
     this.clock = clock;
     this.dropTold = dropTold;
     this.core =
-        new FeedCore(options, region.id(), sink, pipe.scope().syncProperties(), terms.roundTrip());
+        new FeedCore(options, region.id(), sink, pipe.scope().syncProperties(), terms.scheduler());
+    this.lag = new FeedLag(pipe, region, terms.writeTimes(region.id()), clock, terms::epochMs);
     this.properties = new PropertyReader(pipe, region, terms, loop, clock, this::post);
     this.changesets = new OpenChangesets(pipe, region, terms, loop, clock, this::step, this::post);
     this.restriction = new FeedRestriction(terms);
@@ -143,6 +150,8 @@ public final class RegionFeed implements Feed {
             || advances.outlasts(terms.now().linger().ms()))) {
       advances.endLinger();
     }
+    lag.observe(core.position());
+    terms.scheduler().sends().limit(2 * terms.burstBytes());
     core.liveFirst(terms.now().backlogOrder().liveFirst());
     newReceivers().ifPresent(this::step);
     step(new FeedEvent.Tick());
@@ -235,6 +244,7 @@ public final class RegionFeed implements Feed {
           () -> {
             closed = true;
             nextTick.cancel(false);
+            core.close();
             disconnect();
           });
     } catch (RejectedExecutionException e) {
@@ -281,7 +291,15 @@ public final class RegionFeed implements Feed {
     long inherited = inheritedPosition;
     long position = Math.max(inherited, now.position());
     long completeTo = region.completeTo(pipe.number(), position);
-    boolean gapless = completeTo == position;
+    long lastDataIndex = region.lastDataIndex();
+    // The core counts as caught up when it has sent all that it may.
+    boolean bulkWaits = terms.restriction().mode() == Allowance.PRIORITY_ONLY;
+    boolean gapless = completeTo == position && !(bulkWaits && position < lastDataIndex);
+    long liveTo =
+        bulkWaits && now.caughtUp()
+            ? lastDataIndex
+            : region.liveTo(pipe.number(), position, streamedTo);
+    Backlog backlog = region.backlog(pipe.number(), position, 0);
     return new FeedReport(
         pipe.name(),
         pipe.number(),
@@ -291,11 +309,11 @@ public final class RegionFeed implements Feed {
         now.receiver(),
         now.connected(),
         Math.min(completeTo, Math.max(inherited, now.completeTo())),
-        region.lastDataIndex(),
+        lastDataIndex,
         now.appliedAtMs(),
         gapless && now.caughtUp(),
-        gapless ? now.caughtUpAtMs() : 0,
-        region.backlog(pipe.number(), position, 0),
+        lag.writtenAfter(completeTo, backlog),
+        backlog,
         now.bytesPerSecond(),
         now.receivedBytes(),
         sentBytes.sum(),
@@ -304,7 +322,7 @@ public final class RegionFeed implements Feed {
         now.lastTrouble(),
         now.lastTroubleAtMs(),
         Optional.empty(),
-        gapless ? OptionalLong.empty() : OptionalLong.of(now.caughtUpAtMs()));
+        gapless ? OptionalLong.empty() : OptionalLong.of(lag.writtenAfter(liveTo, backlog)));
   }
 
   private void step(FeedEvent event) {
@@ -316,8 +334,12 @@ public final class RegionFeed implements Feed {
     }
     core.step(event, clock.nowMs()).forEach(this::carryOut);
     restriction
-        .poll(connection != null && connection.window().inFlightBytes() > 0, clock.nowMs())
+        .poll(
+            core.hasRowsInFlight()
+                || (connection != null && connection.window().inFlightBytes() > 0),
+            clock.nowMs())
         .ifPresent(change -> core.step(change, clock.nowMs()).forEach(this::carryOut));
+    streamedTo = Math.max(streamedTo, notes.streamedTo(core.position()));
     state = core.state();
     if (state.connected()) {
       inheritedPosition = 0;
@@ -336,7 +358,7 @@ public final class RegionFeed implements Feed {
     } else if (effect instanceof FeedEffect.SendHello) {
       sendHello();
     } else if (effect instanceof FeedEffect.Send send) {
-      notes.before(send.frame(), connection.version()).forEach(connection::send);
+      notes.before(send.frame(), connection.version()).forEach(connection::prefix);
       connection.send(send.frame());
     } else if (effect instanceof FeedEffect.SendNotice notice) {
       connection.send(
@@ -347,11 +369,10 @@ public final class RegionFeed implements Feed {
     } else if (effect instanceof FeedEffect.GiveWay) {
       claims.tooOld(pipe.number());
     } else if (effect instanceof FeedEffect.OpenNext open) {
+      openNext(open);
+    } else if (effect instanceof FeedEffect.LookForPriorities look) {
       UUID receivedBy = receiver;
-      Optional<RowStream> stream = rows;
-      SessionNotes session = notes;
-      int version = connection.version();
-      onOpener(() -> changesets.openNext(open, receivedBy, stream, session, version));
+      onOpener(() -> changesets.lookForPriorities(look.position(), receivedBy));
     } else if (effect instanceof FeedEffect.Linger linger) {
       advances.linger(linger);
     } else if (effect instanceof FeedEffect.ReadProperties read) {
@@ -372,6 +393,18 @@ public final class RegionFeed implements Feed {
     } else if (effect instanceof FeedEffect.Log log) {
       log(log);
     }
+  }
+
+  private void openNext(FeedEffect.OpenNext open) {
+    if (restriction.drains()) {
+      return;
+    }
+    UUID receivedBy = receiver;
+    Optional<RowStream> stream = rows;
+    SessionNotes session = notes;
+    Allowance allowance = restriction.allowance();
+    int version = connection.version();
+    onOpener(() -> changesets.openNext(open, receivedBy, stream, session, allowance, version));
   }
 
   private FeedEvent answerTo(UUID clusterId) {
@@ -406,7 +439,11 @@ public final class RegionFeed implements Feed {
         new FeedConnection(
             terms, clock, event -> loop.execute(() -> fromConnection(made[0], event)));
     connection = made[0];
-    connection.countSentBytes(sentBytes::add);
+    connection.countBytes(
+        (sent, received) -> {
+          sentBytes.add(sent);
+          core.caller().exchanged(sent, received);
+        });
     connection.streamOnlyWhile(restriction::isCurrent);
     connection.connect(loop, address);
   }

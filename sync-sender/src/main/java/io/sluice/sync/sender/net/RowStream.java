@@ -6,14 +6,15 @@ import io.sluice.common.sync.frame.FrameEncoder;
 import io.sluice.common.sync.frame.RowContent;
 import io.sluice.common.sync.rows.RowBatch;
 import io.sluice.common.sync.rows.RowEncoder;
+import io.sluice.common.sync.rows.RowSizes;
 import io.sluice.sync.sender.core.FeedEffect;
 import io.sluice.sync.sender.core.FeedEvent;
-import io.sluice.sync.sender.core.SliceSizes;
 import io.sluice.sync.sender.port.ReadyRange;
 import io.sluice.sync.sender.port.ReadyRows;
 import io.sluice.sync.sender.port.RowBounds;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The sending end of the rows of one connection. The encoder has state, so every result of {@link
@@ -32,8 +33,18 @@ public final class RowStream {
 
   static final long BUSY_LINGER_MS_MAX = 200;
 
+  /** Rows take about a byte per point, but can take eight. */
+  private static final int REDUCTION = 8;
+
+  /**
+   * Rows cannot continue in the middle, so a write that fills this many windows travels as a file.
+   */
+  private static final int FILE_WINDOWS = 12;
+
+  private static final long FILE_BYTES_MIN = 24 << 10;
+
   private final RowEncoder encoder = new RowEncoder();
-  private final SliceSizes slices = new SliceSizes();
+
   private final List<Long> positions;
 
   /** Begins the stream that the receiver has accepted. */
@@ -41,17 +52,46 @@ public final class RowStream {
     this.positions = accepted.positions();
   }
 
-  /**
-   * Returns the bounds of the changeset that the feed wants.
-   *
-   * @param sliceBytesMax what the sink's limits allow a slice
-   */
-  public RowBounds bounds(FeedEffect.OpenNext wanted, long sliceBytesMax) {
+  /** Returns the bounds of the changeset that the feed wants. */
+  public RowBounds bounds(FeedEffect.OpenNext wanted) {
+
     return new RowBounds(
-        positions,
-        wanted.rowPoints(),
-        wanted.fileEnd(),
-        slices.next(Math.min(wanted.rowPoints() / 2, sliceBytesMax)));
+        positions, wanted.rowPoints(), wanted.fileEnd(), (int) wanted.turn().sliceBytes());
+  }
+
+  /** Asks the region for its next changeset. */
+  interface Opener {
+    Optional<ReadyRange> open(RowBounds bounds) throws IOException;
+  }
+
+  /** Opens a changeset whose new rows suit the link's window and the rest of the budget. */
+  Optional<ReadyRange> open(FeedEffect.OpenNext wanted, long budgetBytes, Opener region)
+      throws IOException {
+    RowBounds bounds = bounds(wanted);
+    long windowBytes = wanted.turn().windowBytes();
+    Optional<ReadyRange> next = region.open(bounds);
+    if (!newRowsExceed(next, windowBytes)) {
+      return next;
+    }
+    int points = bounds.points() / REDUCTION;
+    next = region.open(new RowBounds(positions, points, bounds.fileEnd(), bounds.slicePoints()));
+    return newRowsExceed(
+            next, Math.max(FILE_BYTES_MIN, Math.min(budgetBytes, FILE_WINDOWS * windowBytes)))
+        ? region.open(
+            new RowBounds(positions, points, next.orElseThrow().end(), bounds.slicePoints()))
+        : next;
+  }
+
+  private static boolean newRowsExceed(Optional<ReadyRange> range, long bytes) {
+    return range
+        .filter(ReadyRange::hasNewPoints)
+        .flatMap(ReadyRange::rows)
+        .filter(
+            rows ->
+                RowSizes.exceed(
+                    rows.batches().stream().flatMap(batch -> batch.columns().stream()).toList(),
+                    bytes))
+        .isPresent();
   }
 
   /** Turns a range that has {@link ReadyRange#rows} into the answer to an OpenNext. */
@@ -66,20 +106,10 @@ public final class RowStream {
     for (Frame frame : frames) {
       bytes += FrameEncoder.lengthBytes(frame);
     }
-    if (range.written().isPresent() && !rows.batches().isEmpty()) {
-      slices.sent(bytes);
-    }
+
     long lingerMs = rows.more() ? 0 : Math.max(leastLingerMs(range, rows), linger.ms());
     return new FeedEvent.OpenedRows(
-        token,
-        range.end(),
-        range.cutBy(),
-        range.via(),
-        frames,
-        bytes,
-        lingerMs,
-        range.reachesNewestRows(),
-        0);
+        token, range.end(), range.cutBy(), range.via(), frames, bytes, lingerMs);
   }
 
   private static long leastLingerMs(ReadyRange range, ReadyRows rows) {

@@ -1,16 +1,21 @@
 package io.sluice.sync.sender.net;
 
+import io.sluice.common.sync.BacklogOrder;
 import io.sluice.common.sync.Coverage;
 import io.sluice.common.sync.Linger;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
+import io.sluice.sync.sender.core.link.SendTurns;
 import io.sluice.sync.sender.port.Pace;
 import io.sluice.sync.sender.port.ReadyRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 
 /**
@@ -18,6 +23,12 @@ import java.util.UUID;
  * Thread-safe.
  */
 public final class SessionNotes {
+  /** Rows of this size never count as a burst. */
+  private static final long BURST_BYTES_MIN = 4_096;
+
+  /** Without priorities, a burst delays only rows that are hardly more urgent than itself. */
+  private static final int UNRANKED_BURST_WINDOWS = 3;
+
   private final LagMeter lag = new LagMeter();
 
   /** By the end of the changeset. */
@@ -25,6 +36,11 @@ public final class SessionNotes {
 
   /** The fingerprint of the coverage that the receiver has; null for none. */
   private UUID told;
+
+  private final NavigableSet<Long> streamed = new TreeSet<>(Set.of(0L));
+
+  /** The rows that a linger collects are no burst. */
+  private long lingerSeconds;
 
   private Coverage latest;
   private boolean fits;
@@ -37,14 +53,30 @@ public final class SessionNotes {
     told = known.fingerprint();
   }
 
-  /** Returns the lag for the next changeset. */
-  public synchronized Pace.Lag lag(long nowMs) {
-    return lag.take(nowMs);
+  /** Returns the pace for the next changeset. */
+  public synchronized Pace pace(
+      BacklogOrder order, boolean bulkPaused, SendTurns.Turn turn, long nowMs) {
+    long burstBytes =
+        Math.max(BURST_BYTES_MIN, turn.windowBytes())
+            * ((order.priorities().isEmpty() ? UNRANKED_BURST_WINDOWS : 1) + lingerSeconds);
+    return new Pace(order, bulkPaused, lag.take(nowMs), turn.sliceUrgency(), burstBytes);
+  }
+
+  /**
+   * Returns the end of the last changeset up to a position that had points and was not a slice, or
+   * 0.
+   */
+  public synchronized long streamedTo(long position) {
+    long end = streamed.floor(position);
+    streamed.headSet(end).clear();
+    return end;
   }
 
   /** Notes what the region has answered. */
   public synchronized void opened(Optional<ReadyRange> next, Linger linger, long nowMs) {
     lag.opened(next, linger, nowMs);
+    lingerSeconds = linger.ms() / 1_000;
+    next.filter(ReadyRange::hasNewPoints).ifPresent(range -> streamed.add(range.end()));
     next.ifPresent(range -> notes.put(range.end(), new Note(range.written(), range.completes())));
   }
 

@@ -5,7 +5,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.net.NetworkBuffers;
 import io.sluice.common.sync.HttpProxy;
@@ -30,16 +29,17 @@ final class SinkChannel {
       EventLoop loop,
       HostPort address,
       CurrentTerms terms,
-      WireMonitor wire,
+      TrafficCounter traffic,
       Consumer<Channel> protocol,
       Consumer<String> unreachable) {
     TlsOpening tls = terms.tls(address);
     Optional<HttpProxy> proxy = terms.now().link().proxy();
     HostPort peer = proxy.map(HttpProxy::address).orElse(address);
-    wire.countTraffic(terms::count);
+
     return new Bootstrap()
         .group(loop)
-        .channel(NioSocketChannel.class)
+        .resolver(HostLookups.SYSTEM)
+        .channelFactory(terms.sockets())
         .option(ChannelOption.ALLOCATOR, NetworkBuffers.POOL)
         .option(ChannelOption.TCP_NODELAY, true)
         .option(ChannelOption.SO_KEEPALIVE, true)
@@ -48,8 +48,9 @@ final class SinkChannel {
             new ChannelInitializer<Channel>() {
               @Override
               protected void initChannel(Channel made) {
-                made.pipeline().addLast(wire);
+
                 proxy.ifPresent(via -> made.pipeline().addLast(new ProxyTunnel(via, address)));
+                made.pipeline().addLast(traffic);
                 if (tls != null) {
                   made.pipeline().addLast(tls);
                 }

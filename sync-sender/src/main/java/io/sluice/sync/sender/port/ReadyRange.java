@@ -49,4 +49,10 @@ public record ReadyRange(
   public boolean reachesNewestRows() {
     return rows.filter(ready -> !ready.more() || written.isPresent()).isPresent();
   }
+
+  /** Returns whether it has content that was written in it. */
+  public boolean hasNewPoints() {
+    return written.isEmpty()
+        && (file.isPresent() || rows.filter(ready -> !ready.batches().isEmpty()).isPresent());
+  }
 }

@@ -9,6 +9,8 @@ import io.sluice.common.sync.frame.Frame;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.UUID;
 
 /** One region as a source: ranges of its log, sealed into files. Thread-safe; calls may block. */
@@ -157,4 +159,30 @@ public interface SourceRegion {
 
   /** A pipe waits for rows that are still in memory: seal soon after the last one. Not blocking. */
   void sealSoon();
+
+  /**
+   * Returns the urgency of the next slice of a pipe's gaps, if there is one. The lowest goes first.
+   */
+  default OptionalInt sliceUrgency(long pipeNumber, Pace pace) {
+    return OptionalInt.empty();
+  }
+
+  /** Returns whether a pipe at this position may have to send a series with a priority. Blocks. */
+  default boolean owesPriorities(long position, Wanted wanted) throws IOException {
+    return position < lastDataIndex();
+  }
+
+  /**
+   * Returns the index up to which a receiver at this position has the newest rows.
+   *
+   * @param streamedTo the end of the last changeset with points that was not a slice
+   */
+  default long liveTo(long pipeNumber, long position, long streamedTo) {
+    return position;
+  }
+
+  /** Returns the first timestamp of the points that follow a log index, in epoch milliseconds. */
+  default OptionalLong firstTimestampAfter(long index) {
+    return OptionalLong.empty();
+  }
 }

@@ -68,7 +68,22 @@ public record Wanted(
         lostAfter,
         rows,
         deliveredTo,
-        new Pace(pace.order(), pace.bulkPaused(), Pace.Lag.NONE),
+        new Pace(
+            pace.order(), pace.bulkPaused(), Pace.Lag.NONE, pace.sliceUrgency(), pace.burstBytes()),
+        typeChanges);
+  }
+
+  /** Returns this request for a receiver that accepts rows. */
+  public Wanted with(RowBounds bounds) {
+    return new Wanted(
+        pipeNumber,
+        scope,
+        deletions,
+        receiver,
+        lostAfter,
+        Optional.of(bounds),
+        deliveredTo,
+        pace,
         typeChanges);
   }
 }

@@ -113,4 +113,21 @@ public record FeedReport(
         ? OptionalLong.empty()
         : OptionalLong.of(Math.max(0, nowMs - liveAtMs.getAsLong()));
   }
+
+  /**
+   * Returns the age of the oldest data that the receiver lacks, if it is known.
+   *
+   * @param epochMs the same moment as {@code nowMs}, in epoch milliseconds
+   */
+  public OptionalLong lagMs(long nowMs, long epochMs) {
+    if (connected && backlog.files() == 0 && position >= lastDataIndex) {
+      return OptionalLong.of(0);
+    }
+    if (caughtUpAtMs != 0) {
+      return OptionalLong.of(Math.max(0, nowMs - caughtUpAtMs));
+    }
+    return backlog.oldestAtMs() == 0
+        ? OptionalLong.empty()
+        : OptionalLong.of(Math.max(0, epochMs - backlog.oldestAtMs()));
+  }
 }

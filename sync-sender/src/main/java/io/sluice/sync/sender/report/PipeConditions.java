@@ -1,6 +1,5 @@
 package io.sluice.sync.sender.report;
 
-import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.common.sync.PipeCondition;
 import io.sluice.common.sync.PipeCondition.State;
 import io.sluice.sync.sender.core.Health;
@@ -20,9 +19,10 @@ public record PipeConditions(long monotonicMs, long epochMs) {
    *
    * @param paused why all feeds of the pipe are paused, or {@link Health#NORMAL}
    * @param quarantined whether the pipe has quarantined series
+   * @param lagMsMax the lag above which the pipe is behind
    */
   public PipeCondition running(
-      List<FeedReport> feeds, Health paused, boolean quarantined, HeartbeatInterval interval) {
+      List<FeedReport> feeds, Health paused, boolean quarantined, long lagMsMax) {
     Optional<PipeCondition.Unsent> backlog = backlog(feeds);
     Health health = paused;
     for (FeedReport feed : feeds) {
@@ -36,8 +36,7 @@ public record PipeConditions(long monotonicMs, long epochMs) {
     }
     boolean heldBack = quarantined || !paused.equals(Health.NORMAL);
     long seconds = backlog.map(PipeCondition.Unsent::seconds).orElse(0);
-    boolean late =
-        seconds * 1_000 > interval.timeoutMs() || feeds.stream().anyMatch(FeedReport::hasGap);
+    boolean late = seconds * 1_000 > lagMsMax || feeds.stream().anyMatch(FeedReport::hasGap);
     boolean behind = late || heldBack || health.level() == Health.Level.ERROR;
     String cause = late && health.cause().isEmpty() ? "the sender has a backlog" : health.cause();
     return new PipeCondition(behind ? State.BEHIND : State.CURRENT, cause, backlog);
@@ -62,20 +61,12 @@ public record PipeConditions(long monotonicMs, long epochMs) {
       }
       bytes += feed.backlog().bytes();
       rows += feed.backlog().unsealedRows();
-      ageMs = Math.max(ageMs, ageMs(feed));
-      liveMs = Math.max(liveMs, feed.liveLagMs(monotonicMs).orElse(ageMs(feed)));
+      long lagMs = feed.lagMs(monotonicMs, epochMs).orElse(0);
+      ageMs = Math.max(ageMs, lagMs);
+      liveMs = Math.max(liveMs, feed.liveLagMs(monotonicMs).orElse(lagMs));
     }
     return Optional.of(
         new PipeCondition.Unsent(bytes, clamp(rows), clamp(ageMs / 1_000), clamp(liveMs / 1_000)));
-  }
-
-  private long ageMs(FeedReport feed) {
-    if (feed.backlog().oldestAtMs() == 0) {
-      return 0;
-    }
-    long ageMs = epochMs - feed.backlog().oldestAtMs();
-    // The monotonic clock limits the error if the system clock has jumped.
-    return feed.caughtUpAtMs() == 0 ? ageMs : Math.min(ageMs, monotonicMs - feed.caughtUpAtMs());
   }
 
   private static int clamp(long value) {

@@ -18,6 +18,7 @@ import io.sluice.sync.sender.core.FeedEffect.SealSoon;
 import io.sluice.sync.sender.core.FeedEffect.Send;
 import io.sluice.sync.sender.core.FeedEffect.SendNotice;
 import io.sluice.sync.sender.core.FeedEffect.Stream;
+import io.sluice.sync.sender.core.link.SendTurns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -217,7 +218,7 @@ class FeedCoreTest extends FeedFixture {
     on(new FeedEvent.Run());
     assertThat(core.state().connected()).isFalse();
     assertThat(core.state().appliedAtMs()).isZero();
-    assertThat(core.state().caughtUpAtMs()).isZero();
+
     assertThat(core.state().lastTrouble()).isNull();
   }
 
@@ -279,27 +280,12 @@ class FeedCoreTest extends FeedFixture {
         .containsExactly(new SendNotice(Frame.Notice.What.STOP));
   }
 
-  @Test
-  void aFeedThatIsNeverIdleHasCaughtUpToWhenItLastFoundWhatIsNowApplied() {
-    feedFrom(0);
-    for (long end = 10; end <= 30; end += 10) {
-      nowMs += 500;
-      long foundAtMs = nowMs;
-      on(new FeedEvent.NoRange(lastOpen().token(), end));
-      nowMs += 100;
-      on(new FeedEvent.Advanced());
-      on(new FeedEvent.NoRange(lastOpen().token(), end + 1));
-      on(new FeedEvent.Advanced());
-      open(end - 10, end, 500);
-      assertThat(core.state().caughtUpAtMs()).isLessThan(foundAtMs);
-
-      hear(new Frame.Applied(end));
-
-      assertThat(core.state().caughtUpAtMs()).isEqualTo(foundAtMs);
-    }
-  }
-
   private static OpenNext openNext(long token, long index) {
-    return new OpenNext(token, index, RowWindow.CHANGESET_POINTS_MIN, 0);
+    return new OpenNext(
+        token,
+        index,
+        RowWindow.CHANGESET_POINTS_MIN,
+        0,
+        new SendTurns.Turn(SendTurns.NO_SLICE, 8 << 10));
   }
 }

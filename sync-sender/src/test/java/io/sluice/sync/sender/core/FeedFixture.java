@@ -9,6 +9,8 @@ import io.sluice.common.sync.frame.Opening;
 import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.core.FeedEffect.OpenNext;
 import io.sluice.sync.sender.core.FeedEffect.SendHello;
+import io.sluice.sync.sender.core.link.LinkScheduler;
+import io.sluice.sync.sender.core.link.RoundTrip;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -19,9 +21,10 @@ abstract class FeedFixture {
       new SyncSenderOptions(2, 100, 1_000, 500, 3_000, 5_000, 20_000, 2, 1, 1, 60_000);
   static final UUID RECEIVER = new UUID(7, 7);
 
-  final RoundTrip roundTrip = new RoundTrip();
+  final LinkScheduler scheduler = new LinkScheduler();
+  final RoundTrip roundTrip = scheduler.roundTrip();
   final FeedCore core =
-      new FeedCore(OPTIONS, new UUID(1, 2), new HostPort("sink", 6667), false, roundTrip);
+      new FeedCore(OPTIONS, new UUID(1, 2), new HostPort("sink", 6667), false, scheduler);
   private final List<FeedEffect> seen = new ArrayList<>();
   long nowMs = 1_000;
 

@@ -127,7 +127,7 @@ class FeedOnPoorLinkTest extends FeedFixture {
     beginTransfer();
     for (long endMs = nowMs + 40_000; nowMs < endMs; ) {
       on(new FeedEvent.Lost("reset"));
-      assertThat(msUntil(Connect.class)).isLessThanOrEqualTo(500);
+      assertThat(msUntil(Connect.class)).isLessThanOrEqualTo(800);
     }
     assertThat(core.state().failures().get(Trouble.Cause.UNREACHABLE)).isLessThan(45);
 
@@ -168,6 +168,25 @@ class FeedOnPoorLinkTest extends FeedFixture {
     for (int attempt = 0; attempt < 100; attempt++) {
       assertThat(msUntil(Disconnect.class)).isLessThanOrEqualTo(3_000);
       assertThat(msUntil(Connect.class)).isLessThanOrEqualTo(500);
+    }
+  }
+
+  @Test
+  void withLiveFirstATlsHandshakeHasAsMuchTimeAsInOrder() {
+    core.liveFirst(true);
+    on(new FeedEvent.Run());
+    on(new FeedEvent.Heard());
+    assertThat(msUntil(Disconnect.class)).isGreaterThanOrEqualTo(12_000);
+  }
+
+  @Test
+  void withLiveFirstTcpHasAtLeastTheKnownRoundTrip() {
+    roundTrip.addFirstExchange(5_000, nowMs);
+    core.liveFirst(true);
+    on(new FeedEvent.Run());
+    for (int attempt = 0; attempt < 4; attempt++) {
+      assertThat(msUntil(Disconnect.class)).isGreaterThan(5_000);
+      msUntil(Connect.class);
     }
   }
 }

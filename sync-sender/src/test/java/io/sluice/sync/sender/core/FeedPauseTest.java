@@ -4,15 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.sync.sender.core.link.Allowance;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A feed whose sink's budget or schedule holds data back. */
 class FeedPauseTest extends FeedFixture {
   private static final Health NOTICE = new Health(Health.Level.WARN, "paused until noon");
-  private static final FeedEvent PAUSE = new FeedEvent.Restricted(true, true, NOTICE);
-  private static final FeedEvent PRIORITY_ONLY = new FeedEvent.Restricted(false, true, NOTICE);
-  private static final FeedEvent RESUME = new FeedEvent.Restricted(false, true, Health.NORMAL);
+  private static final FeedEvent PAUSE = new FeedEvent.Restricted(Allowance.NOTHING, true, NOTICE);
+  private static final FeedEvent PRIORITY_ONLY =
+      new FeedEvent.Restricted(Allowance.PRIORITY_ONLY, true, NOTICE);
+  private static final FeedEvent RESUME =
+      new FeedEvent.Restricted(Allowance.EVERYTHING, true, Health.NORMAL);
   private static final FeedEffect CONNECT = new FeedEffect.Connect(new HostPort("sink", 6667));
   private static final FeedEffect DISCONNECT = new FeedEffect.Disconnect();
 
@@ -85,5 +88,31 @@ class FeedPauseTest extends FeedFixture {
     }
     assertThat(attempts).isBetween(15, 25);
     assertThat(core.health().cause()).contains("reset", NOTICE.cause());
+  }
+
+  @Test
+  void withAUsedUpBudgetOnlyAPrioritySeriesMakesAFeedConnect() {
+    on(PRIORITY_ONLY);
+    catchUp();
+    assertThat(after(100)).containsExactly(DISCONNECT);
+    assertThat(on(new FeedEvent.Advanced())).isEmpty();
+    assertThat(after(1_000)).containsExactly(new FeedEffect.LookForPriorities(5));
+    assertThat(after(86_400_000)).isEmpty();
+    assertThat(on(new FeedEvent.PrioritiesFound())).containsExactly(CONNECT);
+  }
+
+  @Test
+  void withAUsedUpBudgetAFailingHandshakeIsRepeatedRarely() {
+    core.liveFirst(true);
+    on(PRIORITY_ONLY);
+    int attempts = 0;
+    for (List<FeedEffect> next = on(new FeedEvent.Run()); nowMs < 3_600_000; next = after(100)) {
+      if (next.contains(CONNECT)) {
+        attempts++;
+        core.caller().exchanged(500, 3_500);
+        on(new FeedEvent.Lost("the certificate has expired"));
+      }
+    }
+    assertThat(attempts).isBetween(10, 20);
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.frame.Frame;
+import io.sluice.sync.sender.core.link.SendTurns;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,13 +18,13 @@ class PropertyFlowTest {
       Optional.of(new Frame.Properties(new PropertyPosition(1, 1, 9, 1), ByteBuffer.allocate(1)));
 
   private final List<FeedEffect> effects = new ArrayList<>();
-  private final RangeFlow ranges = new RangeFlow(2, new ArrayList<>());
+  private final RangeFlow ranges = new RangeFlow(2, new SendTurns(), new ArrayList<>());
   private final PropertyFlow flow = new PropertyFlow(true, ranges, effects);
 
   private void connect(int protocolVersion) {
     effects.clear();
     flow.greeted(protocolVersion);
-    ranges.begin(9);
+    ranges.begin(9, 0);
     flow.begin();
   }
 

@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.sluice.common.sync.Route;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.sync.sender.core.FeedEffect.OpenNext;
+import io.sluice.sync.sender.core.link.SendTurns;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RangeFlowTest {
   private final List<FeedEffect> effects = new ArrayList<>();
-  private final RangeFlow flow = new RangeFlow(4, effects);
+  private final RangeFlow flow = new RangeFlow(4, new SendTurns(), effects);
 
   private OpenNext wanted() {
     return effects.stream()
@@ -22,32 +23,28 @@ class RangeFlowTest {
   }
 
   private void sendRows(long end, long bytes) {
-    sendRows(end, bytes, 0, 0);
-  }
 
-  private void sendRows(long end, long bytes, long lingerMs, long nowMs) {
     List<Frame.FromSender> frames = List.of(new Frame.Passed(wanted().index(), end, 1));
     flow.openedRows(
-        new FeedEvent.OpenedRows(wanted().token(), end, 0, Route.HERE, frames, bytes, lingerMs),
-        nowMs);
+        new FeedEvent.OpenedRows(wanted().token(), end, 0, Route.HERE, frames, bytes, 0), 0);
   }
 
   /** Returns the token of the file. */
   private long announceFile(long end) {
     long token = wanted().token();
     flow.opened(
-        new FeedEvent.Opened(token, 0, end, 1, 0, Route.HERE, 50_000, 0, Frame.Content.POINTS));
+        new FeedEvent.Opened(token, 0, end, 1, 0, Route.HERE, 50_000, 0, Frame.Content.POINTS), 0);
     return token;
   }
 
   private void reconnect(long start) {
     flow.end();
-    flow.begin(start);
+    flow.begin(start, 0);
   }
 
   @Test
   void interruptedRowsAreRepeatedInSmallStepsUntilTheyHavePassed() {
-    flow.begin(0);
+    flow.begin(0, 0);
     sendRows(100, 50_000);
 
     reconnect(0);
@@ -62,7 +59,7 @@ class RangeFlowTest {
 
   @Test
   void aStepThatIsStillTooLargeGoesAsAFile() {
-    flow.begin(0);
+    flow.begin(0, 0);
     sendRows(100, 160_000);
     reconnect(0);
     assertThat(wanted().fileEnd()).isZero();
@@ -77,7 +74,7 @@ class RangeFlowTest {
 
   @Test
   void aStepThatHasGrownSinceTheInterruptionGoesAsAFileToo() {
-    flow.begin(0);
+    flow.begin(0, 0);
     sendRows(1, 60_000);
     reconnect(0);
     sendRows(2, 60_010);
@@ -88,21 +85,8 @@ class RangeFlowTest {
   }
 
   @Test
-  void rowsThatWaitedCoverOnlyTheTimeUntilTheyWereRead() {
-    flow.begin(0);
-    long file = announceFile(10);
-    sendRows(20, 1_000, 25, 1_000);
-
-    flow.accepted(new Frame.FileAccept(10, 0), 2_000);
-    flow.streamed(file, 60_000);
-    flow.applied(20, 61_000);
-
-    assertThat(flow.caughtUpAtMs()).isEqualTo(1_000);
-  }
-
-  @Test
   void rowsDoNotTakeTheLinkFromAFileBeforeThem() {
-    flow.begin(0);
+    flow.begin(0, 0);
     long file = announceFile(10);
     sendRows(20, 1_000);
     FeedEffect rows = new FeedEffect.Send(new Frame.Passed(10, 20, 1));
@@ -116,7 +100,7 @@ class RangeFlowTest {
 
   @Test
   void smallChangesetsAreRepeatedAsUsual() {
-    flow.begin(0);
+    flow.begin(0, 0);
     sendRows(100, 1_000);
 
     reconnect(0);

@@ -53,7 +53,7 @@ class PipeConditionsTest {
 
   private static PipeCondition of(FeedReport... feeds) {
     return new PipeConditions(NOW_MS, NOW_MS)
-        .running(List.of(feeds), Health.NORMAL, false, HeartbeatInterval.DEFAULT);
+        .running(List.of(feeds), Health.NORMAL, false, HeartbeatInterval.DEFAULT.timeoutMs());
   }
 
   @Test
@@ -79,5 +79,12 @@ class PipeConditionsTest {
     assertThat(restarted.state()).isEqualTo(State.CURRENT);
     assertThat(restarted.backlog()).isEmpty();
     assertThat(of(feed(true, 5_000_000, NOW_MS - 1_000)).state()).isEqualTo(State.CURRENT);
+  }
+
+  @Test
+  void rowsInMemoryHaveALagToo() {
+    PipeCondition late = of(feed(true, new Backlog(0, 0, 0, 7), NOW_MS - 110_000, null));
+    assertThat(late.state()).isEqualTo(State.BEHIND);
+    assertThat(late.backlog()).contains(new PipeCondition.Unsent(0, 7, 110));
   }
 }

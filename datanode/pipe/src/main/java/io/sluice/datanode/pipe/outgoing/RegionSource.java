@@ -1,5 +1,6 @@
 package io.sluice.datanode.pipe.outgoing;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.EpochHistory;
 import io.sluice.common.sync.PipeId;
@@ -12,6 +13,7 @@ import io.sluice.common.time.WallClock;
 import io.sluice.datanode.pipe.plan.Plan;
 import io.sluice.datanode.pipe.plan.Planner;
 import io.sluice.datanode.pipe.plan.RegionFacts;
+import io.sluice.datanode.pipe.plan.Urgency;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.RegionReader;
 import io.sluice.storage.region.ApplyResult;
@@ -26,6 +28,7 @@ import io.sluice.storage.region.image.RegionImage;
 import io.sluice.storage.region.replica.LocalRegion;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
 import io.sluice.sync.sender.port.Backlog;
+import io.sluice.sync.sender.port.Pace;
 import io.sluice.sync.sender.port.ReadyRange;
 import io.sluice.sync.sender.port.SourceRegion;
 import io.sluice.sync.sender.port.Wanted;
@@ -33,6 +36,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
@@ -42,7 +46,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,6 +60,7 @@ public final class RegionSource implements SourceRegion {
   private final LocalRegion region;
   private final Changesets changesets;
   private final SliceReader slices;
+  private final PriorityWatch priorities;
   private final SelectionLog selections;
   private final PipeBaselines baselines;
   private final ShippingOrder order;
@@ -61,7 +68,7 @@ public final class RegionSource implements SourceRegion {
 
   private final RowChangesets rows;
   private final BooleanSupplier streaming;
-  private final BooleanSupplier deferring;
+  private final Predicate<Feature> features;
   private final TimePrecision precision;
 
   /** The pipes for which {@link #holdRows} has been called. */
@@ -72,7 +79,7 @@ public final class RegionSource implements SourceRegion {
    * @param order decides which pipes ship the region now
    * @param outgoing folder for links and files made to be sent
    * @param streaming whether rows may be sent from memory now
-   * @param deferring whether the cluster supports gaps
+   * @param features accepts those that the cluster supports
    */
   public RegionSource(
       LocalRegion region,
@@ -84,7 +91,7 @@ public final class RegionSource implements SourceRegion {
       ConfigNodePipes pipes,
       Path outgoing,
       BooleanSupplier streaming,
-      BooleanSupplier deferring,
+      Predicate<Feature> features,
       TimePrecision precision) {
     this.precision = precision;
     this.region = region;
@@ -92,9 +99,10 @@ public final class RegionSource implements SourceRegion {
     this.baselines = baselines;
     this.order = order;
     this.pipes = pipes;
-    this.deferring = deferring;
+    this.features = features;
     this.streaming = streaming;
     this.rows = new RowChangesets(region, rejoins.writer());
+    this.priorities = new PriorityWatch(region, cutter);
     this.slices = new SliceReader(region, cutter, reader);
     this.changesets = new Changesets(region, cutter, reader, rejoins, rows, slices, outgoing);
   }
@@ -164,6 +172,7 @@ public final class RegionSource implements SourceRegion {
         Optional<MemoryRows.Slice> offered = offeredRows(index, now);
         RegionFacts facts = facts(durableIndex, view, offered, index, now);
         Plan plan = Planner.plan(facts, index, now);
+
         if (plan instanceof Plan.Wait) {
           return Optional.empty();
         }
@@ -206,7 +215,9 @@ public final class RegionSource implements SourceRegion {
         region.database(),
         durableIndex,
         RegionFacts.Parts.of(view),
-        offered.map(slice -> new RegionFacts.Rows(slice.end(), slice.route(), slice.closed())),
+        offered.map(
+            slice ->
+                new RegionFacts.Rows(slice.end(), slice.route(), slice.closed(), slice.points())),
         heldStart,
         unsentPoints,
         region.memoryRows().newestMs(),
@@ -214,7 +225,7 @@ public final class RegionSource implements SourceRegion {
         image,
         baseline,
         baselines.skippedBeforeMs(baseline, region),
-        deferring.getAsBoolean());
+        features);
   }
 
   private void passed(
@@ -240,6 +251,30 @@ public final class RegionSource implements SourceRegion {
                   cut.gap().series(),
                   slices.cut(view, cut, rows.holder(pipeNumber)))));
     }
+  }
+
+  @Override
+  public OptionalInt sliceUrgency(long pipeNumber, Pace pace) {
+    return Urgency.ofNextSlice(region.image().deferralsOf(pipeNumber), pace);
+  }
+
+  @Override
+  public boolean owesPriorities(long position, Wanted wanted) throws IOException {
+    return priorities.owes(position, wanted, rows.holder(wanted.pipeNumber()));
+  }
+
+  @Override
+  public long liveTo(long pipeNumber, long position, long streamedTo) {
+    return region.image().deferralsOf(pipeNumber).liveTo(position, streamedTo);
+  }
+
+  @Override
+  public OptionalLong firstTimestampAfter(long index) {
+    return LongStream.concat(
+            region.memoryRows().firstTimeAfter(index).stream(),
+            region.image().firstFileAfter(index).stream().mapToLong(file -> file.times().first()))
+        .map(precision::toMs)
+        .findFirst();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.sluice.datanode.pipe.outgoing;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.storage.read.RegionReader;
 import io.sluice.storage.region.replica.LocalRegion;
@@ -17,6 +18,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /**
  * The regions that this node leads, for the sender. {@link #poll}, which the host calls regularly,
@@ -33,7 +35,7 @@ public final class RegionSources implements SourceRegions {
   private final ConfigNodePipes pipes;
   private final Path outgoing;
   private final BooleanSupplier streaming;
-  private final BooleanSupplier deferring;
+  private final Predicate<Feature> features;
   private final TimePrecision precision;
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
@@ -51,7 +53,7 @@ public final class RegionSources implements SourceRegions {
   /**
    * @param outgoing folder for links and cut copies, on the regions' file system; emptied at start
    * @param streaming whether rows may be sent from memory now
-   * @param deferring whether the cluster supports gaps
+   * @param features accepts those that the cluster supports
    */
   public RegionSources(
       UUID clusterId,
@@ -64,10 +66,10 @@ public final class RegionSources implements SourceRegions {
       ConfigNodePipes pipes,
       Path outgoing,
       BooleanSupplier streaming,
-      BooleanSupplier deferring,
+      Predicate<Feature> features,
       TimePrecision precision) {
     this.precision = precision;
-    this.deferring = deferring;
+    this.features = features;
     this.clusterId = clusterId;
     this.regions = regions;
     this.cutter = cutter;
@@ -105,7 +107,7 @@ public final class RegionSources implements SourceRegions {
                 ? known
                 : new RegionSource(
                     region, cutter, reader, rejoins, baselines, order, pipes, outgoing, streaming,
-                    deferring, precision));
+                    features, precision));
       }
     }
     heard.retainAll(Set.copyOf(all));

@@ -1,6 +1,7 @@
 package io.sluice.datanode.pipe.outgoing;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.rows.RowSizes;
 import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.pipe.plan.Omissions;
@@ -42,6 +43,11 @@ final class SliceReader {
   /** A text counts as one point for this many bytes. */
   private static final int TEXT_BYTES_PER_POINT = 4;
 
+  /** A link that is given larger slices is fast enough for any values. */
+  private static final int MEASURED_POINTS_MAX = 16_000;
+
+  private static final int MEASURED_POINTS_MIN = 64;
+
   private final LocalRegion region;
   private final TsFileCutter cutter;
   private final RegionReader reader;
@@ -75,15 +81,37 @@ final class SliceReader {
     this.reader = reader;
   }
 
-  /** Returns the slice with an end that gives it the planned size. */
+  /**
+   * Returns the slice with an end that gives it at most the planned points, and not many more bytes
+   * than that.
+   */
   Slice cut(RegionView view, Plan.CutSlice plan, MemoryRows.Holder holder)
+      throws IOException, StatusException {
+    long points = plan.points();
+    while (true) {
+      Slice slice = cut(view, plan, holder, points);
+      if (points <= MEASURED_POINTS_MIN || points > MEASURED_POINTS_MAX) {
+        return slice;
+      }
+      long bytes =
+          RowSizes.withNames(
+              read(view, new Plan.Sliced(plan.gap(), slice, plan.omissions(), 0), holder)
+                  .columns());
+      if (2 * bytes <= 3L * plan.points()) {
+        return slice;
+      }
+      points = Math.max(1, points * plan.points() / bytes);
+    }
+  }
+
+  private Slice cut(RegionView view, Plan.CutSlice plan, MemoryRows.Holder holder, long size)
       throws IOException, StatusException {
     List<Part> parts = parts(view, plan.gap(), plan.slice(), holder);
     if (parts.isEmpty()) {
       return plan.slice();
     }
     Part part = parts.get(parts.size() - 1);
-    long left = plan.points();
+    long left = size;
     for (SeriesInfo series : seriesOf(part.file())) {
       TimeRange times = timesOf(series, plan.slice(), plan.omissions());
       if (times.empty()) {

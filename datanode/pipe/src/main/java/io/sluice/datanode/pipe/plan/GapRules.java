@@ -15,22 +15,27 @@ import io.sluice.sync.sender.port.RowBounds;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Decides when a pipe defers its backlog, and in which order it makes up for that (ADR 75). */
 final class GapRules {
   /** The size of a slice if the receiver accepts only files. */
   private static final int FILE_POINTS = 250_000;
 
-  /** The newest points of a backlog that go first. This covers the time to reconnect. */
-  private static final long FRESH_MS = 3_000;
+  /**
+   * The newest points of a backlog that go first. This covers the handshakes of several databases.
+   */
+  private static final long FRESH_MS = 6_000;
 
   private final Outlook outlook;
+  private final StepRules steps;
   private final Deferrals deferrals;
   private final long position;
   private final Pace pace;
   private final PriorityClass bulk;
 
-  GapRules(Outlook outlook) {
+  GapRules(Outlook outlook, StepRules steps) {
+    this.steps = steps;
     this.outlook = outlook;
     this.deferrals = outlook.deferrals;
     this.position = outlook.position;
@@ -43,7 +48,7 @@ final class GapRules {
     if (!outlook.facts.canDefer()) {
       return Optional.empty();
     }
-    return change().<Plan>map(Plan.Log::new).or(this::nextSlice);
+    return change().or(this::division).<Plan>map(Plan.Log::new).or(this::nextSlice);
   }
 
   /** Returns the index up to which gaps take every series, or the position. */
@@ -80,15 +85,24 @@ final class GapRules {
 
   /** Returns the newest entry by which a gap may take points from the changeset with this end. */
   long cutBy(long end) {
-    return deferrals.gaps().stream().anyMatch(gap -> gap.takes(position, end))
-        ? deferrals.boundary()
-        : 0;
+    return deferrals.gaps().stream()
+        .filter(gap -> gap.takes(position, end))
+        .mapToLong(gap -> Math.max(gap.id(), deferrals.boundary()))
+        .reduce(0, Math::max);
   }
 
-  static Omissions omissions(Outlook outlook, Gap gap, Slice slice) {
-    return outlook.omissions(
-        slice.file().end(),
-        filter -> filter.only(gap.series()::includes).within(gap.series().times()));
+  /** Applies changed priorities to the gaps that the pipe has passed. */
+  private Optional<Deferral> division() {
+    if (!outlook.facts.canDivide() || !isReadyForSlices()) {
+      return Optional.empty();
+    }
+    return deferrals.gaps().stream()
+        .filter(gap -> !gap.isFinishedAt(position))
+        .<Deferral>flatMap(
+            gap ->
+                Urgency.overtaking(gap, pace).stream()
+                    .map(pattern -> new Deferral.Divide(gap.id(), gap.series(), pattern)))
+        .findFirst();
   }
 
   private Optional<Deferral> change() {
@@ -159,7 +173,25 @@ final class GapRules {
                 .filter(outlook::sends)
                 .mapToLong(SealedFile::lengthBytes)
                 .sum();
-    return fileBytes + (pace.lag() == Pace.Lag.NONE ? 0 : outlook.facts.unsentPoints()) > tolerated;
+    return fileBytes + (pace.lag() == Pace.Lag.NONE ? 0 : outlook.facts.unsentPoints()) > tolerated
+        || isBurst();
+  }
+
+  /**
+   * Returns whether the bulk in memory would occupy the link, so that waiting for a lag would be
+   * too late.
+   */
+  private boolean isBurst() {
+    return outlook
+        .facts
+        .rows()
+        .filter(
+            rows ->
+                rows.exceed(
+                    pace.burstBytes(),
+                    outlook.facts.unsentPoints(),
+                    outlook.selected(rows.end()).only(bulk::includes)))
+        .isPresent();
   }
 
   private int slicePoints() {
@@ -173,20 +205,20 @@ final class GapRules {
   }
 
   private boolean isFlushed(Gap gap) {
-    return outlook.facts.parts().flushedTo(0) >= Math.min(gap.upTo(), deferrals.boundary());
+    return outlook.facts.parts().flushedTo(0)
+        >= (gap.upTo() == Gap.OPEN ? deferrals.boundary() : gap.upTo());
   }
 
-  /** Takes the most urgent rank first. Within it, fresh points precede the oldest gap. */
+  /** Takes the oldest of the most urgent gaps, if it has its turn on the link. */
   private Optional<Plan> nextSlice() {
     if (!isReadyForSlices()) {
       return Optional.empty();
     }
-    return deferrals.gaps().stream()
-        .filter(gap -> !gap.isFinishedAt(position) && !(gap.series().isBulk() && pace.bulkPaused()))
+    return Urgency.sendable(deferrals, position, pace)
         .min(
-            Comparator.comparingInt(GapRules::urgency)
-                .thenComparing(gap -> !gap.series().isFresh())
-                .thenComparingLong(Gap::after))
+            Comparator.comparingInt((Gap gap) -> Urgency.of(gap, pace))
+                .thenComparingLong(gap -> gap.history() ? gap.upTo() : gap.after()))
+        .filter(gap -> Urgency.of(gap, pace) <= pace.sliceUrgency())
         // Another replica may have executed a pending merge, and passed files that it has replaced.
         .filter(
             gap ->
@@ -199,11 +231,7 @@ final class GapRules {
                     .map(
                         slice ->
                             new Plan.CutSlice(
-                                gap, slice, omissions(outlook, gap, slice), slicePoints())));
-  }
-
-  private static int urgency(Gap gap) {
-    return gap.series().isBulk() ? Integer.MAX_VALUE : gap.series().rank();
+                                gap, slice, steps.omissions(gap, slice), slicePoints())));
   }
 
   /** Returns the start of a gap's next slice, or nothing if an open gap has no further file yet. */
@@ -220,14 +248,19 @@ final class GapRules {
     Optional<Slice.FileRange> end =
         Optional.of(new Slice.FileRange(gap.upTo(), gap.upTo(), Route.HERE))
             .filter(range -> gap.upTo() != Gap.OPEN);
+    Predicate<SealedFile> owed =
+        gap.history()
+            ? steps.historyOf(gap)::mayHavePointsIn
+            : file ->
+                file.times().overlaps(gap.series().times())
+                    && outlook.sends(file, doneTo, gap.repeatedTo());
     return outlook.facts.parts().files().stream()
         .filter(
             file ->
                 doneTo < file.end()
                     && file.end() <= flushedTo
                     && file.start() < gap.upTo()
-                    && file.times().overlaps(gap.series().times())
-                    && outlook.sends(file, doneTo, gap.repeatedTo()))
+                    && owed.test(file))
         .findFirst()
         .map(Slice.FileRange::of)
         .or(() -> end);

@@ -2,19 +2,48 @@ package io.sluice.datanode.pipe.plan;
 
 import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimeRange;
+import io.sluice.storage.point.DeletedRanges;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.region.RegionView.Hidden;
+import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.image.RegionImage;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The points that a changeset leaves out of a file or of rows.
  *
  * @param deletedUpTo deletions up to this log index apply
+ * @param unwanted by device, the times that a resend does not ask for
  */
-public record Omissions(PointFilter filter, long deletedUpTo, RegionImage image) {
+public record Omissions(
+    PointFilter filter,
+    long deletedUpTo,
+    RegionImage image,
+    Map<String, List<TimeRange>> unwanted) {
+
+  /** Creates omissions that treat all devices alike. */
+  public Omissions(PointFilter filter, long deletedUpTo, RegionImage image) {
+    this(filter, deletedUpTo, image, Map.of());
+  }
+
+  /** Returns what the slices of a history omit: all but its visible points. */
+  static Omissions outside(Plan.History history, RegionImage image) {
+    Map<String, List<TimeRange>> times = new HashMap<>();
+    for (Resend.Part part : history.parts()) {
+      times.computeIfAbsent(part.device(), device -> new ArrayList<>()).add(part.times());
+    }
+    times.replaceAll((device, wanted) -> DeletedRanges.of(wanted).spared(TimeRange.ALL));
+    return new Omissions(
+        history.filter().only(key -> times.isEmpty() || times.containsKey(key.device())),
+        Long.MAX_VALUE,
+        image,
+        times);
+  }
 
   /** Returns the times to omit from a series in the range with this end and route. */
   public List<TimeRange> of(SeriesInfo series, long end, Route route) {
@@ -37,9 +66,16 @@ public record Omissions(PointFilter filter, long deletedUpTo, RegionImage image)
   /** Returns the deletions of a series that apply. */
   public List<Hidden> deletions(SeriesInfo series) {
     List<Hidden> all = image.hidden().get(series.key());
-    return all == null
-        ? List.of()
-        : all.stream().filter(one -> one.atIndex() <= deletedUpTo).toList();
+    if (all == null && unwanted.isEmpty()) {
+      return List.of();
+    }
+    return Stream.concat(
+            Stream.ofNullable(all)
+                .flatMap(List::stream)
+                .filter(one -> one.atIndex() <= deletedUpTo),
+            unwanted.getOrDefault(series.device(), List.of()).stream()
+                .map(times -> new Hidden(times, Long.MAX_VALUE)))
+        .toList();
   }
 
   /** Returns whether all of a file is sent, as far as that is known without reading it. */

@@ -14,6 +14,7 @@ import io.sluice.storage.region.defer.Gap;
 import io.sluice.storage.region.defer.Slice;
 import io.sluice.sync.sender.port.ReadyRange;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** What a pipe does next in a region. */
@@ -76,6 +77,10 @@ public sealed interface Plan {
   record History(
       PointFilter filter, List<Resend.Part> parts, Predicate<Route> routes, boolean overwrites)
       implements Content {
+    static final History NONE =
+        new History(
+            new PointFilter(TimeRange.NONE, Optional.empty()), List.of(), route -> false, false);
+
     /**
      * Returns the log range in which the points of the changeset with this end count as written.
      */
@@ -91,7 +96,11 @@ public sealed interface Plan {
                   .orElse(end));
     }
 
-    boolean overlaps(TimeRange times) {
+    boolean mayHavePointsIn(SealedFile file) {
+      return routes.test(file.route()) && overlaps(file.times());
+    }
+
+    private boolean overlaps(TimeRange times) {
       TimeRange selected = times.intersect(filter.times());
       return !selected.empty()
           && (parts.isEmpty() || parts.stream().anyMatch(part -> part.times().overlaps(selected)));

@@ -37,8 +37,8 @@ public final class Planner {
     this.outlook = new Outlook(facts, position, wanted);
     this.facts = facts;
     this.position = position;
-    this.gaps = new GapRules(outlook);
     this.steps = new StepRules(outlook);
+    this.gaps = new GapRules(outlook, steps);
   }
 
   /** Returns what a pipe does next if it has sent everything up to a position. */

@@ -1,7 +1,11 @@
 package io.sluice.datanode.pipe.plan;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.sync.Route;
+import io.sluice.common.sync.rows.RowSizes;
+import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.common.time.TimePrecision;
+import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
@@ -9,6 +13,7 @@ import io.sluice.storage.region.image.RegionImage;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 
 /**
  * What the {@link Planner} knows of a region. The components must be read in their order, so that
@@ -21,7 +26,7 @@ import java.util.OptionalLong;
  * @param unsentPoints the points in memory after the pipe's position
  * @param newestTime the latest timestamp in the open range, or Long.MIN_VALUE
  * @param expiredBefore the pipe skips the history of its baseline before this timestamp
- * @param canDefer whether all nodes of the cluster accept a {@link Deferral} in the log
+ * @param features accepts those that the cluster supports
  */
 public record RegionFacts(
     String database,
@@ -35,7 +40,7 @@ public record RegionFacts(
     RegionImage image,
     Baseline baseline,
     long expiredBefore,
-    boolean canDefer) {
+    Predicate<Feature> features) {
 
   /**
    * The stored points as of a log index.
@@ -71,10 +76,33 @@ public record RegionFacts(
    *
    * @param closed whether their range is closed, so that a later deletion may hide them
    */
-  public record Rows(long end, Route route, boolean closed) {}
+  public record Rows(long end, Route route, boolean closed, List<SeriesPoints> columns) {
+    /**
+     * Returns whether the filter would pass more than {@code bytes} of this many points, if all are
+     * like these.
+     */
+    boolean exceed(long bytes, long points, PointFilter filter) {
+      long own = columns.stream().mapToLong(SeriesPoints::count).sum();
+      long share = own >= points ? bytes : (long) ((double) bytes * (double) own / (double) points);
+      return RowSizes.mayExceed(columns, share)
+          && RowSizes.exceed(
+              columns.stream()
+                  .filter(column -> filter.includes(SeriesInfo.of(column.series()).key()))
+                  .toList(),
+              share);
+    }
+  }
 
   /** Returns an index at or above that of every entry that these facts reflect. */
   long logEnd() {
     return Math.max(image.index(), durableIndex);
+  }
+
+  boolean canDefer() {
+    return features.test(Feature.DEFERRED_BACKLOGS);
+  }
+
+  boolean canDivide() {
+    return features.test(Feature.DIVISIBLE_BACKLOGS);
   }
 }

@@ -1,5 +1,6 @@
 package io.sluice.datanode.pipe.plan;
 
+import io.sluice.common.sync.BacklogOrder;
 import io.sluice.common.sync.Route;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.DeletionAt;
@@ -81,7 +82,25 @@ final class StepRules {
     if (outlook.facts.parts().flushedTo(0) < index) {
       return new Plan.Wait();
     }
-    return sequel.isPresent() ? sequel(sequel.get(), history.get()) : history(index, history.get());
+    return inSlices(sequel.map(Sequel::stepIndex).orElse(index), index)
+        .orElseGet(
+            () ->
+                sequel.isPresent()
+                    ? sequel(sequel.get(), history.get())
+                    : history(index, history.get()));
+  }
+
+  /** Leaves history to a gap if the sink has rows that must not wait for it. */
+  private Optional<Plan> inSlices(long stepIndex, long index) {
+    Optional<Gap> gap = outlook.deferrals.historyOf(stepIndex);
+    if (gap.isPresent()) {
+      return Optional.of(
+          new Plan.Send(
+              outlook.position, index, gap.get().id(), Route.HERE, new Plan.Nothing(), 0));
+    }
+    return outlook.facts.canDivide() && !wanted.pace().order().equals(BacklogOrder.IN_ORDER)
+        ? Optional.of(new Plan.Log(new Deferral.DeferHistory(stepIndex)))
+        : Optional.empty();
   }
 
   private Optional<Long> typeChangeAfter(long index) {
@@ -121,12 +140,33 @@ final class StepRules {
   }
 
   private Plan slice(Gap gap, Slice slice) {
-    // A restored sender has lost its record of the slices that it had sent.
-    long deliveredTo = gap.id() <= wanted.lostAfter() ? Long.MAX_VALUE : gap.deliveredBefore(slice);
-    var content = new Plan.Sliced(gap, slice, GapRules.omissions(outlook, gap, slice), deliveredTo);
+    var content = new Plan.Sliced(gap, slice, omissions(gap, slice), deliveredTo(gap, slice));
+    Route route = gap.history() ? labelOf(slice.file().route()) : slice.file().route();
     // Any later write may replace a point of the slice.
     return new Plan.Send(
-        outlook.position, slice.index(), outlook.facts.logEnd(), slice.file().route(), content, 0);
+        outlook.position, slice.index(), outlook.facts.logEnd(), route, content, 0);
+  }
+
+  /** See {@link Plan.Sliced#deliveredTo}. */
+  private long deliveredTo(Gap gap, Slice slice) {
+    if (gap.history()) {
+      return historyOf(gap).overwrites() ? 0 : Long.MAX_VALUE;
+    }
+    // A restored sender has lost its record of the slices that it had sent.
+    return gap.id() <= wanted.lostAfter() ? Long.MAX_VALUE : gap.deliveredBefore(slice);
+  }
+
+  Omissions omissions(Gap gap, Slice slice) {
+    return gap.history()
+        ? Omissions.outside(historyOf(gap), outlook.image)
+        : outlook.omissions(
+            slice.file().end(),
+            filter -> filter.only(gap.series()::includes).within(gap.series().times()));
+  }
+
+  /** Returns what a gap of history has, which is nothing if a later step has replaced its own. */
+  Plan.History historyOf(Gap gap) {
+    return historyOf(gap.upTo(), outlook.facts.logEnd()).orElse(Plan.History.NONE);
   }
 
   /**
@@ -165,11 +205,7 @@ final class StepRules {
     boolean paused = wanted.pace().bulkPaused();
     Optional<Route> unplanned =
         outlook.facts.parts().files().stream()
-            .filter(
-                file ->
-                    file.start() < index
-                        && history.routes().test(file.route())
-                        && history.overlaps(file.times()))
+            .filter(file -> file.start() < index && history.mayHavePointsIn(file))
             .map(file -> labelOf(file.route()))
             .filter(route -> (paused || !route.isHere()) && !later.contains(route))
             .findFirst();

@@ -1,9 +1,7 @@
 package io.sluice.datanode.pipe.history;
 
 import io.sluice.common.config.HostPort;
-import io.sluice.common.sync.PropertyState;
 import io.sluice.common.sync.Source;
-import io.sluice.common.sync.SourceHistory;
 import io.sluice.common.sync.rows.SeriesPoints;
 import io.sluice.datanode.pipe.incoming.DeletionPart;
 import io.sluice.datanode.pipe.incoming.RoutedTarget;
@@ -11,15 +9,7 @@ import io.sluice.datanode.pipe.incoming.StreamedPart;
 import io.sluice.datanode.pipe.incoming.TargetCalls;
 import io.sluice.datanode.pipe.incoming.TsFilePart;
 import io.sluice.datanode.pipe.outgoing.DeletionChangeset;
-import io.sluice.datanode.request.RegionRequest;
-import io.sluice.datanode.request.SyncStateRequest;
 import io.sluice.datanode.routing.RegionAccess;
-import io.sluice.storage.read.RowBlocks;
-import io.sluice.storage.read.ScanRequest;
-import io.sluice.storage.region.ApplyResult;
-import io.sluice.storage.region.entry.LogEntry;
-import io.sluice.storage.region.image.RegionImage;
-import io.sluice.storage.repeat.ReceivedChangesets;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
 import io.sluice.storage.tsfile.write.SealedFileWriter;
 import io.sluice.sync.receiver.port.ChangesetPart;
@@ -33,56 +23,19 @@ import io.sluice.sync.receiver.port.TargetProperties;
 import io.sluice.sync.receiver.port.TargetRegion;
 import io.sluice.sync.receiver.port.TargetUploads;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** A receiving cluster of one {@link DirectRegion}. */
-record DirectCloud(DirectRegion region) implements TargetCluster, ChangesetSplitter, RegionAccess {
-  @Override
-  public UUID id() {
-    return region.id();
-  }
-
-  @Override
-  public UUID clusterId() {
-    return region.id();
-  }
-
-  @Override
-  public CompletableFuture<ApplyResult> propose(LogEntry entry) {
-    return entry instanceof LogEntry.Received received
-        ? new ReceivedChangesets(region, region.reader).propose(received, null)
-        : region.propose(entry);
-  }
-
-  @Override
-  @SuppressWarnings("unchecked") // The cast of the request proves the type.
-  public <T> T ask(RegionRequest<T> request) {
-    Source source = ((SyncStateRequest) request).source();
-    RegionImage image = region.image();
-    return (T)
-        new SyncStateRequest.SyncState(
-            image.appliedPositions().get(source),
-            image.checkpoints().get(source),
-            image.sourceHistories().getOrDefault(source, SourceHistory.NONE),
-            PropertyState.NONE);
-  }
-
-  @Override
-  public void stage(Path file, String stagedName) {
-    try {
-      Files.copy(
-          file, region.stagingFolder().resolve(stagedName), StandardCopyOption.REPLACE_EXISTING);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+/** A receiving cluster with one {@link DirectRegion} for each database. */
+record DirectCloud(UUID clusterId, Function<String, DirectRegion> regions)
+    implements TargetCluster, ChangesetSplitter {
+  private RegionAccess access(String database) {
+    return new DirectAccess(regions.apply(database));
   }
 
   @Override
@@ -92,20 +45,22 @@ record DirectCloud(DirectRegion region) implements TargetCluster, ChangesetSplit
     TsFileCutter.Contents contents = DirectRegion.CUTTER.contents(file);
     var facts =
         new SealedFileWriter.Facts(lengthBytes, crc32c, contents.times(), contents.points());
-    return List.of(new TsFilePart(this, file, facts, contents.series(), false, Runnable::run));
+    return List.of(
+        new TsFilePart(access(database), file, facts, contents.series(), false, Runnable::run));
   }
 
   @Override
   public List<ChangesetPart> splitDeletion(
       Path file, int crc32c, String database, Predicate<UUID> wanted) throws IOException {
     return List.of(
-        new DeletionPart(this, DeletionChangeset.read(Files.readAllBytes(file)), Runnable::run));
+        new DeletionPart(
+            access(database), DeletionChangeset.read(Files.readAllBytes(file)), Runnable::run));
   }
 
   @Override
   public List<ChangesetPart> splitRows(
       List<SeriesPoints> columns, String database, Predicate<UUID> wanted) {
-    return List.of(new StreamedPart(this, columns, Runnable::run));
+    return List.of(new StreamedPart(access(database), columns, Runnable::run));
   }
 
   @Override
@@ -130,17 +85,7 @@ record DirectCloud(DirectRegion region) implements TargetCluster, ChangesetSplit
 
   @Override
   public List<TargetRegion> targets(String database) {
-    return List.of(new RoutedTarget(this, new TargetCalls(() -> 0)));
-  }
-
-  @Override
-  public RowBlocks scan(ScanRequest request) {
-    throw new UnsupportedOperationException();
-  }
-
-  @Override
-  public CompletableFuture<ApplyResult> flush() {
-    throw new UnsupportedOperationException();
+    return List.of(new RoutedTarget(access(database), new TargetCalls(() -> 0)));
   }
 
   @Override

@@ -10,9 +10,7 @@ import io.sluice.common.sync.Source;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.time.TimePrecision;
-import io.sluice.datanode.pipe.outgoing.PipeBaselines;
 import io.sluice.datanode.pipe.outgoing.RegionSource;
-import io.sluice.datanode.pipe.outgoing.ReleasedChangeset;
 import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.defer.Deferral;
 import io.sluice.storage.region.defer.PriorityClass;
@@ -47,7 +45,7 @@ final class DirectPipe {
 
   DirectPipe(DirectRegion edge, DirectRegion cloud, Path folder) throws IOException {
     this.edge = edge;
-    this.cloud = new DirectCloud(cloud);
+    this.cloud = new DirectCloud(cloud.id(), database -> cloud);
     this.folder = folder;
     this.staging = StagingArea.open(folder.resolve("staging"), 1 << 30);
     this.source = new Source(edge.id(), edge.id());
@@ -68,7 +66,7 @@ final class DirectPipe {
   }
 
   void drop(Definition pipe) {
-    regionSource().forgetPipe(pipe.id().number());
+    edge.source(folder).forgetPipe(pipe.id().number());
     try (DirectSession session = connect()) {
       session.send(new Frame.LogHistory(edge.image().epochs(), edge.image().index()));
       session.send(
@@ -89,25 +87,10 @@ final class DirectPipe {
     return new DirectSession(cloud, cloud, staging, ++sessions, Opening.VERSION);
   }
 
-  private RegionSource regionSource() {
-    return new RegionSource(
-        edge,
-        DirectRegion.CUTTER,
-        edge.reader,
-        new ReleasedChangeset(edge.reader, DirectRegion.WRITER),
-        new PipeBaselines(folder, List::of, any -> Long.MIN_VALUE, () -> true),
-        null,
-        null,
-        folder,
-        () -> true,
-        () -> true,
-        TimePrecision.MILLISECOND);
-  }
-
   private final class Feed {
     private final Definition pipe;
     private final DirectSession session;
-    private final RegionSource region = regionSource();
+    private final RegionSource region = edge.source(folder);
     private final SessionNotes notes = new SessionNotes();
     private Frame.RowsAccepted accepted;
     private RowStream rows;
@@ -165,11 +148,11 @@ final class DirectPipe {
               number,
               pipe.scope(),
               pipe.deletions(),
-              cloud.id(),
+              cloud.clusterId(),
               lostAfter,
               Optional.of(new RowBounds(accepted.positions(), 1, 0, 10_000)),
               deliveredTo,
-              new Pace(BacklogOrder.IN_ORDER, leavesGap, Pace.Lag.NONE),
+              new Pace(new BacklogOrder(leavesGap, List.of()), leavesGap, Pace.Lag.NONE),
               true);
       for (int steps = 0; ; steps++) {
         assertThat(steps).as("steps of one session").isLessThan(1_000);
@@ -183,7 +166,7 @@ final class DirectPipe {
           break;
         }
       }
-      region.checkpointed(number, cloud.id(), position);
+      region.checkpointed(number, cloud.clusterId(), position);
     }
 
     private void send(ReadyRange range) throws IOException {

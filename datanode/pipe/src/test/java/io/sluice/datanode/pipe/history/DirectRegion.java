@@ -1,8 +1,15 @@
 package io.sluice.datanode.pipe.history;
 
+import io.sluice.common.rpc.Catalog;
+import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PipeSelection;
+import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.pipe.outgoing.PipeBaselines;
+import io.sluice.datanode.pipe.outgoing.RegionSource;
+import io.sluice.datanode.pipe.outgoing.ReleasedChangeset;
+import io.sluice.datanode.pipe.outgoing.ShippingOrder;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.read.MergingRegionReader;
 import io.sluice.storage.read.ReadOptions;
@@ -41,6 +48,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 /** A production store with real files, whose log is a list. Flushes and merges finish at once. */
@@ -53,7 +61,12 @@ final class DirectRegion implements LocalRegion {
   final RegionReader reader = new MergingRegionReader(files, ReadOptions.DEFAULT);
 
   private final Path home;
+  private final UUID clusterId;
   private final UUID id;
+  private final String database;
+  private final Executor soon;
+  private final List<Runnable> listeners = new ArrayList<>();
+  private boolean sealing;
   private final List<LogEntry> log = new ArrayList<>();
   private RegionStore store;
   private long term;
@@ -61,15 +74,25 @@ final class DirectRegion implements LocalRegion {
 
   /** Creates the only region of a cluster, which has the same ID. */
   DirectRegion(Path home, UUID id) throws IOException {
+    this(home, id, id, DATABASE, Runnable::run);
+  }
+
+  /** Creates a region for which {@code soon} runs what {@link #sealSoon} requests. */
+  DirectRegion(Path home, UUID clusterId, UUID id, String database, Executor soon)
+      throws IOException {
+    this.clusterId = clusterId;
+    this.database = database;
+    this.soon = soon;
     this.home = home;
     this.id = id;
-    RegionStore.create(home.resolve("first"), new ManifestIdentity(id, id, DATABASE));
+    RegionStore.create(home.resolve("first"), new ManifestIdentity(clusterId, id, database));
     open(home.resolve("first"), /* restored= */ false);
   }
 
   private void open(Path folder, boolean restored) throws IOException {
     store =
-        RegionStore.open(folder, id, id, WRITER, new MemoryBudget(1 << 30), MissingFiles.NOWHERE);
+        RegionStore.open(
+            folder, clusterId, id, WRITER, new MemoryBudget(1 << 30), MissingFiles.NOWHERE);
     for (int index = (int) Math.max(0, durableIndex()); index < log.size(); index++) {
       store.apply(term, index + 1L, log.get(index), null);
     }
@@ -77,6 +100,7 @@ final class DirectRegion implements LocalRegion {
   }
 
   void restart() throws IOException {
+    listeners.clear();
     store.close();
     open(store.folder().root(), /* restored= */ false);
   }
@@ -104,10 +128,10 @@ final class DirectRegion implements LocalRegion {
 
   /** Leaves one file of each route, without deleted or overwritten points. */
   void mergeAll() {
-    sealSoon();
+    seal();
     apply(new LogEntry.Compact(-1, durableIndex(), true));
     image().files().forEach(file -> apply(new LogEntry.RemoveDeleted(file.end())));
-    sealSoon();
+    seal();
   }
 
   /** Returns the values of all series by their timestamps, which must differ. */
@@ -125,6 +149,23 @@ final class DirectRegion implements LocalRegion {
     return values;
   }
 
+  /** Returns the production source of this region. It keeps temporary files in {@code folder}. */
+  RegionSource source(Path folder) {
+    Catalog catalog = new Catalog().setRegions(List.of(new RegionInfo().setUuid(id.toString())));
+    return new RegionSource(
+        this,
+        CUTTER,
+        reader,
+        new ReleasedChangeset(reader, WRITER),
+        new PipeBaselines(folder, List::of, any -> Long.MIN_VALUE, () -> true),
+        new ShippingOrder(() -> catalog),
+        null,
+        folder,
+        () -> true,
+        feature -> true,
+        TimePrecision.MILLISECOND);
+  }
+
   ApplyResult apply(LogEntry entry) {
     try {
       log.add(entry);
@@ -136,6 +177,7 @@ final class DirectRegion implements LocalRegion {
                     && store.mergeNext(
                         new TsFileMerger(SealOptions.DEFAULT), path -> false, files::forget));
       }
+      listeners.forEach(Runnable::run);
       return result;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -165,7 +207,7 @@ final class DirectRegion implements LocalRegion {
 
   @Override
   public String database() {
-    return DATABASE;
+    return database;
   }
 
   @Override
@@ -186,6 +228,14 @@ final class DirectRegion implements LocalRegion {
 
   @Override
   public void sealSoon() {
+    if (!sealing) {
+      sealing = true;
+      soon.execute(this::seal);
+    }
+  }
+
+  void seal() {
+    sealing = false;
     apply(new LogEntry.Seal());
   }
 
@@ -235,7 +285,7 @@ final class DirectRegion implements LocalRegion {
 
   @Override
   public CompletableFuture<ApplyResult> beginEpoch() {
-    throw new UnsupportedOperationException();
+    return propose(new LogEntry.NewLeader(++term, 0, /* restored= */ false));
   }
 
   @Override
@@ -250,7 +300,7 @@ final class DirectRegion implements LocalRegion {
 
   @Override
   public void onAdvance(Runnable listener) {
-    throw new UnsupportedOperationException();
+    listeners.add(listener);
   }
 
   @Override

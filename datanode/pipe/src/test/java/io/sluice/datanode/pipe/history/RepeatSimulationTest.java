@@ -18,10 +18,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.AnnotatedElementContext;
-import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.io.TempDirFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -31,18 +28,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RepeatSimulationTest {
   @TempDir(factory = InMemory.class)
   Path folder;
-
-  /** Syncs would take most of the time on a disk. */
-  static final class InMemory implements TempDirFactory {
-    @Override
-    public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext extension)
-        throws IOException {
-      Path memory = Path.of("/dev/shm");
-      return Files.isWritable(memory)
-          ? Files.createTempDirectory(memory, "sluice")
-          : Files.createTempDirectory("sluice");
-    }
-  }
 
   @Test
   void everyShortHistoryFollowsTheRule() throws Exception {

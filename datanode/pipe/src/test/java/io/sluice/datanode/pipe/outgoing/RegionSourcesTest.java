@@ -72,7 +72,7 @@ class RegionSourcesTest {
             null,
             folder,
             () -> true,
-            () -> true,
+            feature -> true,
             TimePrecision.MILLISECOND);
     sources.listen(
         new SourceRegions.Listener() {

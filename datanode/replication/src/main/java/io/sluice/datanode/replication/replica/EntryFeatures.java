@@ -5,6 +5,7 @@ import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusCode;
 import io.sluice.datanode.replication.raft.EntryEncoder;
 import io.sluice.storage.region.ApplyResult;
+import io.sluice.storage.region.defer.Deferral;
 import io.sluice.storage.region.entry.LogEntry;
 import java.util.List;
 import java.util.Optional;
@@ -61,8 +62,11 @@ public final class EntryFeatures {
     if (entry instanceof LogEntry.TrackSource) {
       return unless(Feature.RECEIVER_EDITS, cluster);
     }
-    if (entry instanceof LogEntry.ChangeDeferrals) {
-      return unless(Feature.DEFERRED_BACKLOGS, cluster);
+    if (entry instanceof LogEntry.ChangeDeferrals deferrals) {
+      boolean divides =
+          deferrals.change() instanceof Deferral.DeferHistory
+              || deferrals.change() instanceof Deferral.Divide;
+      return unless(divides ? Feature.DIVISIBLE_BACKLOGS : Feature.DEFERRED_BACKLOGS, cluster);
     }
     if (entry instanceof LogEntry.SetBaseline) {
       return unless(Feature.REPLICATED_BASELINES, cluster);

@@ -177,22 +177,8 @@ public final class Proposals {
         return CompletableFuture.completedFuture(known);
       }
     }
-    if (entry instanceof LogEntry.CreateSeries create) {
-      sealBeforeFirstDeadband(create);
-    }
-    return proposeWithin(entry, terms, EntryEncoder.heapBytes(entry) + IN_FLIGHT_OVERHEAD_BYTES);
-  }
 
-  /**
-   * A pipe must be able to finish the rows that it has begun, which it cannot in a thinned range.
-   */
-  @SuppressWarnings("FutureReturnValueIgnored") // Only its place in the log matters.
-  private void sealBeforeFirstDeadband(LogEntry.CreateSeries create) {
-    if (create.series().stream().anyMatch(series -> !series.properties().deadband().isEmpty())
-        && store.memoryRows().held()
-        && store.unsealed().memtableBytes() > 0) {
-      submit(new LogEntry.Seal());
-    }
+    return proposeWithin(entry, terms, EntryEncoder.heapBytes(entry) + IN_FLIGHT_OVERHEAD_BYTES);
   }
 
   private Unavailable admit(LogEntry entry) throws InterruptedException {

@@ -1,8 +1,8 @@
-package io.sluice.sync.sender.core;
+package io.sluice.sync.sender.core.link;
 
 /**
  * The round-trip time of the link to a sink, including the time spent in queues. All connections of
- * a pipe measure it, and extend their time-outs by it. Thread-safe.
+ * a sink measure it, and extend their time-outs by it. Thread-safe.
  */
 public final class RoundTrip {
   /** Limits the time-outs, so that a dead receiver is noticed on any link. */
@@ -16,6 +16,7 @@ public final class RoundTrip {
   private boolean known;
   private double estimateMs;
   private long measuredAtMs;
+  private long firstExchangeMs;
 
   /** Records that an answer took {@code sampleMs}. */
   public synchronized void add(long sampleMs, long nowMs) {
@@ -33,5 +34,18 @@ public final class RoundTrip {
   /** Returns the time that is added to each time-out on this link. */
   public synchronized long allowanceMs() {
     return TRIPS_ALLOWED * (long) estimateMs;
+  }
+
+  /** Records the time until the first answer on a new connection. */
+  public synchronized void addFirstExchange(long sampleMs, long nowMs) {
+    firstExchangeMs = Math.min(sampleMs, MS_MAX);
+    add(sampleMs, nowMs);
+  }
+
+  /**
+   * Returns what the newest connection has measured first, or 0. TCP takes no longer to connect.
+   */
+  public synchronized long firstExchangeMs() {
+    return firstExchangeMs;
   }
 }

@@ -1,0 +1,55 @@
+package io.sluice.datanode.pipe.plan;
+
+import io.sluice.common.path.PathPattern;
+import io.sluice.storage.region.defer.Deferrals;
+import io.sluice.storage.region.defer.Gap;
+import io.sluice.sync.sender.port.Pace;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+
+/**
+ * Ranks gaps by the sink's present priorities, alike in all regions. The lowest number goes first.
+ */
+public final class Urgency {
+  private Urgency() {}
+
+  /** Returns the urgency of the next slice that a pipe wants to log, if there is one. */
+  public static OptionalInt ofNextSlice(Deferrals deferrals, Pace pace) {
+    return sendable(deferrals, Long.MAX_VALUE, pace).mapToInt(gap -> of(gap, pace)).min();
+  }
+
+  /** Returns whether a receiver at this position may lack priority series because of a gap. */
+  public static boolean owesPriorities(Deferrals deferrals, long position, Pace pace) {
+    return deferrals.gaps().stream()
+        .anyMatch(
+            gap ->
+                !gap.isFinishedAt(position)
+                    && (!isBulk(gap, pace) || overtaking(gap, pace).isPresent()));
+  }
+
+  static Stream<Gap> sendable(Deferrals deferrals, long position, Pace pace) {
+    return deferrals.gaps().stream()
+        .filter(gap -> !gap.isFinishedAt(position) && !(pace.bulkPaused() && isBulk(gap, pace)));
+  }
+
+  /** Within a rank, fresh points go first. */
+  static int of(Gap gap, Pace pace) {
+    return 2 * gap.series().rankIn(pace.order().priorities()) + (gap.series().isFresh() ? 0 : 1);
+  }
+
+  /**
+   * Returns a pattern whose series must not wait for the rest of a gap. History has no priority.
+   */
+  static Optional<PathPattern> overtaking(Gap gap, Pace pace) {
+    return gap.history()
+        ? Optional.empty()
+        : gap.series().firstOvertaking(pace.order().priorities());
+  }
+
+  private static boolean isBulk(Gap gap, Pace pace) {
+    List<PathPattern> priorities = pace.order().priorities();
+    return gap.series().rankIn(priorities) == priorities.size();
+  }
+}

@@ -1,0 +1,69 @@
+package io.sluice.datanode.pipe.history;
+
+import io.sluice.common.sync.PropertyState;
+import io.sluice.common.sync.Source;
+import io.sluice.common.sync.SourceHistory;
+import io.sluice.datanode.request.RegionRequest;
+import io.sluice.datanode.request.SyncStateRequest;
+import io.sluice.datanode.routing.RegionAccess;
+import io.sluice.storage.read.RowBlocks;
+import io.sluice.storage.read.ScanRequest;
+import io.sluice.storage.region.ApplyResult;
+import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.storage.region.image.RegionImage;
+import io.sluice.storage.repeat.ReceivedChangesets;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+/** Routes the requests of a receiver to a {@link DirectRegion}. */
+record DirectAccess(DirectRegion region) implements RegionAccess {
+  @Override
+  public UUID id() {
+    return region.id();
+  }
+
+  @Override
+  public CompletableFuture<ApplyResult> propose(LogEntry entry) {
+    return entry instanceof LogEntry.Received received
+        ? new ReceivedChangesets(region, region.reader).propose(received, null)
+        : region.propose(entry);
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // The cast of the request proves the type.
+  public <T> T ask(RegionRequest<T> request) {
+    Source source = ((SyncStateRequest) request).source();
+    RegionImage image = region.image();
+    return (T)
+        new SyncStateRequest.SyncState(
+            image.appliedPositions().get(source),
+            image.checkpoints().get(source),
+            image.sourceHistories().getOrDefault(source, SourceHistory.NONE),
+            PropertyState.NONE);
+  }
+
+  @Override
+  public void stage(Path file, String stagedName) {
+    try {
+      Files.copy(
+          file, region.stagingFolder().resolve(stagedName), StandardCopyOption.REPLACE_EXISTING);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public RowBlocks scan(ScanRequest request) {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public CompletableFuture<ApplyResult> flush() {
+    throw new UnsupportedOperationException();
+  }
+}

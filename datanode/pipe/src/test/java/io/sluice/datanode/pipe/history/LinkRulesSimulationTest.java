@@ -1,0 +1,383 @@
+package io.sluice.datanode.pipe.history;
+
+import static io.sluice.datanode.pipe.history.Site.DAY;
+import static io.sluice.datanode.pipe.history.Site.HOUR;
+import static io.sluice.datanode.pipe.history.Site.MINUTE;
+import static io.sluice.datanode.pipe.history.Site.SECOND;
+import static io.sluice.sync.sender.sim.LinkProfile.MOBILE;
+import static io.sluice.sync.sender.sim.LinkProfile.MODEM;
+import static io.sluice.sync.sender.sim.LinkProfile.SATELLITE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.common.SimulationSize;
+import io.sluice.common.rpc.SenderBacklog;
+import io.sluice.storage.point.SeriesProperties;
+import io.sluice.storage.region.Writes;
+import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.sync.sender.sim.LinkProfile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.apache.tsfile.enums.TSDataType;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks each of the five rules of ADR 92 under the conditions that strain it most. */
+@Tag("pipes")
+@Tag("essential")
+class LinkRulesSimulationTest {
+  private static final String IN_ORDER = "backlog_order=";
+  private static final String LIVE = "backlog_order=live_first";
+  private static final String PRIORITY = "priority=root.*.alarm.*";
+  private static final String BOTH = LIVE + " & " + PRIORITY;
+  private static final String ALARM = "root.db0.alarm";
+  private static final String OVEN = "root.db0.oven";
+
+  @TempDir(factory = InMemory.class)
+  static Path folder;
+
+  private static Optional<Certificates> tls;
+
+  private Site site;
+  private VirtualPipe pipe;
+  private Plant plant;
+
+  /** The ways in which much data becomes due at once. */
+  enum Transfer {
+    WRITE,
+    REPAIR,
+    ALTER,
+    FILE
+  }
+
+  @BeforeAll
+  static void issueCertificates() throws Exception {
+    tls = Optional.of(Certificates.create(folder));
+  }
+
+  private void open(LinkProfile link, String sink) throws IOException {
+    close();
+    site = new Site(folder, link, tls);
+    pipe = site.pipe;
+    plant = site.plant;
+    pipe.alterSink(sink);
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    if (site != null) {
+      site.close();
+    }
+  }
+
+  static Stream<Arguments> links() {
+    return combinations(
+        List.of(
+            MODEM,
+            MODEM.withOneQueue(),
+            MODEM.resetAfter(40 * SECOND),
+            MOBILE.resetAfter(8 * SECOND),
+            SATELLITE,
+            SATELLITE.resetAfter(45 * SECOND),
+            new LinkProfile(8_000, 10 * SECOND, 0, true)),
+        List.of(1, 5));
+  }
+
+  @ParameterizedTest
+  @MethodSource("links")
+  void everySettingDeliversWhereTheDefaultDoes(LinkProfile link, int databases) throws Exception {
+    long limitMs = HOUR;
+    for (String sink : List.of(IN_ORDER, LIVE, PRIORITY, BOTH)) {
+      open(link, sink);
+      devices(databases).forEach(device -> plant.noise(device, 30_000 / databases));
+      plant.noise(ALARM, 10);
+      site.edge.flush();
+      pipe.start();
+      long tookMs = site.deliver(limitMs);
+
+      limitMs = sink.equals(IN_ORDER) ? 3 * tookMs + MINUTE : limitMs;
+    }
+  }
+
+  static Stream<Arguments> transfers() {
+    return combinations(List.of(Transfer.values()), List.of(IN_ORDER, LIVE, PRIORITY));
+  }
+
+  @ParameterizedTest
+  @MethodSource("transfers")
+  void aTransferContinuesWithTheNextBudget(Transfer transfer, String sink) throws Exception {
+    open(new LinkProfile(100_000, 100, 0, true), sink);
+    pipe.heartbeatEvery(3_600);
+    Runnable begin = prepare(transfer);
+    pipe.alterSink("byte_budget=200kB/day");
+    begin.run();
+    assertThat(site.cost(DAY - HOUR)).as("the cost of the first day").isBetween(195_000L, 240_000L);
+    site.deliver(DAY + 2 * HOUR);
+  }
+
+  @ParameterizedTest
+  @MethodSource("transfers")
+  void aTransferContinuesAfterResetsAndPauses(Transfer transfer, String sink) throws Exception {
+    open(MOBILE.resetAfter(15 * SECOND), sink);
+    prepare(transfer).run();
+    long before = pipe.receiver.contentBytes();
+    for (int pause = 0; pause < 2; pause++) {
+      site.loop.run(20 * SECOND);
+      pipe.alterSink("rate_schedule=daily 00-24 pause");
+      plant.noise("root.db0.door", 1);
+      site.loop.run(MINUTE);
+      pipe.alterSink("rate_schedule=");
+    }
+    site.deliver(10 * MINUTE);
+    assertThat(pipe.receiver.contentBytes() - before).isLessThan(530_000);
+  }
+
+  /** Starts the pipe, and returns what makes 480 kB due. */
+  private Runnable prepare(Transfer transfer) {
+    pipe.select(
+        ALARM + ".*", "root.*.door.*", transfer == Transfer.ALTER ? "root.none.**" : OVEN + ".*");
+    plant.noise(ALARM, 1);
+    Runnable write = () -> plant.noise(OVEN, 60_000);
+    if (transfer == Transfer.ALTER || transfer == Transfer.REPAIR) {
+      write.run();
+    }
+    site.edge.flush();
+    pipe.start();
+    site.await("the start", HOUR, pipe::caughtUp);
+    return switch (transfer) {
+      case FILE ->
+          () -> {
+            write.run();
+            site.edge.flush();
+          };
+      case WRITE -> write;
+      case ALTER -> () -> pipe.select("root.**");
+      case REPAIR ->
+          () -> {
+            Site.clear(site.cloud, OVEN);
+            pipe.repair(OVEN);
+          };
+    };
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {IN_ORDER, LIVE, PRIORITY, BOTH})
+  void aUsedUpBudgetCostsOnlyHeartbeats(String sink) throws Exception {
+    open(MOBILE, sink + " & byte_budget=50kB/month");
+    devices(5).forEach(device -> plant.noise(device, 10_000));
+    pipe.start();
+    Runnable stop =
+        site.loop.every(SECOND, () -> devices(5).forEach(device -> plant.noise(device, 1)));
+    site.loop.every(10 * MINUTE, site.edge::flush);
+    site.loop.run(2 * MINUTE);
+    int connections = pipe.link.connections();
+    assertThat(site.cost(HOUR)).isLessThan(120 * 300);
+    assertThat(pipe.link.connections()).isEqualTo(connections);
+    if (sink.contains(PRIORITY)) {
+      site.expectWithin(5 * SECOND, plant.noise(ALARM, 1));
+      assertThat(site.cost(10 * MINUTE)).isLessThan(20_000);
+    }
+    assertThat(pipe.budget().orElseThrow().usedBytes() - pipe.link.bytes())
+        .isBetween(-5_000L, 5_000L);
+    stop.run();
+    pipe.alterSink("byte_budget=");
+    site.deliver(HOUR);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {IN_ORDER, BOTH + " & byte_budget=10kB/day"})
+  void aBadCertificateCostsLittleWithManyDatabases(String sink) throws Exception {
+    open(MOBILE, sink);
+    devices(5).forEach(device -> plant.noise(device, 1));
+    Plant.Write alarm = plant.noise(ALARM, 1);
+    pipe.trustCertificate(false);
+    pipe.start();
+    assertThat(site.cost(HOUR)).isLessThan(700_000);
+    assertThat(site.cost(2 * HOUR)).isLessThan(170_000);
+    pipe.trustCertificate(true);
+    site.await("the alarm", 10 * MINUTE, () -> plant.hasArrived(alarm, site.cloud));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {IN_ORDER, LIVE})
+  void bytesThatAnOutageDiscardsAreNotCharged(String sink) throws Exception {
+    open(MOBILE, sink + " & byte_budget=1GB/day");
+    pipe.start();
+    Runnable stop = site.loop.every(SECOND, () -> plant.noise(OVEN, 100));
+    for (int outage = 0; outage < 5; outage++) {
+      site.loop.run(MINUTE);
+      pipe.link.goDown();
+      site.loop.run(3 * MINUTE);
+      pipe.link.comeUp();
+    }
+    stop.run();
+    site.deliver(HOUR);
+    assertThat(pipe.budget().orElseThrow().usedBytes() - pipe.link.bytes())
+        .isBetween(-20_000L, 20_000L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, true, false", "5, true, false", "5, false, false", "1, true, true"})
+  void newRowsOvertakeABacklogThatFillsTheLink(int databases, boolean fair, boolean deadband)
+      throws Exception {
+    open(fair ? MOBILE : MOBILE.withOneQueue(), LIVE);
+    if (deadband) {
+      var sdt =
+          new SeriesProperties(null, Map.of(), Map.of(), Map.of("loss", "sdt", "compdev", "1"));
+      site.edge
+          .region(OVEN)
+          .apply(
+              new LogEntry.CreateSeries(
+                  List.of(Writes.series("root.db0.tank", "level", TSDataType.INT64).with(sdt)),
+                  false));
+      site.loop.every(
+          10 * SECOND,
+          () ->
+              site.edge
+                  .region(OVEN)
+                  .apply(Writes.row("root.db0.tank", "level", pipe.epochMs(), 1)));
+    }
+    pipe.start();
+    long backAtMs = 3 * MINUTE;
+    Runnable stop =
+        site.loop.every(
+            SECOND,
+            () -> {
+              for (String device : devices(databases)) {
+                Plant.Write row = plant.readings(device, 1_000 / databases);
+                // The first rows also wait for the handshakes.
+                long sinceMs = row.atMs() - backAtMs;
+                if (sinceMs > 0) {
+                  site.expectWithin(Math.max(5 * SECOND, 10 * SECOND - sinceMs), row);
+                }
+              }
+            });
+    site.loop.run(10 * SECOND);
+    pipe.link.goDown();
+    site.loop.run(MINUTE);
+    devices(databases).forEach(device -> plant.noise(device + "2", 50_000 / databases));
+    site.loop.run(backAtMs - site.loop.nowMs());
+    pipe.link.comeUp();
+    assertThat(site.cost(MINUTE)).isGreaterThan(60 * MOBILE.bytesPerSecond() * 85 / 100);
+    stop.run();
+    site.deliver(10 * MINUTE);
+  }
+
+  static Stream<Arguments> urgentSettings() {
+    return combinations(List.of(Transfer.values()), List.of(LIVE, PRIORITY, BOTH));
+  }
+
+  @ParameterizedTest
+  @MethodSource("urgentSettings")
+  void anAlarmWaitsForNoTransfer(Transfer transfer, String sink) throws Exception {
+    open(MOBILE.withOneQueue(), sink);
+    prepare(transfer).run();
+    for (int second = 0; second < 70; second++) {
+      site.loop.run(SECOND);
+      site.expectWithin(5 * SECOND, plant.noise(ALARM, 1));
+    }
+    site.loop.run(5 * SECOND);
+    site.deliver(MINUTE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {LIVE, PRIORITY, BOTH})
+  void anAlarmWaitsForNoSeriesOfWrites(String sink) throws Exception {
+    open(MOBILE.withOneQueue(), sink);
+    pipe.start();
+    for (int second = 0; second < 120; second++) {
+      Plant.Write alarm = plant.noise(ALARM, 1);
+      // Without a priority, the alarm of that second is no more urgent than the writes.
+      if (second >= 10 && (second != 20 || sink.contains(PRIORITY))) {
+        site.expectWithin(5 * SECOND, alarm);
+      }
+      for (int write = 0; write < 20 && second == 20; write++) {
+        devices(3).forEach(device -> plant.noise(device, 1_000));
+      }
+      site.loop.run(SECOND);
+    }
+    site.loop.run(5 * SECOND);
+    site.deliver(MINUTE);
+  }
+
+  static Stream<Arguments> lateAlarms() {
+    return combinations(
+        List.of("root.db0.trip", "root.other.trip"), List.of(IN_ORDER, LIVE, PRIORITY));
+  }
+
+  @ParameterizedTest
+  @MethodSource("lateAlarms")
+  void aChangedPriorityAppliesToTheBacklogOfAllDatabases(String device, String sink)
+      throws Exception {
+    open(MOBILE, sink);
+    devices(4).forEach(bulk -> plant.noise(bulk, 20_000));
+    Plant.Write trips = plant.noise(device, 10_000);
+    site.edge.flush();
+    pipe.start();
+    site.loop.run(10 * SECOND);
+    pipe.alterSink("priority=root.*.trip.*");
+    // The trips alone take ten seconds, and everything ninety.
+    site.expectWithin(20 * SECOND, trips);
+    site.deliver(5 * MINUTE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {IN_ORDER, LIVE, PRIORITY})
+  void bothEndsShowTheTrueLag(String sink) throws Exception {
+    open(MODEM, sink);
+    pipe.heartbeatEvery(10);
+    pipe.start();
+    site.loop.run(30 * SECOND);
+    Runnable stop =
+        site.loop.every(
+            SECOND, () -> IntStream.range(0, 10).forEach(oven -> plant.noise(OVEN + oven, 30)));
+    int heartbeats = 0;
+    long[] recentMs = new long[10];
+    for (int second = 0; second < 200; second++) {
+      site.loop.run(SECOND);
+      long lagMs = plant.lagMs(site.cloud);
+      recentMs[second % recentMs.length] = lagMs;
+      long highestMs = LongStream.of(recentMs).max().orElseThrow() + 10 * SECOND;
+      assertThat(pipe.shownLagMs()).as("at the edge").isBetween(lagMs - 2 * SECOND, highestMs);
+      Optional<SenderBacklog> shown = pipe.receiver.takeHeartbeat();
+      if (shown.isPresent()) {
+        heartbeats++;
+        assertThat(shown.get().getSeconds() * SECOND)
+            .as("at the cloud")
+            .isBetween(lagMs - 10 * SECOND, highestMs);
+      }
+    }
+    assertThat(heartbeats).isGreaterThan(15);
+    assertThat(plant.lagMs(site.cloud)).isGreaterThan(MINUTE);
+    stop.run();
+    site.deliver(HOUR);
+    assertThat(pipe.shownLagMs()).isZero();
+  }
+
+  private static List<String> devices(int databases) {
+    return IntStream.range(0, databases).mapToObj(number -> "root.db" + number + ".oven").toList();
+  }
+
+  /** The short run pairs each of the first values with only one of the second. */
+  private static Stream<Arguments> combinations(List<?> firsts, List<?> seconds) {
+    int partners = SimulationSize.of("partners", 1, seconds.size());
+    return IntStream.range(0, firsts.size())
+        .boxed()
+        .flatMap(
+            i ->
+                IntStream.range(i, i + partners)
+                    .mapToObj(j -> Arguments.of(firsts.get(i), seconds.get(j % seconds.size()))));
+  }
+}

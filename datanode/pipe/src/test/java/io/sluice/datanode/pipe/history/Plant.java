@@ -1,0 +1,134 @@
+package io.sluice.datanode.pipe.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.common.path.PathPattern;
+import io.sluice.common.time.TimeRange;
+import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.point.SeriesSpec;
+import io.sluice.storage.region.ApplyResult;
+import io.sluice.storage.region.Writes;
+import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.sync.sender.sim.VirtualLoop;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Queue;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+import org.apache.tsfile.enums.TSDataType;
+
+/** Writes at an edge, and knows what the cloud must have in the end. */
+final class Plant {
+  private final VirtualLoop loop;
+  private final VirtualNode edge;
+  private final Random random = new Random(1);
+  private final Map<SeriesKey, NavigableMap<Long, Long>> expected = new LinkedHashMap<>();
+  private final Map<String, Long> newest = new HashMap<>();
+  private final Queue<Write> unconfirmed = new ArrayDeque<>();
+
+  /** One request, of which {@code last} is the series that slices send last. */
+  record Write(SeriesKey last, TimeRange times, long atMs) {}
+
+  Plant(VirtualLoop loop, VirtualNode edge) {
+    this.loop = loop;
+    this.edge = edge;
+  }
+
+  /** Writes random values of one series, which take eight bytes each on any link. */
+  Write noise(String device, int rows) {
+    return write(device, 1, rows, random::nextLong);
+  }
+
+  /** Writes a row of values that take about a byte each. */
+  Write readings(String device, int series) {
+    return write(device, series, 1, () -> random.nextInt(64));
+  }
+
+  private Write write(String device, int series, int count, LongSupplier values) {
+    long first =
+        Math.max(VirtualPipe.EPOCH_MS + loop.nowMs() - count, newest.getOrDefault(device, 0L)) + 1;
+    List<SeriesSpec> specs =
+        IntStream.range(0, series)
+            .mapToObj(i -> Writes.spec("s" + (1_000 + i), TSDataType.INT64))
+            .toList();
+    List<LogEntry.Row> rows = new ArrayList<>();
+    for (long time = first; time < first + count; time++) {
+      List<Object> row = new ArrayList<>();
+      for (SeriesSpec spec : specs) {
+        long value = values.getAsLong();
+        row.add(value);
+        expected
+            .computeIfAbsent(new SeriesKey(device, spec.measurement()), any -> new TreeMap<>())
+            .put(time, value);
+      }
+      rows.add(new LogEntry.Row(device, false, time, specs, row));
+    }
+    newest.put(device, first + count - 1);
+    assertThat(edge.region(device).apply(new LogEntry.InsertRows(rows)))
+        .isInstanceOf(ApplyResult.Applied.class);
+    var write =
+        new Write(
+            new SeriesKey(device, specs.get(series - 1).measurement()),
+            new TimeRange(first, first + count - 1),
+            loop.nowMs());
+    unconfirmed.add(write);
+    return write;
+  }
+
+  /** Gives the first point of a write another value. */
+  void correct(Write write) {
+    long value = random.nextLong();
+    SeriesKey key = write.last();
+    expected.get(key).put(write.times().first(), value);
+    edge.region(key.device())
+        .apply(Writes.row(key.device(), key.measurement(), write.times().first(), value));
+  }
+
+  /** Deletes the last series of a write at the edge. */
+  void delete(Write write) {
+    pointsOf(write).clear();
+    edge.region(write.last().device())
+        .apply(
+            new LogEntry.DeleteData(
+                List.of(PathPattern.parse(write.last().path())), write.times()));
+  }
+
+  private Map<Long, Long> pointsOf(Write write) {
+    return expected
+        .get(write.last())
+        .subMap(write.times().first(), true, write.times().last(), true);
+  }
+
+  boolean hasArrived(Write write, VirtualNode node) {
+    return node.read(write.last(), write.times()).keySet().containsAll(pointsOf(write).keySet());
+  }
+
+  /** Excludes the writes so far from {@link #lagMs}, because the pipe does not select them. */
+  void disregard() {
+    unconfirmed.clear();
+  }
+
+  /** Returns the age of the oldest write that the edge's receiver has never had. */
+  long lagMs(VirtualNode receiver) {
+    while (!unconfirmed.isEmpty() && hasArrived(unconfirmed.peek(), receiver)) {
+      unconfirmed.remove();
+    }
+    return unconfirmed.isEmpty() ? 0 : loop.nowMs() - unconfirmed.peek().atMs();
+  }
+
+  void assertEqualTo(VirtualNode cloud) {
+    expected.forEach(
+        (key, points) -> {
+          Map<Long, Object> actual = cloud.read(key, TimeRange.ALL);
+          assertThat(actual.size()).as("points of %s", key.path()).isEqualTo(points.size());
+          assertThat(actual.equals(points)).as("the values of %s are equal", key.path()).isTrue();
+        });
+  }
+}

@@ -1,0 +1,189 @@
+package io.sluice.datanode.pipe.history;
+
+import io.netty.handler.ssl.SslContext;
+import io.sluice.common.node.NodeProblems;
+import io.sluice.common.path.PathPattern;
+import io.sluice.common.sync.BacklogOrder;
+import io.sluice.common.sync.Compression;
+import io.sluice.common.sync.HeartbeatInterval;
+import io.sluice.common.sync.LinkAttributes;
+import io.sluice.common.sync.LinkPolicy;
+import io.sluice.common.sync.PipeScope;
+import io.sluice.common.sync.PipeSelection;
+import io.sluice.common.time.TimeRange;
+import io.sluice.storage.region.Resend;
+import io.sluice.storage.region.entry.LogEntry;
+import io.sluice.sync.sender.SyncSender;
+import io.sluice.sync.sender.budget.BudgetState;
+import io.sluice.sync.sender.config.PipeSpec;
+import io.sluice.sync.sender.config.SinkTerms;
+import io.sluice.sync.sender.config.SyncSenderOptions;
+import io.sluice.sync.sender.report.FeedReport;
+import io.sluice.sync.sender.sim.LinkProfile;
+import io.sluice.sync.sender.sim.VirtualLink;
+import io.sluice.sync.sender.sim.VirtualLoop;
+import io.sluice.sync.sender.sim.VirtualRuntime;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * The production sender and receiver at the ends of a {@link VirtualLink}, with the statements of
+ * an operator.
+ */
+final class VirtualPipe implements AutoCloseable {
+  /** The wall clock begins at midnight. */
+  static final long EPOCH_MS = TimeUnit.DAYS.toMillis(20_000);
+
+  private static final long NUMBER = 1;
+
+  final VirtualLink link;
+  final VirtualReceiver receiver;
+  private final VirtualLoop loop;
+  private final VirtualNode from;
+  private final VirtualNode to;
+  private final Optional<Certificates> tls;
+  private SyncSender sender;
+  private LinkAttributes attributes = LinkAttributes.NONE;
+  private PipeScope scope = PipeScope.from(Long.MIN_VALUE);
+  private HeartbeatInterval heartbeat = HeartbeatInterval.DEFAULT;
+  private Optional<SslContext> trust;
+  private boolean running;
+
+  VirtualPipe(
+      VirtualLoop loop,
+      VirtualNode from,
+      VirtualNode to,
+      LinkProfile profile,
+      Optional<Certificates> tls)
+      throws IOException {
+    this.loop = loop;
+    this.from = from;
+    this.to = to;
+    this.tls = tls;
+    this.receiver = new VirtualReceiver(loop, to, tls.map(Certificates::receiver));
+    this.link = new VirtualLink(loop, profile, receiver::accept);
+    this.sender = newSender();
+    trustCertificate(true);
+  }
+
+  private SyncSender newSender() {
+    var made =
+        new SyncSender(
+            SyncSenderOptions.DEFAULT,
+            from,
+            store -> trust.orElseThrow(),
+            loop,
+            this::epochMs,
+            new VirtualRuntime(loop, link));
+    made.keepBudgetsIn(from.home.resolve("budgets"));
+    made.sendHeartbeats("edge", "0", new NodeProblems());
+    return made;
+  }
+
+  long epochMs() {
+    return EPOCH_MS + loop.nowMs();
+  }
+
+  void start() {
+    running = true;
+    update();
+  }
+
+  private void update() {
+    if (running) {
+      var terms =
+          new SinkTerms(null, Compression.NONE, 0, tls.map(any -> ""), heartbeat)
+              .with(LinkPolicy.of(attributes));
+      sender.start(
+          new PipeSpec(
+              "p",
+              NUMBER,
+              "127.0.0.1",
+              1,
+              EPOCH_MS,
+              scope,
+              true,
+              terms,
+              Optional.of(to.clusterId()),
+              "cloud"));
+    }
+  }
+
+  /**
+   * Sets attributes such as {@code "byte_budget=1MB/day & priority="}. An empty value removes one.
+   */
+  void alterSink(String changes) {
+    for (String change : changes.split(" & ", -1)) {
+      String[] pair = change.split("=", 2);
+      attributes = attributes.with(new LinkAttributes(Map.of(pair[0], pair[1])));
+    }
+    update();
+  }
+
+  BacklogOrder order() {
+    return LinkPolicy.of(attributes).backlogOrder();
+  }
+
+  void heartbeatEvery(int seconds) {
+    heartbeat = new HeartbeatInterval(seconds);
+    update();
+  }
+
+  void select(String... patterns) {
+    var selection =
+        new PipeSelection(Stream.of(patterns).map(PathPattern::parse).toList(), TimeRange.ALL);
+    scope = running ? scope.alteredTo(selection) : scope.with(selection);
+    update();
+  }
+
+  /** Logs what REPAIR PIPE logs for a device that differs. */
+  void repair(String device) {
+    from.region(device)
+        .apply(new LogEntry.SendAgain(NUMBER, List.of(new Resend.Part(device, TimeRange.ALL))));
+  }
+
+  void trustCertificate(boolean trusted) {
+    trust = tls.map(certificates -> certificates.sender(trusted));
+  }
+
+  void restartSender() throws IOException {
+    sender.close();
+    from.restart();
+    sender = newSender();
+    update();
+  }
+
+  Optional<BudgetState> budget() {
+    return Optional.ofNullable(sender.budgets().get("p"));
+  }
+
+  boolean usedUp() {
+    return budget().filter(BudgetState::usedUp).isPresent();
+  }
+
+  List<FeedReport> reports() {
+    return sender.reports();
+  }
+
+  boolean caughtUp() {
+    return reports().stream()
+        .allMatch(feed -> feed.caughtUp() && feed.position() >= feed.lastDataIndex());
+  }
+
+  /** Returns the highest SecondsBehind, in milliseconds. */
+  long shownLagMs() {
+    return reports().stream()
+        .mapToLong(feed -> feed.lagMs(loop.nowMs(), epochMs()).orElse(0))
+        .max()
+        .orElse(0);
+  }
+
+  @Override
+  public void close() {
+    sender.close();
+  }
+}
