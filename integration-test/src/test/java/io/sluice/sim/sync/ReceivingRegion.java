@@ -74,6 +74,9 @@ final class ReceivingRegion {
   /** The values that have replaced an edit of a later value. */
   final Set<Long> olderOverEdit = new TreeSet<>();
 
+  /** The edited values that the sender has deleted too. Restoring the sender brings them back. */
+  final Set<Long> deletedAtBothEnds = new TreeSet<>();
+
   private long index;
 
   /** The age in {@link SyncTruth} when the checkpoint was last written. */
@@ -142,6 +145,7 @@ final class ReceivingRegion {
       // A replicated deletion of a whole series also removes its corrections.
       corrections.removeAll(visible(Route::isHere).keySet());
       edits.keySet().removeAll(corrections);
+      noteDeletedEdits(((LogEntry.LoadDeletion) entry).deletion());
     }
     if (entry instanceof LogEntry.LoadFile load && !decision.changes().isEmpty()) {
       add(new Loaded(index, load.route(), file, file.bytes()));
@@ -154,6 +158,19 @@ final class ReceivingRegion {
               Point.bytes(load.columns().stream().map(Point::of).toList())));
     }
     return decision.result();
+  }
+
+  private void noteDeletedEdits(Deletion deletion) {
+    Map<Place, Long> visible = visible(route -> true);
+    edits.forEach(
+        (place, value) -> {
+          if (!visible.containsKey(place)
+              && deletion.range().contains(place.time())
+              && deletion.devices().stream()
+                  .anyMatch(one -> one.device().equals(place.key().device()))) {
+            deletedAtBothEnds.add(value);
+          }
+        });
   }
 
   private void add(Loaded loaded) {

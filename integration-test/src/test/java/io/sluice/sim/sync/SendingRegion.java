@@ -417,7 +417,7 @@ final class SendingRegion {
         unsent,
         // The simulated timestamps are small, so this divides them at a recent row's.
         unsealed().stream()
-            .mapToLong(point -> point.place().time() + 3_000)
+            .mapToLong(point -> point.place().time() + 6_000)
             .findFirst()
             .orElse(Long.MIN_VALUE),
         TimePrecision.MILLISECOND,

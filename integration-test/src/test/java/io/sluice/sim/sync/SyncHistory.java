@@ -95,6 +95,11 @@ final class SyncHistory {
     }
     world.after(300, () -> operators(defers));
     run();
+    if (world.faults.containsKey(SyncFault.SENDER_RESTORED)) {
+      cloud
+          .regions()
+          .forEach(region -> region.repeatedOverEdit.removeAll(region.deletedAtBothEnds));
+    }
     if (!cloud.partlyRestored) {
       assertThat(cloud.regions())
           .flatMap(region -> region.repeatedOverEdit)

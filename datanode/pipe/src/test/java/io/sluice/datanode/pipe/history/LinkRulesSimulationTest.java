@@ -92,7 +92,7 @@ class LinkRulesSimulationTest {
             SATELLITE,
             SATELLITE.resetAfter(45 * SECOND),
             new LinkProfile(8_000, 10 * SECOND, 0, true)),
-        List.of(1, 5));
+        List.of(5, 1));
   }
 
   @ParameterizedTest
@@ -173,7 +173,7 @@ class LinkRulesSimulationTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {IN_ORDER, LIVE, PRIORITY, BOTH})
+  @MethodSource("settings")
   void aUsedUpBudgetCostsOnlyHeartbeats(String sink) throws Exception {
     open(MOBILE, sink + " & byte_budget=50kB/month");
     devices(5).forEach(device -> plant.noise(device, 10_000));
@@ -197,9 +197,9 @@ class LinkRulesSimulationTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {IN_ORDER, BOTH + " & byte_budget=10kB/day"})
+  @MethodSource("settings")
   void aBadCertificateCostsLittleWithManyDatabases(String sink) throws Exception {
-    open(MOBILE, sink);
+    open(MOBILE, sink.equals(BOTH) ? BOTH + " & byte_budget=10kB/day" : sink);
     devices(5).forEach(device -> plant.noise(device, 1));
     Plant.Write alarm = plant.noise(ALARM, 1);
     pipe.trustCertificate(false);
@@ -211,7 +211,7 @@ class LinkRulesSimulationTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {IN_ORDER, LIVE})
+  @MethodSource("settings")
   void bytesThatAnOutageDiscardsAreNotCharged(String sink) throws Exception {
     open(MOBILE, sink + " & byte_budget=1GB/day");
     pipe.start();
@@ -334,7 +334,7 @@ class LinkRulesSimulationTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {IN_ORDER, LIVE, PRIORITY})
+  @MethodSource("settings")
   void bothEndsShowTheTrueLag(String sink) throws Exception {
     open(MODEM, sink);
     pipe.heartbeatEvery(10);
@@ -370,14 +370,20 @@ class LinkRulesSimulationTest {
     return IntStream.range(0, databases).mapToObj(number -> "root.db" + number + ".oven").toList();
   }
 
-  /** The short run pairs each of the first values with only one of the second. */
   private static Stream<Arguments> combinations(List<?> firsts, List<?> seconds) {
-    int partners = SimulationSize.of("partners", 1, seconds.size());
-    return IntStream.range(0, firsts.size())
-        .boxed()
-        .flatMap(
-            i ->
-                IntStream.range(i, i + partners)
-                    .mapToObj(j -> Arguments.of(firsts.get(i), seconds.get(j % seconds.size()))));
+    return sample(
+        firsts.stream()
+            .flatMap(first -> seconds.stream().map(second -> Arguments.of(first, second)))
+            .toList());
+  }
+
+  /** The short run takes every eighth case, beginning with the first. */
+  private static <T> Stream<T> sample(List<T> cases) {
+    int stride = SimulationSize.of("stride", 8, 1);
+    return IntStream.range(0, cases.size()).filter(i -> i % stride == 0).mapToObj(cases::get);
+  }
+
+  static Stream<String> settings() {
+    return sample(List.of(BOTH, IN_ORDER, LIVE, PRIORITY));
   }
 }
