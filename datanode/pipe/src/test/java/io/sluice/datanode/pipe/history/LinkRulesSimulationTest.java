@@ -342,7 +342,7 @@ class LinkRulesSimulationTest {
     site.loop.run(30 * SECOND);
     Runnable stop =
         site.loop.every(
-            SECOND, () -> IntStream.range(0, 10).forEach(oven -> plant.noise(OVEN + oven, 30)));
+            SECOND, () -> IntStream.range(0, 50).forEach(oven -> plant.noise(OVEN + oven, 6)));
     int heartbeats = 0;
     long[] recentMs = new long[10];
     for (int second = 0; second < 200; second++) {
