@@ -138,7 +138,7 @@ public final class SyncSender implements AutoCloseable {
     this.runtime = runtime;
     this.handshakes = runtime.newLane("sync-handshake");
 
-    this.receivers = new KnownReceivers(this::write);
+    this.receivers = new KnownReceivers(this::runUnlessClosing);
     this.dropNotices = new DropNotices(clock);
     this.heartbeats = new PipeHeartbeats(this, regions, receivers, runtime, clock);
     regions.listen(
@@ -346,11 +346,11 @@ public final class SyncSender implements AutoCloseable {
     }
   }
 
-  private void write(Runnable task) {
+  private void runUnlessClosing(Runnable task) {
     try {
       runtime.openers().execute(task);
     } catch (RejectedExecutionException e) {
-      LOG.debug("closing: it is learned again");
+      LOG.debug("A task is skipped, because the sender is closing");
     }
   }
 
@@ -594,7 +594,7 @@ public final class SyncSender implements AutoCloseable {
           clock,
           () -> droppedAtIotdb(pipe, region.id()));
     }
-    pipe.terms().addRegion(region, this::write);
+    pipe.terms().addRegion(region, this::runUnlessClosing);
     return new RegionFeed(
         options,
         pipe.spec(),
@@ -624,7 +624,7 @@ public final class SyncSender implements AutoCloseable {
   /** Called on the feed's event loop. */
   private synchronized void receiverKnowsOfDrop(long pipeNumber, UUID region) {
     if (dropNotices.told(pipeNumber, region, led()) && !closed) {
-      write(() -> told.accept(pipeNumber));
+      runUnlessClosing(() -> told.accept(pipeNumber));
       receivers.keepOnly(sinksInUse());
     }
   }

@@ -44,7 +44,6 @@ public final class RowStream {
   private static final long FILE_BYTES_MIN = 24 << 10;
 
   private final RowEncoder encoder = new RowEncoder();
-
   private final List<Long> positions;
 
   /** Begins the stream that the receiver has accepted. */
@@ -54,7 +53,6 @@ public final class RowStream {
 
   /** Returns the bounds of the changeset that the feed wants. */
   public RowBounds bounds(FeedEffect.OpenNext wanted) {
-
     return new RowBounds(
         positions, wanted.rowPoints(), wanted.fileEnd(), (int) wanted.turn().sliceBytes());
   }
