@@ -7,7 +7,6 @@ import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.core.link.Allowance;
 import io.sluice.sync.sender.core.link.ConnectTurns;
 import io.sluice.sync.sender.core.link.LinkScheduler;
-import io.sluice.sync.sender.core.link.SendTurns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -26,7 +25,7 @@ public final class FeedCore {
   private final FeedHealth health;
   private final Watchdog watchdog;
   private final ConnectTurns.Caller caller;
-  private final SendTurns sends;
+
   private final FeedLink link;
 
   private final List<FeedEffect> effects = new ArrayList<>();
@@ -83,11 +82,20 @@ public final class FeedCore {
     this.health = new FeedHealth(options);
     this.watchdog = new Watchdog(options, scheduler.roundTrip());
     this.receivers = new Receivers(region, sink, effects);
-    this.sends = scheduler.sends();
-    this.ranges = new RangeFlow(options.windowChangesets(), sends, effects);
+
+    this.ranges = new RangeFlow(options.windowChangesets(), scheduler.sends(), effects);
     this.properties = new PropertyFlow(syncProperties, ranges, effects);
     this.caller = scheduler.connects().caller(options.retryDelayMsFirst());
-    this.link = new FeedLink(options, caller, receivers, ranges, health, watchdog, effects);
+    this.link =
+        new FeedLink(
+            options,
+            caller,
+            scheduler.sends().handshake(),
+            receivers,
+            ranges,
+            health,
+            watchdog,
+            effects);
   }
 
   /** Handles an event; returns what to do, in this order. */
@@ -96,9 +104,6 @@ public final class FeedCore {
     effects.clear();
     if (event instanceof FeedEvent.Received || event instanceof FeedEvent.Heard) {
       link.heard(nowMs);
-      if (!feeding()) {
-        sends.handshakeProgressed(nowMs);
-      }
     }
     switch (link.phase().fit(event)) {
       case EXPECTED -> happened(event);

@@ -6,6 +6,7 @@ import io.sluice.common.sync.frame.Refusal;
 import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.core.link.Allowance;
 import io.sluice.sync.sender.core.link.ConnectTurns;
+import io.sluice.sync.sender.core.link.SendTurns;
 import java.util.List;
 
 /**
@@ -30,6 +31,7 @@ final class FeedLink {
 
   private final SyncSenderOptions options;
   private final ConnectTurns.Caller caller;
+  private final SendTurns.Handshake handshake;
   private final Receivers receivers;
   private final RangeFlow ranges;
   private final FeedHealth health;
@@ -59,6 +61,7 @@ final class FeedLink {
   FeedLink(
       SyncSenderOptions options,
       ConnectTurns.Caller caller,
+      SendTurns.Handshake handshake,
       Receivers receivers,
       RangeFlow ranges,
       FeedHealth health,
@@ -66,6 +69,7 @@ final class FeedLink {
       List<FeedEffect> effects) {
     this.options = options;
     this.caller = caller;
+    this.handshake = handshake;
     this.receivers = receivers;
     this.ranges = ranges;
     this.health = health;
@@ -109,6 +113,7 @@ final class FeedLink {
       watchdog.connected();
     } else if (next == FeedPhase.FEEDING) {
       caller.handshakeEnded();
+      handshake.ended();
     }
     outage = null;
     phase = next;
@@ -128,6 +133,10 @@ final class FeedLink {
 
   private void connectTo(HostPort address, long nowMs) {
     caller.connecting();
+    // An attempt after a failure may get no answer, so it must not slow the other feeds yet.
+    if (phase == FeedPhase.QUIET) {
+      handshake.progressed(nowMs);
+    }
     reached = false;
     enter(FeedPhase.CONNECTING, nowMs);
     effects.add(new FeedEffect.Connect(address));
@@ -137,6 +146,7 @@ final class FeedLink {
   void close(FeedPhase next) {
     effects.add(new FeedEffect.Disconnect());
     caller.handshakeEnded();
+    handshake.ended();
     ranges.end();
     receivers.disconnected();
     outage = null;
@@ -165,6 +175,9 @@ final class FeedLink {
   void heard(long nowMs) {
     reached = true;
     watchdog.heard(nowMs);
+    if (phase != FeedPhase.FEEDING) {
+      handshake.progressed(nowMs);
+    }
     if (outage != null) {
       outage = null;
       watchdog.moved(nowMs);

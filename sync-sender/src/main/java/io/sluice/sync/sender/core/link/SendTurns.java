@@ -1,7 +1,9 @@
 package io.sluice.sync.sender.core.link;
 
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 
@@ -23,8 +25,8 @@ public final class SendTurns {
   /** A session loses its place in the rotation if it has not asked for this long. */
   private static final long ABSENT_MS = 500;
 
-  /** The next step of a handshake is expected within this time. */
-  private static final long HANDSHAKE_STEP_MS = 1_000;
+  /** The next step of a handshake is expected within this time, even behind a full window. */
+  private static final long HANDSHAKE_STEP_MS = 3_000;
 
   /** Below this size, the headers would take much of the link. */
   private static final long SLICE_BYTES_MIN = 1_024;
@@ -32,13 +34,16 @@ public final class SendTurns {
   private static final long SLICE_BYTES_MAX = 16 << 10;
 
   private final Set<Session> sessions = new LinkedHashSet<>();
+
+  /** The time until which each handshake keeps the queue short. */
+  private final Map<Handshake, Long> handshakes = new HashMap<>();
+
   private LinkWindow window = new LinkWindow();
   private long bytesPerSecondMax = Long.MAX_VALUE;
   private long rowBytes;
   private long deliveredBytes;
   private long tickets;
   private long lastTurnMs;
-  private long handshakeUntilMs = Long.MIN_VALUE;
 
   /**
    * What a session may open next.
@@ -70,13 +75,32 @@ public final class SendTurns {
     return session;
   }
 
-  /** Keeps the queue short for a moment, because each step of a handshake waits in it. */
-  public synchronized void handshakeProgressed(long nowMs) {
-    handshakeUntilMs = nowMs + HANDSHAKE_STEP_MS;
+  /** Returns what one feed reports its handshakes to. */
+  public Handshake handshake() {
+    return new Handshake();
   }
 
   private long windowBytes() {
     return window.bytes(bytesPerSecondMax);
+  }
+
+  /** Keeps the queue short while a feed connects, because each step of that waits in it. */
+  public final class Handshake {
+    private Handshake() {}
+
+    /** Records a step, after which another is expected. */
+    public void progressed(long nowMs) {
+      synchronized (SendTurns.this) {
+        handshakes.put(this, nowMs + HANDSHAKE_STEP_MS);
+      }
+    }
+
+    /** Lets the queue grow again. */
+    public void ended() {
+      synchronized (SendTurns.this) {
+        handshakes.remove(this);
+      }
+    }
   }
 
   /** The connection of one feed. */
@@ -145,7 +169,8 @@ public final class SendTurns {
                   ? other.ownRowBytes + other.fileBytes + other.reservedBytes
                   : 0;
         }
-        long roomBytes = nowMs < handshakeUntilMs ? windowBytes() / 4 : windowBytes();
+        handshakes.values().removeIf(untilMs -> nowMs >= untilMs);
+        long roomBytes = handshakes.isEmpty() ? windowBytes() : windowBytes() / 4;
         return occupied < roomBytes || nowMs - lastTurnMs >= patienceMs;
       }
     }
