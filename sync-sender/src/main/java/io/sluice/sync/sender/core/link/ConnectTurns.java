@@ -86,6 +86,7 @@ public final class ConnectTurns {
     private Line line;
 
     private long recoveriesAtFailure;
+    private double pauseMs;
     private double pauseEndsMs;
     private long spacingMs;
 
@@ -161,7 +162,8 @@ public final class ConnectTurns {
           line = answered;
           line.lastTurnMs = nowMs;
           double growth = allowance == Allowance.EVERYTHING ? GROWTH : RESTRICTED_GROWTH;
-          pauseEndsMs = nowMs + firstPauseMs * Math.pow(growth, answeredFailures++);
+          pauseMs = answeredFailures++ == 0 ? (double) firstPauseMs : pauseMs * growth;
+          pauseEndsMs = nowMs + pauseMs;
           spacingMs = Math.min(SPACING_MS_MAX, (bytes + HEADER_BYTES) * MS_PER_BYTE);
         } else {
           line = silent;
