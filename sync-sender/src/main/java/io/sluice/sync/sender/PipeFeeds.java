@@ -25,7 +25,7 @@ final class PipeFeeds {
   private final NewFeed newFeed;
   private final Map<UUID, Feed> feeds = new HashMap<>();
 
-  /** The closed feeds of the sink's former address, until their regions have new ones. */
+  /** The closed feeds of a former address or selection, until their regions have new ones. */
   private final Map<UUID, Feed> predecessors = new HashMap<>();
 
   private PipeSpec spec;
@@ -54,6 +54,7 @@ final class PipeFeeds {
   void alter(PipeSpec altered) {
     if (!altered.scope().equals(spec.scope())) {
       spec = altered;
+      predecessors.putAll(feeds);
       endFeeds();
     }
   }
@@ -141,12 +142,12 @@ final class PipeFeeds {
               return gone;
             });
     led.values().stream().filter(this::ships).forEach(region -> region.holdRows(spec.number()));
-    if (running) {
-      for (SourceRegion region : led.values()) {
-        Feed added = ships(region) ? add(region) : null;
-        if (added != null) {
-          added.run();
-        }
+    for (SourceRegion region : led.values()) {
+      // The feeds of a stopped pipe are replaced too, because they note when rows are written.
+      boolean needed = ships(region) && (running || predecessors.containsKey(region.id()));
+      Feed added = needed ? add(region) : null;
+      if (added != null && running) {
+        added.run();
       }
     }
   }

@@ -14,24 +14,30 @@ public final class WriteTimes {
   private static final int MARKS_MAX = 8_192;
   private static final long FIRST_SPACING_MS = 500;
 
+  /** After this long without an observation, the times of new entries are unknown. */
+  private static final long UNOBSERVED_MS = 10_000;
+
   /** The entries after each index were written at or shortly after its time. */
   private final NavigableMap<Long, Long> marks = new TreeMap<>();
 
   private long spacingMs = FIRST_SPACING_MS;
   private long lastIndex = -1;
+  private long observedAtMs;
 
   /** The entries before the first mark were written before this time. */
   private long knownFromMs;
 
-  /** Records the region's last data index. Call this at least once a second. */
+  /** Records the region's last data index. A feed calls this at least once a second. */
   public synchronized void observe(long index, long nowMs) {
-    if (lastIndex < 0) {
+    if (lastIndex < 0 || (index > lastIndex && nowMs - observedAtMs > UNOBSERVED_MS)) {
+      marks.clear();
       knownFromMs = nowMs;
     } else if (index > lastIndex
         && (marks.isEmpty() || nowMs - marks.lastEntry().getValue() >= spacingMs)) {
       marks.put(lastIndex, nowMs);
     }
     lastIndex = Math.max(lastIndex, index);
+    observedAtMs = nowMs;
     if (marks.size() > MARKS_MAX) {
       coarsen();
     }

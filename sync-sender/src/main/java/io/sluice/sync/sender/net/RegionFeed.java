@@ -91,8 +91,14 @@ public final class RegionFeed implements Feed {
   /** What the core was last told of series quarantined. */
   private int toldHeld;
 
-  /** The position that is shown until the receiver has named one. */
+  /** The backlog and the lag count from here until the receiver has named a position. */
   private volatile long inheritedPosition;
+
+  /**
+   * The position that is shown until then. It is 0 after ALTER PIPE, whose history may not be
+   * logged yet.
+   */
+  private volatile long inheritedCompleteTo;
 
   /** What others see of the core, which only the loop may touch. */
   private volatile FeedState state;
@@ -279,17 +285,23 @@ public final class RegionFeed implements Feed {
         receiver);
   }
 
-  /** Continues the reports of the feed that sent to the same cluster at another address. */
+  /**
+   * Continues the reports of the feed that sent to the same cluster at another address or with
+   * another selection.
+   */
   public void succeed(RegionFeed former) {
-    inheritedPosition = Math.max(former.inheritedPosition, former.state.completeTo());
+    inheritedPosition = Math.max(former.inheritedPosition, former.state.position());
+    streamedTo = former.streamedTo;
+    if (former.pipe.scope().equals(pipe.scope())) {
+      inheritedCompleteTo = Math.max(former.inheritedCompleteTo, former.state.completeTo());
+    }
   }
 
   /** How it is doing. Any thread; may block for the region. */
   @Override
   public FeedReport report() {
     FeedState now = state;
-    long inherited = inheritedPosition;
-    long position = Math.max(inherited, now.position());
+    long position = Math.max(inheritedPosition, now.position());
     long completeTo = region.completeTo(pipe.number(), position);
     long lastDataIndex = region.lastDataIndex();
     // The core counts as caught up when it has sent all that it may.
@@ -308,7 +320,7 @@ public final class RegionFeed implements Feed {
         now.health().worse(finding),
         now.receiver(),
         now.connected(),
-        Math.min(completeTo, Math.max(inherited, now.completeTo())),
+        Math.min(completeTo, Math.max(inheritedCompleteTo, now.completeTo())),
         lastDataIndex,
         now.appliedAtMs(),
         gapless && now.caughtUp(),
@@ -343,6 +355,7 @@ public final class RegionFeed implements Feed {
     state = core.state();
     if (state.connected()) {
       inheritedPosition = 0;
+      inheritedCompleteTo = 0;
     }
   }
 

@@ -29,4 +29,11 @@ class WriteTimesTest {
           .isBetween(0L, 30_000L);
     }
   }
+
+  @Test
+  void entriesThatNoFeedHasObservedAreEstimated() {
+    times.observe(10, 1_000);
+    times.observe(20, 3_600_000);
+    assertThat(times.writtenAfter(10, 3_600_000, () -> 5_000)).isEqualTo(5_000);
+  }
 }
