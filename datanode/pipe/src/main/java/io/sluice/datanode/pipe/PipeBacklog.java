@@ -116,7 +116,7 @@ public final class PipeBacklog implements DiskSpace.Backlog {
     }
   }
 
-  PipeBacklog(
+  public PipeBacklog(
       Supplier<List<SourceRegion>> led,
       Function<UUID, List<Shipped>> shipped,
       MonotonicClock clock) {
@@ -151,7 +151,7 @@ public final class PipeBacklog implements DiskSpace.Backlog {
   }
 
   /** Updates the backlog; to be called regularly. */
-  void look() {
+  public void look() {
     long nowMs = clock.nowMs();
     if (lookedAtMs != Long.MIN_VALUE && nowMs - lookedAtMs < LOOK_EVERY_MS) {
       return;

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * A sender's change of a data type. The region makes the change if it can, and then moves the
  * position. Making it twice has no further effect.
  */
-record TypeChangePart(RegionAccess region, String device, SeriesSpec spec, Executor loaders)
+public record TypeChangePart(RegionAccess region, String device, SeriesSpec spec, Executor loaders)
     implements ChangesetPart {
   private static final Logger LOG = LoggerFactory.getLogger("sync.receiver");
 

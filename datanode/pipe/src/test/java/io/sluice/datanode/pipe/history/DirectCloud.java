@@ -8,8 +8,11 @@ import io.sluice.datanode.pipe.incoming.RoutedTarget;
 import io.sluice.datanode.pipe.incoming.StreamedPart;
 import io.sluice.datanode.pipe.incoming.TargetCalls;
 import io.sluice.datanode.pipe.incoming.TsFilePart;
+import io.sluice.datanode.pipe.incoming.TypeChangePart;
 import io.sluice.datanode.pipe.outgoing.DeletionChangeset;
+import io.sluice.datanode.pipe.outgoing.TypeChangeset;
 import io.sluice.datanode.routing.RegionAccess;
+import io.sluice.storage.region.TypeChange;
 import io.sluice.storage.tsfile.cut.TsFileCutter;
 import io.sluice.storage.tsfile.write.SealedFileWriter;
 import io.sluice.sync.receiver.port.ChangesetPart;
@@ -55,6 +58,14 @@ record DirectCloud(UUID clusterId, Function<String, DirectRegion> regions)
     return List.of(
         new DeletionPart(
             access(database), DeletionChangeset.read(Files.readAllBytes(file)), Runnable::run));
+  }
+
+  @Override
+  public List<ChangesetPart> splitTypeChange(
+      Path file, int crc32c, String database, Predicate<UUID> wanted) throws IOException {
+    TypeChange change = TypeChangeset.read(Files.readAllBytes(file));
+    return List.of(
+        new TypeChangePart(access(database), change.device(), change.spec(), Runnable::run));
   }
 
   @Override

@@ -27,6 +27,7 @@ import org.apache.tsfile.enums.TSDataType;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -147,7 +148,9 @@ class LinkRulesSimulationTest {
   /** Starts the pipe, and returns what makes 480 kB due. */
   private Runnable prepare(Transfer transfer) {
     pipe.select(
-        ALARM + ".*", "root.*.door.*", transfer == Transfer.ALTER ? "root.none.**" : OVEN + ".*");
+        "root.*.alarm.*",
+        "root.*.door.*",
+        transfer == Transfer.ALTER ? "root.none.**" : OVEN + ".*");
     plant.noise(ALARM, 1);
     Runnable write = () -> plant.noise(OVEN, 60_000);
     if (transfer == Transfer.ALTER || transfer == Transfer.REPAIR) {
@@ -312,6 +315,23 @@ class LinkRulesSimulationTest {
     site.deliver(MINUTE);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {LIVE, PRIORITY})
+  void anIdleDatabaseConnectsInTimeForItsAlarm(String sink) throws Exception {
+    open(MOBILE.withOneQueue(), sink);
+    List<String> alarms =
+        IntStream.range(1, 7).mapToObj(number -> "root.db" + number + ".alarm").toList();
+    alarms.forEach(device -> plant.noise(device, 1));
+    Runnable begin = prepare(Transfer.WRITE);
+    site.loop.run(2 * MINUTE);
+    begin.run();
+    for (String device : alarms) {
+      site.loop.run(3_300);
+      Plant.Write alarm = plant.noise(device, 1);
+      site.await("rule 4: " + device, 5 * SECOND, () -> plant.hasArrived(alarm, site.cloud));
+    }
+  }
+
   static Stream<Arguments> lateAlarms() {
     return combinations(
         List.of("root.db0.trip", "root.other.trip"), List.of(IN_ORDER, LIVE, PRIORITY));
@@ -364,6 +384,23 @@ class LinkRulesSimulationTest {
     stop.run();
     site.deliver(HOUR);
     assertThat(pipe.shownLagMs()).isZero();
+  }
+
+  @Test
+  void alteringAStoppedPipeDuringAnOutageKeepsItsLag() throws Exception {
+    open(MOBILE, IN_ORDER);
+    plant.noise(OVEN, 10);
+    site.edge.flush();
+    pipe.start();
+    site.loop.run(10 * MINUTE);
+    pipe.link.goDown();
+    pipe.stop();
+    pipe.select(OVEN + ".*");
+    site.edge.region(OVEN).apply(Writes.row(OVEN, "withoutClock", 1, 1));
+    site.loop.run(5 * MINUTE);
+    pipe.start();
+    site.loop.run(SECOND);
+    assertThat(pipe.shownLagMs()).isBetween(5 * MINUTE, 5 * MINUTE + 2 * SECOND);
   }
 
   private static List<String> devices(int databases) {

@@ -3,10 +3,12 @@ package io.sluice.datanode.pipe.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.ApplyResult;
+import io.sluice.storage.region.TypeChange;
 import io.sluice.storage.region.Writes;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.sync.sender.sim.VirtualLoop;
@@ -29,7 +31,7 @@ final class Plant {
   private final VirtualLoop loop;
   private final VirtualNode edge;
   private final Random random = new Random(1);
-  private final Map<SeriesKey, NavigableMap<Long, Long>> expected = new LinkedHashMap<>();
+  private final Map<SeriesKey, NavigableMap<Long, Object>> expected = new LinkedHashMap<>();
   private final Map<String, Long> newest = new HashMap<>();
   private final Queue<Write> unconfirmed = new ArrayDeque<>();
 
@@ -82,13 +84,37 @@ final class Plant {
     return write;
   }
 
-  /** Gives the first point of a write another value. */
-  void correct(Write write) {
+  /** Gives the first point of a write another value, as a client of a node does. */
+  void correct(Write write, VirtualNode node) {
     long value = random.nextLong();
     SeriesKey key = write.last();
     expected.get(key).put(write.times().first(), value);
-    edge.region(key.device())
+    // A gap omits the replaced point, so the write can stay incomplete without being late.
+    unconfirmed.remove(write);
+    node.region(key.device())
         .apply(Writes.row(key.device(), key.measurement(), write.times().first(), value));
+  }
+
+  /** Creates an integer series, widens it, and writes a fraction to it. */
+  void widen(String device) {
+    var key = new SeriesKey(device, "level" + expected.size());
+    SeriesSpec wide = Writes.spec(key.measurement(), TSDataType.DOUBLE);
+    long time = VirtualPipe.EPOCH_MS + loop.nowMs();
+    DirectRegion region = edge.region(device);
+    region.apply(Writes.row(device, key.measurement(), time - 1, 21));
+    region.apply(new LogEntry.SetDataType(new TypeChange(device, wide, Route.HERE)));
+    region.apply(
+        new LogEntry.InsertRows(
+            List.of(new LogEntry.Row(device, false, time, List.of(wide), List.of(21.5)))));
+    expected.put(key, new TreeMap<>(Map.of(time - 1, 21.0, time, 21.5)));
+  }
+
+  /** Returns the number of points below a path. */
+  long points(String path) {
+    return expected.entrySet().stream()
+        .filter(series -> series.getKey().path().startsWith(path + "."))
+        .mapToLong(series -> series.getValue().size())
+        .sum();
   }
 
   /** Deletes the last series of a write at the edge. */
@@ -100,7 +126,7 @@ final class Plant {
                 List.of(PathPattern.parse(write.last().path())), write.times()));
   }
 
-  private Map<Long, Long> pointsOf(Write write) {
+  private Map<Long, Object> pointsOf(Write write) {
     return expected
         .get(write.last())
         .subMap(write.times().first(), true, write.times().last(), true);
@@ -110,9 +136,9 @@ final class Plant {
     return node.read(write.last(), write.times()).keySet().containsAll(pointsOf(write).keySet());
   }
 
-  /** Excludes the writes so far from {@link #lagMs}, because the pipe does not select them. */
-  void disregard() {
-    unconfirmed.clear();
+  /** Excludes a device's writes so far from {@link #lagMs}, because they travel as history. */
+  void disregard(String device) {
+    unconfirmed.removeIf(write -> write.last().device().equals(device));
   }
 
   /** Returns the age of the oldest write that the edge's receiver has never had. */

@@ -11,6 +11,7 @@ import io.sluice.common.sync.LinkPolicy;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.pipe.PipeBacklog;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.sync.sender.SyncSender;
@@ -38,8 +39,6 @@ final class VirtualPipe implements AutoCloseable {
   /** The wall clock begins at midnight. */
   static final long EPOCH_MS = TimeUnit.DAYS.toMillis(20_000);
 
-  private static final long NUMBER = 1;
-
   final VirtualLink link;
   final VirtualReceiver receiver;
   private final VirtualLoop loop;
@@ -47,10 +46,13 @@ final class VirtualPipe implements AutoCloseable {
   private final VirtualNode to;
   private final Optional<Certificates> tls;
   private SyncSender sender;
+  private PipeBacklog backlog;
+  private long number = 1;
   private LinkAttributes attributes = LinkAttributes.NONE;
   private PipeScope scope = PipeScope.from(Long.MIN_VALUE);
   private HeartbeatInterval heartbeat = HeartbeatInterval.DEFAULT;
   private Optional<SslContext> trust;
+  private boolean created;
   private boolean running;
 
   VirtualPipe(
@@ -66,12 +68,12 @@ final class VirtualPipe implements AutoCloseable {
     this.tls = tls;
     this.receiver = new VirtualReceiver(loop, to, tls.map(Certificates::receiver));
     this.link = new VirtualLink(loop, profile, receiver::accept);
-    this.sender = newSender();
+    startProcess();
     trustCertificate(true);
   }
 
-  private SyncSender newSender() {
-    var made =
+  private void startProcess() {
+    sender =
         new SyncSender(
             SyncSenderOptions.DEFAULT,
             from,
@@ -79,9 +81,9 @@ final class VirtualPipe implements AutoCloseable {
             loop,
             this::epochMs,
             new VirtualRuntime(loop, link));
-    made.keepBudgetsIn(from.home.resolve("budgets"));
-    made.sendHeartbeats("edge", "0", new NodeProblems());
-    return made;
+    sender.keepBudgetsIn(from.home.resolve("budgets"));
+    sender.sendHeartbeats("edge", "0", new NodeProblems());
+    backlog = new PipeBacklog(from::led, sender::shipped, loop);
   }
 
   long epochMs() {
@@ -89,28 +91,47 @@ final class VirtualPipe implements AutoCloseable {
   }
 
   void start() {
+    created = true;
     running = true;
     update();
   }
 
+  void stop() {
+    running = false;
+    update();
+  }
+
+  /** Drops the pipe, and starts another one with the same selection. */
+  void recreate() {
+    sender.drop(spec());
+    number++;
+    scope = PipeScope.from(Long.MIN_VALUE).with(scope.selection());
+    start();
+  }
+
   private void update() {
     if (running) {
-      var terms =
-          new SinkTerms(null, Compression.NONE, 0, tls.map(any -> ""), heartbeat)
-              .with(LinkPolicy.of(attributes));
-      sender.start(
-          new PipeSpec(
-              "p",
-              NUMBER,
-              "127.0.0.1",
-              1,
-              EPOCH_MS,
-              scope,
-              true,
-              terms,
-              Optional.of(to.clusterId()),
-              "cloud"));
+      sender.start(spec());
+    } else if (created) {
+      sender.stop(spec());
     }
+  }
+
+  private PipeSpec spec() {
+    var terms =
+        new SinkTerms(null, Compression.NONE, 0, tls.map(any -> ""), heartbeat)
+            .with(LinkPolicy.of(attributes));
+    return new PipeSpec(
+        "p",
+        number,
+        "127.0.0.1",
+        1,
+        EPOCH_MS - Site.HOUR + number,
+        scope,
+        true,
+        terms,
+        Optional.of(to.clusterId()),
+        "cloud");
   }
 
   /**
@@ -136,14 +157,14 @@ final class VirtualPipe implements AutoCloseable {
   void select(String... patterns) {
     var selection =
         new PipeSelection(Stream.of(patterns).map(PathPattern::parse).toList(), TimeRange.ALL);
-    scope = running ? scope.alteredTo(selection) : scope.with(selection);
+    scope = created ? scope.alteredTo(selection) : scope.with(selection);
     update();
   }
 
   /** Logs what REPAIR PIPE logs for a device that differs. */
   void repair(String device) {
     from.region(device)
-        .apply(new LogEntry.SendAgain(NUMBER, List.of(new Resend.Part(device, TimeRange.ALL))));
+        .apply(new LogEntry.SendAgain(number, List.of(new Resend.Part(device, TimeRange.ALL))));
   }
 
   void trustCertificate(boolean trusted) {
@@ -153,7 +174,7 @@ final class VirtualPipe implements AutoCloseable {
   void restartSender() throws IOException {
     sender.close();
     from.restart();
-    sender = newSender();
+    startProcess();
     update();
   }
 
@@ -167,6 +188,12 @@ final class VirtualPipe implements AutoCloseable {
 
   List<FeedReport> reports() {
     return sender.reports();
+  }
+
+  /** Returns the backlog as {@code sync_backlog_bytes_max} sees it. */
+  long limitedBytes() {
+    backlog.look();
+    return backlog.bytes().getOrDefault("p", 0L);
   }
 
   boolean caughtUp() {
