@@ -104,6 +104,11 @@ class HonestStatusIT {
     assertThat(meters(edge).sum("sluice_node_problem", "kind=\"continuous_query\"")).isEqualTo(1);
 
     run(edge, "DROP CQ counts", "ALTER PIPE p FROM (SELECT plant.** FROM root)");
+    run(edge, "ALTER PIPESINK cloud (priority='root.plant.alarm.**, root.plant.d')");
+    eventually(
+        () ->
+            assertThat(causes(edge, "p")).anyMatch(cause -> cause.contains("use root.plant.d.**")));
+    run(edge, "ALTER PIPESINK cloud (priority='')");
     eventually(() -> assertThat(column(cloud, "SHOW SENDERS", "Cause")).containsExactly("null"));
   }
 

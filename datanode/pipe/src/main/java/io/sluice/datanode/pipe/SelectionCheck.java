@@ -1,10 +1,13 @@
 package io.sluice.datanode.pipe;
 
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.path.PatternSet;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.BacklogOrder;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.request.SeriesRequest;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
@@ -27,7 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warns of pipes whose selection matches no series of the cluster, which is usually a typing error.
+ * Warns of pipes whose selection or priority matches no series of the cluster, which is usually a
+ * typing error.
  */
 final class SelectionCheck implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("sync.sender");
@@ -53,7 +57,7 @@ final class SelectionCheck implements AutoCloseable {
   private final Lane lane = Lane.serial("sync-selection");
   private final Map<Long, Checked> checked = new HashMap<>();
 
-  private record Checked(PipeSelection selection, long untilMs) {}
+  private record Checked(PipeSelection selection, BacklogOrder order, long untilMs) {}
 
   /**
    * Starts to check.
@@ -82,6 +86,7 @@ final class SelectionCheck implements AutoCloseable {
       Checked last = checked.get(pipe.number());
       if (last == null
           || !last.selection().equals(pipe.scope().selection())
+          || !last.order().equals(pipe.terms().backlogOrder())
           || clock.nowMs() >= last.untilMs()) {
         check(pipe);
       }
@@ -90,17 +95,19 @@ final class SelectionCheck implements AutoCloseable {
 
   private void check(PipeSpec pipe) {
     PipeSelection selection = pipe.scope().selection();
+    BacklogOrder order = pipe.terms().backlogOrder();
     long beganMs = clock.nowMs();
     try {
       // A pipe that sends everything is merely idle while the cluster is empty.
       boolean matched =
           selection.patterns().equals(PipeSelection.ALL.patterns()) || matchesSeries(selection);
-      findings.accept(pipe.number(), matched ? Health.NORMAL : NO_SERIES);
+      findings.accept(pipe.number(), matched ? checkPriorities(order) : NO_SERIES);
       long pauseMs = PAUSE_FACTOR * (clock.nowMs() - beganMs);
       checked.put(
           pipe.number(),
           new Checked(
               selection,
+              order,
               clock.nowMs()
                   + (matched
                       ? Math.max(pauseMs, MATCHED_INTERVAL_MS)
@@ -108,6 +115,24 @@ final class SelectionCheck implements AutoCloseable {
     } catch (StatusException e) {
       LOG.debug("pipe {}: its selection will be checked again: {}", pipe.name(), e.getMessage());
     }
+  }
+
+  /**
+   * A priority for alarms that have never been written is valid, but one that names a device is
+   * not.
+   */
+  private Health checkPriorities(BacklogOrder order) throws StatusException {
+    for (PathPattern pattern : order.priorities()) {
+      PathPattern below = PathPattern.parse(pattern + ".**");
+      if (!matchesSeries(new PipeSelection(List.of(pattern), TimeRange.ALL))
+          && matchesSeries(new PipeSelection(List.of(below), TimeRange.ALL))) {
+        return new Health(
+            Health.Level.WARN,
+            "SELECTION: the sink's priority %s matches no series. For the series below it, use %s"
+                .formatted(pattern, below));
+      }
+    }
+    return Health.NORMAL;
   }
 
   /** Searches the replicas on this node first, because a leader's answer lists every match. */
