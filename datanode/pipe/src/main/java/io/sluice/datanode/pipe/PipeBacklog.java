@@ -260,7 +260,7 @@ public final class PipeBacklog implements DiskSpace.Backlog {
     // A pipe below the limit can lose the files too, so its loss must be recorded.
     Map<Long, Long> all =
         unsent.stream()
-            .filter(one -> one.region().equals(region) && one.bytes() > 0)
+            .filter(one -> one.region().equals(region))
             .collect(
                 Collectors.toMap(one -> one.pipe().pipeNumber(), one -> one.position().received()));
     return Optional.ofNullable(excesses.remove(region))

@@ -1,10 +1,14 @@
 package io.sluice.storage.region.compact;
 
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.SealedFile;
+import io.sluice.storage.region.defer.Deferrals;
 import io.sluice.storage.region.image.RegionImage;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Files that a region may remove because its pipes have too much to send, or the disk is full.
@@ -42,17 +46,31 @@ public record Excess(Map<Long, Long> positions, long after, long bytes, boolean 
             .reduce(0, Math::max);
     List<SealedFile> candidates =
         expiredOnly ? ExpiryPlan.droppable(files, expiredBefore, last, sentTo) : files;
+    Set<SealedFile> corrections = possibleCorrections(files, applied);
     return candidates.stream()
+        .filter(file -> !corrections.contains(file))
         .filter(file -> after < file.end() && file.end() <= last)
         .filter(file -> after == RegionImage.NOTHING || isBacklog(file, applied))
         .toList();
   }
 
+  /** Returns the delivered files without which a gap might send a value that they have replaced. */
+  private Set<SealedFile> possibleCorrections(List<SealedFile> files, RegionImage applied) {
+    Set<SealedFile> found = new HashSet<>();
+    TimeRange owed = TimeRange.NONE;
+    for (SealedFile file : files) {
+      if (!isDelivered(file, applied)) {
+        owed = owed.span(file.times());
+      } else if (owed.overlaps(file.times())) {
+        found.add(file);
+      }
+    }
+    return found;
+  }
+
   /** Returns whether no pipe needs a file, not even for a quarantined series or for a history. */
   boolean isDelivered(SealedFile file, RegionImage applied) {
-    return !isBacklog(file, applied)
-        && positions.entrySet().stream()
-            .noneMatch(pipe -> readsAgain(file, applied, pipe.getKey(), pipe.getValue()));
+    return positions.keySet().stream().noneMatch(pipe -> needs(pipe, file, applied));
   }
 
   private boolean isBacklog(SealedFile file, RegionImage applied) {
@@ -60,10 +78,11 @@ public record Excess(Map<Long, Long> positions, long after, long bytes, boolean 
         .anyMatch(pipe -> applied.deferralsOf(pipe.getKey()).owes(file, pipe.getValue()));
   }
 
-  private static boolean readsAgain(
-      SealedFile file, RegionImage applied, long pipe, long position) {
-    return file.end() > applied.quarantine().deliveredTo(pipe, position)
-        || applied.deferralsOf(pipe).sequels().stream()
-            .anyMatch(sequel -> sequel.index() > position && file.start() < sequel.stepIndex());
+  boolean needs(long pipe, SealedFile file, RegionImage applied) {
+    long position = positions.get(pipe);
+    Deferrals deferrals = applied.deferralsOf(pipe);
+    return deferrals.owes(file, position)
+        || deferrals.owesHistory(file, position)
+        || file.end() > applied.quarantine().deliveredTo(pipe, position);
   }
 }

@@ -13,11 +13,13 @@ import java.util.Set;
  * needed. Sent and unsent files go in separate drops, so that a drop's times describe both what it
  * removes and what is lost. Pure.
  *
+ * @param pipes those that lose points, or all if none does
  * @param after the end of the file before them
  * @param files by ascending end, at least one
  * @param delivered whether all pipes have sent them
  */
-public record UnsentDropPlan(Excess excess, long after, List<SealedFile> files, boolean delivered) {
+public record UnsentDropPlan(
+    List<Long> pipes, long after, List<SealedFile> files, boolean delivered) {
   private static final TimeRange NONE = new TimeRange(Long.MAX_VALUE, Long.MIN_VALUE);
 
   /**
@@ -51,9 +53,18 @@ public record UnsentDropPlan(Excess excess, long after, List<SealedFile> files, 
         after = file.end();
       }
     }
-    return files.isEmpty()
-        ? null
-        : new UnsentDropPlan(excess, after, files, excess.isDelivered(files.get(0), applied));
+    if (files.isEmpty()) {
+      return null;
+    }
+    boolean delivered = excess.isDelivered(files.get(0), applied);
+    List<Long> pipes =
+        excess.positions().keySet().stream()
+            .filter(
+                pipe ->
+                    delivered || files.stream().anyMatch(file -> excess.needs(pipe, file, applied)))
+            .sorted()
+            .toList();
+    return new UnsentDropPlan(pipes, after, files, delivered);
   }
 
   /** Those that some pipe has not sent. */
@@ -69,13 +80,6 @@ public record UnsentDropPlan(Excess excess, long after, List<SealedFile> files, 
     long bytes = unsent().stream().mapToLong(SealedFile::lengthBytes).sum();
 
     long last = files.get(files.size() - 1).end();
-    return new UnsentDrop(
-        excess.positions().keySet().stream().sorted().toList(),
-        after,
-        last,
-        atMs,
-        bytes,
-        series,
-        times);
+    return new UnsentDrop(pipes, after, last, atMs, bytes, series, times);
   }
 }

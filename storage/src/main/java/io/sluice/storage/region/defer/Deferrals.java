@@ -50,6 +50,18 @@ public record Deferrals(List<Gap> gaps, List<Sequel> sequels, long boundary) {
     return file.end() > position || gaps.stream().anyMatch(gap -> gap.owes(file, position));
   }
 
+  /**
+   * Returns whether a pipe at this position has yet to read a file for a history that it has
+   * passed.
+   */
+  public boolean owesHistory(SealedFile file, long position) {
+    return gaps.stream()
+            .anyMatch(
+                gap -> gap.history() && !gap.isFinishedAt(position) && file.start() < gap.upTo())
+        || sequels.stream()
+            .anyMatch(sequel -> sequel.index() > position && file.start() < sequel.stepIndex());
+  }
+
   /** Returns the index of the first slice after a position, or Long.MAX_VALUE. */
   public long sliceIndexAfter(long position) {
     return gaps.stream()

@@ -88,10 +88,17 @@ public record PriorityClass(List<PathPattern> priorities, int rank, TimeRange ti
 
   /** Returns the first of other priorities that may rank some of these series above the rest. */
   public Optional<PathPattern> firstOvertaking(List<PathPattern> current) {
-    return current.subList(0, rankIn(current)).stream()
+    int present = rankIn(current);
+    return current.subList(0, present).stream()
         .filter(pattern -> !priorities.subList(0, rank).contains(pattern))
         .filter(pattern -> isBulk() || pattern.overlaps(priorities.get(rank)))
+        .filter(pattern -> present == current.size() || !wouldRepeatALaterClass(pattern))
         .findFirst();
+  }
+
+  /** {@link #matching} is no intersection: it also has the pattern's series outside this class. */
+  private boolean wouldRepeatALaterClass(PathPattern pattern) {
+    return priorities.contains(pattern) && !priorities.get(rank).includes(pattern);
   }
 
   /** Returns the series of a pattern that no higher rank has. */

@@ -79,7 +79,10 @@ public record Slice(
 
   /** Returns a slice without points that ends where this one does. */
   Slice emptySuccessor(long logIndex) {
-    FileRange rest = until.isPresent() ? file : new FileRange(doneAfter(), doneAfter(), Route.HERE);
+    // A merged file can end beyond the gap, and an empty range there would mark the gap as
+    // finished.
+    FileRange rest =
+        until.isPresent() ? file : new FileRange(file.start(), file.start(), Route.HERE);
     return new Slice(logIndex, index, doneAfter(), rest, until.orElse(Place.FIRST), until);
   }
 }

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The series of one region that pipes have quarantined, and the rows that they send again, by pipe
@@ -58,6 +59,14 @@ public final class Quarantine {
     return held == null ? List.of() : held.values();
   }
 
+  /** Returns the series that a pipe has quarantined and not released. */
+  public Set<SeriesKey> held(long pipeNumber) {
+    return of(pipeNumber).stream()
+        .filter(QuarantinedSeries::held)
+        .map(QuarantinedSeries::key)
+        .collect(Collectors.toSet());
+  }
+
   /** The rows that a pipe sends, or has sent, again, by ascending index. */
   public List<Resend> resends(long pipeNumber) {
     return resends.getOrDefault(pipeNumber, List.of());
@@ -91,14 +100,16 @@ public final class Quarantine {
    * position while the pipe has yet to send quarantined series, a resend or added history.
    */
   public long deliveredTo(long pipeNumber, long position) {
-    if (resends(pipeNumber).stream().anyMatch(resend -> resend.index() > position)
-        || selectionSteps(pipeNumber).stream().anyMatch(step -> step.index() > position)) {
-      return 0;
-    }
-    return of(pipeNumber).stream()
-        .filter(series -> series.held() || series.rejoinIndex() > position)
-        .mapToLong(series -> series.sinceIndex() - 1)
-        .reduce(position, Math::min);
+    long completeTo =
+        of(pipeNumber).stream()
+            .filter(series -> series.held() || series.rejoinIndex() > position)
+            .mapToLong(series -> series.sinceIndex() - 1)
+            .reduce(position, Math::min);
+    // A history that has left out a quarantined series is not complete either.
+    boolean owesHistory =
+        resends(pipeNumber).stream().anyMatch(resend -> resend.index() > completeTo)
+            || selectionSteps(pipeNumber).stream().anyMatch(step -> step.index() > completeTo);
+    return owesHistory ? 0 : completeTo;
   }
 
   /** Pipes with quarantined series, resends or selection steps. */

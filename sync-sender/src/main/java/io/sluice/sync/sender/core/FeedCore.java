@@ -197,6 +197,7 @@ public final class FeedCore {
   }
 
   private void restricted(FeedEvent.Restricted restricted) {
+    boolean relaxed = paused() || restricted.allowance() == Allowance.EVERYTHING;
     allowance = restricted.allowance();
     link.allow(allowance);
     restrictionNotice = restricted.notice();
@@ -210,9 +211,7 @@ public final class FeedCore {
     } else if (feeding()) {
       link.close(FeedPhase.CONNECTING);
       link.connect(nowMs);
-    } else if (!paused()
-        && (resting()
-            || (allowance == Allowance.EVERYTHING && link.phase() == FeedPhase.WAITING))) {
+    } else if (!paused() && (resting() || (relaxed && link.phase() == FeedPhase.WAITING))) {
       link.connect(nowMs);
     }
   }
@@ -320,7 +319,9 @@ public final class FeedCore {
     } else if (frame instanceof Frame.Applied applied) {
       if (ranges.applied(applied.end(), nowMs)) {
         watchdog.moved(nowMs);
-        dataFlows();
+        if (ranges.hasDelivered()) {
+          dataFlows();
+        }
         properties.readIfDue();
         moveWhenDrained();
       }

@@ -62,6 +62,9 @@ final class RangeFlow {
    */
   private long fileEnd;
 
+  /** The end of the session's first changeset that is not empty. */
+  private long firstContentEnd;
+
   private long tokens;
 
   /** The index of the last CutBy frame of this session. */
@@ -88,6 +91,7 @@ final class RangeFlow {
   /** A session begins: ranges that end above {@code start} are to be shipped. */
   void begin(long start, long nowMs) {
     share = turns.open(nowMs);
+    firstContentEnd = Long.MAX_VALUE;
     capacityBytes = 0;
     toldCutBy = 0;
     toldVia = Route.HERE;
@@ -156,6 +160,7 @@ final class RangeFlow {
     exhausted = false;
     tellCut(opened.cutBy());
     tellVia(opened.via());
+    firstContentEnd = Math.min(firstContentEnd, opened.end());
     effects.add(
         new FeedEffect.Send(
             new Frame.FileBegin(
@@ -195,6 +200,7 @@ final class RangeFlow {
     tellCut(opened.cutBy());
     if (!(opened.frames().get(0) instanceof Frame.Passed)) {
       tellVia(opened.via());
+      firstContentEnd = Math.min(firstContentEnd, opened.end());
     }
     opened.frames().forEach(frame -> effects.add(new FeedEffect.Send(frame)));
     if (last) {
@@ -401,6 +407,13 @@ final class RangeFlow {
   /** Everything that was in the region when it was last asked is applied. */
   boolean caughtUp() {
     return flowing() && caughtUp && isEmpty();
+  }
+
+  /**
+   * Returns whether the session has achieved something. Even a full receiver accepts empty ranges.
+   */
+  boolean hasDelivered() {
+    return position >= firstContentEnd || caughtUp();
   }
 
   /** Whether it is caught up and the region is not being asked for more. */

@@ -305,8 +305,10 @@ public final class RegionFeed implements Feed {
     long completeTo = region.completeTo(pipe.number(), position);
     long lastDataIndex = region.lastDataIndex();
     // The core counts as caught up when it has sent all that it may.
-    boolean bulkWaits = terms.restriction().mode() == Allowance.PRIORITY_ONLY;
-    boolean gapless = completeTo == position && !(bulkWaits && position < lastDataIndex);
+    Allowance allowance = terms.restriction().mode();
+    boolean heldBack = allowance != Allowance.EVERYTHING && position < lastDataIndex;
+    boolean bulkWaits = allowance == Allowance.PRIORITY_ONLY;
+    boolean gapless = completeTo == position && !(bulkWaits && heldBack);
     long liveTo =
         bulkWaits && now.caughtUp()
             ? lastDataIndex
@@ -323,7 +325,7 @@ public final class RegionFeed implements Feed {
         Math.min(completeTo, Math.max(inheritedCompleteTo, now.completeTo())),
         lastDataIndex,
         now.appliedAtMs(),
-        gapless && now.caughtUp(),
+        gapless && !heldBack && now.caughtUp(),
         lag.writtenAfter(completeTo, backlog),
         backlog,
         now.bytesPerSecond(),

@@ -45,19 +45,23 @@ final class PriorityWatch {
     this.cutter = cutter;
   }
 
-  boolean owes(long position, Wanted wanted, MemoryRows.Holder holder) throws IOException {
+  boolean owes(long position, Wanted wanted, MemoryRows.Holder holder, boolean canDivide)
+      throws IOException {
     PatternSet selected = wanted.scope().selection().series();
     PriorityClass bulk = PriorityClass.bulk(wanted.pace().order().priorities());
     Predicate<SeriesKey> urgent = key -> !bulk.includes(key) && selected.matches(key.path());
     RegionImage image = region.image();
-    if (Urgency.owesPriorities(image.deferralsOf(wanted.pipeNumber()), position, wanted.pace())
+    if (Urgency.owesPriorities(
+            image.deferralsOf(wanted.pipeNumber()), position, wanted.pace(), canDivide)
         || deletes(image, position, wanted, urgent)) {
       return true;
     }
 
+    Set<SeriesKey> held = image.quarantine().held(wanted.pipeNumber());
+    Predicate<SeriesKey> sent = urgent.and(key -> !held.contains(key));
     try (RegionView view = region.view()) {
       List<SeriesKey> series =
-          view.series(bulk.priorities()).stream().map(SeriesInfo::key).filter(urgent).toList();
+          view.series(bulk.priorities()).stream().map(SeriesInfo::key).filter(sent).toList();
       Predicate<RegionView.Memory> hasSeries =
           rows ->
               !rows.route().passes(wanted.receiver())
@@ -70,7 +74,7 @@ final class PriorityWatch {
       for (SealedFile file : view.files()) {
         if (file.end() > position
             && !file.route().passes(wanted.receiver())
-            && lists(file, wanted, urgent)
+            && lists(file, wanted, sent)
             && region.memoryRows().heldAfter(holder, position, file).stream().allMatch(hasSeries)) {
           return true;
         }

@@ -47,7 +47,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -260,7 +259,11 @@ public final class RegionSource implements SourceRegion {
 
   @Override
   public boolean owesPriorities(long position, Wanted wanted) throws IOException {
-    return priorities.owes(position, wanted, rows.holder(wanted.pipeNumber()));
+    return priorities.owes(
+        position,
+        wanted,
+        rows.holder(wanted.pipeNumber()),
+        features.test(Feature.DIVISIBLE_BACKLOGS));
   }
 
   @Override
@@ -318,11 +321,7 @@ public final class RegionSource implements SourceRegion {
   @Override
   public int quarantine(long pipeNumber, long sinceIndex, List<SeriesConflict> series)
       throws IOException {
-    Set<SeriesKey> before =
-        region.image().quarantine().of(pipeNumber).stream()
-            .filter(QuarantinedSeries::held)
-            .map(QuarantinedSeries::key)
-            .collect(Collectors.toSet());
+    Set<SeriesKey> before = region.image().quarantine().held(pipeNumber);
     // The files of unfinished gaps lose these series too, and must stay until their release.
     long since = completeTo(pipeNumber, sinceIndex - 1) + 1;
     propose(new LogEntry.QuarantineSeries(pipeNumber, since, WallClock.SYSTEM.nowMs(), series));

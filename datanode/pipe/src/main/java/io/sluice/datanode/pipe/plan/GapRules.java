@@ -27,6 +27,9 @@ final class GapRules {
    */
   private static final long FRESH_MS = 6_000;
 
+  /** About three seconds of a slow link. */
+  private static final int REPLAYED_SLICES_MAX = 6;
+
   private final Outlook outlook;
   private final StepRules steps;
   private final Deferrals deferrals;
@@ -122,11 +125,12 @@ final class GapRules {
           keepsBulkOpen);
     }
     if (prioritized
-        && open.isEmpty()
+        && open.filter(gap -> gap.after() <= position).isEmpty()
         && (pace.bulkPaused() || ((starting || !passing) && isBehind()))) {
       return defer(List.of(bulk), true);
     }
-    if (deferrals.gaps().stream().anyMatch(gap -> gap.hasForgotten(position))) {
+    if (deferrals.gaps().stream().anyMatch(gap -> gap.hasForgotten(position))
+        || (starting && wouldReplaySlices())) {
       return defer(List.of(), false);
     }
     if (pace.bulkPaused()) {
@@ -142,6 +146,18 @@ final class GapRules {
         .filter(sequel -> sequel.index() == Sequel.POSTPONED)
         .findFirst()
         .map(sequel -> new Deferral.SetSequel(sequel.stepIndex(), sequel.route(), false));
+  }
+
+  /**
+   * Logged slices precede all new rows, so those that a restored receiver has lost are cut again.
+   */
+  private boolean wouldReplaySlices() {
+    return outlook.wanted.rows().isPresent()
+        && deferrals.gaps().stream()
+                .flatMap(gap -> gap.slices().stream())
+                .filter(slice -> slice.index() > position)
+                .count()
+            > REPLAYED_SLICES_MAX;
   }
 
   private Optional<Deferral> defer(List<PriorityClass> classes, boolean keepsBulkOpen) {

@@ -133,7 +133,7 @@ final class StepRules {
 
   /** A later deletion may have replaced the one that the step repeats. */
   private Plan repeatedDeletion(SelectionStep step) {
-    PointFilter added = outlook.unquarantined(outlook.selections.filterOf(step), step.index());
+    PointFilter added = outlook.selections.filterOf(step);
     return deletionAt(step.deletionIndex())
         .map(at -> send(step.index(), at.route(), new Plan.DeletedPoints(at, added, true, 0)))
         .orElseGet(() -> send(step.index(), Route.HERE, new Plan.Nothing()));

@@ -21,12 +21,13 @@ public final class Urgency {
   }
 
   /** Returns whether a receiver at this position may lack priority series because of a gap. */
-  public static boolean owesPriorities(Deferrals deferrals, long position, Pace pace) {
+  public static boolean owesPriorities(
+      Deferrals deferrals, long position, Pace pace, boolean canDivide) {
     return deferrals.gaps().stream()
         .anyMatch(
             gap ->
                 !gap.isFinishedAt(position)
-                    && (!isBulk(gap, pace) || overtaking(gap, pace).isPresent()));
+                    && (!isBulk(gap, pace) || (canDivide && overtaking(gap, pace).isPresent())));
   }
 
   static Stream<Gap> sendable(Deferrals deferrals, long position, Pace pace) {

@@ -1,5 +1,6 @@
 package io.sluice.datanode.pipe.history;
 
+import io.sluice.common.status.StatusCode;
 import io.sluice.common.sync.PropertyState;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.SourceHistory;
@@ -29,6 +30,10 @@ record DirectAccess(DirectRegion region) implements RegionAccess {
 
   @Override
   public CompletableFuture<ApplyResult> propose(LogEntry entry) {
+    if (region.full && entry instanceof LogEntry.Received) {
+      return CompletableFuture.completedFuture(
+          new ApplyResult.Unavailable(StatusCode.READ_ONLY, "The disk is full."));
+    }
     return entry instanceof LogEntry.Received received
         ? new ReceivedChangesets(region, region.reader).propose(received, null)
         : region.propose(entry);

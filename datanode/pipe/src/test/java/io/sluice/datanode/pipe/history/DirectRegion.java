@@ -1,5 +1,6 @@
 package io.sluice.datanode.pipe.history;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.rpc.Catalog;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.status.StatusException;
@@ -41,11 +42,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -59,6 +62,12 @@ final class DirectRegion implements LocalRegion {
 
   private final SealedFileReader files = new SealedFileReader(ReadCacheOptions.DEFAULT);
   final RegionReader reader = new MergingRegionReader(files, ReadOptions.DEFAULT);
+
+  /** The features of the cluster. */
+  final Set<Feature> features = EnumSet.allOf(Feature.class);
+
+  /** Whether it refuses changesets, as with a full disk. */
+  boolean full;
 
   private final Path home;
   private final UUID clusterId;
@@ -162,7 +171,7 @@ final class DirectRegion implements LocalRegion {
         null,
         folder,
         () -> true,
-        feature -> true,
+        features::contains,
         TimePrecision.MILLISECOND);
   }
 

@@ -16,7 +16,6 @@ import io.sluice.storage.region.Writes;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.sync.sender.sim.LinkProfile;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,11 +23,9 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.tsfile.enums.TSDataType;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,22 +35,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks each of the five rules of ADR 92 under the conditions that strain it most. */
 @Tag("pipes")
 @Tag("essential")
-class LinkRulesSimulationTest {
-  private static final String IN_ORDER = "backlog_order=";
-  private static final String LIVE = "backlog_order=live_first";
-  private static final String PRIORITY = "priority=root.*.alarm.*";
-  private static final String BOTH = LIVE + " & " + PRIORITY;
-  private static final String ALARM = "root.db0.alarm";
-  private static final String OVEN = "root.db0.oven";
-
-  @TempDir(factory = InMemory.class)
-  static Path folder;
+class LinkRulesSimulationTest extends SiteCases {
 
   private static Optional<Certificates> tls;
-
-  private Site site;
-  private VirtualPipe pipe;
-  private Plant plant;
 
   /** The ways in which much data becomes due at once. */
   enum Transfer {
@@ -69,18 +53,7 @@ class LinkRulesSimulationTest {
   }
 
   private void open(LinkProfile link, String sink) throws IOException {
-    close();
-    site = new Site(folder, link, tls);
-    pipe = site.pipe;
-    plant = site.plant;
-    pipe.alterSink(sink);
-  }
-
-  @AfterEach
-  void close() throws IOException {
-    if (site != null) {
-      site.close();
-    }
+    open(link, sink, tls);
   }
 
   static Stream<Arguments> links() {
@@ -124,6 +97,7 @@ class LinkRulesSimulationTest {
     Runnable begin = prepare(transfer);
     pipe.alterSink("byte_budget=200kB/day");
     begin.run();
+    site.loop.every(12 * HOUR, () -> plant.noise(ALARM, 1));
     assertThat(site.cost(DAY - HOUR)).as("the cost of the first day").isBetween(195_000L, 240_000L);
     site.deliver(DAY + 2 * HOUR);
   }

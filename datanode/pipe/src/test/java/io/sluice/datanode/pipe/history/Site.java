@@ -101,6 +101,12 @@ final class Site implements AutoCloseable {
     return pipe.link.bytes() - before;
   }
 
+  /** Returns the cloud's region of a device to its backup. */
+  void restoreCloud(String device) throws IOException {
+    pipe.link.reset();
+    cloud.region(device).restore();
+  }
+
   /** Deletes a device as a client of a receiver does. */
   static void clear(VirtualNode node, String device) {
     node.region(device)

@@ -20,6 +20,7 @@ import io.sluice.sync.sender.config.PipeSpec;
 import io.sluice.sync.sender.config.SinkTerms;
 import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.report.FeedReport;
+import io.sluice.sync.sender.report.Shipped;
 import io.sluice.sync.sender.sim.LinkProfile;
 import io.sluice.sync.sender.sim.VirtualLink;
 import io.sluice.sync.sender.sim.VirtualLoop;
@@ -194,6 +195,10 @@ final class VirtualPipe implements AutoCloseable {
   long limitedBytes() {
     backlog.look();
     return backlog.bytes().getOrDefault("p", 0L);
+  }
+
+  Shipped shipped(DirectRegion region) {
+    return sender.shipped(region.id()).get(0);
   }
 
   boolean caughtUp() {

@@ -34,7 +34,7 @@ public final class ConnectTurns {
   private static final long SILENT_SPACING_MS_MAX = 1_000;
 
   /** While no data is allowed, the heartbeats notice the return of the link. */
-  private static final long IDLE_SPACING_MS = 300_000;
+  private static final double IDLE_PAUSE_MS = 300_000;
 
   /** A caller loses its place in a queue if it has not asked for this long. */
   private static final long ABSENT_MS = 2_000;
@@ -90,6 +90,9 @@ public final class ConnectTurns {
     private double pauseEndsMs;
     private long spacingMs;
 
+    /** A caller that may send nothing leaves the unanswered turns to the heartbeats. */
+    private boolean sharesTurns;
+
     private Caller(long firstPauseMs) {
       this.firstPauseMs = firstPauseMs;
     }
@@ -103,7 +106,7 @@ public final class ConnectTurns {
         boolean due =
             line.recoveries != recoveriesAtFailure
                 || nowMs >= pauseEndsMs
-                || line.isNext(this, nowMs);
+                || (sharesTurns && line.isNext(this, nowMs));
         boolean alone = line == answered && keepsFailing();
         if (!due || (alone && shakingHands != null)) {
           return false;
@@ -158,6 +161,7 @@ public final class ConnectTurns {
     /** Records that the connection has failed, and so begins a pause. */
     public void failed(Allowance allowance, long nowMs) {
       synchronized (ConnectTurns.this) {
+        sharesTurns = heard || allowance != Allowance.NOTHING;
         if (heard) {
           line = answered;
           line.lastTurnMs = nowMs;
@@ -167,13 +171,12 @@ public final class ConnectTurns {
           spacingMs = Math.min(SPACING_MS_MAX, (bytes + HEADER_BYTES) * MS_PER_BYTE);
         } else {
           line = silent;
-          pauseEndsMs = ++silentFailures > FREE_SILENT_FAILURES ? Double.POSITIVE_INFINITY : nowMs;
+          double ownPauseMs = sharesTurns ? Double.POSITIVE_INFINITY : IDLE_PAUSE_MS;
+          pauseEndsMs = nowMs + (++silentFailures > FREE_SILENT_FAILURES ? ownPauseMs : 0);
           spacingMs =
-              allowance == Allowance.NOTHING
-                  ? IDLE_SPACING_MS
-                  : Math.min(
-                      silentFailures * SILENT_SPACING_STEP_MS,
-                      Math.max(SILENT_SPACING_MS_MAX, bytes * MS_PER_BYTE));
+              Math.min(
+                  silentFailures * SILENT_SPACING_STEP_MS,
+                  Math.max(SILENT_SPACING_MS_MAX, bytes * MS_PER_BYTE));
         }
         recoveriesAtFailure = line.recoveries;
       }
