@@ -19,8 +19,8 @@ import java.util.Optional;
 final class RefusedPeers {
   static final int PEERS_MAX = 100;
 
-  /** A refused sender tries again at least once a minute. */
-  static final long KEPT_MS = 120_000;
+  /** A refused sender tries again at least every ten minutes. */
+  static final long KEPT_MS = 1_200_000;
 
   private static final SenderPipe UNKNOWN_PIPE = new SenderPipe("", "", "", 0, 0, "", 0);
 

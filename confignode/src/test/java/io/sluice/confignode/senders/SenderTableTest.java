@@ -280,7 +280,7 @@ class SenderTableTest {
     assertThat(rows()).hasSize(RefusedPeers.PEERS_MAX + 1).endsWith(before);
     pass(10, live);
     assertThat(image.senders()).hasSize(1);
-    pass(130, live);
+    pass(1_210, live);
     assertThat(states()).containsExactly("a ONLINE");
   }
 
@@ -289,11 +289,11 @@ class SenderTableTest {
     hear(heartbeat(1, "a"), heartbeat(2, "b"));
     hear(heartbeat(1, "a").setRefusal("revoked"));
     for (int i = 0; i < 10; i++) {
-      pass(30);
+      pass(600);
       refuse("", "CN=a", null);
     }
     assertThat(states()).containsExactly("a REFUSED", "b SILENT");
-    pass(130);
+    pass(1_210);
     assertThat(states()).containsExactly("a SILENT", "b SILENT");
   }
 

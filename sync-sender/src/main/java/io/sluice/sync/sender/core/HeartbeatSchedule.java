@@ -12,8 +12,10 @@ public final class HeartbeatSchedule {
 
   private static final long RETRY_MS_FIRST = 1_000;
 
-  /** The receiver forgets a refused peer that has not tried again for two minutes. */
   private static final long RETRY_MS_MAX = 60_000;
+
+  /** The receiver forgets a refused peer that has not tried again for twice this time. */
+  private static final long REFUSED_RETRY_MS_MAX = 600_000;
 
   private static final int DOUBLINGS_MAX = 6;
 
@@ -28,6 +30,7 @@ public final class HeartbeatSchedule {
   private long deadlineMs;
   private long dueAtMs;
   private int failures;
+  private long refusedSinceMs = Long.MAX_VALUE;
 
   /** Creates a schedule whose first heartbeat is due now. */
   public HeartbeatSchedule(long nowMs) {
@@ -70,6 +73,7 @@ public final class HeartbeatSchedule {
   public void answered(HeartbeatInterval interval) {
     underWay = false;
     failures = 0;
+    refusedSinceMs = Long.MAX_VALUE;
     dueAtMs = begunAtMs + interval.ms();
   }
 
@@ -77,6 +81,13 @@ public final class HeartbeatSchedule {
   public void failed(HeartbeatInterval interval, int addresses, long nowMs) {
     long delayMs = RETRY_MS_FIRST << Math.min(failures / addresses, DOUBLINGS_MAX);
     retryAfter(Math.min(delayMs, Math.min(interval.ms(), RETRY_MS_MAX)), nowMs);
+  }
+
+  /** Lengthens the delay after a failure that was a refusal, because each one costs a handshake. */
+  public void refused(long nowMs) {
+    refusedSinceMs = Math.min(refusedSinceMs, nowMs);
+    dueAtMs =
+        Math.max(dueAtMs, nowMs + Math.min(REFUSED_RETRY_MS_MAX, (nowMs - refusedSinceMs) / 2));
   }
 
   /** Records that the receiver is too old for heartbeats. */

@@ -287,6 +287,9 @@ public final class HeartbeatLink {
     }
     this.refused = true;
     failed(refused.text());
+    if (trouble.cause() == Trouble.Cause.REFUSED) {
+      schedule.refused(clock.nowMs());
+    }
   }
 
   private void answered(Frame.HeartbeatAck ack) {

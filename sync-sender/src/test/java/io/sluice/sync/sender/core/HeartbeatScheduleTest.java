@@ -43,4 +43,17 @@ class HeartbeatScheduleTest {
     schedule.begin(INTERVAL.ms());
     assertThat(schedule.overdue(INTERVAL.timeoutMs() / 2)).isTrue();
   }
+
+  @Test
+  void aLastingRefusalIsRetriedEveryTenMinutes() {
+    int attempts = 0;
+    for (long nowMs = 0; nowMs < 86_400_000; nowMs += 1_000) {
+      if (schedule.due(true, nowMs)) {
+        attempts++;
+        schedule.failed(INTERVAL, 1, nowMs);
+        schedule.refused(nowMs);
+      }
+    }
+    assertThat(attempts).isBetween(144, 165);
+  }
 }
