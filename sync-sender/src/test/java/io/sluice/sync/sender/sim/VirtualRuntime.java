@@ -6,7 +6,8 @@ import io.sluice.sync.sender.port.SenderRuntime;
 import java.util.concurrent.Executor;
 
 /** Runs a sender on one loop, with all its connections on one link. */
-public record VirtualRuntime(VirtualLoop loop, VirtualLink link) implements SenderRuntime {
+public record VirtualRuntime(VirtualLoop loop, VirtualLink link, Thread thread)
+    implements SenderRuntime {
   /** Work takes some time, so that other events can come in between. */
   private static final double WORK_MS = 2;
 
@@ -17,6 +18,10 @@ public record VirtualRuntime(VirtualLoop loop, VirtualLink link) implements Send
 
   @Override
   public Channel newSocket() {
+    // The probe for IoTDB blocks on a thread of its own, which must not touch the loop.
+    if (!thread.equals(Thread.currentThread())) {
+      throw new IllegalStateException("only the thread of the simulation can connect");
+    }
     return link.newSocket();
   }
 

@@ -81,7 +81,7 @@ final class VirtualPipe implements AutoCloseable {
             store -> trust.orElseThrow(),
             loop,
             this::epochMs,
-            new VirtualRuntime(loop, link));
+            new VirtualRuntime(loop, link, Thread.currentThread()));
     sender.keepBudgetsIn(from.home.resolve("budgets"));
     sender.sendHeartbeats("edge", "0", new NodeProblems());
     backlog = new PipeBacklog(from::led, sender::shipped, loop);
