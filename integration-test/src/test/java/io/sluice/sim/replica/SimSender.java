@@ -205,7 +205,11 @@ final class SimSender implements PipeFloors {
           wanted.rows(),
           position,
           notes.pace(
-              cluster.backlogOrder, false, new SendTurns.Turn(Integer.MAX_VALUE, 0), world.nowMs()),
+              cluster.backlogOrder,
+              false,
+              source.holdsBulk(PIPE),
+              new SendTurns.Turn(Integer.MAX_VALUE, 0),
+              world.nowMs()),
           true);
     }
 

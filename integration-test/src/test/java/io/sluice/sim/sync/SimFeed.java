@@ -249,7 +249,12 @@ final class SimFeed {
             lostAfter,
             bounds,
             deliveredTo,
-            session.pace(edge.order, edge.bulkPaused, open.turn(), world.nowMs()),
+            session.pace(
+                edge.order,
+                edge.bulkPaused,
+                region.image().deferralsOf(pipeNumber).openGap().isPresent(),
+                open.turn(),
+                world.nowMs()),
             true);
     Linger linger = new Linger(world.random.nextInt(4) == 0 ? world.random.nextInt(3_000) : 0);
     try {

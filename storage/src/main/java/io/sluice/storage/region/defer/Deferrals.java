@@ -93,16 +93,18 @@ public record Deferrals(List<Gap> gaps, List<Sequel> sequels, long boundary) {
    * delivers none.
    *
    * @param streamedTo the end of the last changeset with points that was not a slice
+   * @param withBulk whether the rows that an open gap takes count too
    */
-  public long liveTo(long position, long streamedTo) {
+  public long liveTo(long position, long streamedTo, boolean withBulk) {
     return gaps.stream()
         .filter(
             gap ->
                 !gap.history()
                     && streamedTo < gap.upTo()
-                    && gap.upTo() != Gap.OPEN
+                    && (withBulk || gap.upTo() != Gap.OPEN)
                     && gap.series().times().last() == Long.MAX_VALUE)
-        .mapToLong(gap -> Math.max(streamedTo, gap.completeTo(position)))
+        .mapToLong(
+            gap -> Math.max(gap.upTo() == Gap.OPEN ? 0 : streamedTo, gap.completeTo(position)))
         .reduce(position, Math::min);
   }
 

@@ -46,7 +46,12 @@ public sealed interface FeedEffect {
    * @param fileEnd the index up to which rows must go as a file; 0 for none
    */
   record OpenNext(long token, long index, int rowPoints, long fileEnd, SendTurns.Turn turn)
-      implements FeedEffect {}
+      implements FeedEffect {
+    /** Returns whether a lost connection has interrupted these rows before. */
+    public boolean repeats() {
+      return rowPoints == RowWindow.REPEATED_CHANGESET_POINTS;
+    }
+  }
 
   /**
    * Check whether a series with a priority follows the position; answered by PrioritiesFound if so.

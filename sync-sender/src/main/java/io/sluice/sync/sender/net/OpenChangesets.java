@@ -111,7 +111,13 @@ final class OpenChangesets {
       // Read before asking for a range: what is sealed meanwhile brings an Advanced of its own.
       long lastDataIndex = region.lastDataIndex();
       BacklogOrder order = terms.now().backlogOrder();
-      Pace pace = session.pace(order, terms.budgetUsedUp(), wanted.turn(), clock.nowMs());
+      Pace pace =
+          session.pace(
+              order,
+              terms.budgetUsedUp(),
+              region.holdsBulk(pipe.number()),
+              wanted.turn(),
+              clock.nowMs());
       Wanted request = request(receiver, pace, version);
       boolean allowed =
           allowance != Allowance.PRIORITY_ONLY || region.owesPriorities(wanted.index(), request);

@@ -312,7 +312,7 @@ public final class RegionFeed implements Feed {
     long liveTo =
         bulkWaits && now.caughtUp()
             ? lastDataIndex
-            : region.liveTo(pipe.number(), position, streamedTo);
+            : region.liveTo(pipe.number(), position, streamedTo, !bulkWaits);
     Backlog backlog = region.backlog(pipe.number(), position, 0);
     return new FeedReport(
         pipe.name(),

@@ -73,8 +73,8 @@ public final class RowStream {
     }
     int points = bounds.points() / REDUCTION;
     next = region.open(new RowBounds(positions, points, bounds.fileEnd(), bounds.slicePoints()));
-    return newRowsExceed(
-            next, Math.max(FILE_BYTES_MIN, Math.min(budgetBytes, FILE_WINDOWS * windowBytes)))
+    long riskedBytes = wanted.repeats() ? 0 : Math.min(budgetBytes, FILE_WINDOWS * windowBytes);
+    return newRowsExceed(next, Math.max(FILE_BYTES_MIN, riskedBytes))
         ? region.open(
             new RowBounds(positions, points, next.orElseThrow().end(), bounds.slicePoints()))
         : next;

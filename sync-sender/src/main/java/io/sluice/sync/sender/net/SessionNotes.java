@@ -30,6 +30,7 @@ public final class SessionNotes {
   private static final int UNRANKED_BURST_WINDOWS = 3;
 
   private final LagMeter lag = new LagMeter();
+  private final BulkHold hold = new BulkHold();
 
   /** By the end of the changeset. */
   private final NavigableMap<Long, Note> notes = new TreeMap<>();
@@ -53,13 +54,20 @@ public final class SessionNotes {
     told = known.fingerprint();
   }
 
-  /** Returns the pace for the next changeset. */
+  /**
+   * Returns the pace for the next changeset.
+   *
+   * @param bulkHeld whether a gap takes the new rows of the bulk
+   */
   public synchronized Pace pace(
-      BacklogOrder order, boolean bulkPaused, SendTurns.Turn turn, long nowMs) {
+      BacklogOrder order, boolean bulkPaused, boolean bulkHeld, SendTurns.Turn turn, long nowMs) {
     long burstBytes =
         Math.max(BURST_BYTES_MIN, turn.windowBytes())
             * ((order.priorities().isEmpty() ? UNRANKED_BURST_WINDOWS : 1) + lingerSeconds);
-    return new Pace(order, bulkPaused, lag.take(nowMs), turn.sliceUrgency(), burstBytes);
+    Pace.Lag now = lag.take(nowMs);
+    boolean rested = now == Pace.Lag.NONE && hold.ends(bulkHeld, nowMs);
+    return new Pace(
+        order, bulkPaused, rested ? Pace.Lag.RESTED : now, turn.sliceUrgency(), burstBytes);
   }
 
   /**

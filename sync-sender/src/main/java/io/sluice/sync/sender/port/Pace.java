@@ -25,6 +25,9 @@ public record Pace(
     /** Its session has just begun. */
     UNKNOWN,
     /** It has not reached them for some seconds. */
-    OVERDUE
+    OVERDUE,
+
+    /** It has held back the bulk for a while, so the link may have recovered. */
+    RESTED
   }
 }

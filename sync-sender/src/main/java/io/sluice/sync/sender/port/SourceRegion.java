@@ -176,9 +176,15 @@ public interface SourceRegion {
    * Returns the index up to which a receiver at this position has the newest rows.
    *
    * @param streamedTo the end of the last changeset with points that was not a slice
+   * @param withBulk whether the rows that an open gap takes count too
    */
-  default long liveTo(long pipeNumber, long position, long streamedTo) {
+  default long liveTo(long pipeNumber, long position, long streamedTo, boolean withBulk) {
     return position;
+  }
+
+  /** Returns whether a gap takes the new rows of the series without a priority. */
+  default boolean holdsBulk(long pipeNumber) {
+    return false;
   }
 
   /** Returns the first timestamp of the points that follow a log index, in epoch milliseconds. */

@@ -26,6 +26,7 @@ public final class VirtualLink {
   private final Direction downstream = new Direction();
   private final Set<VirtualSocket> sockets = new LinkedHashSet<>();
   private boolean up = true;
+  private long bytesPerSecond;
   private long bytes;
   private int connections;
 
@@ -35,6 +36,7 @@ public final class VirtualLink {
   public VirtualLink(VirtualLoop loop, LinkProfile profile, Consumer<Channel> server) {
     this.loop = loop;
     this.profile = profile;
+    this.bytesPerSecond = profile.bytesPerSecond();
     this.server = server;
   }
 
@@ -53,8 +55,12 @@ public final class VirtualLink {
     return connections;
   }
 
-  public boolean isUp() {
+  boolean isUp() {
     return up;
+  }
+
+  public void changeRate(long newBytesPerSecond) {
+    bytesPerSecond = newBytesPerSecond;
   }
 
   /** Makes the link silent. Connections survive this unless an end closes them. */
@@ -139,7 +145,7 @@ public final class VirtualLink {
       }
       busy = true;
       loop.after(
-          1_000.0 * (segment.bytes() + HEADER_BYTES) / profile.bytesPerSecond(),
+          1_000.0 * (segment.bytes() + HEADER_BYTES) / bytesPerSecond,
           () -> {
             busy = false;
             bytes += segment.bytes();

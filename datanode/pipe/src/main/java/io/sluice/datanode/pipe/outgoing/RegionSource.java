@@ -267,8 +267,13 @@ public final class RegionSource implements SourceRegion {
   }
 
   @Override
-  public long liveTo(long pipeNumber, long position, long streamedTo) {
-    return region.image().deferralsOf(pipeNumber).liveTo(position, streamedTo);
+  public boolean holdsBulk(long pipeNumber) {
+    return region.image().deferralsOf(pipeNumber).openGap().isPresent();
+  }
+
+  @Override
+  public long liveTo(long pipeNumber, long position, long streamedTo, boolean withBulk) {
+    return region.image().deferralsOf(pipeNumber).liveTo(position, streamedTo, withBulk);
   }
 
   @Override

@@ -136,10 +136,8 @@ final class GapRules {
     if (pace.bulkPaused()) {
       return Optional.empty();
     }
-    if (open.isPresent()
-        && isReadyForSlices()
-        && isFlushed(open.get())
-        && nextSlice(open.get()).isEmpty()) {
+    boolean triesNewRows = pace.order().liveFirst() && (starting || pace.lag() == Pace.Lag.RESTED);
+    if (open.filter(gap -> triesNewRows || isDrained(gap)).isPresent()) {
       return Optional.of(new Deferral.Resume());
     }
     return deferrals.sequels().stream()
@@ -218,6 +216,10 @@ final class GapRules {
   private boolean isReadyForSlices() {
     return position >= deferrals.boundary()
         && deferrals.sliceIndexAfter(position) == Long.MAX_VALUE;
+  }
+
+  private boolean isDrained(Gap open) {
+    return isReadyForSlices() && isFlushed(open) && nextSlice(open).isEmpty();
   }
 
   private boolean isFlushed(Gap gap) {

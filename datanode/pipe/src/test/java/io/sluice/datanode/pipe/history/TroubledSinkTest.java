@@ -10,10 +10,12 @@ import io.sluice.common.sync.SeriesConflict;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.sync.sender.core.Health;
 import io.sluice.sync.sender.report.FeedReport;
+import io.sluice.sync.sender.sim.LinkProfile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -151,6 +153,75 @@ class TroubledSinkTest extends SiteCases {
 
     site.deliver(HOUR);
     assertThat(pipe.receiver.contentBytes()).isLessThan(180_000);
+  }
+
+  @Test
+  void newBulkRowsOvertakeTheBacklogOfARenewedBudget() throws Exception {
+    useUpBudget(BOTH);
+    plant.noise(OVEN, 20_000);
+    plant.noise(ALARM, 1);
+    site.loop.run(MINUTE);
+
+    pipe.alterSink("byte_budget=");
+    expectCurrentRows();
+  }
+
+  @Test
+  void theBulkWaitsOnlyWhileTheLinkIsTooSlowForIt() throws Exception {
+    open(BOTH);
+    pipe.start();
+    site.loop.run(10 * SECOND);
+    Runnable stop = site.loop.every(SECOND, () -> plant.noise(OVEN, 500));
+    site.loop.run(10 * SECOND);
+    pipe.link.changeRate(2_000);
+    plant.noise("root.db0.mill", 150_000);
+    site.loop.run(3 * MINUTE);
+    assertThat(site.edge.region(OVEN).image().files()).hasSizeLessThan(20);
+    assertThat(pipe.reports().get(0).liveLagMs(site.loop.nowMs()).orElseThrow())
+        .isGreaterThan(10 * SECOND);
+
+    pipe.link.changeRate(6_000);
+    site.loop.run(2 * MINUTE);
+    expectCurrentRows();
+    stop.run();
+    site.deliver(HOUR);
+  }
+
+  private void expectCurrentRows() {
+    for (int second = 0; second < 10; second++) {
+      site.loop.run(SECOND);
+      site.expectWithin(5 * SECOND, plant.noise(OVEN, 1));
+    }
+    site.loop.run(5 * SECOND);
+    assertThat(pipe.reports()).allMatch(FeedReport::hasGap);
+  }
+
+  @Test
+  void anAlarmOvertakesABurstOnALinkThatWasFast() throws Exception {
+    open(BOTH);
+    pipe.link.changeRate(10_000_000);
+    pipe.start();
+    site.loop.every(SECOND, () -> plant.noise(OVEN, 100));
+    for (int write = 0; write < 20; write++) {
+      plant.noise(OVEN, 5_000);
+      site.loop.run(SECOND);
+    }
+    pipe.link.changeRate(8_000);
+    site.loop.run(10 * SECOND);
+
+    IntStream.range(0, 5).forEach(write -> plant.noise(OVEN, 3_000));
+    site.expectWithin(5 * SECOND, plant.noise(ALARM, 1));
+    site.loop.run(5 * SECOND);
+  }
+
+  @Test
+  void aWriteThatOutlastsAConnectionContinuesAsAFile() throws Exception {
+    open(LinkProfile.MOBILE.resetAfter(4 * SECOND), IN_ORDER, Optional.empty());
+    plant.noise(OVEN, 10_000);
+    pipe.start();
+
+    site.deliver(MINUTE);
+    assertThat(pipe.link.bytes()).isLessThan(130_000);
   }
 
   private void useUpBudget(String sink) throws IOException {

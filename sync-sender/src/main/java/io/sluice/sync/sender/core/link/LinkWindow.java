@@ -20,7 +20,19 @@ final class LinkWindow {
 
   private static final long BASE_MS_MAX = 10_000;
 
+  /** Smaller transfers and shorter delays than these say nothing about the rate. */
+  private static final long TELLING_BYTES = 256;
+
+  private static final long TELLING_MS = 25;
+
+  /** A busy receiver delays some changesets, but a slow link delays this many in a row. */
+  private static final int SLOW_CHANGESETS = 4;
+
   private long bytes = FIRST_BYTES;
+  private int slowChangesets;
+
+  /** The largest window that one of the slow changesets allows. */
+  private long slowBytes;
 
   /** The delay of a changeset without a queue. */
   private OptionalLong baseMs = OptionalLong.empty();
@@ -41,6 +53,27 @@ final class LinkWindow {
             ? Math.min(bytes, fitting)
             : Math.max(bytes, Math.min(fitting, bytes + GROWTH_PER_BYTE * changesetBytes));
     bytes = Math.max(BYTES_MIN, Math.min(BYTES_MAX, next));
+    if (deliveredBytes >= TELLING_BYTES) {
+      noticeSlowerLink(deliveredBytes, delayMs - baseMs.getAsLong());
+    }
+  }
+
+  /**
+   * Shrinks a window that is far from full, so that the next burst does not meet an outdated one.
+   */
+  private void noticeSlowerLink(long deliveredBytes, long transferMs) {
+    if (transferMs < TELLING_MS) {
+      slowChangesets = 0;
+      return;
+    }
+    slowBytes =
+        Math.max(
+            slowChangesets == 0 ? FIRST_BYTES : slowBytes,
+            deliveredBytes * durationMs() / transferMs);
+    if (++slowChangesets == SLOW_CHANGESETS) {
+      bytes = Math.min(bytes, slowBytes);
+      slowChangesets = 0;
+    }
   }
 
   /** Returns the time in which the link delivers one window. */
