@@ -78,9 +78,9 @@ class HonestStatusIT {
   void aSelectionWithoutSeriesAndAFailingQueryAreVisibleAtBothEnds() throws Exception {
     run(
         edge,
+        "DROP PIPE p",
         "INSERT INTO root.plant.d(time, v, w) VALUES (1, 1, 1), (2, 1, 1)",
         "FLUSH",
-        "DROP PIPE p",
         "CREATE PIPE p TO cloud FROM (SELECT plnt.** FROM root)",
         "START PIPE p",
         "CREATE TIMESERIES root.local.d.v BOOLEAN",
