@@ -19,10 +19,13 @@ import io.sluice.sync.sender.port.ReadyRows;
 import io.sluice.sync.sender.port.Wanted;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Executes the plans of the production {@link Planner} on the modelled points of a region. */
@@ -67,8 +70,19 @@ final class PlannedChangesets {
       if (change instanceof Deferral.Defer defer) {
         world.count(defer.seals() ? SyncFault.BACKLOG_DEFERRED : SyncFault.GAP_REWOUND);
       }
+      Set<Long> abandoned = unreceivedSlices(position, wanted);
       region.defer(wanted.pipeNumber(), change);
+      abandoned.removeAll(unreceivedSlices(position, wanted));
+      region.abandonedSlices.addAll(abandoned);
     }
+  }
+
+  private Set<Long> unreceivedSlices(long position, Wanted wanted) {
+    return region.image().deferralsOf(wanted.pipeNumber()).gaps().stream()
+        .flatMap(gap -> gap.slices().stream())
+        .map(Slice::index)
+        .filter(index -> index > Math.max(position, wanted.deliveredTo()))
+        .collect(Collectors.toCollection(HashSet::new));
   }
 
   private Ready changeset(Plan.Send send, Wanted wanted) {

@@ -104,6 +104,10 @@ final class SendingRegion {
 
   private final List<Entry> log = new ArrayList<>();
   private final NavigableMap<Long, Sealed> sealed = new TreeMap<>();
+
+  /** The indexes of slices that a gap cuts again because the receiver had not reported them. */
+  final Set<Long> abandonedSlices = new HashSet<>();
+
   private RegionImage image = RegionImage.EMPTY;
   private long lastDataIndex;
 

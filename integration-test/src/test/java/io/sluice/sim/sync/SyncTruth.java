@@ -357,7 +357,8 @@ final class SyncTruth {
 
   /** Returns whether a later session has left the rows of a changeset to a gap. */
   boolean deferredSince(AppliedPosition sent) {
-    return edge.region().image().deferralsOf(sent.pipeNumber()).gaps().stream()
-        .anyMatch(gap -> gap.repeatedTo() < sent.index() && sent.reach() < gap.id());
+    return edge.region().abandonedSlices.contains(sent.index())
+        || edge.region().image().deferralsOf(sent.pipeNumber()).gaps().stream()
+            .anyMatch(gap -> gap.repeatedTo() < sent.index() && sent.reach() < gap.id());
   }
 }
