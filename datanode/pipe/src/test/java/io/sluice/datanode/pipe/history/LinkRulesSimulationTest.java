@@ -390,7 +390,7 @@ class LinkRulesSimulationTest extends SiteCases {
 
   /** The short run takes every eighth case, beginning with the first. */
   private static <T> Stream<T> sample(List<T> cases) {
-    int stride = SimulationSize.of("stride", 8, 1);
+    int stride = SimulationSize.of("link.stride", 8, 1);
     return IntStream.range(0, cases.size()).filter(i -> i % stride == 0).mapToObj(cases::get);
   }
 
