@@ -8,7 +8,7 @@ final class BulkHold {
   private static final long HOLD_MS_FIRST = 2_000;
   private static final long HOLD_MS_MAX = 120_000;
 
-  /** An attempt has succeeded if the bulk is not held back again within this time. */
+  /** An attempt has succeeded if the bulk is not deferred again within this time. */
   private static final long TRIAL_MS = 30_000;
 
   private boolean holding;

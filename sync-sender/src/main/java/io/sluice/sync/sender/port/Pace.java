@@ -27,7 +27,7 @@ public record Pace(
     /** It has not reached them for some seconds. */
     OVERDUE,
 
-    /** It has held back the bulk for a while, so the link may have recovered. */
+    /** It has deferred the bulk for a while, so the link may have recovered. */
     RESTED
   }
 }
