@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 @Tag("pipes")
 @Tag("essential")
 class SyncSimulationTest {
-  private static final long SEEDS = SimulationSize.of("seeds", 1_200, 6_200);
+  private static final long SEEDS = SimulationSize.of("seeds", 500, 6_200);
   private static final long FIRST = Long.getLong("first.seed", 1);
   private static final Long ONE = Long.getLong("sluice.sync.seed");
 

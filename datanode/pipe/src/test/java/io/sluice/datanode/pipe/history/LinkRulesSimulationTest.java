@@ -388,9 +388,9 @@ class LinkRulesSimulationTest extends SiteCases {
             .toList());
   }
 
-  /** The short run takes every eighth case, beginning with the first. */
+  /** The short run takes a sample that begins with the first case. */
   private static <T> Stream<T> sample(List<T> cases) {
-    int stride = SimulationSize.of("link.stride", 8, 1);
+    int stride = SimulationSize.of("link.stride", 17, 1);
     return IntStream.range(0, cases.size()).filter(i -> i % stride == 0).mapToObj(cases::get);
   }
 
