@@ -8,6 +8,16 @@ public record TimeRange(long first, long last) {
   public static final TimeRange ALL = new TimeRange(Long.MIN_VALUE, Long.MAX_VALUE);
   public static final TimeRange NONE = new TimeRange(Long.MAX_VALUE, Long.MIN_VALUE);
 
+  /** Returns all earlier timestamps. */
+  public static TimeRange before(long time) {
+    return time == Long.MIN_VALUE ? NONE : new TimeRange(Long.MIN_VALUE, time - 1);
+  }
+
+  /** Returns all later timestamps. */
+  public static TimeRange after(long time) {
+    return time == Long.MAX_VALUE ? NONE : new TimeRange(time + 1, Long.MAX_VALUE);
+  }
+
   public boolean empty() {
     return first > last;
   }
