@@ -860,6 +860,8 @@ struct ContinuousQueriesResp {
   1: required Status status
   /** By name. */
   2: optional list<ContinuousQueryInfo> queries
+  /** Changes when a query is created or dropped. Since 0.5.0. */
+  3: optional i64 version
 }
 
 /** Regions that move from a shared log to a new one on the same nodes. */
@@ -946,7 +948,10 @@ service ConfigNodeService {
   /** A run is due at boundaryMs, and whole intervals before and after it. */
   Status createContinuousQuery(1: ContinuousQueryInfo query, 2: i64 boundaryMs)
   Status dropContinuousQuery(1: string name)
-  ContinuousQueriesResp getContinuousQueries()
+  /** Omits the queries if their definitions still have the given version, which 0 never is. */
+  ContinuousQueriesResp getContinuousQueries(1: i64 knownVersion)
+  /** Makes the query run at once, and compute the windows of these timestamps again. Since 0.5.0. */
+  Status recomputeContinuousQuery(1: string name, 2: i64 firstTime, 3: i64 lastTime, 4: bool force)
 
   /** Answered once it is recorded; the regions are moved off in the background, then the node is gone. */
   Status removeDataNode(1: i32 id)
@@ -1490,34 +1495,73 @@ struct ContinuousQueryRunResp {
 }
 
 /** See ChangedTimes.Query. Each series has a device, a measurement and the time at which its scan starts. */
-struct ChangedTimesReq {
+struct WrittenTimesReq {
   1: required string region
   2: required list<string> devices
   3: required list<string> measurements
-  4: required list<i64> fromMs
+  4: required list<i64> firstTimes
   5: required i64 afterIndex
   6: required i64 afterEpoch
-  7: required i64 allFromMs
-  8: required i64 lastMs
-  9: required i64 gapMs
-  10: required i64 windowMs
+  7: required i64 allFrom
+  8: required i64 lastTime
+  9: required i64 gap
+  10: required i32 pointsMax
 }
 
-/** See ChangedTimes.OfSeries. A list of ranges has the first and the last time of each. */
-struct SeriesChangedTimes {
+/** See ChangedTimes.OfSeries. */
+struct SeriesWrittenTimes {
+  /** The first and the last time of each range. */
   1: required list<i64> written
-  2: required list<i64> deleted
-  3: required list<i64> gone
-  4: required bool local
-  5: required i64 resumeMs
+  2: required bool local
+  3: required i64 resumeAt
 }
 
-struct ChangedTimesResp {
+struct WrittenTimesResp {
+  1: required Status status
+  2: optional bool recorded
+  3: optional list<SeriesWrittenTimes> series
+}
+
+/** See RemovalHistory.Query. */
+struct RemovalHistoryReq {
+  1: required string region
+  2: required list<string> patterns
+  3: required i64 afterIndex
+  4: required i64 afterEpoch
+  5: required i64 knownDeletion
+}
+
+/** See DeletionEffect. */
+struct DeletionEffectInfo {
+  1: required i32 kind
+  2: required i64 firstRow
+  3: required i64 lastRow
+  4: required i64 atMs
+}
+
+/** See RemovalHistory.Entry. */
+struct DeletionEntryInfo {
+  1: required i64 index
+  2: required bool fresh
+  3: required bool series
+  4: required DeletionEffectInfo effect
+}
+
+/** Series that have the same deletions. */
+struct SeriesDeletions {
+  1: required map<string, list<string>> measurementsByDevice
+  2: required list<DeletionEntryInfo> entries
+}
+
+/** See RemovalHistory. */
+struct RemovalHistoryResp {
   1: required Status status
   2: optional i64 index
   3: optional i64 epoch
-  4: optional i64 expiredBeforeMs
-  5: optional list<SeriesChangedTimes> series
+  4: optional i64 lastDeletion
+  5: optional i64 expiredBefore
+  6: optional list<DeletionEffectInfo> drops
+  7: optional list<SeriesDeletions> deletions
 }
 
 service DataNodeService {
@@ -1600,8 +1644,10 @@ service DataNodeService {
   Status runContinuousQuery(1: ContinuousQueryRun run)
   /** The same for a run with progress. Since 0.4.0. */
   ContinuousQueryRunResp advanceContinuousQuery(1: ContinuousQueryRun run)
-  /** Answered by the region's leader. Since 0.4.0. */
-  ChangedTimesResp changedTimes(1: ChangedTimesReq req)
+  /** Answered by the region's leader. Since 0.5.0. */
+  WrittenTimesResp writtenTimes(1: WrittenTimesReq req)
+  /** Answered by the region's leader. Since 0.5.0. */
+  RemovalHistoryResp removalHistory(1: RemovalHistoryReq req)
 
   BackgroundTasksResp backgroundTasks()
   /** What a task found, a block of rows at a time. */

@@ -289,7 +289,7 @@ class ConfigNodeTest {
         client.register(two, "edge");
         awaitRunning(client, 2);
         assertThat(client.call(c -> c.createContinuousQuery(query, 0)).getCode()).isEqualTo(200);
-        assertThat(client.call(c -> c.getContinuousQueries()).getQueries())
+        assertThat(client.call(c -> c.getContinuousQueries(0)).getQueries())
             .extracting(info -> info.setProgress((byte[]) null))
             .containsExactly(query);
         await().until(() -> one.runs.size() + two.runs.size() > 2);

@@ -28,6 +28,7 @@ import io.sluice.common.thread.DaemonThreads;
 import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.TimeSet;
 import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import io.sluice.sync.receiver.port.LoadOutcome;
 import io.sluice.sync.sender.config.SyncSenderOptions;
@@ -327,7 +328,7 @@ class LayersTest {
         .orShould()
         .dependOnClassesThat(
             resideInAnyPackage("io.sluice.common.time..")
-                .and(not(belongToAnyOf(TimeRange.class, TimePrecision.class))))
+                .and(not(belongToAnyOf(TimeRange.class, TimeSet.class, TimePrecision.class))))
         .orShould()
         .callMethod(System.class, "currentTimeMillis")
         .orShould()

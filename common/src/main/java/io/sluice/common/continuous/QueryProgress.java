@@ -31,7 +31,8 @@ public record QueryProgress(
     Map<UUID, LogPosition> positions,
     List<TimeRange> lost,
     int leftOut,
-    String leftOutCause) {
+    String leftOutCause,
+    ResultState results) {
   private static final int LOST_MAX = 16;
   private static final int CAUSE_CHARS_MAX = 1_000;
 
@@ -49,7 +50,16 @@ public record QueryProgress(
 
   /** Returns the state of a query whose first run reads from this time on. */
   public static QueryProgress from(long startMs) {
-    return new QueryProgress(startMs, Map.of(), List.of(), 0, "");
+    return new QueryProgress(startMs, Map.of(), List.of(), 0, "", ResultState.INHERITED);
+  }
+
+  public QueryProgress with(ResultState other) {
+    return new QueryProgress(finishedToMs, positions, lost, leftOut, leftOutCause, other);
+  }
+
+  /** Returns whether the progress has more than version 0.4.0 can read. */
+  public boolean hasResultState() {
+    return !results.equals(ResultState.INHERITED);
   }
 
   /**
@@ -66,7 +76,7 @@ public record QueryProgress(
     if (sentToMs > fromMs) {
       all.add(new TimeRange(fromMs, sentToMs == Long.MAX_VALUE ? sentToMs : sentToMs - 1));
     }
-    return new QueryProgress(fromMs, Map.of(), all, leftOut, leftOutCause);
+    return new QueryProgress(fromMs, Map.of(), all, leftOut, leftOutCause, results);
   }
 
   /** Returns the lost periods at a run. The open one ends with the first run after its start. */
@@ -100,6 +110,9 @@ public record QueryProgress(
       }
       out.writeInt(leftOut);
       out.writeUTF(leftOutCause);
+      if (hasResultState()) {
+        ResultStateBytes.write(out, results);
+      }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -109,13 +122,15 @@ public record QueryProgress(
   /** Decodes the result of {@link #toBytes}. */
   public static QueryProgress of(byte[] bytes) {
     try {
-      return read(new DataInputStream(new ByteArrayInputStream(bytes)));
+      var in = new DataInputStream(new ByteArrayInputStream(bytes));
+      QueryProgress progress = read(in);
+      return in.available() == 0 ? progress : progress.with(ResultStateBytes.read(in));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  /** Reads the result of {@link #toBytes}. */
+  /** Reads the result of {@link #toBytes} up to its {@link ResultState}. */
   public static QueryProgress read(DataInput in) throws IOException {
     long finishedToMs = in.readLong();
     Map<UUID, LogPosition> positions = new HashMap<>();
@@ -127,6 +142,7 @@ public record QueryProgress(
     for (int left = in.readInt(); left > 0; left--) {
       lost.add(new TimeRange(in.readLong(), in.readLong()));
     }
-    return new QueryProgress(finishedToMs, positions, lost, in.readInt(), in.readUTF());
+    return new QueryProgress(
+        finishedToMs, positions, lost, in.readInt(), in.readUTF(), ResultState.INHERITED);
   }
 }

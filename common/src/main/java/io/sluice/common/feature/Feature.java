@@ -45,7 +45,9 @@ public enum Feature {
   BALANCING(4, "the balancer and changes of the replication factor"),
   SENDER_MANAGEMENT(4, "the management of senders from their receiver"),
   DELIVERY_RECORDS(5, "the records by which a receiver recognizes repeated points"),
-  DIVISIBLE_BACKLOGS(5, "history in slices, and priorities for an existing backlog");
+  DIVISIBLE_BACKLOGS(5, "history in slices, and priorities for an existing backlog"),
+  DELETION_EFFECTS(5, "the record of what a deletion has removed"),
+  RESULT_STATES(5, "RECOMPUTE CONTINUOUS QUERY");
 
   private final int level;
   private final String description;

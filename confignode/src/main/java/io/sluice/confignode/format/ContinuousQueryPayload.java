@@ -1,18 +1,20 @@
 package io.sluice.confignode.format;
 
 import io.sluice.common.continuous.QueryProgress;
+import io.sluice.common.continuous.ResultStateBytes;
 import io.sluice.confignode.core.metadata.ContinuousQuery;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
 
-/** The fields of the records about continuous queries: types 44 to 46, and 120. */
+/** The fields of the records about continuous queries: types 44 to 46, 120 and 121. */
 final class ContinuousQueryPayload {
   static final int CONTINUOUS_QUERY_SET = 44;
   static final int CONTINUOUS_QUERY_GONE = 45;
   static final int CONTINUOUS_QUERY_DUE = 46;
   static final int CONTINUOUS_QUERY_PROGRESS_SET = 120;
+  static final int CONTINUOUS_QUERY_STATE_SET = 121;
 
   private ContinuousQueryPayload() {}
 
@@ -51,6 +53,9 @@ final class ContinuousQueryPayload {
       case CONTINUOUS_QUERY_PROGRESS_SET ->
           new MetadataRecord.ContinuousQueryProgressSet(
               FieldBytes.readText(in), QueryProgress.read(in));
+      case CONTINUOUS_QUERY_STATE_SET ->
+          new MetadataRecord.ContinuousQueryProgressSet(
+              FieldBytes.readText(in), QueryProgress.read(in).with(ResultStateBytes.read(in)));
       default -> null;
     };
   }

@@ -120,8 +120,10 @@ final class RecordPayload {
       return ContinuousQueryPayload.CONTINUOUS_QUERY_GONE;
     } else if (record instanceof MetadataRecord.ContinuousQueryDue) {
       return ContinuousQueryPayload.CONTINUOUS_QUERY_DUE;
-    } else if (record instanceof MetadataRecord.ContinuousQueryProgressSet) {
-      return ContinuousQueryPayload.CONTINUOUS_QUERY_PROGRESS_SET;
+    } else if (record instanceof MetadataRecord.ContinuousQueryProgressSet set) {
+      return set.progress().hasResultState()
+          ? ContinuousQueryPayload.CONTINUOUS_QUERY_STATE_SET
+          : ContinuousQueryPayload.CONTINUOUS_QUERY_PROGRESS_SET;
     } else if (record instanceof MetadataRecord.FunctionSet) {
       return FUNCTION_SET;
     } else if (record instanceof MetadataRecord.FunctionGone) {

@@ -1,5 +1,6 @@
 package io.sluice.confignode.service;
 
+import io.sluice.common.continuous.ResultState;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.node.NodeConfiguration;
@@ -36,6 +37,7 @@ import io.sluice.common.rpc.TemplateInfo;
 import io.sluice.common.rpc.VariablesResp;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
 import io.sluice.confignode.controller.LeaderTasks;
 import io.sluice.confignode.core.command.AddReceipt;
 import io.sluice.confignode.core.command.Command;
@@ -56,7 +58,6 @@ import io.sluice.confignode.thrift.ImageConverter;
 import io.sluice.confignode.thrift.SinkConverter;
 import io.sluice.confignode.thrift.TemplateConverter;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -272,17 +273,22 @@ public final class ConfigNodeHandler extends PlacementCalls {
   }
 
   @Override
-  public ContinuousQueriesResp getContinuousQueries() {
+  public Status recomputeContinuousQuery(
+      String name, long firstTime, long lastTime, boolean force) {
+    return leading.decide(
+        new ContinuousQueryCommand.Recompute(
+            name, new ResultState.Recomputation(new TimeRange(firstTime, lastTime), force)));
+  }
+
+  @Override
+  public ContinuousQueriesResp getContinuousQueries(long knownVersion) {
     return leading.answer(
-        leader -> {
-          Map<String, String> failures = leader.continuousQueryFailures();
-          return new ContinuousQueriesResp(success())
-              .setQueries(
-                  group.image().continuousQueries().values().stream()
-                      .map(ContinuousQueryConverter::info)
-                      .map(query -> query.setLastError(failures.get(query.getName())))
-                      .toList());
-        },
+        leader ->
+            ContinuousQueryConverter.listing(
+                    group.image().continuousQueries().values(),
+                    leader.continuousQueryFailures(),
+                    knownVersion)
+                .setStatus(success()),
         ContinuousQueriesResp::new);
   }
 

@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.continuous.LogPosition;
 import io.sluice.common.continuous.QueryProgress;
+import io.sluice.common.continuous.ResultState;
+import io.sluice.common.continuous.SkippedWindows;
 import io.sluice.common.credential.PasswordKey;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.credential.Verifier;
 import io.sluice.common.feature.FeatureLevels;
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.rights.Grants;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.sync.Compression;
@@ -24,6 +27,7 @@ import io.sluice.common.sync.manage.Outcomes;
 import io.sluice.common.sync.manage.SenderStatus;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.TimeSet;
 import io.sluice.confignode.core.command.Images;
 import io.sluice.confignode.core.metadata.Authority;
 import io.sluice.confignode.core.metadata.ClusterImage;
@@ -311,7 +315,8 @@ class RecordBytesTest {
                   Map.of(new UUID(1, 2), new LogPosition(3, -4)),
                   List.of(new TimeRange(5, Long.MAX_VALUE)),
                   6,
-                  "root.温.s")));
+                  "root.温.s",
+                  ResultState.INHERITED)));
 
   private static final List<MetadataRecord> FUNCTIONS =
       List.of(
@@ -598,6 +603,28 @@ class RecordBytesTest {
     ClusterImage image =
         ClusterImage.EMPTY.replay(RECORDS).replay(CONTINUOUS_QUERIES).replay(QUERY_PROGRESS);
     assertThat(image.continuousQueries().get("stündlich").progress()).isPresent();
+    assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
+  }
+
+  @Test
+  void theResultStateOfAQueryIsTheGoldenBytesAndSurvivesSnapshots() throws IOException {
+    var times = new TimeRange(5, 9);
+    var state =
+        new ResultState(
+            ResultState.Stage.RUNNING,
+            Map.of(new UUID(1, 2), new ResultState.Region("root.a", times, 3)),
+            List.of(new ResultState.Departed("root.b", times, 10)),
+            SkippedWindows.NONE.with(SkippedWindows.Cause.EXPIRED, "root.s.v", TimeSet.of(times)),
+            List.of(PathPattern.parse("root.s.*")),
+            Optional.of(new ResultState.Recomputation(times, /* force= */ true)));
+    List<MetadataRecord> records =
+        List.of(
+            new MetadataRecord.ContinuousQueryProgressSet(
+                "stündlich", QueryProgress.from(7).with(state)));
+    assertThat(hex(new Proposal(ID, 5, 40, records).toBytes()))
+        .isEqualTo(golden("query-state-v1.hex"));
+    ClusterImage image =
+        ClusterImage.EMPTY.replay(RECORDS).replay(CONTINUOUS_QUERIES).replay(records);
     assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
   }
 

@@ -172,4 +172,31 @@ class SelectionIT {
     assertThat(edge.table("SHOW PIPE p DETAILS").rows())
         .allMatch(row -> row.get(1).equals("root.summary"));
   }
+
+  @Test
+  void aCleanupKeepsItsMeaningThroughAPipeWithAStartTime() throws Exception {
+    edge.run(
+        "INSERT INTO root.meters.m(time, kwh) VALUES (10000, 1), (10500, 1), (11000, 1), (11500, 1)",
+        "CREATE PIPE p TO cloud FROM (SELECT ** FROM root.meters WHERE time >= 5000) WITH SyncDelOp=true",
+        "START PIPE p");
+    cloud.run(
+        "CREATE CQ sums BEGIN SELECT sum(kwh) INTO root.sums.m(kwh) FROM root.meters.m GROUP BY (1s) END");
+    String sums = "SELECT kwh FROM root.sums.m";
+    soon(
+        () ->
+            assertThat(cloud.table(sums).rows())
+                .containsExactly(List.of("10000", "2.0"), List.of("11000", "2.0")));
+
+    edge.run(
+        "DELETE FROM root.meters.m.kwh WHERE time < 10500",
+        "DELETE FROM root.meters.m.kwh WHERE time = 11500");
+    soon(
+        () ->
+            assertThat(cloud.table(sums).rows())
+                .containsExactly(List.of("10000", "2.0"), List.of("11000", "1.0")));
+
+    cloud.run("RECOMPUTE CQ sums FORCE WHERE time < 11000", "DROP CQ sums");
+    assertThat(cloud.table(sums).rows())
+        .containsExactly(List.of("10000", "1.0"), List.of("11000", "1.0"));
+  }
 }

@@ -134,7 +134,7 @@ final class NodeTargets implements TargetCluster, ChangesetSplitter {
 
   @Override
   public List<ChangesetPart> splitDeletion(
-      Path file, int crc32c, String database, Predicate<UUID> wanted) {
+      Path file, int crc32c, String database, long startTime, Predicate<UUID> wanted) {
     Deleted deleted = Deleted.read(SimDisk.file(file).bytes());
     UUID target = cluster.targetOf(deleted.series());
     if (!wanted.test(target)) {

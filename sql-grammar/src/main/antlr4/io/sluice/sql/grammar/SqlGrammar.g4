@@ -72,6 +72,9 @@ statement
   | (CREATE (STATELESS | STATEFUL)? | START | STOP) TRIGGER refused                       # trigger
   | CREATE (CONTINUOUS QUERY | CQ) identifier resample? timeoutPolicy? BEGIN select END   # createContinuousQuery
   | DROP (CONTINUOUS QUERY | CQ) identifier                                               # dropContinuousQuery
+  | RECOMPUTE (CONTINUOUS QUERY | CQ) identifier
+      ({"FORCE".equalsIgnoreCase(getCurrentToken().getText())}? force=ID)?
+      (WHERE condition)?                                                                  # recomputeContinuousQuery
   | SET SYSTEM refused                                                                    # setSystem
   | SHOW AVAILABLE URLS                                                                   # showAvailableUrls
   | SHOW (QUERIES | QUERY PROCESSLIST) limits                                             # showQueries
@@ -270,7 +273,7 @@ keyword
   | IS | KILL | LAST | LATEST | LEVEL | LIKE | LIMIT | LIST | LOAD | LOCAL | MERGE | MIGRATE | NAN | NODES | NOT | NOW
   | NULL | NULLS | OF | OFFSET | ON | OPTION | OR | ORDER | PASSWORD | PATHS | PIPE | PIPES | PIPESERVER | PIPESINK | PIPESINKS
   | PIPESINKTYPE | POLICY | PRIVILEGES | PROCESSLIST | QUARANTINE | QUERIES | QUERY | RANGE | REGEXP | REGION | REGIONS
-  | REMOVE | RENAME | REPAIR | RESAMPLE | RETRY | REVOKE | ROLE | SCHEMA | SCRUB | SELECT | SENDER | SENDERS
+  | RECOMPUTE | REMOVE | RENAME | REPAIR | RESAMPLE | RETRY | REVOKE | ROLE | SCHEMA | SCRUB | SELECT | SENDER | SENDERS
   | QUOTA | SET | SHOW | SLIMIT | SPACE
   | SOFFSET | START | STATEFUL | STATELESS | STOP | STORAGE | SYSTEM | TAGS | TASK | TASKS | TEMPLATE | TEMPLATES
   | THEN | TIMEOUT | TIMESERIES | TIME_ZONE | TO | TRIGGER | TRIGGERS | TRUE | TTL | UNSET | UPSERT | URLS | USER

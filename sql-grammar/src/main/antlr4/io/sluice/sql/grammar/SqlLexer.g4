@@ -119,6 +119,7 @@ QUERIES       : 'QUERIES' ;
 QUERY         : 'QUERY' ;
 QUOTA         : 'QUOTA' ;
 RANGE         : 'RANGE' ;
+RECOMPUTE     : 'RECOMPUTE' ;
 REGEXP        : 'REGEXP' ;
 REGION        : 'REGION' ;
 REGIONS       : 'REGIONS' ;

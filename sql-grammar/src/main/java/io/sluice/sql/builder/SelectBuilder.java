@@ -20,7 +20,6 @@ import java.util.Set;
 
 /** A SELECT from its tree; refuses by name what its text alone shows to be impossible. */
 final class SelectBuilder {
-  private static final Set<String> TIME_WEIGHTED = Set.of("time_integral", "time_weighted_avg");
 
   private final TimeContext moment;
   private final boolean continuous;
@@ -62,13 +61,7 @@ final class SelectBuilder {
     if (byDevice) {
       columns.forEach(column -> checkByDevice(column.value()));
     }
-    if (continuous) {
-      columns.forEach(column -> requireOwnRows(column.value()));
-      orderBy.forEach(key -> requireOwnRows(key.value()));
-      if (having != null) {
-        requireOwnRows(having);
-      }
-    }
+
     return new Select(
         last,
         byDevice,
@@ -104,23 +97,6 @@ final class SelectBuilder {
           "ALIGN BY DEVICE: the paths of the SELECT clause can only be measurements or wildcards");
     }
     expression.parts().forEach(SelectBuilder::checkByDevice);
-  }
-
-  /** A stored window would become wrong when a point arrives next to it. */
-  private static void requireOwnRows(Expression expression) {
-    if (expression instanceof Expression.Call call
-        && TIME_WEIGHTED.contains(call.name().toLowerCase(Locale.ROOT))
-        && call.attributes().stream()
-            .noneMatch(
-                one ->
-                    one.name().equalsIgnoreCase("edges")
-                        && one.value().equalsIgnoreCase("extend"))) {
-      throw ParseRefusal.semantic(
-          "A continuous query computes each window from its own rows. Add 'edges'='extend' to the arguments of "
-              + call.name()
-              + ".");
-    }
-    expression.parts().forEach(SelectBuilder::requireOwnRows);
   }
 
   private Select.Column column(SqlGrammar.SelectColumnContext column) {

@@ -248,6 +248,18 @@ public final class StatementBuilder extends ClusterBuilder {
   }
 
   @Override
+  public Statement visitRecomputeContinuousQuery(
+      SqlGrammar.RecomputeContinuousQueryContext context) {
+    TimeRange times = times(context.condition(), "RECOMPUTE CONTINUOUS QUERY");
+    if (context.condition() == null || times.empty()) {
+      throw ParseRefusal.semantic(
+          "RECOMPUTE CONTINUOUS QUERY requires a time range that is not empty, such as WHERE time >= now() - 30d.");
+    }
+    return new ContinuousQueryStatement.Recompute(
+        Words.name(context.identifier()), times, context.force != null);
+  }
+
+  @Override
   public Statement visitShowContinuousQueries(SqlGrammar.ShowContinuousQueriesContext context) {
     return new ContinuousQueryStatement.Show();
   }

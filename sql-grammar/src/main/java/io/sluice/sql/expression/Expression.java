@@ -2,6 +2,7 @@ package io.sluice.sql.expression;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What SELECT, WHERE, HAVING, GROUP BY and ORDER BY are made of. Conditions are expressions that
@@ -20,6 +21,14 @@ public sealed interface Expression {
    */
   default Expression with(List<Expression> parts) {
     return this;
+  }
+
+  /** Returns an expression and all its parts, or nothing for null. */
+  static Stream<Expression> flatten(Expression expression) {
+    return expression == null
+        ? Stream.empty()
+        : Stream.concat(
+            Stream.of(expression), expression.parts().stream().flatMap(Expression::flatten));
   }
 
   record Constant(Literal value) implements Expression {}

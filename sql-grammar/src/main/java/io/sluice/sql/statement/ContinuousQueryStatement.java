@@ -1,5 +1,7 @@
 package io.sluice.sql.statement;
 
+import io.sluice.common.time.TimeRange;
+
 /** Statements about queries that the cluster runs again and again. */
 public sealed interface ContinuousQueryStatement extends Statement {
   /**
@@ -24,6 +26,14 @@ public sealed interface ContinuousQueryStatement extends Statement {
       implements ContinuousQueryStatement {}
 
   record Drop(String name) implements ContinuousQueryStatement {}
+
+  /**
+   * RECOMPUTE CQ name [FORCE] WHERE time range.
+   *
+   * @param force whether windows that have lost rows are computed from the remaining ones
+   */
+  record Recompute(String name, TimeRange times, boolean force)
+      implements ContinuousQueryStatement {}
 
   record Show() implements ContinuousQueryStatement {}
 }

@@ -4,26 +4,25 @@ import io.sluice.common.continuous.LogPosition;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.TimeSet;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
-import io.sluice.storage.read.NoRows;
 import io.sluice.storage.read.PartsView;
 import io.sluice.storage.read.RegionReader;
-import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.ScanRequest;
+import io.sluice.storage.region.RecentWrites;
 import io.sluice.storage.region.RegionView;
+import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.image.DeviceSchema;
 import io.sluice.storage.region.image.RegionImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.apache.tsfile.read.common.block.TsBlock;
 
 /** Answers one {@link ChangedTimes.Query} from a view of a region. Not thread-safe. */
 public final class ChangeScan {
-  // The series of a query share these limits, which bound the time and the size of an answer.
-  private static final int POINTS_MAX = 20_000_000;
+  /** The series of a query share this limit, which bounds the size of an answer. */
   private static final int RANGES_MAX = 100_000;
 
   private final RegionView view;
@@ -31,7 +30,7 @@ public final class ChangeScan {
   private final RegionReader reader;
   private final ChangedTimes.Query query;
 
-  /** The index of the query's position, or that of {@link ChangedTimes#START}. */
+  /** The index of the query's position, or that of {@link LogPosition#START}. */
   private final long afterIndex;
 
   /** Creates a scan; {@code image} must not be older than {@code view}. */
@@ -41,14 +40,15 @@ public final class ChangeScan {
     this.image = image;
     this.reader = reader;
     this.query = query;
-    long index = query.after().index();
-    boolean inLog =
-        index <= view.appliedIndex() && image.epochs().numberAt(index) == query.after().epoch();
-    this.afterIndex = inLog ? index : ChangedTimes.START.index();
+    this.afterIndex =
+        (query.after().isIn(image.epochs(), view.appliedIndex())
+                ? query.after()
+                : LogPosition.START)
+            .index();
   }
 
-  /** Reads the changes; {@code expiredBefore} is passed on. */
-  public ChangedTimes read(long expiredBefore) throws StatusException {
+  /** Reads the changes. */
+  public ChangedTimes read(RecentWrites writes) throws StatusException {
     var newer =
         new PartsView(
             view.files().stream().filter(file -> file.end() > afterIndex).toList(),
@@ -59,97 +59,67 @@ public final class ChangeScan {
             view::hidden);
     var recent =
         new PartsView(
-            view.files().stream().filter(file -> file.times().last() >= query.allFromMs()).toList(),
+            view.files().stream().filter(file -> file.times().last() >= query.allFrom()).toList(),
             view.memory(),
             view::hidden);
+    Optional<TimeSet> recorded = recordedTimes(newer.files(), writes);
+    TimeSet late =
+        recorded.orElse(TimeSet.of(TimeRange.ALL)).intersect(TimeRange.before(query.allFrom()));
     List<ChangedTimes.OfSeries> all = new ArrayList<>();
     for (ChangedTimes.Scan scan : query.scans()) {
       Optional<SeriesInfo> series = view.series(scan.series());
+      if (series.isEmpty()) {
+        all.add(ChangedTimes.OfSeries.MISSING);
+        continue;
+      }
+      var times = new TimeRange(scan.from(), query.lastTime());
+      var written =
+          new WrittenRanges(query.gap(), 1 + RANGES_MAX / query.scans().size(), query.pointsMax());
+      for (TimeRange part : late.intersect(times).ranges()) {
+        add(written, newer, series.get(), part);
+      }
+      add(
+          written,
+          recent,
+          series.get(),
+          times.intersect(new TimeRange(query.allFrom(), Long.MAX_VALUE)));
       all.add(
-          series.isEmpty()
-              ? ChangedTimes.OfSeries.MISSING
-              : changesOf(
-                  series.get(), new TimeRange(scan.fromMs(), query.lastMs()), newer, recent));
+          new ChangedTimes.OfSeries(
+              new TimeSet(written.finish()), isLocal(series.get()), written.resumeMs()));
     }
-    long index = view.appliedIndex();
-    return new ChangedTimes(
-        new LogPosition(index, image.epochs().numberAt(index)), expiredBefore, all);
+    return new ChangedTimes(recorded.isPresent(), all);
   }
 
-  private ChangedTimes.OfSeries changesOf(
-      SeriesInfo series, TimeRange times, RegionView newer, RegionView recent)
+  /** Returns the times at which the rows of the newer files count as written, if they are known. */
+  private Optional<TimeSet> recordedTimes(List<SealedFile> newer, RecentWrites writes) {
+    if (afterIndex == LogPosition.START.index()) {
+      return Optional.empty();
+    } else if (image.lastDataIndex() <= afterIndex) {
+      return Optional.of(TimeSet.EMPTY);
+    }
+    return newer.stream().allMatch(file -> file.start() >= afterIndex)
+        ? Optional.of(TimeSet.of(TimeRange.ALL))
+        : writes.after(afterIndex);
+  }
+
+  private void add(WrittenRanges written, RegionView parts, SeriesInfo series, TimeRange times)
       throws StatusException {
-    int shares = query.scans().size();
-    var written =
-        new WrittenRanges(query.gapMs(), 1 + RANGES_MAX / shares, 1 + POINTS_MAX / shares);
-    written.add(
-        rows(
-            newer,
-            series,
-            times.intersect(new TimeRange(Long.MIN_VALUE, query.allFromMs() - 1)),
-            0));
-    if (!written.isFull()) {
+    if (!times.empty() && !written.isFull()) {
       written.add(
-          rows(
-              recent,
-              series,
-              times.intersect(new TimeRange(query.allFromMs(), Long.MAX_VALUE)),
-              0));
+          reader.scan(
+              parts,
+              new ScanRequest(
+                  List.of(series.key()),
+                  List.of(series.spec().type()),
+                  times,
+                  false,
+                  query.pointsMax() + 1L)));
     }
+  }
+
+  private boolean isLocal(SeriesInfo series) {
     DeviceSchema device = image.schema().get(series.device());
-    boolean local = device != null && device.origins().stream().allMatch(DeviceSchema.HERE::equals);
-    return new ChangedTimes.OfSeries(
-        written.finish(), corrections(series.key()), gone(series), local, written.resumeMs());
-  }
-
-  private RowBlocks rows(RegionView parts, SeriesInfo series, TimeRange times, long limit)
-      throws StatusException {
-    return times.empty()
-        ? NoRows.INSTANCE
-        : reader.scan(
-            parts,
-            new ScanRequest(
-                List.of(series.key()), List.of(series.spec().type()), times, false, limit));
-  }
-
-  /** A deletion with a lower time limit corrects the series. One without cleans up old rows. */
-  private static boolean isCleanup(RegionView.Hidden deletion) {
-    return deletion.range().first() == Long.MIN_VALUE;
-  }
-
-  private List<TimeRange> corrections(SeriesKey series) {
-    if (afterIndex == ChangedTimes.START.index()) {
-      return List.of();
-    }
-    return view.hidden(series).stream()
-        .filter(deletion -> deletion.atIndex() > afterIndex && !isCleanup(deletion))
-        .map(RegionView.Hidden::range)
-        .toList();
-  }
-
-  private List<TimeRange> gone(SeriesInfo series) throws StatusException {
-    List<TimeRange> gone = new ArrayList<>();
-    image.unsentDrops().forEach(drop -> gone.add(drop.times()));
-    for (RegionView.Hidden deletion : view.hidden(series.key())) {
-      if (isCleanup(deletion)) {
-        gone.add(
-            deletion.range().equals(TimeRange.ALL) ? beforeFirstWindow(series) : deletion.range());
-      }
-    }
-    return gone.stream().filter(range -> !range.empty()).distinct().toList();
-  }
-
-  /** After all points were deleted, the windows that have new points count as whole again. */
-  private TimeRange beforeFirstWindow(SeriesInfo series) throws StatusException {
-    try (RowBlocks first =
-        rows(new PartsView(view.files(), view.memory(), view::hidden), series, TimeRange.ALL, 1)) {
-      TsBlock block = first.next();
-      if (block == null) {
-        return TimeRange.ALL;
-      }
-      long firstMs = Math.max(block.getTimeByIndex(0), Long.MIN_VALUE + query.windowMs());
-      return new TimeRange(Long.MIN_VALUE, firstMs - query.windowMs());
-    }
+    return device != null && device.origins().stream().allMatch(DeviceSchema.HERE::equals);
   }
 
   /** The points of a memtable that were written after an index. */

@@ -1,62 +1,44 @@
 package io.sluice.storage.change;
 
 import io.sluice.common.continuous.LogPosition;
-import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.TimeSet;
 import io.sluice.storage.point.SeriesKey;
 import java.util.List;
 
 /**
- * The times at which series of one region have changed. They can include unchanged times, because a
- * file does not record the log index of each point.
+ * The times at which series of one region were written.
  *
- * @param position up to which changes are included
- * @param expiredBefore a TTL may have removed points before this time
+ * @param recorded whether the region knows the times of its writes. Otherwise the answer includes
+ *     the old rows that share a file with new ones.
  * @param series in the order of the query
  */
-public record ChangedTimes(LogPosition position, long expiredBefore, List<OfSeries> series) {
-  /** The position before all entries. */
-  public static final LogPosition START = new LogPosition(-1, 0);
-
+public record ChangedTimes(boolean recorded, List<OfSeries> series) {
   /**
    * What to look for.
    *
-   * @param after points and deletions after this position count. If the log does not contain it,
-   *     all points and no deletions count.
-   * @param allFromMs points from this time on count regardless of their position
-   * @param lastMs later times are ignored
-   * @param gapMs points that are at most this far apart belong to one range
-   * @param windowMs the length of the caller's longest window
+   * @param after the points after this position count. If the log does not contain it, all do.
+   * @param allFrom points from this time on count regardless of their position
+   * @param lastTime later points are ignored
+   * @param gap points that are at most this far apart belong to one range
+   * @param pointsMax how many points of each series are read at most
    */
   public record Query(
-      List<Scan> scans,
-      LogPosition after,
-      long allFromMs,
-      long lastMs,
-      long gapMs,
-      long windowMs) {}
+      List<Scan> scans, LogPosition after, long allFrom, long lastTime, long gap, int pointsMax) {}
 
   /** A series, and the time at which its scan starts or continues. */
-  public record Scan(SeriesKey series, long fromMs) {}
+  public record Scan(SeriesKey series, long from) {}
 
   /**
-   * The changes of one series.
+   * The writes to one series.
    *
-   * @param written ascending ranges that begin and end with a point
-   * @param deleted the ranges of deletions that correct the series
-   * @param gone a window that overlaps one of these ranges has lost rows to a cleanup
+   * @param written ranges that begin and end with a point
    * @param local whether no other cluster has written the device
-   * @param resumeMs where the next scan must start, or {@link #COMPLETE}
+   * @param resumeAt where the next scan must start, or {@link #COMPLETE}
    */
-  public record OfSeries(
-      List<TimeRange> written,
-      List<TimeRange> deleted,
-      List<TimeRange> gone,
-      boolean local,
-      long resumeMs) {
+  public record OfSeries(TimeSet written, boolean local, long resumeAt) {
     public static final long COMPLETE = Long.MAX_VALUE;
 
-    /** The changes of a series that does not exist. */
-    static final OfSeries MISSING =
-        new OfSeries(List.of(), List.of(), List.of(TimeRange.ALL), false, COMPLETE);
+    /** The answer for a series that does not exist. */
+    static final OfSeries MISSING = new OfSeries(TimeSet.EMPTY, false, COMPLETE);
   }
 }

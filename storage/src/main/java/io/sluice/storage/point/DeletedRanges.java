@@ -1,41 +1,25 @@
 package io.sluice.storage.point;
 
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.TimeSet;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 
 /** Times to leave out: ranges in ascending order that neither overlap nor touch. Immutable. */
 public final class DeletedRanges {
-  public static final DeletedRanges NONE = new DeletedRanges(List.of());
+  public static final DeletedRanges NONE = new DeletedRanges(TimeSet.EMPTY);
 
+  private final TimeSet deleted;
   private final List<TimeRange> ranges;
 
-  private DeletedRanges(List<TimeRange> ranges) {
-    this.ranges = ranges;
+  private DeletedRanges(TimeSet deleted) {
+    this.deleted = deleted;
+    this.ranges = deleted.ranges();
   }
 
   /** From ranges in any order, which may overlap. */
   public static DeletedRanges of(List<TimeRange> ranges) {
-    List<TimeRange> sorted = new ArrayList<>(ranges);
-    sorted.removeIf(TimeRange::empty);
-    if (sorted.isEmpty()) {
-      return NONE;
-    }
-    sorted.sort(Comparator.comparingLong(TimeRange::first));
-    List<TimeRange> merged = new ArrayList<>();
-    TimeRange last = sorted.get(0);
-    for (TimeRange range : sorted) {
-      boolean joins = last.last() == Long.MAX_VALUE || range.first() <= last.last() + 1;
-      if (joins) {
-        last = last.span(range);
-      } else {
-        merged.add(last);
-        last = range;
-      }
-    }
-    merged.add(last);
-    return new DeletedRanges(List.copyOf(merged));
+    return ranges.isEmpty() ? NONE : new DeletedRanges(new TimeSet(ranges));
   }
 
   /** These and everything outside {@code kept}. */
@@ -52,33 +36,18 @@ public final class DeletedRanges {
 
   /** Returns the parts of {@code range} that are not hidden. */
   public List<TimeRange> spared(TimeRange range) {
-    List<TimeRange> parts = new ArrayList<>();
-    TimeRange rest = range;
-    for (int at = firstEndingAtOrAfter(range.first()); at < ranges.size() && !rest.empty(); at++) {
-      TimeRange hidden = ranges.get(at);
-      if (rest.first() < hidden.first()) {
-        parts.add(new TimeRange(rest.first(), Math.min(rest.last(), hidden.first() - 1)));
-      }
-      rest =
-          hidden.last() < rest.last()
-              ? new TimeRange(hidden.last() + 1, rest.last())
-              : TimeRange.NONE;
-    }
-    if (!rest.empty()) {
-      parts.add(rest);
-    }
-    return parts;
+    return TimeSet.of(range).minus(deleted.intersect(range)).ranges();
   }
 
   /** Whether any time of {@code range} may be hidden. */
   public boolean touch(TimeRange range) {
-    int at = firstEndingAtOrAfter(range.first());
+    int at = deleted.firstEndingAtOrAfter(range.first());
     return at < ranges.size() && ranges.get(at).first() <= range.last();
   }
 
   /** Whether every time of {@code range} is hidden. */
   public boolean cover(TimeRange range) {
-    int at = firstEndingAtOrAfter(range.first());
+    int at = deleted.firstEndingAtOrAfter(range.first());
     return at < ranges.size() && ranges.get(at).contains(range);
   }
 
@@ -90,7 +59,7 @@ public final class DeletedRanges {
     long[] times = new long[points.count()];
     Object values = PointBatch.newValues(points.type(), points.count());
     int kept = 0;
-    int at = firstEndingAtOrAfter(points.times()[0]);
+    int at = deleted.firstEndingAtOrAfter(points.times()[0]);
     int from = 0;
     while (from < points.count()) {
       // [from, to) is visible: up to the next hidden range.
@@ -113,19 +82,5 @@ public final class DeletedRanges {
 
   private static int positionAfter(PointBatch points, int from, long time) {
     return time == Long.MAX_VALUE ? points.count() : position(points, from, time + 1);
-  }
-
-  private int firstEndingAtOrAfter(long time) {
-    int low = 0;
-    int high = ranges.size();
-    while (low < high) {
-      int middle = (low + high) >>> 1;
-      if (ranges.get(middle).last() < time) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
   }
 }

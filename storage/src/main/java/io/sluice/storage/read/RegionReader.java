@@ -1,10 +1,14 @@
 package io.sluice.storage.read;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
+import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
 
@@ -24,4 +28,18 @@ public interface RegionReader {
 
   /** Returns the type in which a file stores a series, or nothing if it has no point of it. */
   Optional<TSDataType> storedType(SealedFile file, SeriesKey series) throws StatusException;
+
+  /**
+   * Returns the first timestamp that a {@link #scan} of one series finds in the given direction.
+   */
+  default OptionalLong firstTime(
+      RegionView view, SeriesInfo series, TimeRange times, boolean descending)
+      throws StatusException {
+    var onePoint =
+        new ScanRequest(List.of(series.key()), List.of(series.spec().type()), times, descending, 1);
+    try (RowBlocks rows = scan(view, onePoint)) {
+      TsBlock block = rows.next();
+      return block == null ? OptionalLong.empty() : OptionalLong.of(block.getTimeByIndex(0));
+    }
+  }
 }

@@ -59,7 +59,22 @@ public interface RegionView extends AutoCloseable {
    * @param marks how far the sources of the deleted points had come
    */
   record Hidden(
-      TimeRange range, long atIndex, Route route, boolean series, List<SourceProgress.Mark> marks) {
+      TimeRange range,
+      long atIndex,
+      Route route,
+      boolean series,
+      List<SourceProgress.Mark> marks,
+      DeletionEffect effect) {
+    /** A deletion whose meaning follows from its range. */
+    public Hidden(
+        TimeRange range,
+        long atIndex,
+        Route route,
+        boolean series,
+        List<SourceProgress.Mark> marks) {
+      this(range, atIndex, route, series, marks, DeletionEffect.implied(range));
+    }
+
     /** A deletion that concerns no tracked source. */
     public Hidden(TimeRange range, long atIndex, Route route, boolean series) {
       this(range, atIndex, route, series, List.of());
@@ -82,6 +97,10 @@ public interface RegionView extends AutoCloseable {
         limited = deletion.series ? !deletion.range.equals(TimeRange.ALL) : limited;
       }
       return limited;
+    }
+
+    public Hidden with(DeletionEffect other) {
+      return other.equals(effect) ? this : new Hidden(range, atIndex, route, series, marks, other);
     }
 
     /** Whether it hides points of a range with this end that came by this route. */

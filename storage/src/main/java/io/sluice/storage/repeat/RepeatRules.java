@@ -166,12 +166,12 @@ public final class RepeatRules {
     parts.forEach(
         (times, devices) ->
             rest.add(
-                new Deletion(
-                    times,
-                    deletion.series() && times.equals(deletion.range()),
-                    devices.entrySet().stream()
-                        .map(one -> new Deletion.Device(one.getKey(), one.getValue()))
-                        .toList())));
+                deletion
+                    .within(times)
+                    .with(
+                        devices.entrySet().stream()
+                            .map(one -> new Deletion.Device(one.getKey(), one.getValue()))
+                            .toList())));
     return rest;
   }
 

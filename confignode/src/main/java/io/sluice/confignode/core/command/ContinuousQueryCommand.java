@@ -1,6 +1,7 @@
 package io.sluice.confignode.core.command;
 
 import io.sluice.common.continuous.QueryProgress;
+import io.sluice.common.continuous.ResultState;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
@@ -60,19 +61,67 @@ public sealed interface ContinuousQueryCommand extends Command {
               query.discards(),
               image.revision(),
               ContinuousQuery.firstDueMs(boundaryMs, query.everyMs(), nowMs));
-      return List.of(new MetadataRecord.ContinuousQuerySet(created));
+      var definition = new MetadataRecord.ContinuousQuerySet(created);
+      if (image.featureLevel() < Feature.RESULT_STATES.level()) {
+        return List.of(definition);
+      }
+      // Empty windows that ended before the query existed get no result.
+      long fromMs = Math.max(created.progressOrStart().finishedToMs(), nowMs - query.endOffsetMs());
+      return List.of(
+          definition,
+          new MetadataRecord.ContinuousQueryProgressSet(
+              query.name(), QueryProgress.from(fromMs).with(ResultState.CREATED)));
     }
   }
 
   record DropContinuousQuery(String name) implements ContinuousQueryCommand {
     @Override
     public List<MetadataRecord> decide(ClusterImage image, long nowMs) throws StatusException {
-      if (!image.continuousQueries().containsKey(name)) {
-        throw new StatusException(
-            StatusCode.NO_SUCH_CONTINUOUS_QUERY, "CQ %s doesn't exist.".formatted(name));
-      }
-      return List.of(new MetadataRecord.ContinuousQueryGone(name));
+      return List.of(new MetadataRecord.ContinuousQueryGone(existing(image, name).name()));
     }
+  }
+
+  /**
+   * Asks the next run, which is due at once, to compute windows again. A run in progress is
+   * repeated.
+   */
+  record Recompute(String name, ResultState.Recomputation request)
+      implements ContinuousQueryCommand {
+    @Override
+    public Optional<Feature> requiredFeature() {
+      return Optional.of(Feature.RESULT_STATES);
+    }
+
+    @Override
+    public List<MetadataRecord> decide(ClusterImage image, long nowMs) throws StatusException {
+      ContinuousQuery query = existing(image, name);
+      if (!query.active()) {
+        throw refusal("its user was dropped. Create the query again.");
+      } else if (!query.hasRun() && query.dueAtMs() - nowMs > query.everyMs()) {
+        throw refusal("its BOUNDARY is in the future.");
+      } else if (!query.request().orElse(request).equals(request)) {
+        throw refusal("an earlier recomputation has not finished. See SHOW CONTINUOUS QUERIES.");
+      }
+      QueryProgress progress = query.progressOrStart();
+      return List.of(
+          new MetadataRecord.ContinuousQueryProgressSet(
+              name, progress.with(progress.results().with(request))));
+    }
+
+    private StatusException refusal(String cause) {
+      return new StatusException(
+          StatusCode.EXECUTE_ERROR,
+          "Cannot recompute continuous query " + name + " because " + cause);
+    }
+  }
+
+  private static ContinuousQuery existing(ClusterImage image, String name) throws StatusException {
+    ContinuousQuery query = image.continuousQueries().get(name);
+    if (query == null) {
+      throw new StatusException(
+          StatusCode.NO_SUCH_CONTINUOUS_QUERY, "CQ %s doesn't exist.".formatted(name));
+    }
+    return query;
   }
 
   /**
@@ -112,8 +161,7 @@ public sealed interface ContinuousQueryCommand extends Command {
     long sentToMs = backup.pipes().sinks().isEmpty() ? Long.MIN_VALUE : ranToMs;
     List<MetadataRecord> records = new ArrayList<>();
     for (ContinuousQuery query : backup.continuousQueries().values()) {
-      if (query.progress().isPresent()
-          || query.dueAtMs() - query.everyMs() <= Math.max(backupMs, nowMs)) {
+      if (query.hasRun() || query.dueAtMs() - query.everyMs() <= Math.max(backupMs, nowMs)) {
         // The query runs at once, because its first run ends the lost period.
         records.add(
             new MetadataRecord.ContinuousQueryDue(query.name(), query.dueAtMs() - query.everyMs()));

@@ -1,6 +1,7 @@
 package io.sluice.confignode.core.metadata;
 
 import io.sluice.common.continuous.QueryProgress;
+import io.sluice.common.continuous.ResultState;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,7 +16,7 @@ import java.util.Optional;
  * @param discards runs that are late are left out, else made up for
  * @param generation tells it from a dropped one of the same name
  * @param dueAtMs when the next run is; it moves on once that one has succeeded
- * @param progress empty before the first run at feature level 4
+ * @param progress empty if the query was created below feature level 5 and has not run at level 4
  */
 public record ContinuousQuery(
     String name,
@@ -68,7 +69,17 @@ public record ContinuousQuery(
    * Returns whether a run is due. A query that has run does not wait for a clock that was set back.
    */
   public boolean isDue(long nowMs) {
-    return nowMs >= dueAtMs || (progress.isPresent() && dueAtMs - nowMs > everyMs);
+    return nowMs >= dueAtMs || (hasRun() && dueAtMs - nowMs > everyMs) || request().isPresent();
+  }
+
+  /** Returns whether a run has reported its progress. */
+  public boolean hasRun() {
+    return progress.isPresent() && progress.get().results().stage() != ResultState.Stage.CREATED;
+  }
+
+  /** Returns the pending recomputation. */
+  public Optional<ResultState.Recomputation> request() {
+    return progress.flatMap(known -> known.results().request());
   }
 
   /** Returns the latest moment that is whole intervals away from the due time. */

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.sluice.common.continuous.QueryProgress;
+import io.sluice.common.continuous.ResultState;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeRange;
 import io.sluice.confignode.core.command.ContinuousQueryCommand.CreateContinuousQuery;
 import io.sluice.confignode.core.command.ContinuousQueryCommand.DropContinuousQuery;
 import io.sluice.confignode.core.command.ContinuousQueryCommand.PassRun;
@@ -92,6 +94,21 @@ class ContinuousQueryCommandTest {
 
     assertThat(restored.isDue(dueAtMs)).isTrue();
     assertThat(restored.progress()).contains(QueryProgress.from(dueAtMs - 10));
+  }
+
+  @Test
+  void aRecomputationIsDueAtOnceAndSurvivesARunThatBeganBeforeIt() {
+    long dueAtMs = hourly(CREATED).dueAtMs();
+    ClusterImage ran = after(CREATED, run(CREATED, dueAtMs));
+    ClusterImage asked =
+        after(
+            ran,
+            new ContinuousQueryCommand.Recompute(
+                "hourly", new ResultState.Recomputation(new TimeRange(1, 2), /* force= */ false)));
+
+    assertThat(hourly(asked).isDue(dueAtMs + 1)).isTrue();
+    assertThat(run(ran, dueAtMs + 1).decide(asked, 0)).isEmpty();
+    assertThat(hourly(after(asked, run(asked, dueAtMs + 1)))).isEqualTo(hourly(ran));
   }
 
   @Test

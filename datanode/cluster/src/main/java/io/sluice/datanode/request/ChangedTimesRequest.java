@@ -1,19 +1,17 @@
 package io.sluice.datanode.request;
 
 import io.sluice.common.continuous.LogPosition;
-import io.sluice.common.file.FileTrouble;
-import io.sluice.common.rpc.ChangedTimesReq;
-import io.sluice.common.rpc.ChangedTimesResp;
 import io.sluice.common.rpc.DataNodeService;
-import io.sluice.common.rpc.SeriesChangedTimes;
-import io.sluice.common.status.StatusCode;
+import io.sluice.common.rpc.SeriesWrittenTimes;
+import io.sluice.common.rpc.WrittenTimesReq;
+import io.sluice.common.rpc.WrittenTimesResp;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.TimeSet;
 import io.sluice.storage.change.ChangeScan;
 import io.sluice.storage.change.ChangedTimes;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.RegionView;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -26,81 +24,68 @@ public record ChangedTimesRequest(ChangedTimes.Query query) implements RegionReq
   public ChangedTimes answer(LedRegion leader) throws StatusException {
     try (RegionView view = leader.region().view()) {
       return new ChangeScan(view, leader.region().image(), leader.reader(), query)
-          .read(leader.region().expiredBefore());
-    } catch (IOException e) {
-      throw new StatusException(StatusCode.INTERNAL_ERROR, FileTrouble.textOf(e), e);
+          .read(leader.region().recentWrites());
     }
   }
 
   @Override
   public Reply<ChangedTimes> ask(DataNodeService.Iface node, String region) throws TException {
     List<ChangedTimes.Scan> scans = query.scans();
-    ChangedTimesResp answer =
-        node.changedTimes(
-            new ChangedTimesReq(
+    WrittenTimesResp answer =
+        node.writtenTimes(
+            new WrittenTimesReq(
                 region,
                 scans.stream().map(scan -> scan.series().device()).toList(),
                 scans.stream().map(scan -> scan.series().measurement()).toList(),
-                scans.stream().map(ChangedTimes.Scan::fromMs).toList(),
+                scans.stream().map(ChangedTimes.Scan::from).toList(),
                 query.after().index(),
                 query.after().epoch(),
-                query.allFromMs(),
-                query.lastMs(),
-                query.gapMs(),
-                query.windowMs()));
+                query.allFrom(),
+                query.lastTime(),
+                query.gap(),
+                query.pointsMax()));
     return new Reply<>(answer.getStatus(), () -> fromWire(answer));
   }
 
   /** Decodes the request of another node. */
-  public static ChangedTimesRequest of(ChangedTimesReq wire) {
+  public static ChangedTimesRequest of(WrittenTimesReq wire) {
     List<ChangedTimes.Scan> scans = new ArrayList<>();
     for (int i = 0; i < wire.getDevicesSize(); i++) {
       var series = new SeriesKey(wire.getDevices().get(i), wire.getMeasurements().get(i));
-      scans.add(new ChangedTimes.Scan(series, wire.getFromMs().get(i)));
+      scans.add(new ChangedTimes.Scan(series, wire.getFirstTimes().get(i)));
     }
     var after = new LogPosition(wire.getAfterIndex(), wire.getAfterEpoch());
     return new ChangedTimesRequest(
         new ChangedTimes.Query(
             scans,
             after,
-            wire.getAllFromMs(),
-            wire.getLastMs(),
-            wire.getGapMs(),
-            wire.getWindowMs()));
+            wire.getAllFrom(),
+            wire.getLastTime(),
+            wire.getGap(),
+            wire.getPointsMax()));
   }
 
   /** Encodes the answer for another node. */
-  public static ChangedTimesResp toWire(ChangedTimes changes) {
-    return new ChangedTimesResp(RegionMessages.OK)
-        .setIndex(changes.position().index())
-        .setEpoch(changes.position().epoch())
-        .setExpiredBeforeMs(changes.expiredBefore())
+  public static WrittenTimesResp toWire(ChangedTimes changes) {
+    return new WrittenTimesResp(RegionMessages.OK)
+        .setRecorded(changes.recorded())
         .setSeries(
             changes.series().stream()
                 .map(
                     one ->
-                        new SeriesChangedTimes(
-                            limits(one.written()),
-                            limits(one.deleted()),
-                            limits(one.gone()),
-                            one.local(),
-                            one.resumeMs()))
+                        new SeriesWrittenTimes(
+                            limits(one.written().ranges()), one.local(), one.resumeAt()))
                 .toList());
   }
 
-  private static ChangedTimes fromWire(ChangedTimesResp wire) {
+  private static ChangedTimes fromWire(WrittenTimesResp wire) {
     return new ChangedTimes(
-        new LogPosition(wire.getIndex(), wire.getEpoch()),
-        wire.getExpiredBeforeMs(),
+        wire.isRecorded(),
         wire.getSeries().stream()
             .map(
                 one ->
                     new ChangedTimes.OfSeries(
-                        ranges(one.getWritten()),
-                        ranges(one.getDeleted()),
-                        ranges(one.getGone()),
-                        one.isLocal(),
-                        one.getResumeMs()))
+                        new TimeSet(ranges(one.getWritten())), one.isLocal(), one.getResumeAt()))
             .toList());
   }
 

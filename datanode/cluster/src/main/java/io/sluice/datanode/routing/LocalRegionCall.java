@@ -5,6 +5,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.NodeRuntime;
 import io.sluice.datanode.request.LedRegion;
 import io.sluice.datanode.request.RegionRequest;
+import io.sluice.storage.change.DeletedRows;
 import io.sluice.storage.convert.ReceivedSeries;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.ScanRequest;
@@ -65,7 +66,8 @@ public final class LocalRegionCall implements RegionCall {
   }
 
   private CompletableFuture<ApplyResult> proposeAt(
-      LocalRegion region, LogEntry entry, WriteId write) {
+      LocalRegion region, LogEntry proposed, WriteId write) {
+    LogEntry entry = proposed.mapDeletion(new DeletedRows(region, local.reader())::measure);
     if (entry instanceof LogEntry.Received received) {
       return new ReceivedChangesets(region, local.reader()).propose(received, write);
     } else if (entry instanceof LogEntry.LoadProperties load) {

@@ -3,11 +3,13 @@ package io.sluice.datanode.routing;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.WallClock;
 import io.sluice.datanode.replication.replica.EntryFeatures;
 import io.sluice.datanode.request.RegionRequest;
 import io.sluice.storage.read.RowBlocks;
 import io.sluice.storage.read.ScanRequest;
 import io.sluice.storage.region.ApplyResult;
+import io.sluice.storage.region.DeletionEffect;
 import io.sluice.storage.region.WriteId;
 import io.sluice.storage.region.entry.LogEntry;
 import java.nio.file.Path;
@@ -70,7 +72,19 @@ final class RoutedRegion implements RegionAccess {
       return CompletableFuture.completedFuture(rejection.get());
     }
     WriteId write = routes.newWrite(id);
-    return write(replica -> replica.proposeLater(entry, write), new Write(entry, write));
+    LogEntry dated = entry.mapDeletion(this::dated);
+    return write(replica -> replica.proposeLater(dated, write), new Write(dated, write));
+  }
+
+  /** The leader records the rows of a deletion that has a date. */
+  private LogEntry.Deleting dated(LogEntry.Deleting deletion) {
+    boolean recorded =
+        deletion.effect().kind() != DeletionEffect.Kind.CORRECTION
+            && routes.features().supports(Feature.DELETION_EFFECTS);
+    return deletion.with(
+        recorded
+            ? deletion.effect().at(WallClock.SYSTEM.nowMs())
+            : DeletionEffect.implied(deletion.range()));
   }
 
   @Override

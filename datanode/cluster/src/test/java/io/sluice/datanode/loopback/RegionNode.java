@@ -19,6 +19,7 @@ import io.sluice.datanode.routing.VisiblePoints;
 import io.sluice.storage.read.MergingRegionReader;
 import io.sluice.storage.read.ReadOptions;
 import io.sluice.storage.region.RegionMember;
+import io.sluice.storage.tsfile.merge.SealedFileMerger;
 import io.sluice.storage.tsfile.read.ReadCacheOptions;
 import io.sluice.storage.tsfile.read.SealedFileReader;
 import io.sluice.storage.tsfile.write.SealOptions;
@@ -34,16 +35,29 @@ public final class RegionNode extends LoopbackNode {
 
   private final RegionOptions options;
 
+  /** Null if files are never merged. */
+  private final SealedFileMerger merger;
+
   private volatile RegionMember member;
 
-  private RegionNode(InProcessCluster<RegionNode> cluster, int id, RegionOptions options) {
+  private RegionNode(
+      InProcessCluster<RegionNode> cluster,
+      int id,
+      RegionOptions options,
+      SealedFileMerger merger) {
     super(cluster, id);
+    this.merger = merger;
     this.options = options;
   }
 
   /** Creates nodes that write TsFiles and copy them through Thrift, like real ones. */
   public static NodeFactory<RegionNode> factory(RegionOptions options) {
-    return (cluster, id) -> new RegionNode(cluster, id, options);
+    return (cluster, id) -> new RegionNode(cluster, id, options, null);
+  }
+
+  /** Returns a factory of nodes that execute orders to merge files. */
+  public static NodeFactory<RegionNode> merging(SealedFileMerger merger) {
+    return (cluster, id) -> new RegionNode(cluster, id, RegionOptions.DEFAULT, merger);
   }
 
   @Override
@@ -59,7 +73,7 @@ public final class RegionNode extends LoopbackNode {
                     0,
                     options,
                     NodeTls.OFF),
-                FileTools.writing(new TsFileSealer(SealOptions.DEFAULT)),
+                new FileTools(new TsFileSealer(SealOptions.DEFAULT), merger, path -> {}),
                 peers));
     host.findSharedBy(region -> catalog.index().sharedLog(region));
     member = new RegionMember(id, "127.0.0.1", host.raftPort());

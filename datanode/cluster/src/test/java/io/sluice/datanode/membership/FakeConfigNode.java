@@ -457,7 +457,13 @@ public class FakeConfigNode implements ConfigNodeService.Iface {
   }
 
   @Override
-  public ContinuousQueriesResp getContinuousQueries() {
+  public ContinuousQueriesResp getContinuousQueries(long knownVersion) {
+    return new ContinuousQueriesResp(new Status(StatusCode.SUCCESS, "")).setQueries(List.of());
+  }
+
+  @Override
+  public Status recomputeContinuousQuery(
+      String name, long firstTime, long lastTime, boolean force) {
     throw new UnsupportedOperationException();
   }
 

@@ -1,5 +1,6 @@
 package io.sluice.datanode.routing;
 
+import io.sluice.common.continuous.LogPosition;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
@@ -9,9 +10,11 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.request.QuarantineRequest;
 import io.sluice.datanode.request.QuarantinedRange;
 import io.sluice.datanode.request.RegionRequest;
+import io.sluice.datanode.request.RemovalHistoryRequest;
 import io.sluice.datanode.request.SeriesRequest;
 import io.sluice.datanode.request.SummaryRequest;
 import io.sluice.datanode.request.SyncStateRequest;
+import io.sluice.storage.change.RemovalHistory;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
@@ -28,6 +31,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Queue;
@@ -255,6 +259,8 @@ public final class FakeRegionAccess implements RegionAccess {
     } else if (request instanceof SummaryRequest wanted) {
       summarized.add(wanted.summaries().scan());
       return (T) summaries(wanted.summaries());
+    } else if (request instanceof RemovalHistoryRequest) {
+      return (T) new RemovalHistory(LogPosition.START, 0, Long.MIN_VALUE, List.of(), Map.of());
     } else if (request instanceof QuarantineRequest) {
       return (T) held;
     } else if (request instanceof SyncStateRequest state && state.source().equals(Source.LOAD)) {

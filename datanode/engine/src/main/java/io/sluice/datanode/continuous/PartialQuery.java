@@ -5,6 +5,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.Paths;
+import io.sluice.datanode.query.aggregate.CountTime;
 import io.sluice.datanode.query.into.Placeholders;
 import io.sluice.datanode.query.plan.RowsWanted;
 import io.sluice.datanode.query.plan.SelectedSeries;
@@ -73,7 +74,7 @@ final class PartialQuery {
             .toList();
   }
 
-  private static String deviceOf(PathPattern series) {
+  static String deviceOf(PathPattern series) {
     return String.join(".", series.nodes().subList(0, series.nodes().size() - 1));
   }
 
@@ -128,7 +129,7 @@ final class PartialQuery {
       return all.all().isEmpty() ? List.of() : List.of(all.all());
     } else if (query.byDevice()
         && (devicesVary() || !deviceTargets.isEmpty())
-        && hasOneResultPerColumn()) {
+        && (hasOneResultPerColumn() || namesVary())) {
       unitOf = one -> one.series().device();
     } else if (!query.byDevice() && isBySeries()) {
       unitOf = one -> one.series().key();
@@ -143,7 +144,15 @@ final class PartialQuery {
     return query.where() == null
         && query.having() == null
         && query.columns().stream().allMatch(column -> pathsOf(column.value()).count() == 1)
-        && hasOneResultPerColumn();
+        && (hasOneResultPerColumn() || (namesVary() && statement.targets().size() == 1));
+  }
+
+  /** Returns whether each result is named after its series, wherever that is among the columns. */
+  private boolean namesVary() {
+    return statement.targets().stream().allMatch(target -> Placeholders.in(target.measurements()))
+        && query.columns().stream()
+            .flatMap(column -> Expression.flatten(column.value()))
+            .noneMatch(CountTime::is);
   }
 
   /** Returns whether the target of a result is the same whichever other series exist. */

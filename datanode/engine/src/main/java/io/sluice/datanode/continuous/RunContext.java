@@ -1,8 +1,11 @@
 package io.sluice.datanode.continuous;
 
+import io.sluice.common.continuous.QueryProgress;
+import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
-import io.sluice.datanode.query.into.IntoQueries;
+import io.sluice.datanode.continuous.core.WindowGrid;
+import io.sluice.datanode.query.into.ContinuousCopies;
 import io.sluice.datanode.query.plan.SelectedSeries;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.statement.UserView;
@@ -11,7 +14,7 @@ import io.sluice.storage.read.QueryMemory;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * What the steps of one run share.
@@ -21,18 +24,41 @@ import java.util.Set;
  *     privilege
  */
 record RunContext(
-    ClusterRegions regions, UserView user, UserView everything, ZoneId zone, QueryMemory memory) {
-  /** Returns the results of some units in a time range. */
-  IntoQueries.Computed compute(
-      PartialQuery query, List<SelectedSeries.Found> series, TimeRange times)
+    ClusterRegions regions,
+    UserView user,
+    UserView everything,
+    ZoneId zone,
+    Supplier<QueryMemory.Share> memory,
+    QueryDefinitions definitions) {
+  ContinuousCopies copies() {
+    return user.copies().continuous(zone, memory);
+  }
+
+  /** Returns whether all nodes know {@link ResultState} and the requests that it needs. */
+  boolean isUpgraded(QueryProgress progress) {
+    return progress.hasResultState() || regions.features().supports(Feature.RESULT_STATES);
+  }
+
+  /** Returns the targets of some units. */
+  ContinuousCopies.Plan plan(PartialQuery query, List<SelectedSeries.Found> series)
+      throws StatusException {
+    SelectedSeries part = query.only(series);
+    Optional<SelectInto> statement =
+        query.on(part, new TimeRange(WindowGrid.TIMES.first(), WindowGrid.TIMES.first()));
+    return statement.isEmpty() ? ContinuousCopies.Plan.EMPTY : copies().plan(statement.get(), part);
+  }
+
+  /** Computes the results of some units in a time range. */
+  void compute(
+      PartialQuery query,
+      List<SelectedSeries.Found> series,
+      TimeRange times,
+      ContinuousCopies.RowConsumer consumer)
       throws StatusException {
     SelectedSeries part = query.only(series);
     Optional<SelectInto> statement = query.on(part, times);
-    if (statement.isEmpty()) {
-      return new IntoQueries.Computed(Set.of(), List.of());
-    }
-    try (QueryMemory.Share share = memory.share()) {
-      return user.copies().compute(statement.get(), part, zone, share);
+    if (statement.isPresent()) {
+      copies().compute(statement.get(), part, consumer);
     }
   }
 }

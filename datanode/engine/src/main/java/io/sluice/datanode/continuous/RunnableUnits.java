@@ -2,12 +2,16 @@ package io.sluice.datanode.continuous;
 
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.query.into.ContinuousCopies;
+import io.sluice.datanode.query.plan.Lineage;
 import io.sluice.datanode.query.plan.SelectedSeries;
+import io.sluice.storage.point.SeriesKey;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -21,7 +25,7 @@ final class RunnableUnits {
 
   private final PartialQuery query;
   private final RunContext context;
-  private final TimeRange probe;
+
   private final List<Unit> units = new ArrayList<>();
   private final Set<String> targets = new HashSet<>();
   private int leftOut;
@@ -33,19 +37,19 @@ final class RunnableUnits {
    * Series whose results do not depend on others.
    *
    * @param group units with the same number can run in one query
+   * @param targets by path
    */
-  record Unit(List<SelectedSeries.Found> series, int group) {}
+  record Unit(List<SelectedSeries.Found> series, int group, Map<String, Lineage> targets) {}
 
   /**
    * Plans the query for all units.
    *
-   * @param probe a short range in which there are no rows
    * @throws StatusException if the query cannot process any of its series
    */
-  RunnableUnits(PartialQuery query, RunContext context, TimeRange probe) throws StatusException {
+  RunnableUnits(PartialQuery query, RunContext context) throws StatusException {
     this.query = query;
     this.context = context;
-    this.probe = probe;
+
     for (List<List<SelectedSeries.Found>> similar :
         query.units().stream()
             .collect(Collectors.groupingBy(query::shapeOf, LinkedHashMap::new, Collectors.toList()))
@@ -55,7 +59,7 @@ final class RunnableUnits {
         add(similar.subList(from, Math.min(similar.size(), from + size)));
       }
     }
-    if (units.isEmpty() && firstProblem != null) {
+    if (targets.isEmpty() && firstProblem != null) {
       throw firstProblem;
     }
   }
@@ -90,17 +94,45 @@ final class RunnableUnits {
 
   private Optional<StatusException> tryToAdd(List<List<SelectedSeries.Found>> group)
       throws StatusException {
+    ContinuousCopies.Plan plan;
     try {
-      claim(context.compute(query, group.stream().flatMap(List::stream).toList(), probe).targets());
+      plan = context.plan(query, group.stream().flatMap(List::stream).toList());
+      claim(plan.targets().keySet());
     } catch (StatusException e) {
       if (e.code() != StatusCode.SEMANTIC_ERROR) {
         throw e;
       }
       return Optional.of(e);
     }
-    int number = units.size();
-    group.forEach(series -> units.add(new Unit(series, number)));
+    leftOut += plan.unfit().size();
+    if (firstProblem == null && !plan.unfit().isEmpty()) {
+      firstProblem = new StatusException(StatusCode.SEMANTIC_ERROR, plan.unfit().get(0));
+    }
+    addUnits(group, plan.targets());
     return Optional.empty();
+  }
+
+  private void addUnits(List<List<SelectedSeries.Found>> group, Map<String, Lineage> lineages) {
+    int number = units.size();
+    Map<SeriesKey, Unit> bySeries = new HashMap<>();
+    for (List<SelectedSeries.Found> series : group) {
+      var unit = new Unit(series, number, new LinkedHashMap<>());
+      units.add(unit);
+      series.forEach(one -> bySeries.put(one.series().key(), unit));
+    }
+    lineages.forEach(
+        (path, lineage) ->
+            lineage.series().stream()
+                .findFirst()
+                .map(bySeries::get)
+                .orElse(units.get(number))
+                .targets()
+                .put(path, lineage));
+  }
+
+  /** Returns the paths of all targets. */
+  Set<String> targets() {
+    return targets;
   }
 
   private void claim(Set<String> wanted) throws StatusException {

@@ -10,10 +10,9 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TimeBase;
-import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.continuous.core.WindowGrid;
 import io.sluice.datanode.internal.server.ContinuousRuns;
-import io.sluice.datanode.query.Paths;
-import io.sluice.datanode.query.into.IntoQueries;
+import io.sluice.datanode.query.into.Footprint;
 import io.sluice.datanode.rights.Account;
 import io.sluice.datanode.rights.StatementNeeds;
 import io.sluice.datanode.routing.ClusterRegions;
@@ -51,6 +50,7 @@ public final class StartedRuns implements ContinuousRuns, AutoCloseable {
 
   private final ClusterRegions regions;
   private final UserViews views;
+  private final QueryDefinitions definitions;
   private final RunningQueries running;
   private final QueryLimit limit;
   private final QueryMemory memory;
@@ -75,12 +75,14 @@ public final class StartedRuns implements ContinuousRuns, AutoCloseable {
   public StartedRuns(
       ClusterRegions regions,
       UserViews views,
+      QueryDefinitions definitions,
       RunningQueries running,
       QueryLimit limit,
       QueryMemory memory,
       MonotonicClock clock) {
     this.regions = regions;
     this.views = views;
+    this.definitions = definitions;
     this.running = running;
     this.limit = limit;
     this.memory = memory;
@@ -143,32 +145,40 @@ public final class StartedRuns implements ContinuousRuns, AutoCloseable {
 
   private ContinuousQueryRunResp execute(ContinuousQueryRun run) throws StatusException {
     ContinuousQueryStatement.Create definition =
-        TimedRun.parse(run, regions.precision(), run.getToMs());
+        QueryDefinitions.parse(
+            run.getStatement(), run.getZone(), regions.precision(), run.getToMs());
     SelectInto query = definition.query();
     UserView user =
         views.allowed(Account.named(run.getUser()), StatementNeeds.of(query, run.getUser()));
     var context =
-        new RunContext(regions, user, views.everything(), ZoneId.of(run.getZone()), memory);
+        new RunContext(
+            regions,
+            user,
+            views.everything(),
+            ZoneId.of(run.getZone()),
+            memory::share,
+            definitions);
     var answer = new ContinuousQueryRunResp(new Status(StatusCode.SUCCESS, ""));
     if (!run.isSetProgress()) {
-      new TimedRun(run, context).copy(new TimeRange(run.getFromMs(), run.getToMs() - 1));
+      new TimedRun(run, definition, context, QueryProgress.from(run.getToMs())).execute();
       return answer;
     }
     QueryProgress before = QueryProgress.of(run.getProgress());
     // A BOUNDARY that contains now() must give the same windows in every run.
     Optional<WindowGrid> grid =
-        WindowGrid.of(
-            TimedRun.parse(run, regions.precision(), 0),
+        QueryWindows.of(
+            QueryDefinitions.parse(run.getStatement(), run.getZone(), regions.precision(), 0),
             run.getFromMs(),
             new TimeBase(context.zone(), regions.precision()));
     QueryProgress after =
         grid.isPresent()
             ? new WindowRun(definition, grid.get(), context, before, run.getToMs()).execute()
-            : new TimedRun(run, context).execute(definition, before);
+            : new TimedRun(run, definition, context, before).execute();
+    Footprint footprint = Footprint.of(query);
     return answer
         .setProgress(after.toBytes())
-        .setSources(Paths.of(query.query()).stream().map(PathPattern::toString).toList())
-        .setTargets(IntoQueries.targets(query).stream().map(PathPattern::toString).toList());
+        .setSources(footprint.sources().stream().map(PathPattern::toString).toList())
+        .setTargets(footprint.targets().stream().map(PathPattern::toString).toList());
   }
 
   @Override

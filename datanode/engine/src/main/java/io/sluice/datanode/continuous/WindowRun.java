@@ -2,25 +2,35 @@ package io.sluice.datanode.continuous;
 
 import io.sluice.common.continuous.LogPosition;
 import io.sluice.common.continuous.QueryProgress;
+import io.sluice.common.continuous.ResultState;
+import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.TimeScale;
+import io.sluice.common.time.TimeSet;
+import io.sluice.datanode.continuous.core.Pass;
+import io.sluice.datanode.continuous.core.ResultRules;
+import io.sluice.datanode.continuous.core.StaleWindows;
+import io.sluice.datanode.continuous.core.Target;
+import io.sluice.datanode.continuous.core.WindowGrid;
 import io.sluice.datanode.query.Paths;
-import io.sluice.datanode.query.plan.SelectedSeries;
+import io.sluice.datanode.query.aggregate.Reach;
+import io.sluice.datanode.query.into.IntoQueries;
+import io.sluice.datanode.query.plan.Lineage;
+import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.sql.statement.ContinuousQueryStatement;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.RowBlocks;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import org.apache.tsfile.read.common.block.TsBlock;
 
 /**
@@ -28,11 +38,8 @@ import org.apache.tsfile.read.common.block.TsBlock;
  * run, and the earlier ones whose rows have changed (ADR 82).
  */
 final class WindowRun {
-  /** A clock that shows a time before 2020 has not been set. */
-  private static final long CLOCK_SET_MS = 1_577_836_800_000L;
-
-  /** Leaves room for arithmetic. In nanoseconds, these are the years 1933 to 2189. */
-  private static final TimeRange TIMES = new TimeRange(Long.MIN_VALUE / 8, Long.MAX_VALUE / 4 * 3);
+  /** If a run is later than this, the node may have been switched off. */
+  private static final long DELAY_MS_MAX = 10_000;
 
   private final ContinuousQueryStatement.Create definition;
   private final WindowGrid grid;
@@ -40,19 +47,17 @@ final class WindowRun {
   private final TimePrecision precision;
   private final QueryProgress before;
   private final List<TimeRange> lost;
+  private final boolean upgraded;
   private final Map<UUID, LogPosition> positions;
-  private final SelectedSeries series;
-  private final PartialQuery query;
+  private final Sources sources;
+  private final RunnableUnits units;
+  private final KnownRegions known;
+  private final SourceLosses losses;
+  private final TargetHistory targets;
+  private final ResultWriter writer;
 
   /** Windows that end at or before this time are finished. */
   private final long toMs;
-
-  /** The starts of all finished windows. */
-  private final TimeRange finished;
-
-  /** The units of a batch agree in all of this. */
-  private record Task(
-      int group, Set<Long> ttlsMs, WindowRules rules, TimeRange starts, boolean onlyStored) {}
 
   /** Prepares a run whose range ends before {@code dueToMs}. */
   WindowRun(
@@ -66,149 +71,181 @@ final class WindowRun {
     this.grid = grid;
     this.context = context;
     this.before = before;
-    this.precision = context.regions().precision();
+    ClusterRegions regions = context.regions();
+    this.precision = regions.precision();
     this.lost = before.lostAt(dueToMs);
-    this.positions =
-        SourceChanges.positions(context.regions(), Paths.of(definition.query().query()));
-    this.series = context.user().queries().seriesOf(definition.query().query());
-    this.query = new PartialQuery(definition.query(), series);
+    this.upgraded = context.isUpgraded(before);
+    List<PathPattern> patterns = Paths.of(definition.query().query());
+    regions.refreshForRead(patterns);
+    // The positions come first, or the rows of a series that appears in between would be missed.
+    this.positions = upgraded ? RegionHistories.positions(regions, patterns) : before.positions();
+    this.sources =
+        Sources.of(definition, context.user(), context.definitions(), before.results().excluded());
+    var query = new PartialQuery(definition.query(), sources.series());
+    this.units = new RunnableUnits(query, context);
+    this.known = new KnownRegions(regions, before);
+    this.losses = new SourceLosses(context, patterns, sources, known, before, dueToMs);
+    this.targets =
+        new TargetHistory(
+            new RegionHistories(
+                regions, IntoQueries.targets(definition.query()), before.positions()),
+            known,
+            upgraded ? units.targets() : Set.of());
+    this.writer = new ResultWriter(query, context, grid, losses, before.results().skipped());
     this.toMs =
-        dueToMs >= CLOCK_SET_MS
+        dueToMs >= SourceLosses.CLOCK_SET_MS
             ? dueToMs
             : Math.max(
                 Math.max(dueToMs, before.finishedToMs()),
-                precision.toMs(newestRow()) - definition.endOffsetMs());
-    this.finished =
-        new TimeRange(grid.firstEndingAfter(TIMES.first()), grid.lastEndingBy(timestamp(toMs)));
+                precision.toMs(newestRow(patterns)) - definition.endOffsetMs());
   }
 
-  /** Converts a time of the schedule, which is in milliseconds at every precision. */
-  private long timestamp(long ms) {
-    return Math.max(TIMES.first(), Math.min(TIMES.last(), precision.fromMs(ms)));
-  }
-
-  private long newestRow() throws StatusException {
-    long newest = TIMES.first();
-    try (QueryMemory.Share share = context.memory().share();
-        RowBlocks rows =
-            context
-                .user()
-                .queries()
-                .last(Paths.of(definition.query().query()), TIMES.first(), share)
-                .blocks()) {
+  private long newestRow(List<PathPattern> patterns) throws StatusException {
+    long newest = WindowGrid.TIMES.first();
+    try (QueryMemory.Share share = context.memory().get();
+        RowBlocks rows = context.user().queries().last(patterns, newest, share).blocks()) {
       for (TsBlock block = rows.next(); block != null; block = rows.next()) {
         for (int row = 0; row < block.getPositionCount(); row++) {
           newest = Math.max(newest, block.getTimeByIndex(row));
         }
       }
     }
-    return Math.min(newest, TIMES.last());
+    return Math.min(newest, WindowGrid.TIMES.last());
   }
 
   /** Writes the results, and returns the progress that the next run continues from. */
   QueryProgress execute() throws StatusException {
-    var units = new RunnableUnits(query, context, new TimeRange(TIMES.first(), TIMES.first()));
-    long firstNew = grid.firstEndingAfter(timestamp(before.finishedToMs()));
+    Pass pass = firstPass();
+    sweep(pass, path -> true);
+    if (!upgraded) {
+      // Late rows wait until every node is upgraded, because the positions do not advance.
+      writer.finish();
+      return new QueryProgress(
+          toMs, positions, lost, units.leftOut(), units.leftOutCause(), before.results());
+    }
+    if (pass.purpose() == Pass.Purpose.TAKE_OVER) {
+      sweep(pass.then(Pass.Purpose.AUDIT, TimeRange.ALL), path -> true);
+    } else if (pass.purpose() == Pass.Purpose.FOLLOW) {
+      // The changes of a series that was left out have not been read.
+      boolean readmitted =
+          units.leftOut() < before.leftOut()
+              || (units.leftOut() == before.leftOut()
+                  && !units.leftOutCause().startsWith(before.leftOutCause()));
+      sweep(
+          pass.then(Pass.Purpose.BACKFILL, TimeRange.ALL),
+          path -> readmitted || targets.wasDeleted(path));
+    }
+    Optional<ResultState.Recomputation> request = before.results().request();
+    TimeSet accepted = request.isPresent() ? recompute(pass, request.get()) : TimeSet.EMPTY;
+    Map<UUID, LogPosition> reached = new HashMap<>(targets.finish());
+    reached.keySet().removeAll(losses.regions());
+    reached.putAll(positions);
+    return new QueryProgress(
+        toMs,
+        reached,
+        new TimeSet(lost).minus(accepted).ranges(),
+        units.leftOut(),
+        units.leftOutCause(),
+        known.state(writer.finish(), sources.excluded()));
+  }
+
+  private Pass firstPass() {
+    Pass.Purpose purpose =
+        switch (before.results().stage()) {
+          case CREATED -> Pass.Purpose.CREATE;
+          case INHERITED ->
+              before.positions().isEmpty() ? Pass.Purpose.AUDIT : Pass.Purpose.TAKE_OVER;
+          case RUNNING -> Pass.Purpose.FOLLOW;
+        };
+    TimeRange finished = endingBetween(before.finishedToMs(), toMs);
+    boolean catchesUp = !definition.discards() && grid.count(finished) <= TimedRun.MISSED_MAX;
+    TimeRange inRange =
+        endingBetween(toMs - (definition.startOffsetMs() - definition.endOffsetMs()), toMs);
+    return new Pass(
+        purpose,
+        grid,
+        grid.endingIn(TimeRange.before(timestamp(toMs))),
+        catchesUp ? finished : finished.intersect(inRange),
+        grid.firstEndingAfter(timestamp(before.finishedToMs())),
+        toMs - before.finishedToMs() <= definition.everyMs() + DELAY_MS_MAX);
+  }
+
+  private TimeRange endingBetween(long afterMs, long lastMs) {
+    return grid.endingIn(new TimeRange(timestamp(afterMs), timestamp(lastMs) - 1));
+  }
+
+  /** Converts a time of the schedule, which is in milliseconds at every precision. */
+  private long timestamp(long ms) {
+    return Math.max(
+        WindowGrid.TIMES.first(), Math.min(WindowGrid.TIMES.last(), precision.fromMs(ms)));
+  }
+
+  /** Returns the milliseconds whose rows the user has declared complete. */
+  private TimeSet recompute(Pass first, ResultState.Recomputation request) throws StatusException {
+    Pass pass = first.then(Pass.Purpose.RECOMPUTE, request.times());
+    writer.forgetSkipped(pass.windows());
+    sweep(pass, path -> true);
+    if (!request.force()) {
+      return TimeSet.EMPTY;
+    }
+    sweep(first.then(Pass.Purpose.FORCE, request.times()), path -> true);
+    writer.forgetSkipped(pass.windows());
+    return TimeSet.of(TimeScale.fromMs(precision).toCoarse(request.times()));
+  }
+
+  private void sweep(Pass pass, Predicate<String> wanted) throws StatusException {
+    List<RunnableUnits.Unit> concerned =
+        units.all().stream()
+            .filter(unit -> unit.targets().keySet().stream().anyMatch(wanted))
+            .toList();
+    TimeRange times = grid.rowsOf(pass.windows());
+    // A row in an unfinished window ends a line that has begun in a finished one.
+    boolean hasLines =
+        concerned.stream()
+            .flatMap(unit -> unit.targets().values().stream())
+            .flatMap(Lineage::reaches)
+            .anyMatch(reach -> reach.shape() == Reach.Shape.LINE);
+    boolean history = pass.purpose().readsHistory();
     var changes =
         new SourceChanges(
-            series.regions(),
-            units.all().stream().flatMap(unit -> unit.series().stream()).toList(),
-            grid,
-            // The changes of a series that was left out have not been read.
-            units.leftOut() < before.leftOut() ? Map.of() : before.positions(),
-            new TimeRange(TIMES.first(), grid.end(finished.last()) - 1),
-            firstNew);
-    for (boolean first = true; changes.hasNext(); first = false) {
-      Map<SeriesKey, List<TimeRange>> written = changes.next();
-      Map<Task, List<SelectedSeries.Found>> batches = new LinkedHashMap<>();
-      for (RunnableUnits.Unit unit : units.all()) {
-        for (Task task : tasks(unit, changes, written, first)) {
-          batches.computeIfAbsent(task, absent -> new ArrayList<>()).addAll(unit.series());
+            sources.series().regions(),
+            upgraded
+                ? concerned.stream().flatMap(unit -> unit.series().stream()).toList()
+                : List.of(),
+            grid.shortestTicks(),
+            history ? Map.of() : before.positions(),
+            hasLines && !history ? WindowGrid.TIMES : times,
+            pass.firstNew() > pass.windows().last() ? Long.MAX_VALUE : pass.firstNew());
+    for (boolean first = true; first || changes.hasNext(); first = false) {
+      Map<SeriesKey, StaleWindows.Written> written = changes.next();
+      written.forEach(
+          (series, rows) ->
+              known.read(sources.series().at(series.path()).region().id(), rows.times().span()));
+      List<ResultWriter.Job> jobs = new ArrayList<>();
+      for (RunnableUnits.Unit unit : concerned) {
+        List<ResultRules> rules = new ArrayList<>();
+        for (String path : unit.targets().keySet().stream().filter(wanted).toList()) {
+          rules.add(
+              rulesOf(
+                  pass,
+                  new Target(path, unit.targets().get(path), targets.cleanedUp(path)),
+                  written,
+                  first));
         }
+        jobs.add(new ResultWriter.Job(unit, rules));
       }
-      for (Map.Entry<Task, List<SelectedSeries.Found>> batch : batches.entrySet()) {
-        perform(batch.getKey(), batch.getValue());
-      }
+      writer.perform(jobs);
     }
-    return new QueryProgress(toMs, positions, lost, units.leftOut(), units.leftOutCause());
   }
 
-  private List<Task> tasks(
-      RunnableUnits.Unit unit,
-      SourceChanges changes,
-      Map<SeriesKey, List<TimeRange>> written,
-      boolean firstRound) {
-    List<TimeRange> changed = new ArrayList<>(firstRound ? List.of(newWindows()) : List.of());
-    List<TimeRange> emptied = new ArrayList<>();
-    for (SelectedSeries.Found one : unit.series()) {
-      written
-          .getOrDefault(one.series().key(), List.of())
-          .forEach(times -> changed.add(grid.touching(times)));
-      for (TimeRange deletion : firstRound ? changes.of(one).deleted() : List.<TimeRange>of()) {
-        TimeRange times = deletion.intersect(TIMES);
-        if (!times.empty()) {
-          // Rows remain only in the windows at both ends, which may have had no result so far.
-          changed.add(grid.touching(new TimeRange(times.first(), times.first())));
-          changed.add(grid.touching(new TimeRange(times.last(), times.last())));
-          emptied.add(grid.touching(times));
-        }
-      }
+  private ResultRules rulesOf(
+      Pass pass, Target target, Map<SeriesKey, StaleWindows.Written> written, boolean firstRound)
+      throws StatusException {
+    var stale = new StaleWindows(pass, target.lineage());
+    if (firstRound) {
+      stale.addDue(losses);
     }
-    // The senders of other series deliver the lost rows again.
-    boolean local = unit.series().stream().anyMatch(one -> changes.of(one).local());
-    var rules =
-        new WindowRules(
-            grid,
-            unit.series().stream().flatMap(changes::gone).collect(Collectors.toSet()),
-            local ? lost.stream().map(TimeScale.fromMs(precision)::toFine).toList() : List.of());
-    Set<Long> ttlsMs =
-        unit.series().stream()
-            .map(one -> one.region().ttlMs(one.series().device()))
-            .collect(Collectors.toSet());
-    return Stream.concat(
-            joined(changed).stream()
-                .map(starts -> new Task(unit.group(), ttlsMs, rules, starts, false)),
-            joined(emptied).stream()
-                .map(starts -> new Task(unit.group(), ttlsMs, rules, starts, true)))
-        .toList();
-  }
-
-  /** Returns the windows that are computed even if they have no rows. */
-  private TimeRange newWindows() {
-    boolean catchesUp =
-        !definition.discards()
-            && (timestamp(toMs) - timestamp(before.finishedToMs())) / grid.stepTicks()
-                <= TimedRun.MISSED_MAX;
-    long rangeFromMs = toMs - (definition.startOffsetMs() - definition.endOffsetMs());
-    long afterMs = catchesUp ? before.finishedToMs() : Math.max(before.finishedToMs(), rangeFromMs);
-    return new TimeRange(grid.firstEndingAfter(timestamp(afterMs)), finished.last());
-  }
-
-  /** Returns the finished windows among some, as few ranges as possible. */
-  private List<TimeRange> joined(List<TimeRange> starts) {
-    List<TimeRange> joined = new ArrayList<>();
-    for (TimeRange next :
-        starts.stream()
-            .map(finished::intersect)
-            .filter(range -> !range.empty())
-            .sorted(Comparator.comparingLong(TimeRange::first))
-            .toList()) {
-      int last = joined.size() - 1;
-      if (last >= 0 && grid.startAtOrBefore(next.first() - 1) <= joined.get(last).last()) {
-        joined.set(last, joined.get(last).span(next));
-      } else {
-        joined.add(next);
-      }
-    }
-    return joined;
-  }
-
-  private void perform(Task task, List<SelectedSeries.Found> of) throws StatusException {
-    var batch = new WindowBatch(query, context, of, task.rules());
-    if (task.onlyStored()) {
-      batch.refreshStored(task.starts());
-    } else {
-      batch.refresh(task.starts());
-    }
+    stale.addWritten(written);
+    return new ResultRules(pass, losses, target, stale.finish());
   }
 }

@@ -4,6 +4,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.WallClock;
 import io.sluice.datanode.access.Credentials;
+import io.sluice.datanode.continuous.ContinuousQueryStatements;
+import io.sluice.datanode.continuous.QueryDefinitions;
 import io.sluice.datanode.continuous.StartedRuns;
 import io.sluice.datanode.query.user.CatalogFunctions;
 import io.sluice.datanode.query.user.JarFolder;
@@ -30,6 +32,7 @@ public final class Engine {
   private final RunningQueries running;
   private final DefaultStorage storage;
   private final UserViews views;
+  private final QueryDefinitions queryDefinitions;
   private final PointWriter writer;
   private final StatementExecutor statements;
 
@@ -57,7 +60,11 @@ public final class Engine {
             limit,
             new UserViews.Shared(
                 writer, types, known, definitions, templates, functions, options.columnOrder()));
-    this.statements = new StatementExecutor(ports, options, views, functions, clock);
+    this.queryDefinitions = new QueryDefinitions(ports.configNode(), regions);
+    var continuous =
+        new ContinuousQueryStatements(
+            ports.configNode(), regions, views, queryDefinitions, options.continuousEveryMsMin());
+    this.statements = new StatementExecutor(ports, options, views, functions, continuous, clock);
   }
 
   /** Applies a changed {@code timestamp_precision_check_enabled}. */
@@ -87,6 +94,6 @@ public final class Engine {
 
   /** Creates the runner of continuous queries, which the caller must close. */
   public StartedRuns continuousRuns(QueryMemory memory, MonotonicClock clock) {
-    return new StartedRuns(regions, views, running, limit, memory, clock);
+    return new StartedRuns(regions, views, queryDefinitions, running, limit, memory, clock);
   }
 }

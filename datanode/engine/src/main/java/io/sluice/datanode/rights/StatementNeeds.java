@@ -57,6 +57,8 @@ public final class StatementNeeds {
           Map.entry(ClusterStatement.ShowTriggers.class, Need.NOTHING),
           Map.entry(
               ContinuousQueryStatement.Show.class, Need.of(Privilege.SHOW_CONTINUOUS_QUERIES)),
+          Map.entry(
+              ContinuousQueryStatement.Recompute.class, Need.of(Privilege.CREATE_CONTINUOUS_QUERY)),
           Map.entry(ContinuousQueryStatement.Drop.class, Need.of(Privilege.DROP_CONTINUOUS_QUERY)),
           Map.entry(ClusterStatement.ShowAvailableUrls.class, Need.NOTHING),
           // The client library sends it by itself, for every user.

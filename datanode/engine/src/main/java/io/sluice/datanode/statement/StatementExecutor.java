@@ -100,7 +100,7 @@ public final class StatementExecutor {
   private final UserStatements users;
   private final QuotaStatements quotas;
   private final RightsStatements roles;
-  private final ContinuousQueryStatements continuousQueries;
+  private final ContinuousQueries continuousQueries;
   private final FileLoads loads;
   private final LoadStatements loadStatements;
 
@@ -186,7 +186,12 @@ public final class StatementExecutor {
   }
 
   public StatementExecutor(
-      Ports ports, Options options, UserViews views, CatalogFunctions functions, WallClock clock) {
+      Ports ports,
+      Options options,
+      UserViews views,
+      CatalogFunctions functions,
+      ContinuousQueries continuousQueries,
+      WallClock clock) {
     this.clock = clock;
     this.regions = ports.regions();
     this.views = views;
@@ -232,8 +237,7 @@ public final class StatementExecutor {
     this.openQueries = new QueryStatements(ports.running());
     this.users = new UserStatements(ports.configNode(), ports.regions());
     this.roles = new RightsStatements(ports.configNode(), ports.regions());
-    this.continuousQueries =
-        new ContinuousQueryStatements(ports.configNode(), options.continuousEveryMsMin());
+    this.continuousQueries = continuousQueries;
     this.loads =
         new FileLoads(
             ports.regions(), ports.configNode(), options.ownFolders(), options.loadScratch());
@@ -270,9 +274,9 @@ public final class StatementExecutor {
       return view.copies().rows(into, context.zone(), context.memory());
     }
     if (statement instanceof DeleteData delete) {
-      view.schema()
-          .deleteData(delete.patterns().stream().map(PathPattern::of).toList(), delete.times());
-      return new StatementResult.Done();
+      List<PathPattern> series = delete.patterns().stream().map(PathPattern::of).toList();
+      view.schema().deleteData(series, delete.times());
+      return new StatementResult.Done(continuousQueries.noteOnDeletion(series, delete.times()));
     }
     if (statement instanceof SeriesStatement series) {
       return view.schema().execute(series);

@@ -98,13 +98,14 @@ class StartedRunsTest {
                 0,
                 false));
     assertThat(ask("show cqs"))
-        .startsWith("|CQId|Query|State|LastError|ComputedUntil|Skipped|;|hourly|createcqhourly");
-    assertThat(ask("show cqs")).endsWith("|ACTIVE|null|null|null|");
+        .startsWith(
+            "|CQId|Query|State|LastError|ComputedUntil|Skipped|Excluded|Recomputing|;|hourly|createcqhourly");
+    assertThat(ask("show cqs")).endsWith("|ACTIVE|null|null|null|null|null|");
     cluster.configNode.continuousQueries.get("hourly").setUser("");
-    assertThat(ask("show cqs")).endsWith("|INACTIVE|null|null|null|");
+    assertThat(ask("show cqs")).endsWith("|INACTIVE|null|null|null|null|null|");
     execute("drop cq hourly");
     assertThat(ask("show continuous queries"))
-        .isEqualTo("|CQId|Query|State|LastError|ComputedUntil|Skipped|");
+        .isEqualTo("|CQId|Query|State|LastError|ComputedUntil|Skipped|Excluded|Recomputing|");
   }
 
   @Test

@@ -81,10 +81,10 @@ class WindowRunTest {
 
     List<PathPattern> results = List.of(PathPattern.parse("root.s2.**"));
     ClusterRegions regions = db.cluster.node(1).clusterRegions;
-    Map<UUID, LogPosition> before = SourceChanges.positions(regions, results);
+    Map<UUID, LogPosition> before = RegionHistories.positions(regions, results);
     db.run("INSERT INTO root.r2.a(time, v) VALUES (@2, 1)");
     query.runAt(6_020);
-    assertThat(SourceChanges.positions(regions, results)).isEqualTo(before);
+    assertThat(RegionHistories.positions(regions, results)).isEqualTo(before);
   }
 
   @Test
@@ -119,12 +119,7 @@ class WindowRunTest {
             .formatted(start, start + 80_000));
     query.runAt(start + 86_400);
 
-    db.cluster.configNode.change(
-        catalog ->
-            catalog.getDatabases().stream()
-                .filter(one -> one.getName().equals("root.r4"))
-                .forEach(one -> one.setTtlMs(nowMs - Summaries.ms(start + 40_000))));
-    db.cluster.refresh();
+    db.expireBefore("root.r4", start + 40_000);
     db.run("INSERT INTO root.r4.d(time, v) VALUES (@%d, 4)".formatted(start + 80_001));
     query.runAt(start + 2 * 86_400);
 

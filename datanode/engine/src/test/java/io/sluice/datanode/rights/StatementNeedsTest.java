@@ -68,6 +68,7 @@ class StatementNeedsTest {
           "CREATE CQ q RESAMPLE EVERY 1m BEGIN SELECT s INTO root.b.d(s) FROM root.a.d END"
               + " | READ_TIMESERIES on root.a.d.s",
           "DROP CQ q | DROP_CONTINUOUS_QUERY",
+          "RECOMPUTE CQ q WHERE time > 0 | CREATE_CONTINUOUS_QUERY",
           "SHOW CONTINUOUS QUERIES | SHOW_CONTINUOUS_QUERIES",
           "LOAD '/a.tsfile' | INSERT_TIMESERIES",
           "SHOW AVAILABLE URLS | -",
@@ -204,7 +205,7 @@ class StatementNeedsTest {
       MANAGE_ROLE     : (CREATE|DROP|LIST) ROLE.*|(GRANT|REVOKE) r .*|LIST PRIVILEGES ROLE r
       SECURITY        : (CREATE|DROP|ALTER) (USER|ROLE).*|(GRANT|REVOKE|LIST) .*|.* (JOIN .*|AUTHORITY)
       USE_UDF         : (CREATE|DROP) FUNCTION.*
-      USE_CQ          : DROP CQ q|SHOW CONTINUOUS QUERIES
+      USE_CQ          : DROP CQ q|RECOMPUTE CQ q WHERE time > 0|SHOW CONTINUOUS QUERIES
       USE_PIPE        : (DROP|SHOW|START|STOP|RETRY) (CREATE )?PIPE.*|(DROP|SHOW) SENDER.*
       EXTEND_TEMPLATE : ALTER SCHEMA TEMPLATE.*
       USE_TRIGGER     : none

@@ -114,7 +114,8 @@ class ClusterAnswersTest extends ExecutedStatements {
   void thereAreNoTriggers() throws Exception {
     assertThat(ask("SHOW TRIGGERS"))
         .isEqualTo("|TriggerName|Event|Type|State|PathPattern|ClassName|NodeID|\n");
-    assertThat(ask("SHOW CQS")).isEqualTo("|CQId|Query|State|LastError|ComputedUntil|Skipped|\n");
+    assertThat(ask("SHOW CQS"))
+        .isEqualTo("|CQId|Query|State|LastError|ComputedUntil|Skipped|Excluded|Recomputing|\n");
     assertThat(execute("CLEAR CACHE")).isEqualTo(new StatementResult.Done());
   }
 

@@ -442,7 +442,7 @@ public final class FakePipesConfigNode extends FakeConfigNode {
   }
 
   @Override
-  public ContinuousQueriesResp getContinuousQueries() {
+  public ContinuousQueriesResp getContinuousQueries(long knownVersion) {
     return new ContinuousQueriesResp(OK).setQueries(List.copyOf(continuousQueries.values()));
   }
 

@@ -5,6 +5,7 @@ import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.operator.DeviceRows;
 import io.sluice.datanode.query.plan.AggregateCalls;
+import io.sluice.datanode.query.plan.Lineage;
 import io.sluice.datanode.query.plan.QueryContext;
 import io.sluice.datanode.query.plan.RowsPlan;
 import io.sluice.datanode.query.plan.RowsWanted;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.apache.tsfile.enums.TSDataType;
 
 /**
@@ -45,6 +47,7 @@ final class ByDevice {
   private final Map<Expression, Integer> places = new LinkedHashMap<>();
 
   private List<String> shownDevices = List.of();
+  private DevicePlans plans;
 
   /**
    * @param name its title
@@ -86,7 +89,7 @@ final class ByDevice {
     boolean ascending = RowsPlan.madeAscending(places.keySet());
     DeviceOrder order = new DeviceOrder(aliases.orderBy(), measurements, places, ascending);
     List<Expression> values = List.copyOf(places.keySet());
-    DevicePlans plans = new DevicePlans(select, series, columnSeries, context, values, having());
+    plans = new DevicePlans(select, series, columnSeries, context, values, having());
     List<String> devices = new ArrayList<>(plans.withAny(devices()));
     plans.requireGroupedSeries(devices);
     List<TSDataType> types = plans.types(devices);
@@ -119,6 +122,13 @@ final class ByDevice {
     rows =
         RowOrder.ordered(rows, select.rows(), all, order.keys(), shown, memory, context.profile());
     return new StatementResult.Rows(results, withTime, rows);
+  }
+
+  /** Returns the lineages of the columns of {@link #rows} for one device. */
+  Function<ResultColumn, Lineage> lineages(String device) throws StatusException {
+    RowsPlan plan = plans.of(device);
+    plan.discard();
+    return column -> plan.lineage(column.block() - 1);
   }
 
   /** The devices of {@link #rows}, in order. */

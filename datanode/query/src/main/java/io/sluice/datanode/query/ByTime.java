@@ -6,6 +6,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.query.operator.SortColumn;
 import io.sluice.datanode.query.plan.AggregateCalls;
+import io.sluice.datanode.query.plan.Lineage;
 import io.sluice.datanode.query.plan.QueryContext;
 import io.sluice.datanode.query.plan.RowsPlan;
 import io.sluice.datanode.query.plan.RowsWanted;
@@ -40,6 +41,8 @@ final class ByTime {
 
   /** Distinct columns of the rows, with their positions. */
   private final Map<Expression, Integer> places = new LinkedHashMap<>();
+
+  private RowsPlan plan;
 
   /**
    * @param name its title
@@ -90,7 +93,7 @@ final class ByTime {
     boolean descending = byTime() && select.orderBy().get(0).descending();
     boolean inOrder = byTime() && !(descending && RowsPlan.madeAscending(places.keySet()));
     List<SortColumn> keys = inOrder ? List.of() : sortColumns();
-    RowsPlan plan = new RowsPlan(wanted(), series.regions(), this::found);
+    plan = new RowsPlan(wanted(), series.regions(), this::found);
     plan.checkWhere();
     List<TSDataType> types = plan.types();
     List<ResultColumn> results = new ArrayList<>();
@@ -107,6 +110,11 @@ final class ByTime {
     RowBlocks rows = plan.open(inOrder && descending, asRead ? RowOrder.wanted(select.rows()) : 0);
     rows = RowOrder.apply(rows, select, types, keys, shownColumns, memory, context);
     return new StatementResult.Rows(results, withTime, rows);
+  }
+
+  /** Returns the lineage of a column of {@link #rows}. */
+  Lineage lineage(ResultColumn column) {
+    return plan.lineage(column.block());
   }
 
   private SelectedSeries.Found found(String name) {

@@ -93,7 +93,7 @@ public final class Queries {
   /** The rows of a SELECT without LAST, with their devices and series. */
   public SelectedRows selected(Select select, ZoneId zone, QueryMemory.Share memory)
       throws StatusException {
-    return selected(select, seriesOf(select), zone, memory);
+    return selected(select, seriesOf(select), context(zone), memory);
   }
 
   /** Finds the series that a SELECT reads. */
@@ -101,24 +101,36 @@ public final class Queries {
     return SelectedSeries.of(regions, Paths.of(select), columnOrder);
   }
 
-  /** Returns the rows of a SELECT as if only the given series existed. */
-  public SelectedRows selected(
-      Select given, SelectedSeries series, ZoneId zone, QueryMemory.Share memory)
+  /** Returns the rows for a continuous query, as if only the given series existed. */
+  public SelectedRows continued(
+      Select select, SelectedSeries series, ZoneId zone, QueryMemory.Share memory)
+      throws StatusException {
+    return selected(
+        select,
+        series,
+        new QueryContext(
+            new TimeBase(zone, regions.precision()), functions, profile, /* continuous= */ true),
+        memory);
+  }
+
+  private SelectedRows selected(
+      Select given, SelectedSeries series, QueryContext context, QueryMemory.Share memory)
       throws StatusException {
     // Finding the series has refreshed the catalog, which names the functions too.
     Select select = UserAggregates.marked(given, functions);
     Clauses.check(select);
     if (!select.byDevice()) {
-      return new SelectedRows(
-          new ByTime(select, series, context(zone)).rows(memory), List.of(), series);
+      var query = new ByTime(select, series, context);
+      return new SelectedRows(query.rows(memory), List.of(), series, device -> query::lineage);
     }
-    ByDevice query = new ByDevice(select, series, context(zone));
+    ByDevice query = new ByDevice(select, series, context);
     StatementResult.Rows rows = query.rows(memory);
-    return new SelectedRows(rows, query.shownDevices(), series);
+    return new SelectedRows(rows, query.shownDevices(), series, query::lineages);
   }
 
   private QueryContext context(ZoneId zone) {
-    return new QueryContext(new TimeBase(zone, regions.precision()), functions, profile);
+    return new QueryContext(
+        new TimeBase(zone, regions.precision()), functions, profile, /* continuous= */ false);
   }
 
   private StatementResult.Rows last(Select select, ZoneId zone, QueryMemory.Share memory)

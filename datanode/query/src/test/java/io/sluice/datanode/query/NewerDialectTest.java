@@ -55,7 +55,7 @@ class NewerDialectTest {
           m + 1 as next into root.q.::(::) from root.p.* align by device => root.p.b,m + 1,root.q.b.next,2
           m as `a b` into root.q.${2}(::) from root.p.b => root.p.b.m,root.q.b.`a b`,2
           m as `time` into root.q.a(::) from root.p.b => 701: SELECT INTO: the alias 'time' cannot be
-          m + 1 as next into root.q.a(${3}) from root.p.b => 701: SELECT INTO: a placeholder requires
+          m + 1 as next into root.q.a(${3}) from root.p.b => root.p.b.m + 1,root.q.a.m,2
           """)
   void queries(String query, String expected) {
     cluster.check("select " + query, expected);

@@ -1,14 +1,9 @@
 package io.sluice.datanode.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.sluice.common.status.StatusException;
-import io.sluice.common.time.TimeBase;
-import io.sluice.sql.SqlParser;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
@@ -21,7 +16,6 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -196,18 +190,5 @@ class TimeWeightedTest {
     cluster.execute(
         "insert into root.a.d(time,s,ok) values(0,2,true),(1000,2,true),(2000,6,false),(3000,2,true),(4000,4,true)");
     cluster.check("select " + query, expected);
-  }
-
-  @Test
-  void aContinuousQueryMustNotReadAdjacentWindows() {
-    String create =
-        "create cq c begin select 2 * time_integral(s%s) into root.b.d(s) from root.a.d group by (1h) end";
-    assertThatThrownBy(() -> SqlParser.parse(create.formatted(""), TimeBase.UTC_MS, Instant.EPOCH))
-        .hasMessageContaining("Add 'edges'='extend'");
-    assertThatCode(
-            () ->
-                SqlParser.parse(
-                    create.formatted(",'edges'='extend'"), TimeBase.UTC_MS, Instant.EPOCH))
-        .doesNotThrowAnyException();
   }
 }

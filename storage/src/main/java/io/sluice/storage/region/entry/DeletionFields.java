@@ -2,6 +2,7 @@ package io.sluice.storage.region.entry;
 
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.Deletion;
+import io.sluice.storage.region.DeletionEffect;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -41,5 +42,16 @@ public final class DeletionFields {
       devices.add(new Deletion.Device(device, names));
     }
     return new Deletion(range, series, devices);
+  }
+
+  public static void writeEffect(DataOutputStream out, DeletionEffect effect) throws IOException {
+    out.writeByte(effect.kind().code());
+    EntryFields.writeRange(out, effect.rows());
+    out.writeLong(effect.atMs());
+  }
+
+  public static DeletionEffect readEffect(ByteBuffer in) {
+    return new DeletionEffect(
+        DeletionEffect.Kind.ofCode(in.get()), EntryFields.readRange(in), in.getLong());
   }
 }

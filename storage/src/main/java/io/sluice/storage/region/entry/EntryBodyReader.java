@@ -13,6 +13,7 @@ import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.Deletion;
+import io.sluice.storage.region.DeletionEffect;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -61,6 +62,7 @@ final class EntryBodyReader {
   static final int SET_DATA_TYPE = 85;
   static final int LATE_DELETION = 90;
   static final int RESTORED_LEADER = 91;
+  static final int DELETION_WITH_EFFECT = 93;
 
   private EntryBodyReader() {}
 
@@ -96,6 +98,8 @@ final class EntryBodyReader {
       case DELETE_DATA:
         List<PathPattern> patterns = EntryFields.readPatterns(in);
         return new LogEntry.DeleteData(patterns, EntryFields.readRange(in));
+      case DELETION_WITH_EFFECT:
+        return readWithEffect(in);
       case SEAL:
         return new LogEntry.Seal();
       case NEW_LEADER, RESTORED_LEADER:
@@ -181,6 +185,17 @@ final class EntryBodyReader {
       default:
         throw new CorruptLogEntryException("log entry of unknown kind " + kind);
     }
+  }
+
+  private static LogEntry readWithEffect(ByteBuffer in) throws IOException {
+    DeletionEffect effect = DeletionFields.readEffect(in);
+    int kind = in.get();
+    return switch (kind) {
+      case DELETE_SERIES, DELETE_DATA, LOAD_DELETION, LATE_DELETION ->
+          ((LogEntry.Deleting) read(kind, in)).with(effect);
+      default ->
+          throw new CorruptLogEntryException("log entry of kind " + kind + " is not a deletion");
+    };
   }
 
   private static LogEntry readReceived(ByteBuffer in, DataInputStream sync) throws IOException {

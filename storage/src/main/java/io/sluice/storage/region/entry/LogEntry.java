@@ -17,6 +17,7 @@ import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.Deletion;
+import io.sluice.storage.region.DeletionEffect;
 import io.sluice.storage.region.Delivery;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.SelectionStep;
@@ -29,6 +30,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.apache.tsfile.file.metadata.enums.CompressionType;
 import org.apache.tsfile.file.metadata.enums.TSEncoding;
 
@@ -116,11 +118,62 @@ public sealed interface LogEntry {
       Source source, PropertyPosition expect, PropertyPosition set, List<PropertyUpdate> updates)
       implements LogEntry {}
 
+  /** An entry that deletes points. */
+  sealed interface Deleting extends LogEntry {
+    TimeRange range();
+
+    DeletionEffect effect();
+
+    Deleting with(DeletionEffect other);
+
+    /** Returns whether the entry says more about its effect than its range does. */
+    default boolean statesEffect() {
+      return !effect().equals(DeletionEffect.implied(range()));
+    }
+  }
+
+  /**
+   * Replaces a deletion, also within {@link Restricted} or {@link Received}. Returns other entries
+   * unchanged.
+   */
+  default LogEntry mapDeletion(UnaryOperator<Deleting> change) {
+    if (this instanceof Restricted outer && outer.entry() instanceof Deleting inner) {
+      return new Restricted(outer.granted(), change.apply(inner));
+    } else if (this instanceof Received outer && outer.entry() instanceof Deleting inner) {
+      return new Received(outer.overlap(), outer.rescaled(), change.apply(inner));
+    }
+    return this instanceof Deleting deletion ? change.apply(deletion) : this;
+  }
+
   /** Removes the matching series from the schema and hides all their points. */
-  record DeleteSeries(List<PathPattern> patterns) implements LogEntry {}
+  record DeleteSeries(List<PathPattern> patterns, DeletionEffect effect) implements Deleting {
+    public DeleteSeries(List<PathPattern> patterns) {
+      this(patterns, DeletionEffect.implied(TimeRange.ALL));
+    }
+
+    @Override
+    public TimeRange range() {
+      return TimeRange.ALL;
+    }
+
+    @Override
+    public Deleting with(DeletionEffect other) {
+      return new DeleteSeries(patterns, other);
+    }
+  }
 
   /** Hides points of the matching series, as they are when this is applied, within the range. */
-  record DeleteData(List<PathPattern> patterns, TimeRange range) implements LogEntry {}
+  record DeleteData(List<PathPattern> patterns, TimeRange range, DeletionEffect effect)
+      implements Deleting {
+    public DeleteData(List<PathPattern> patterns, TimeRange range) {
+      this(patterns, range, DeletionEffect.implied(range));
+    }
+
+    @Override
+    public Deleting with(DeletionEffect other) {
+      return new DeleteData(patterns, range, other);
+    }
+  }
 
   /**
    * An entry whose aliases may stand only for series that a pattern matches. The leader checks this
@@ -282,7 +335,7 @@ public sealed interface LogEntry {
       AppliedPosition set,
       Deletion deletion,
       boolean late)
-      implements LoadChangeset {
+      implements LoadChangeset, Deleting {
     public LoadDeletion(
         Source source, Route via, AppliedPosition expect, AppliedPosition set, Deletion deletion) {
       this(source, via, expect, set, deletion, /* late= */ false);
@@ -292,6 +345,21 @@ public sealed interface LogEntry {
     public LoadDeletion(
         Source source, AppliedPosition expect, AppliedPosition set, Deletion deletion) {
       this(source, Route.HERE, expect, set, deletion);
+    }
+
+    @Override
+    public TimeRange range() {
+      return deletion.range();
+    }
+
+    @Override
+    public DeletionEffect effect() {
+      return deletion.effect();
+    }
+
+    @Override
+    public Deleting with(DeletionEffect other) {
+      return new LoadDeletion(source, via, expect, set, deletion.with(other), late);
     }
 
     /** How it came here. */

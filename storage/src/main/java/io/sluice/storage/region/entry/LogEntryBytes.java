@@ -79,13 +79,18 @@ public final class LogEntryBytes {
    * @param alone whether no other entry is being written, so that there is time to deflate rows
    */
   public static byte[] encode(LogEntry entry, boolean alone) {
+    int kind = kind(entry);
     ByteArrayOutputStream head = new ByteArrayOutputStream(256);
     try (DataOutputStream out = new DataOutputStream(head)) {
+      if (entry instanceof LogEntry.Deleting deletion && deletion.statesEffect()) {
+        DeletionFields.writeEffect(out, deletion.effect());
+        out.writeByte(kind);
+        kind = EntryBodyReader.DELETION_WITH_EFFECT;
+      }
       writeBody(out, entry);
     } catch (IOException e) {
       throw new UncheckedIOException("writing to memory", e);
     }
-    int kind = kind(entry);
     if (entry instanceof InsertTablet tablet) {
       ByteBuffer times = tablet.times().duplicate();
       ByteBuffer values = tablet.values().duplicate();

@@ -66,7 +66,11 @@ public final class ClientDeletions {
       List<Deletion.Device> all = new ArrayList<>();
       devices.forEach((device, series) -> all.add(new Deletion.Device(device, series)));
       return Optional.of(
-          new DeletionAt(at, hidden.route(), new Deletion(hidden.range(), series, all)));
+          new DeletionAt(
+              at,
+              hidden.route(),
+              new Deletion(
+                  hidden.range(), series, all, hidden.effect().kind().over(hidden.range()))));
     }
   }
 }

@@ -85,9 +85,9 @@ public final class EntryRules {
     } else if (entry instanceof DropDatabase) {
       return drop(image, index);
     } else if (entry instanceof DeleteSeries delete) {
-      return hide(image, image.series(delete.patterns()), TimeRange.ALL, index, true);
+      return hide(image, delete.patterns(), delete, index);
     } else if (entry instanceof DeleteData delete) {
-      return hide(image, image.series(delete.patterns()), delete.range(), index, false);
+      return hide(image, delete.patterns(), delete, index);
     } else if (entry instanceof LogEntry.LoadPoints load) {
       return load(image, index, load);
     } else if (entry instanceof LoadDeletion load) {
@@ -149,9 +149,9 @@ public final class EntryRules {
     if (image.dropped()) {
       return Decision.answer(new Applied(index));
     }
-    List<SeriesInfo> all = image.series(List.of(PathPattern.parse("root.**")));
+    List<PathPattern> all = List.of(PathPattern.parse("root.**"));
     List<Change> changes = new ArrayList<>();
-    changes.addAll(hide(image, all, TimeRange.ALL, index, true).changes());
+    changes.addAll(hide(image, all, new DeleteSeries(all), index).changes());
     changes.add(new Change.DatabaseDropped(index));
     return new Decision(new Applied(index), changes, Set.of(), true, true);
   }
@@ -208,11 +208,10 @@ public final class EntryRules {
   }
 
   private static Decision hide(
-      RegionImage image,
-      List<SeriesInfo> series,
-      TimeRange range,
-      long index,
-      boolean removeSeries) {
+      RegionImage image, List<PathPattern> patterns, LogEntry.Deleting entry, long index) {
+    List<SeriesInfo> series = image.series(patterns);
+    TimeRange range = entry.range();
+    boolean removeSeries = entry instanceof DeleteSeries;
     if (range.empty() || series.isEmpty()) {
       return Decision.answer(new Applied(index));
     }
@@ -227,7 +226,12 @@ public final class EntryRules {
         (device, measurements) -> {
           Hidden hidden =
               new Hidden(
-                  range, index, Route.HERE, removeSeries, SourceTracking.marks(image, device));
+                  range,
+                  index,
+                  Route.HERE,
+                  removeSeries,
+                  SourceTracking.marks(image, device),
+                  entry.effect());
           changes.add(new Change.PointsHidden(device, measurements, hidden));
           if (removeSeries) {
             changes.add(new Change.SeriesRemoved(device, measurements));
@@ -310,7 +314,8 @@ public final class EntryRules {
         new Change.PointsHidden(
             deleted.device(),
             recorded,
-            new Hidden(load.deletion().range(), index, load.route(), removes, marks)));
+            new Hidden(
+                load.deletion().range(), index, load.route(), removes, marks, load.effect())));
     if (removes && !known.isEmpty()) {
       changes.add(new Change.SeriesRemoved(deleted.device(), known));
     }

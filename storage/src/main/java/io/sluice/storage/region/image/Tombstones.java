@@ -3,6 +3,7 @@ package io.sluice.storage.region.image;
 import io.sluice.common.collect.PersistentMap;
 import io.sluice.common.sync.Source;
 import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.region.DeletionEffect;
 import io.sluice.storage.region.RegionView.Hidden;
 import io.sluice.storage.region.SourceProgress;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ public final class Tombstones {
   private static final int DEVICE_BYTES = 160;
 
   /** A list of deletions with one element, and the deletion itself. */
-  private static final int HISTORY_BYTES = 96;
+  private static final int HISTORY_BYTES = 128;
 
   private static final int REFERENCE_BYTES = 4;
 
@@ -181,9 +182,16 @@ public final class Tombstones {
   }
 
   private static List<Hidden> extended(List<Hidden> history, Hidden newer, List<Long> bounds) {
-    List<Hidden> more = new ArrayList<>(history);
-    more.removeIf(older -> covers(newer, older) && !separated(older, newer, bounds));
-    more.add(newer);
+    List<Hidden> more = new ArrayList<>();
+    DeletionEffect effect = newer.effect();
+    for (Hidden older : history) {
+      if (covers(newer, older) && !separated(older, newer, bounds)) {
+        effect = effect.including(older.effect());
+      } else {
+        more.add(older);
+      }
+    }
+    more.add(newer.with(effect));
     return List.copyOf(more);
   }
 
@@ -200,6 +208,7 @@ public final class Tombstones {
     return older.atIndex() <= newer.atIndex()
         && newer.range().contains(older.range())
         && older.route().equals(newer.route())
+        && newer.effect().canInclude(older.effect())
         && (newer.series() || !older.series())
         && sourcesOf(newer).containsAll(sourcesOf(older));
   }

@@ -6,6 +6,7 @@ import io.sluice.common.sync.SourceHistory;
 import io.sluice.common.sync.SyncBytes;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.region.DeletionEffect;
 import io.sluice.storage.region.QuarantinedSeries;
 import io.sluice.storage.region.RegionView.Hidden;
 import io.sluice.storage.region.Resend;
@@ -15,6 +16,7 @@ import io.sluice.storage.region.defer.Gap;
 import io.sluice.storage.region.entry.BaselineFields;
 import io.sluice.storage.region.entry.ByteBufferStream;
 import io.sluice.storage.region.entry.DeferralFields;
+import io.sluice.storage.region.entry.DeletionFields;
 import io.sluice.storage.region.entry.DeliveryFields;
 import io.sluice.storage.region.entry.EntryFields;
 import io.sluice.storage.region.entry.PropertyFields;
@@ -67,6 +69,7 @@ final class ManifestRecords {
   private static final int MARKED_DELETION = 71;
   private static final int TYPE_CHANGED = 85;
   private static final int DEFERRALS_WITH_HISTORY_SET = 92;
+  private static final int DELETION_WITH_EFFECT = 93;
 
   private ManifestRecords() {}
 
@@ -235,7 +238,8 @@ final class ManifestRecords {
         return new Change.PointsHidden(hiddenDevice, measurements, plain);
       case DELETED:
       case MARKED_DELETION:
-        return readHidden(in, sync, kind == MARKED_DELETION);
+      case DELETION_WITH_EFFECT:
+        return readHidden(in, sync, kind);
       case SOURCE_PROGRESS_SET:
         return new Change.SourceProgressSet(SourceProgressFields.read(in, sync));
       case DEVICE_WRITTEN:
@@ -323,9 +327,11 @@ final class ManifestRecords {
   private static void writeHidden(DataOutputStream out, Change.PointsHidden change)
       throws IOException {
     Hidden hidden = change.hidden();
-    boolean marked = !hidden.marks().isEmpty();
+    boolean statesEffect = !hidden.effect().equals(DeletionEffect.implied(hidden.range()));
+    boolean marked = statesEffect || !hidden.marks().isEmpty();
     boolean plain = hidden.route().isHere() && !hidden.series() && !marked;
-    int kind = marked ? MARKED_DELETION : DELETED;
+    int markedKind = statesEffect ? DELETION_WITH_EFFECT : MARKED_DELETION;
+    int kind = marked ? markedKind : DELETED;
     out.writeByte(plain ? POINTS_HIDDEN : kind);
     EntryFields.writeText(out, change.device());
     writeTexts(out, change.measurements());
@@ -338,9 +344,12 @@ final class ManifestRecords {
     if (marked) {
       SourceProgressFields.writeMarks(out, hidden.marks());
     }
+    if (statesEffect) {
+      DeletionFields.writeEffect(out, hidden.effect());
+    }
   }
 
-  private static Change readHidden(ByteBuffer in, DataInputStream sync, boolean marked)
+  private static Change readHidden(ByteBuffer in, DataInputStream sync, int kind)
       throws IOException {
     String device = EntryFields.readText(in);
     List<String> measurements = readTexts(in);
@@ -348,9 +357,14 @@ final class ManifestRecords {
     long atIndex = in.getLong();
     boolean series = EntryFields.readFlag(in);
     Route route = SyncBytes.readRoute(sync);
-    List<SourceProgress.Mark> marks = marked ? SourceProgressFields.readMarks(in, sync) : List.of();
+    List<SourceProgress.Mark> marks =
+        kind == DELETED ? List.of() : SourceProgressFields.readMarks(in, sync);
+    DeletionEffect effect =
+        kind == DELETION_WITH_EFFECT
+            ? DeletionFields.readEffect(in)
+            : DeletionEffect.implied(range);
     return new Change.PointsHidden(
-        device, measurements, new Hidden(range, atIndex, route, series, marks));
+        device, measurements, new Hidden(range, atIndex, route, series, marks, effect));
   }
 
   private static void writeHeld(DataOutputStream out, List<QuarantinedSeries> series)

@@ -1,6 +1,7 @@
 package io.sluice.storage.region.memtable;
 
 import io.sluice.common.sync.rows.SeriesPoints;
+import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.PointBatch;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesSpec;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 
 /**
@@ -51,6 +53,21 @@ public record WrittenPoints(String device, boolean aligned, SeriesSpec spec, Poi
       written.add(new WrittenPoints(tablet.device(), tablet.aligned(), spec, runs.get(i)));
     }
     return written;
+  }
+
+  /** Returns ranges that contain all timestamps of a write. */
+  public static List<TimeRange> timesOf(List<WrittenPoints> write) {
+    List<TimeRange> ranges = new ArrayList<>();
+    long[] previous = null;
+    for (WrittenPoints column : write) {
+      if (column.run != null && column.run.times() != previous) {
+        previous = column.run.times();
+        LongSummaryStatistics times =
+            Arrays.stream(previous, 0, column.run.count()).summaryStatistics();
+        ranges.add(new TimeRange(times.getMin(), times.getMax()));
+      }
+    }
+    return ranges;
   }
 
   /** Returns whether both are columns of the same rows. */

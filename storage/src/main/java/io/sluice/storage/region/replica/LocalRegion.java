@@ -3,6 +3,7 @@ package io.sluice.storage.region.replica;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.DurableImage;
 import io.sluice.storage.region.MemoryRows;
+import io.sluice.storage.region.RecentWrites;
 import io.sluice.storage.region.RegionFigures;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.ReplicaState;
@@ -107,6 +108,11 @@ public interface LocalRegion extends AutoCloseable {
    * {@code Long.MIN_VALUE} if it has removed none.
    */
   long expiredBefore() throws IOException;
+
+  /** Returns the record of written timestamps. A region without a store records none. */
+  default RecentWrites recentWrites() {
+    return new RecentWrites();
+  }
 
   /** Returns the end of the newest file that this replica has removed as expired, or 0. */
   long lastExpiredIndex() throws IOException;

@@ -5,6 +5,7 @@ import io.sluice.common.sync.Route;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.ApplyResult.Applied;
 import io.sluice.storage.region.ApplyResult.Refused;
+import io.sluice.storage.region.RecentWrites;
 import io.sluice.storage.region.entry.LogEntry;
 import io.sluice.storage.region.image.Change;
 import io.sluice.storage.region.image.DeviceSchema;
@@ -32,6 +33,7 @@ final class RegionStateMachine {
 
   private final SharedDevices shared = new SharedDevices();
   private final LongAdder ingestedPoints = new LongAdder();
+  private final RecentWrites recent = new RecentWrites();
 
   RegionStateMachine(RegionMemory memory, LoadedFiles loaded) {
     this.memory = memory;
@@ -41,6 +43,10 @@ final class RegionStateMachine {
   /** Points that clients' entries brought since the region was opened. Any thread. */
   long ingestedPoints() {
     return ingestedPoints.sum();
+  }
+
+  RecentWrites recentWrites() {
+    return recent;
   }
 
   /**
@@ -98,6 +104,7 @@ final class RegionStateMachine {
           StatusCode.INTERNAL_ERROR, "The log entry has rows of two routes. Try again.");
     }
     List<WrittenPoints> written = write.points();
+    recent.add(index, () -> WrittenPoints.timesOf(written));
     if (entry instanceof LogEntry.LoadRows load) {
       return load(index, load, written);
     }
@@ -171,6 +178,7 @@ final class RegionStateMachine {
     if (entry instanceof LogEntry.LoadFile load && decision.changesData()) {
       decided.add(new Change.FileAdded(loaded.link(index, load)));
       stagedNames = List.of(load.stagedName());
+      recent.add(index, () -> List.of(load.range()));
     }
     memory.replay(term, index, decision, decided, stagedNames);
     if (entry instanceof LogEntry.LoadFile load) {

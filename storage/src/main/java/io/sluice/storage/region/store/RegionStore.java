@@ -4,6 +4,7 @@ import io.sluice.common.sync.Route;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.DurableImage;
 import io.sluice.storage.region.MemoryRows;
+import io.sluice.storage.region.RecentWrites;
 import io.sluice.storage.region.RegionRefusedException;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
@@ -398,6 +399,10 @@ public final class RegionStore implements AutoCloseable {
   /** Open memtable and those being written. */
   public long memtableBytes() {
     return memory.bytes();
+  }
+
+  public RecentWrites recentWrites() {
+    return entries.recentWrites();
   }
 
   public long ingestedPoints() {

@@ -20,6 +20,7 @@ import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesProperties;
 import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.region.Deletion;
+import io.sluice.storage.region.DeletionEffect;
 import io.sluice.storage.region.Resend;
 import io.sluice.storage.region.UnsentDrop;
 import io.sluice.storage.region.Writes;
@@ -384,5 +385,23 @@ class LogEntryBytesTest {
             true,
             new LoadDeletion(SOURCE, null, RECORD, Deletion.NONE));
     assertThat(LogEntryBytes.decode(ByteBuffer.wrap(LogEntryBytes.encode(entry)))).isEqualTo(entry);
+  }
+
+  @Test
+  void theEffectOfADeletionPrecedesItsKind() throws Exception {
+    var entry =
+        new LogEntry.DeleteSeries(
+            List.of(), DeletionEffect.Kind.RESET.over(new TimeRange(1, 2)).at(7));
+    byte[] bytes = LogEntryBytes.encode(entry);
+    assertThat(HexFormat.of().formatHex(bytes))
+        .startsWith("5345015d")
+        .endsWith(
+            "03"
+                + "0000000000000001"
+                + "0000000000000002"
+                + "0000000000000007"
+                + "04"
+                + "00000000");
+    assertThat(LogEntryBytes.decode(ByteBuffer.wrap(bytes))).isEqualTo(entry);
   }
 }

@@ -42,6 +42,7 @@ final class ChangesetParts {
   private final SenderIdentity identity;
   private final Source source;
   private final String database;
+  private final long startTime;
   private final Consumer<SessionEvent> session;
 
   /** Of the file that was split last, until they are handed over. */
@@ -58,12 +59,14 @@ final class ChangesetParts {
       Executor lane,
       SenderIdentity identity,
       SourceCheckpoint checkpoint,
+      long startTime,
       Consumer<SessionEvent> session) {
     this.host = host;
     this.lane = lane;
     this.identity = identity;
     this.source = checkpoint.source();
     this.database = checkpoint.pipe().database();
+    this.startTime = startTime;
     this.session = session;
   }
 
@@ -133,7 +136,7 @@ final class ChangesetParts {
     ChangesetSplitter splitter = host.splitter();
     return switch (begin.content()) {
       case POINTS -> splitter.split(file, begin.lengthBytes(), begin.crc32c(), database, wanted);
-      case DELETION -> splitter.splitDeletion(file, begin.crc32c(), database, wanted);
+      case DELETION -> splitter.splitDeletion(file, begin.crc32c(), database, startTime, wanted);
       case TYPE_CHANGE -> splitter.splitTypeChange(file, begin.crc32c(), database, wanted);
     };
   }

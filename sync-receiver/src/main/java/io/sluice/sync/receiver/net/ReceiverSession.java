@@ -386,7 +386,8 @@ public final class ReceiverSession {
             checkpoint.pipe().database(),
             positions,
             new SessionCheckpoint(host, opened.home(), checkpoint, positions, senderAddress),
-            new ChangesetParts(host, lane, identity, checkpoint, this::happened));
+            new ChangesetParts(
+                host, lane, identity, checkpoint, hello.startTimeMs(), this::happened));
     Optional.ofNullable(host.feeding().put(feeding.key(), this))
         .ifPresent(ReceiverSession::superseded);
     boolean diverged = opened.start().diverged();

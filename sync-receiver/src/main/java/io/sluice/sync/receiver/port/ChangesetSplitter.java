@@ -28,8 +28,11 @@ public interface ChangesetSplitter {
   /**
    * The parts of a deletion by target; a target that none of its series belong to has none. The
    * same rules as above.
+   *
+   * @param startTime the first timestamp that the pipe selects
    */
-  List<ChangesetPart> splitDeletion(Path file, int crc32c, String database, Predicate<UUID> wanted)
+  List<ChangesetPart> splitDeletion(
+      Path file, int crc32c, String database, long startTime, Predicate<UUID> wanted)
       throws CorruptChangesetException, TargetUnavailableException, IOException;
 
   /** Returns the part of a change of a data type, if it is wanted, under the same rules. */

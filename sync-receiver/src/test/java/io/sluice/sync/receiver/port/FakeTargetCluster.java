@@ -258,7 +258,8 @@ public final class FakeTargetCluster implements TargetCluster, ChangesetSplitter
   /** A deletion is a text file of lines {@code device}. */
   @Override
   public List<ChangesetPart> splitDeletion(
-      Path file, int crc32c, String database, Predicate<UUID> wanted) throws IOException {
+      Path file, int crc32c, String database, long startTime, Predicate<UUID> wanted)
+      throws IOException {
     List<Region> regions;
     synchronized (this) {
       regions = databases.getOrDefault(database, List.of());

@@ -3,8 +3,6 @@ package io.sluice.datanode.internal.server;
 import static io.sluice.datanode.internal.server.StatusAnswers.answer;
 import static io.sluice.datanode.internal.server.StatusAnswers.done;
 
-import io.sluice.common.rpc.ChangedTimesReq;
-import io.sluice.common.rpc.ChangedTimesResp;
 import io.sluice.common.rpc.CountResp;
 import io.sluice.common.rpc.DataNodeLocation;
 import io.sluice.common.rpc.DataNodeService;
@@ -23,6 +21,8 @@ import io.sluice.common.rpc.RegionQuarantineResp;
 import io.sluice.common.rpc.RegionSyncStateReq;
 import io.sluice.common.rpc.RegionSyncStateResp;
 import io.sluice.common.rpc.RegionUsageResp;
+import io.sluice.common.rpc.RemovalHistoryReq;
+import io.sluice.common.rpc.RemovalHistoryResp;
 import io.sluice.common.rpc.ScanReq;
 import io.sluice.common.rpc.ScanResp;
 import io.sluice.common.rpc.SeriesQuery;
@@ -32,6 +32,8 @@ import io.sluice.common.rpc.StageChunkReq;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.rpc.SummaryReq;
 import io.sluice.common.rpc.WriteIdentity;
+import io.sluice.common.rpc.WrittenTimesReq;
+import io.sluice.common.rpc.WrittenTimesResp;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
@@ -45,6 +47,7 @@ import io.sluice.datanode.request.PendingResendRequest;
 import io.sluice.datanode.request.QuarantineRequest;
 import io.sluice.datanode.request.RegionMessages;
 import io.sluice.datanode.request.RegionRequest;
+import io.sluice.datanode.request.RemovalHistoryRequest;
 import io.sluice.datanode.request.RepairRequest;
 import io.sluice.datanode.request.ScanMessages;
 import io.sluice.datanode.request.SeriesRequest;
@@ -224,11 +227,21 @@ abstract class RegionCalls implements DataNodeService.Iface, AutoCloseable {
   }
 
   @Override
-  public ChangedTimesResp changedTimes(ChangedTimesReq request) {
+  public WrittenTimesResp writtenTimes(WrittenTimesReq request) {
     return answer(
-        "Changed times",
+        "Written times",
         () -> ChangedTimesRequest.toWire(ask(request.getRegion(), ChangedTimesRequest.of(request))),
-        ChangedTimesResp::new);
+        WrittenTimesResp::new);
+  }
+
+  @Override
+  public RemovalHistoryResp removalHistory(RemovalHistoryReq request) {
+    return answer(
+        "Removal history",
+        () ->
+            RemovalHistoryRequest.toWire(
+                ask(request.getRegion(), RemovalHistoryRequest.of(request))),
+        RemovalHistoryResp::new);
   }
 
   @Override

@@ -83,7 +83,8 @@ class TsFileSplitterTest {
       channel.write(ByteBuffer.allocate(1), 2L * EntryParts.ENTRY_BYTES_MAX);
     }
     int crc32c = DurableFiles.crc32c(deletion);
-    assertThatThrownBy(() -> splitter.splitDeletion(deletion, crc32c, DATABASE, id -> true))
+    assertThatThrownBy(
+            () -> splitter.splitDeletion(deletion, crc32c, DATABASE, Long.MIN_VALUE, id -> true))
         .isInstanceOf(CorruptChangesetException.class)
         .hasMessageContaining("at most " + 2L * EntryParts.ENTRY_BYTES_MAX);
   }

@@ -192,11 +192,11 @@ class SelectIntoTest {
         "n, x into root.c.a(::, x) from root.p.a > each target must have exactly one"
             + " measurement",
         "n, x into root.c.::(::), root.c.a(x) from root.p.a > only one target",
-        "count(n) into root.c.a(::) from root.p.a > count(root.p.a.n) does not",
+        "a.n + b.n into root.c.a(::) from root.p > root.p.a.n + root.p.b.n does not",
         "n into ::(m), root.c.b(m) from root.p.* align by device > only one target",
         "n into root.c.a(m) from root.p.* align by device > 2 devices, and there are 1 targets",
         "n into ::(m, k) from root.p.* align by device > ${0} has 2 measurements",
-        "n + 1 into ::(::) from root.p.* align by device > n + 1 does not",
+        "n + 1 into ::(::) from root.p.* align by device > n + 1 would overwrite its own series",
         "n into root.c.a(b_${4}) from root.p.a > ${4} does not refer to a node of root.p.a.n",
         "n into root.c.a(b_${x}) from root.p.a > ${x} does not refer to a node",
         "n into root.c.::.a(n) from root.p.a > can only be the last node",

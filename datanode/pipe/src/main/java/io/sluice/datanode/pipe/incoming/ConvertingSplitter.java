@@ -118,9 +118,9 @@ record ConvertingSplitter(TsFileSplitter splitter, Path folder, Supplier<TimeSca
 
   @Override
   public List<ChangesetPart> splitDeletion(
-      Path file, int crc32c, String database, Predicate<UUID> wanted)
+      Path file, int crc32c, String database, long startTime, Predicate<UUID> wanted)
       throws CorruptChangesetException, TargetUnavailableException, IOException {
-    return splitter.splitDeletion(file, crc32c, database, wanted, scale.get()::toFine);
+    return splitter.splitDeletion(file, crc32c, database, startTime, wanted, scale.get()::toFine);
   }
 
   @Override

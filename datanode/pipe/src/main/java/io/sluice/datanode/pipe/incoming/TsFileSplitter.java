@@ -160,15 +160,16 @@ public final class TsFileSplitter implements ChangesetSplitter {
 
   @Override
   public List<ChangesetPart> splitDeletion(
-      Path file, int crc32c, String database, Predicate<UUID> wanted)
+      Path file, int crc32c, String database, long startTime, Predicate<UUID> wanted)
       throws CorruptChangesetException, TargetUnavailableException, IOException {
-    return splitDeletion(file, crc32c, database, wanted, UnaryOperator.identity());
+    return splitDeletion(file, crc32c, database, startTime, wanted, UnaryOperator.identity());
   }
 
   List<ChangesetPart> splitDeletion(
       Path file,
       int crc32c,
       String database,
+      long startTime,
       Predicate<UUID> wanted,
       UnaryOperator<TimeRange> conversion)
       throws CorruptChangesetException, TargetUnavailableException, IOException {
@@ -186,7 +187,7 @@ public final class TsFileSplitter implements ChangesetSplitter {
     byte[] bytes = Files.readAllBytes(file);
     Deletion all;
     try {
-      all = DeletionChangeset.read(bytes);
+      all = DeletionChangeset.read(bytes, startTime);
     } catch (IOException e) {
       throw new CorruptChangesetException(e.getMessage(), e);
     }
@@ -200,13 +201,14 @@ public final class TsFileSplitter implements ChangesetSplitter {
         devices.computeIfAbsent(region.id(), id -> new ArrayList<>()).add(device);
       }
     }
+    TimeRange range = conversion.apply(all.range());
     List<ChangesetPart> parts = new ArrayList<>();
     devices.forEach(
         (id, part) ->
             parts.add(
                 new DeletionPart(
                     targets.get(id),
-                    new Deletion(conversion.apply(all.range()), all.series(), part),
+                    new Deletion(range, all.series(), part, all.effect().kind().over(range)),
                     loaders)));
     return List.copyOf(parts);
   }

@@ -7,8 +7,6 @@ import io.sluice.datanode.pipe.plan.PointFilter;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.RegionReader;
-import io.sluice.storage.read.RowBlocks;
-import io.sluice.storage.read.ScanRequest;
 import io.sluice.storage.read.ViewPart;
 import io.sluice.storage.region.Baseline;
 import io.sluice.storage.region.Deletion;
@@ -19,7 +17,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import org.apache.tsfile.read.common.block.TsBlock;
 
 /**
  * Decides how much of a deletion a pipe sends (ADR 39).
@@ -74,7 +71,8 @@ final class DeletionScope {
     return new Deletion(
         deletion.range().intersect(times),
         deletion.series() && times.equals(TimeRange.ALL),
-        deletion.devices());
+        deletion.devices(),
+        deletion.effect().within(times));
   }
 
   /**
@@ -86,7 +84,8 @@ final class DeletionScope {
   Deletion forBackfill(
       RegionView view, DeletionAt at, PointFilter added, long index, Baseline baseline)
       throws IOException {
-    Deletion points = new Deletion(at.deletion().range(), false, at.deletion().devices());
+    Deletion points =
+        new Deletion(at.deletion().range(), false, at.deletion().devices(), at.deletion().effect());
     Baseline history =
         new Baseline(index, EpochHistory.NONE, index, baseline.firstUnexpiredTime(), false);
     return of(view, new DeletionAt(at.index(), at.route(), points), history, added, 0);
@@ -103,7 +102,7 @@ final class DeletionScope {
         devices.add(new Deletion.Device(device.device(), selected));
       }
     }
-    return new Deletion(deletion.range(), deletion.series(), devices);
+    return deletion.with(devices);
   }
 
   private static List<SeriesInfo> existingSeries(RegionView view, Deletion deletion) {
@@ -148,11 +147,8 @@ final class DeletionScope {
   /** Returns the first timestamp that a scan in the given direction finds. */
   private OptionalLong firstTime(
       RegionView view, SeriesInfo series, TimeRange times, boolean descending) throws IOException {
-    ScanRequest onePoint =
-        new ScanRequest(List.of(series.key()), List.of(series.spec().type()), times, descending, 1);
-    try (RowBlocks rows = reader.scan(view, onePoint)) {
-      TsBlock block = rows.next();
-      return block == null ? OptionalLong.empty() : OptionalLong.of(block.getTimeByIndex(0));
+    try {
+      return reader.firstTime(view, series, times, descending);
     } catch (StatusException e) {
       throw new IOException(e.getMessage(), e);
     }

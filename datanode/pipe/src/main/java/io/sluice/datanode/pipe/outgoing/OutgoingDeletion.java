@@ -33,9 +33,7 @@ record OutgoingDeletion(OutgoingFile file) implements EncodedChangeset {
         deletion.devices().stream()
             .map(one -> new Deletion.Device(prefix.map(one.device()), one.measurements()))
             .toList();
-    return write(
-        file.prefixedPath(),
-        DeletionChangeset.bytes(new Deletion(deletion.range(), deletion.series(), devices)));
+    return write(file.prefixedPath(), DeletionChangeset.bytes(deletion.with(devices)));
   }
 
   @Override

@@ -54,7 +54,8 @@ record DirectCloud(UUID clusterId, Function<String, DirectRegion> regions)
 
   @Override
   public List<ChangesetPart> splitDeletion(
-      Path file, int crc32c, String database, Predicate<UUID> wanted) throws IOException {
+      Path file, int crc32c, String database, long startTime, Predicate<UUID> wanted)
+      throws IOException {
     return List.of(
         new DeletionPart(
             access(database), DeletionChangeset.read(Files.readAllBytes(file)), Runnable::run));

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.region.Deletion;
+import io.sluice.storage.region.DeletionEffect;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class DeletionChangesetTest {
   private static final Deletion DELETION =
@@ -53,5 +56,24 @@ class DeletionChangesetTest {
         .hasMessageContaining("1 bytes behind");
     bytes[5] = 2;
     assertThatThrownBy(() -> DeletionChangeset.read(bytes)).hasMessageContaining("version 2");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aDeletionKeepsItsMeaningWhateverItsRange(DeletionEffect.Kind kind) throws Exception {
+    var narrowed =
+        new Deletion(DELETION.range(), false, DELETION.devices(), kind.over(DELETION.range()));
+    assertThat(DeletionChangeset.read(DeletionChangeset.bytes(narrowed), 1)).isEqualTo(narrowed);
+  }
+
+  @Test
+  void anOlderSenderCleansUpIfItDeletesFromTheStartOfItsPipe() throws Exception {
+    byte[] bytes =
+        DeletionChangeset.bytes(new Deletion(DELETION.range(), false, DELETION.devices()));
+    bytes[7] = 0;
+    assertThat(DeletionChangeset.read(bytes, 1).effect().kind())
+        .isEqualTo(DeletionEffect.Kind.CLEANUP);
+    assertThat(DeletionChangeset.read(bytes, 0).effect().kind())
+        .isEqualTo(DeletionEffect.Kind.CORRECTION);
   }
 }

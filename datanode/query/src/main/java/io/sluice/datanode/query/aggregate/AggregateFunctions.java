@@ -14,6 +14,7 @@ public final class AggregateFunctions {
     BY_NAME.put("count", Count::of);
     BY_NAME.put("count_if", CountIf::of);
     BY_NAME.put("count_time", (types, attributes) -> CountTime.aggregation());
+    BY_NAME.put("counter_increase", CounterIncrease.FUNCTION);
     BY_NAME.put("sum", Sum::of);
     BY_NAME.put("avg", Sum::average);
     BY_NAME.put("min_time", TimeSpanOfValues::first);

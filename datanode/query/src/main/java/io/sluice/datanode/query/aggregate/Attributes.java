@@ -3,6 +3,7 @@ package io.sluice.datanode.query.aggregate;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeBase;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -57,6 +58,16 @@ public record Attributes(String function, Map<String, String> byKey, TimeBase ti
   public boolean truth(String key, boolean otherwise) {
     String value = get(key);
     return value == null ? otherwise : Boolean.parseBoolean(value);
+  }
+
+  /** Rejects all other attributes. */
+  void requireOnly(List<String> keys) throws StatusException {
+    for (String key : byKey.keySet()) {
+      if (keys.stream().noneMatch(key::equalsIgnoreCase)) {
+        throw refusal(
+            "has no attribute '" + key + "'. Its attributes are " + String.join(", ", keys) + ".");
+      }
+    }
   }
 
   public StatusException refusal(String why) {

@@ -3,6 +3,7 @@ package io.sluice.datanode.query.aggregate;
 import io.sluice.common.status.StatusException;
 import io.sluice.sql.time.DurationText;
 import java.util.List;
+import java.util.Optional;
 import org.apache.tsfile.enums.TSDataType;
 
 /** {@code time_integral} and {@code time_weighted_avg}: checks their arguments and attributes. */
@@ -32,12 +33,7 @@ final class TimeWeighted implements AggregateFunction {
     if (!state) {
       Arguments.requireNumber(types.get(0), attributes);
     }
-    for (String key : attributes.byKey().keySet()) {
-      if (keys.stream().noneMatch(key::equalsIgnoreCase)) {
-        throw attributes.refusal(
-            "has no attribute '" + key + "'. Its attributes are " + String.join(", ", keys) + ".");
-      }
-    }
+    attributes.requireOnly(keys);
     boolean linear =
         state
             ? chosen(attributes, "method", "step", "linear")
@@ -56,7 +52,13 @@ final class TimeWeighted implements AggregateFunction {
             (double) gapMsMax,
             ticks(attributes, "unit", attributes.timeBase().precision().perSecond()));
     AdjacentPoints adjacent = new AdjacentPoints(lookup, gapMsMax);
-    return new Aggregation(TSDataType.DOUBLE, () -> new AreaUnderCurve(options, adjacent), true);
+    Optional<Reach> reach =
+        extend
+            ? Optional.empty()
+            : Optional.of(
+                new Reach(linear ? Reach.Shape.LINE : Reach.Shape.STEP, lookup, gapMsMax));
+    return new Aggregation(
+        TSDataType.DOUBLE, () -> new AreaUnderCurve(options, adjacent), true, reach);
   }
 
   /** Whether an attribute has its other value instead of its default. */

@@ -135,7 +135,17 @@ final class Correspondence {
     require(
         nodes.size() > 1 && nodes.get(0).equals("root"),
         String.join(".", nodes) + " cannot be a device");
-    return new Copy(device, column, String.join(".", nodes), target.aligned(), name);
+    var copy = new Copy(device, column, String.join(".", nodes), target.aligned(), name);
+    boolean computed = !column.unnamed().equals(column.series());
+    require(
+        !computed
+            || aliased
+            || !Placeholders.isSame(measurement)
+            || !copy.path().equals(String.join(".", path)),
+        column.unnamed()
+            + " would overwrite its own series. Choose another device or measurement.");
+    require(!PathPattern.parse(copy.path()).hasWildcard(), Placeholders.COMBINED_NODE);
+    return copy;
   }
 
   private static void requireSeries(List<ResultColumn> columns) throws StatusException {

@@ -5,22 +5,15 @@ import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.Queries;
 import io.sluice.datanode.query.SelectedRows;
 import io.sluice.datanode.query.operator.RowsReadFirst;
-import io.sluice.datanode.query.plan.SelectedSeries;
 import io.sluice.datanode.result.ResultColumn;
 import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.sql.statement.SelectInto;
-import io.sluice.storage.point.SeriesSpec;
 import io.sluice.storage.read.QueryMemory;
 import io.sluice.storage.read.RowBlocks;
-import io.sluice.storage.region.entry.LogEntry;
 import java.time.ZoneId;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import org.apache.tsfile.enums.TSDataType;
+import java.util.function.Supplier;
 
 /** Executes SELECT INTO. Thread-safe. */
 public final class IntoQueries {
@@ -57,68 +50,13 @@ public final class IntoQueries {
     }
   }
 
-  /**
-   * What a statement would write.
-   *
-   * @param targets the paths of all its target series, including those without points
-   */
-  public record Computed(Set<String> targets, List<LogEntry.Row> rows) {}
+  /** Returns the steps of SELECT INTO that a continuous query executes separately. */
+  public ContinuousCopies continuous(ZoneId zone, Supplier<QueryMemory.Share> memory) {
+    return new ContinuousCopies(queries, regions, writer, zone, memory);
+  }
 
-  /**
-   * Executes a statement on the given series only, and returns its rows instead of writing them.
-   */
-  public Computed compute(
-      SelectInto statement, SelectedSeries series, ZoneId zone, QueryMemory.Share memory)
+  static List<Copy> copies(SelectInto statement, SelectedRows source, QueryMemory.Share memory)
       throws StatusException {
-    SelectedRows source = queries.selected(statement.query(), series, zone, memory);
-    try (RowBlocks rows = source.rows().blocks()) {
-      if (source.rows().columns().isEmpty()) {
-        return new Computed(Set.of(), List.of());
-      }
-      List<Copy> copies = copies(statement, source, memory);
-      Targets targets = new Targets(copies, regions, writer);
-      var kept = new KeptRows(writer, new ArrayList<>());
-      new CopiedRows(
-              copies,
-              rows,
-              source.rows().withTime(),
-              statement.query().byDevice(),
-              targets,
-              kept,
-              regions.precision())
-          .next();
-      return new Computed(targets.paths(), kept.rows());
-    }
-  }
-
-  private record KeptRows(TargetWriter writer, List<LogEntry.Row> rows) implements TargetWriter {
-    @Override
-    public SeriesSpec spec(String measurement, TSDataType type) {
-      return writer.spec(measurement, type);
-    }
-
-    @Override
-    public List<Optional<StatusException>> write(List<LogEntry.Row> batch) {
-      rows.addAll(batch);
-      return Collections.nCopies(batch.size(), Optional.empty());
-    }
-  }
-
-  /** Writes rows that {@link #compute} has returned, and throws the first refusal. */
-  public void write(List<LogEntry.Row> rows) throws StatusException {
-    for (int from = 0; from < rows.size(); from += CopiedRows.BATCH_ROWS_MAX) {
-      List<LogEntry.Row> batch =
-          rows.subList(from, Math.min(rows.size(), from + CopiedRows.BATCH_ROWS_MAX));
-      for (Optional<StatusException> refusal : writer.write(batch)) {
-        if (refusal.isPresent()) {
-          throw refusal.get();
-        }
-      }
-    }
-  }
-
-  private static List<Copy> copies(
-      SelectInto statement, SelectedRows source, QueryMemory.Share memory) throws StatusException {
     List<ResultColumn> columns = source.rows().columns();
     Correspondence correspondence = new Correspondence(statement.targets());
     List<Copy> copies =
@@ -138,10 +76,13 @@ public final class IntoQueries {
     }
     List<Copy> copies = copies(statement, source, memory);
     Targets targets = new Targets(copies, regions, writer);
+    if (!targets.unfit().isEmpty()) {
+      throw targets.unfit().values().iterator().next();
+    }
     RowBlocks rows = source.rows().blocks();
     // One device's rows are read as they were when the first was, or behind what is written. The
     // next device is looked at when its turn comes.
-    if (source.devices().size() > 1 && targets.paths().stream().anyMatch(source::reads)) {
+    if (source.devices().size() > 1 && targets.paths().keySet().stream().anyMatch(source::reads)) {
       rows = new RowsReadFirst(rows, memory.kept());
     }
     return new CopiedRows(

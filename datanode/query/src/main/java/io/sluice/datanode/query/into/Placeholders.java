@@ -16,6 +16,9 @@ import java.util.regex.Pattern;
  * being 0.
  */
 public final class Placeholders {
+  static final String COMBINED_NODE =
+      "a placeholder cannot refer to a node that GROUP BY LEVEL combines";
+
   private static final String SAME = "::";
   private static final String LEVEL_BEGINS = "${";
   private static final Pattern LEVEL = Pattern.compile("\\$\\{([^}]*)}?");
@@ -97,11 +100,32 @@ public final class Placeholders {
     Matcher levels = LEVEL.matcher(plain(template));
     StringBuilder node = new StringBuilder();
     while (levels.find()) {
-      String source = plain(path.get(level(levels, path)));
-      levels.appendReplacement(node, Matcher.quoteReplacement(source));
+      String source = path.get(level(levels, path));
+      if (source.equals("*")) {
+        throw new StatusException(StatusCode.SEMANTIC_ERROR, "SELECT INTO: " + COMBINED_NODE);
+      }
+      levels.appendReplacement(node, Matcher.quoteReplacement(plain(source)));
     }
     levels.appendTail(node);
     return quoted(node.toString());
+  }
+
+  /**
+   * Returns a pattern without back-quotes for a node, given the leading nodes of the source's
+   * pattern.
+   */
+  static String glob(String template, List<String> known) {
+    return LEVEL
+        .matcher(plain(template))
+        .replaceAll(
+            found -> {
+              int level =
+                  found.group(1).matches("[0-9]{1,4}")
+                      ? Integer.parseInt(found.group(1))
+                      : known.size();
+              return Matcher.quoteReplacement(level < known.size() ? plain(known.get(level)) : "*");
+            })
+        .replaceAll("\\*+", "*");
   }
 
   private static String quoted(String name) {
@@ -121,7 +145,7 @@ public final class Placeholders {
   }
 
   /** Without back-quotes. */
-  private static String plain(String node) {
+  static String plain(String node) {
     return node.startsWith("`") && node.length() > 2
         ? node.substring(1, node.length() - 1).replace("``", "`")
         : node;

@@ -13,11 +13,9 @@ import io.sluice.storage.point.WiderType;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * The series that a statement writes to: existing ones with their own types, new ones with those of
@@ -29,14 +27,14 @@ final class Targets {
   /** Whether each existing device is aligned, as its rows must be. */
   private final Map<String, Boolean> existingDevices = new HashMap<>();
 
-  private final Set<String> paths = new HashSet<>();
+  private final Map<String, Copy> paths = new LinkedHashMap<>();
+  private final Map<Copy, StatusException> unfit = new LinkedHashMap<>();
 
   /** By source device, null if rows are not by device; then by target device. */
   private final Map<String, Map<String, TargetDevice>> devices = new HashMap<>();
 
   /**
-   * @throws StatusException when two columns have one target, or one's type does not go into its
-   *     target's
+   * @throws StatusException when two columns have one target
    */
   Targets(List<Copy> copies, ClusterRegions regions, TargetWriter writer) throws StatusException {
     find(copies, regions);
@@ -49,10 +47,12 @@ final class Targets {
       }
       SeriesInfo series = existing.get(copy.path());
       SeriesSpec spec =
-          series == null
-              ? writer.spec(copy.measurement(), copy.source().type())
-              : checked(copy, series);
-      if (!paths.add(copy.device() + "." + spec.measurement())) {
+          series == null ? writer.spec(copy.measurement(), copy.source().type()) : series.spec();
+      if (series != null && !WiderType.takes(spec.type(), copy.source().type())) {
+        unfit.put(copy, wrongType(copy, spec));
+        continue;
+      }
+      if (paths.put(copy.device() + "." + spec.measurement(), copy) != null) {
         throw refused(copy.path() + " is the target of more than one column");
       }
       boolean aligned = existingDevices.getOrDefault(copy.device(), copy.aligned());
@@ -78,25 +78,26 @@ final class Targets {
     }
   }
 
-  private static SeriesSpec checked(Copy copy, SeriesInfo series) throws StatusException {
-    SeriesSpec spec = series.spec();
-    if (!WiderType.takes(spec.type(), copy.source().type())) {
-      String advice =
-          ExactConversion.widens(spec.type(), copy.source().type())
-              ? " To widen the target, run "
-                  + Conversions.alterStatement(copy.path(), copy.source().type())
-              : "";
-      throw refused(
-          "The data type of target path (%s[%s]) is not compatible with the data type of source column (%s[%s]).%s"
-              .formatted(
-                  copy.path(), spec.type(), copy.source().name(), copy.source().type(), advice));
-    }
-    return spec;
+  private static StatusException wrongType(Copy copy, SeriesSpec spec) {
+    String advice =
+        ExactConversion.widens(spec.type(), copy.source().type())
+            ? " To widen the target, run "
+                + Conversions.alterStatement(copy.path(), copy.source().type())
+            : "";
+    return refused(
+        "The data type of target path (%s[%s]) is not compatible with the data type of source column (%s[%s]).%s"
+            .formatted(
+                copy.path(), spec.type(), copy.source().name(), copy.source().type(), advice));
   }
 
-  /** Paths of all target series. */
-  Set<String> paths() {
+  /** Returns the columns by the paths of their targets, except those that are {@link #unfit}. */
+  Map<String, Copy> paths() {
     return paths;
+  }
+
+  /** Returns the columns that are left out because their targets have an incompatible type. */
+  Map<Copy, StatusException> unfit() {
+    return unfit;
   }
 
   /**

@@ -47,7 +47,7 @@ final class AggregatePlan implements RowSource {
    */
   private record Input(int target, Aggregation aggregation, Expression.Call call) {}
 
-  AggregatePlan(RowsWanted wanted, Scans scans) throws StatusException {
+  AggregatePlan(RowsWanted wanted, Scans scans, Lineages lineages) throws StatusException {
     this.wanted = wanted;
     this.scans = scans;
     if (wanted.groups() instanceof GroupBy.Windows windows) {
@@ -68,6 +68,7 @@ final class AggregatePlan implements RowSource {
           requireSame(aggregation, of, one.getKey());
           aggregation = of;
           inputs.add(new Input(types.size(), of, call));
+          lineages.add(given, of);
         }
       }
       if (aggregation == null) {

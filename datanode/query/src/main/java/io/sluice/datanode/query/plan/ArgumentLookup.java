@@ -8,11 +8,13 @@ import io.sluice.datanode.query.profile.Profile;
 import io.sluice.datanode.query.scalar.ScalarFunctions;
 import io.sluice.sql.expression.Expression;
 import io.sluice.storage.read.RowBlocks;
+import io.sluice.storage.region.entry.LogEntry.Row;
+import java.util.Optional;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.read.common.block.TsBlock;
 
 /** Finds a value of an aggregate's argument with a scan of its own, to which the WHERE applies. */
-record ArgumentLookup(Scans scans, Expression argument) implements PointLookup {
+record ArgumentLookup(Scans scans, Expression argument, boolean onlyFinite) implements PointLookup {
   /**
    * Returns null if values depend on other rows, so that a separate scan would compute different
    * ones.
@@ -21,7 +23,7 @@ record ArgumentLookup(Scans scans, Expression argument) implements PointLookup {
    */
   static ArgumentLookup of(Scans scans, Expression argument, Expression where) {
     boolean dependent = needsOtherRows(argument) || (where != null && needsOtherRows(where));
-    return dependent ? null : new ArgumentLookup(scans, argument);
+    return dependent ? null : new ArgumentLookup(scans, argument, /* onlyFinite= */ false);
   }
 
   private static boolean needsOtherRows(Expression expression) {
@@ -31,20 +33,28 @@ record ArgumentLookup(Scans scans, Expression argument) implements PointLookup {
   }
 
   @Override
-  public Point find(TimeRange times, boolean latest) throws StatusException {
+  public PointLookup finite() {
+    return new ArgumentLookup(scans, argument, /* onlyFinite= */ true);
+  }
+
+  @Override
+  public Optional<Row> findRow(TimeRange times, boolean latest) throws StatusException {
+    if (times.empty()) {
+      return Optional.empty();
+    }
     Scans.Scan scan = scans.scan();
     ColumnExpression compiled = scan.compiler().compile(argument);
-    long limitRows = argument instanceof Expression.Series ? 1 : 0;
+    long limitRows = argument instanceof Expression.Series && !onlyFinite ? 1 : 0;
     try (RowBlocks rows = scan.open(times, latest, limitRows, Profile.NONE)) {
       for (TsBlock block = rows.next(); block != null; block = rows.next()) {
         Column values = compiled.evaluate(block);
         for (int row = 0; row < block.getPositionCount(); row++) {
-          if (!values.isNull(row)) {
-            return Point.of(block.getTimeColumn(), values, row);
+          if (!values.isNull(row) && (!onlyFinite || Double.isFinite(values.getDouble(row)))) {
+            return Optional.of(new Row(block.getTimeByIndex(row), values.getRegionCopy(row, 1)));
           }
         }
       }
     }
-    return null;
+    return Optional.empty();
   }
 }

@@ -68,7 +68,7 @@ public final class ExpressionCompiler {
   }
 
   /** Compiles a function. If an argument never has a value, the function has none either. */
-  private ColumnExpression scalar(Expression.Call call) throws StatusException {
+  ColumnExpression scalar(Expression.Call call) throws StatusException {
     // Before the arguments: of a mistyped name it would be said that they may not stand there.
     userCalls.requireKnown(call.name());
     ScalarFunction function =

@@ -9,5 +9,8 @@ import io.sluice.datanode.query.user.UserFunctions;
  *
  * @param timeBase in which months and dates without an offset are meant
  * @param profile measures the operators
+ * @param continuous whether {@code diff} and similar functions start from the last row before the
+ *     time range
  */
-public record QueryContext(TimeBase timeBase, UserFunctions functions, Profile profile) {}
+public record QueryContext(
+    TimeBase timeBase, UserFunctions functions, Profile profile, boolean continuous) {}

@@ -28,6 +28,7 @@ public final class RowsPlan {
   private final RowsWanted wanted;
   private final Scans scans;
   private final RowSource source;
+  private final Lineages lineages;
   private final List<ColumnExpression> columns = new ArrayList<>();
 
   /** Null for no condition. */
@@ -43,9 +44,10 @@ public final class RowsPlan {
       throws StatusException {
     this.wanted = wanted;
     this.scans = new Scans(wanted, regions, series);
+    this.lineages = new Lineages(wanted, scans);
     this.source =
         wanted.aggregated()
-            ? new AggregatePlan(wanted, scans)
+            ? new AggregatePlan(wanted, scans, lineages)
             : RowSource.of(wanted.columns(), scans);
     ExpressionCompiler compiler = source.compiler();
     for (Expression column : wanted.columns()) {
@@ -62,6 +64,11 @@ public final class RowsPlan {
     if (wanted.where() != null) {
       scans.scan().compiler().clause("WHERE", wanted.where());
     }
+  }
+
+  /** Returns the series from which the aggregates of a column are computed. */
+  public Lineage lineage(int column) {
+    return lineages.of(wanted.columns().get(column));
   }
 
   /** Of the columns; UNKNOWN for one without values. */

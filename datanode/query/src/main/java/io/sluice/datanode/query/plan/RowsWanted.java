@@ -29,11 +29,15 @@ public record RowsWanted(
   /** The name of the column with a group's last time, which SELECT may use. */
   public static final String END_TIME = "__endTime";
 
-  /** The series of a column that is not computed; null for a computed one. */
+  /** Returns the only series or group of a column, or null if it has none or several. */
   public static String seriesOf(Expression column) {
-    return column instanceof Expression.Series one && !one.name().equals(END_TIME)
-        ? one.name()
-        : null;
+    List<String> names =
+        Lineages.series(column)
+            .map(Expression.Series::name)
+            .filter(name -> !name.equals(END_TIME))
+            .distinct()
+            .toList();
+    return names.size() == 1 ? names.get(0) : null;
   }
 
   TimeBase timeBase() {

@@ -3,14 +3,19 @@ package io.sluice.datanode.query.plan;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.query.aggregate.PointLookup;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.expression.Constant;
 import io.sluice.datanode.query.expression.InputColumn;
 import io.sluice.datanode.query.operator.FilteredRows;
 import io.sluice.datanode.query.profile.Profile;
+import io.sluice.datanode.query.scalar.Difference;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.sql.expression.Expression;
 import io.sluice.storage.read.RowBlocks;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Creates the scans of a query, each with the WHERE applied. */
@@ -68,9 +73,19 @@ final class Scans {
         : expression.parts().stream().allMatch(this::has);
   }
 
+  /** Returns the lookup of a function that starts from the last row before the time range. */
+  Optional<PointLookup> earlierRows(Expression expression) {
+    return wanted.context().continuous()
+            && expression instanceof Expression.Call call
+            && Difference.usesPreviousValue(call)
+        ? Optional.ofNullable(ArgumentLookup.of(this, call.arguments().get(0), wanted.where()))
+        : Optional.empty();
+  }
+
   /** One scan, which reads the series of all expressions that its compiler has compiled. */
   final class Scan implements RowSource {
     private final ScanPlan plan = plan();
+    private final Map<Difference, PointLookup> continued = new HashMap<>();
     private final ExpressionCompiler compiler = new ExpressionCompiler(this::column, userCalls);
 
     @Override
@@ -78,7 +93,15 @@ final class Scans {
       return compiler;
     }
 
-    private ColumnExpression column(Expression expression) {
+    private ColumnExpression column(Expression expression) throws StatusException {
+      Optional<PointLookup> earlier = earlierRows(expression);
+      if (earlier.isPresent()) {
+        ColumnExpression compiled = compiler.scalar((Expression.Call) expression);
+        if (compiled instanceof Difference difference) {
+          continued.put(difference, earlier.get());
+        }
+        return compiled;
+      }
       if (!(expression instanceof Expression.Series one)) {
         return null;
       }
@@ -91,6 +114,13 @@ final class Scans {
     /** The rows for which the WHERE holds. */
     @Override
     public RowBlocks open(boolean descending, long limitRows) throws StatusException {
+      if (!descending) {
+        for (Map.Entry<Difference, PointLookup> one : continued.entrySet()) {
+          one.getValue()
+              .findRow(TimeRange.before(wanted.times().first()), /* latest= */ true)
+              .ifPresent(one.getKey()::continueFrom);
+        }
+      }
       return open(wanted.times(), descending, limitRows, profile());
     }
 

@@ -75,7 +75,7 @@ final class TransformedSeries implements RowSource {
   private ColumnExpression column(Expression expression) throws StatusException {
     if (!known.containsKey(expression)) {
       ColumnExpression column = null;
-      if (expression instanceof Expression.Series) {
+      if (expression instanceof Expression.Series || scans.earlierRows(expression).isPresent()) {
         column = plain(scan.compiler().compile(expression));
       } else if (is(expression)) {
         column = made((Expression.Call) expression);

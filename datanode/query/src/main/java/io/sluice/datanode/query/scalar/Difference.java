@@ -3,18 +3,31 @@ package io.sluice.datanode.query.scalar;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.aggregate.Arguments;
 import io.sluice.datanode.query.aggregate.Attributes;
+import io.sluice.datanode.query.aggregate.PointLookup;
 import io.sluice.datanode.query.expression.Builders;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.expression.Order;
 import io.sluice.datanode.query.expression.Overflow;
+import io.sluice.sql.expression.Expression;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.block.column.ColumnBuilder;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
 
 /** {@code diff}, {@code derivative} and similar functions of two consecutive values. */
-final class Difference implements ColumnExpression {
+public final class Difference implements ColumnExpression {
+  private static final Set<String> NAMES =
+      Set.of(
+          "diff",
+          "difference",
+          "non_negative_difference",
+          "derivative",
+          "non_negative_derivative",
+          "time_difference");
+
   private final ColumnExpression value;
   private final TSDataType type;
   private final Kind kind;
@@ -63,6 +76,20 @@ final class Difference implements ColumnExpression {
         attributes.truth(
             "ignoreNull", !"false".equalsIgnoreCase(attributes.get(Attributes.SECOND)));
     return new Difference(arguments.get(0), TSDataType.DOUBLE, Kind.VALUE, false, ignoreNull);
+  }
+
+  /** Returns whether a call compares each value with the previous one that is not null. */
+  public static boolean usesPreviousValue(Expression.Call call) {
+    return NAMES.contains(call.name().toLowerCase(Locale.ROOT))
+        && call.arguments().size() == 1
+        && call.attributes().stream()
+            .allMatch(attribute -> Boolean.parseBoolean(attribute.value()));
+  }
+
+  /** Sets the row that precedes the first one. */
+  public void continueFrom(PointLookup.Row previous) {
+    before = previous.value();
+    beforeMs = previous.time();
   }
 
   @Override

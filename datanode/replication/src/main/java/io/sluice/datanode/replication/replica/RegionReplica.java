@@ -8,6 +8,7 @@ import io.sluice.datanode.replication.raft.EncodedEntry;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.DurableImage;
 import io.sluice.storage.region.MemoryRows;
+import io.sluice.storage.region.RecentWrites;
 import io.sluice.storage.region.RegionFigures;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.ReplicaState;
@@ -424,6 +425,11 @@ public final class RegionReplica implements LocalRegion {
   @Override
   public long expiredBefore() throws IOException {
     return store.expiredBefore();
+  }
+
+  @Override
+  public RecentWrites recentWrites() {
+    return store.recentWrites();
   }
 
   @Override

@@ -1,7 +1,8 @@
 package io.sluice.datanode.continuous;
 
 import io.sluice.common.time.TimeBase;
-import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.continuous.core.WindowGrid;
+import io.sluice.datanode.query.scalar.Difference;
 import io.sluice.datanode.query.scalar.ScalarFunctions;
 import io.sluice.datanode.query.series.SeriesFunctions;
 import io.sluice.sql.expression.Expression;
@@ -14,56 +15,16 @@ import io.sluice.sql.statement.Select;
 import io.sluice.sql.statement.Slice;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** The windows of a continuous query over all time. A window is named by its start. */
-sealed interface WindowGrid {
-  /** Returns the latest start at or before a time. */
-  long startAtOrBefore(long time);
-
-  /** Returns the first window that ends after a time. */
-  long firstEndingAfter(long time);
-
-  /** Returns the time directly after a window. */
-  long end(long start);
-
-  /** Returns the usual distance between two starts. */
-  long stepTicks();
-
-  /** Returns a length that no window exceeds. */
-  long lengthTicks();
-
-  /** Returns the starts of the windows that overlap a range. */
-  default TimeRange touching(TimeRange times) {
-    return new TimeRange(firstEndingAfter(times.first()), startAtOrBefore(times.last()));
-  }
-
-  /** Returns the last window that ends at or before a time. */
-  default long lastEndingBy(long time) {
-    return startAtOrBefore(firstEndingAfter(time) - 1);
-  }
-
-  /** Windows that begin at whole steps from an origin. */
-  record Regular(long origin, long stepTicks, long lengthTicks) implements WindowGrid {
-    @Override
-    public long startAtOrBefore(long time) {
-      return time - Math.floorMod(time - origin, stepTicks);
-    }
-
-    @Override
-    public long firstEndingAfter(long time) {
-      return startAtOrBefore(time - lengthTicks) + stepTicks;
-    }
-
-    @Override
-    public long end(long start) {
-      return start + lengthTicks;
-    }
-  }
+/** Derives the windows of a continuous query from its statement. */
+final class QueryWindows {
+  private QueryWindows() {}
 
   /** The days, weeks or months of a time zone. */
-  record OfCalendar(CalendarWindows calendar) implements WindowGrid {
+  private record OfCalendar(CalendarWindows calendar) implements WindowGrid {
     private static final Duration MONTH_MAX = Duration.ofDays(31);
-    private static final Duration CLOCK_CHANGE_MAX = Duration.ofHours(2);
+    private static final Duration DAY_MIN = Duration.ofHours(22);
 
     @Override
     public long startAtOrBefore(long time) {
@@ -87,8 +48,8 @@ sealed interface WindowGrid {
     }
 
     @Override
-    public long lengthTicks() {
-      return stepTicks() + calendar.base().precision().ticks(CLOCK_CHANGE_MAX);
+    public long shortestTicks() {
+      return calendar.base().precision().ticks(DAY_MIN);
     }
   }
 
@@ -115,23 +76,38 @@ sealed interface WindowGrid {
     // Up to version 0.3.0, each run began a window. Those windows stay where they form a grid.
     boolean runsBegin = base.precision().fromMs(definition.everyMs()) % stepTicks == 0;
     long origin = base.precision().fromMs(runsBegin ? runFromMs : definition.boundaryMs());
-    return Optional.of(new Regular(origin, stepTicks, windows.length().ticks()));
+    return Optional.of(new WindowGrid.Regular(origin, stepTicks, windows.length().ticks()));
   }
 
   private static boolean relatesWindows(Select query) {
     return !(query.fill() == null || query.fill() instanceof Fill.With)
         || !query.orderBy().isEmpty()
         || !query.rows().equals(Slice.ALL)
-        || readsOtherRows(query.where())
-        || readsOtherRows(query.having())
-        || query.columns().stream().anyMatch(column -> readsOtherRows(column.value()));
+        || rangeDependentFunction(query).isPresent();
   }
 
-  private static boolean readsOtherRows(Expression expression) {
-    if (expression instanceof Expression.Call call && readsOtherRows(call.name())) {
-      return true;
-    }
-    return expression != null && expression.parts().stream().anyMatch(part -> readsOtherRows(part));
+  /** Returns a function whose results depend on where a run begins. */
+  static Optional<String> rangeDependentFunction(Select query) {
+    return Stream.concat(
+            Stream.of(query.where(), query.having()),
+            query.columns().stream().map(Select.Column::value))
+        .flatMap(QueryWindows::calls)
+        .filter(call -> readsOtherRows(call.name()) && !startsFromPreviousRow(call, query))
+        .map(Expression.Call::name)
+        .findFirst();
+  }
+
+  private static boolean startsFromPreviousRow(Expression.Call call, Select query) {
+    return Difference.usesPreviousValue(call)
+        && Stream.concat(calls(call.arguments().get(0)), calls(query.where()))
+            .noneMatch(inner -> ScalarFunctions.needsOtherRows(inner.name()));
+  }
+
+  /** Returns the calls in an expression, which may be null. */
+  private static Stream<Expression.Call> calls(Expression expression) {
+    return Expression.flatten(expression)
+        .filter(Expression.Call.class::isInstance)
+        .map(Expression.Call.class::cast);
   }
 
   private static boolean readsOtherRows(String function) {

@@ -1,0 +1,192 @@
+package io.sluice.datanode.continuous;
+
+import io.sluice.common.continuous.ResultState;
+import io.sluice.common.feature.Feature;
+import io.sluice.common.path.PathPattern;
+import io.sluice.common.pipe.PipeScopeConverter;
+import io.sluice.common.rpc.ContinuousQueriesResp;
+import io.sluice.common.rpc.ContinuousQueryInfo;
+import io.sluice.common.rpc.PipeView;
+import io.sluice.common.rpc.PipesResp;
+import io.sluice.common.status.StatusCode;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.thread.Backoff;
+import io.sluice.common.time.MonotonicClock;
+import io.sluice.common.time.TimeBase;
+import io.sluice.common.time.TimeRange;
+import io.sluice.datanode.membership.ConfigNodeClient;
+import io.sluice.datanode.membership.RemoteFailure;
+import io.sluice.datanode.query.into.Footprint;
+import io.sluice.datanode.result.StatementResult;
+import io.sluice.datanode.rights.StatementNeeds;
+import io.sluice.datanode.routing.ClusterRegions;
+import io.sluice.datanode.statement.ContinuousQueries;
+import io.sluice.datanode.statement.StatementContext;
+import io.sluice.datanode.statement.UserView;
+import io.sluice.datanode.statement.UserViews;
+import io.sluice.sql.statement.ContinuousQueryStatement;
+import io.sluice.storage.region.DeletionEffect;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** CREATE, DROP, RECOMPUTE and SHOW CONTINUOUS QUERY. Thread-safe. */
+public final class ContinuousQueryStatements implements ContinuousQueries {
+  private static final Logger LOG = LoggerFactory.getLogger(ContinuousQueryStatements.class);
+
+  /** Shorter than the timeouts of common clients and proxies. */
+  private static final long RECOMPUTE_WAIT_MS = 25_000;
+
+  private static final long POLL_MS = 200;
+
+  private final ConfigNodeClient configNode;
+  private final ClusterRegions regions;
+  private final UserViews views;
+  private final QueryDefinitions definitions;
+  private final int everyMsMin;
+
+  public ContinuousQueryStatements(
+      ConfigNodeClient configNode,
+      ClusterRegions regions,
+      UserViews views,
+      QueryDefinitions definitions,
+      int everyMsMin) {
+    this.configNode = configNode;
+    this.regions = regions;
+    this.views = views;
+    this.definitions = definitions;
+    this.everyMsMin = everyMsMin;
+  }
+
+  @Override
+  public StatementResult execute(
+      ContinuousQueryStatement statement, StatementContext context, UserView view)
+      throws StatusException {
+    if (statement instanceof ContinuousQueryStatement.Create create) {
+      return new StatementResult.Done(create(create, context, view));
+    } else if (statement instanceof ContinuousQueryStatement.Recompute recompute) {
+      return new StatementResult.Done(recompute(recompute, context));
+    } else if (statement instanceof ContinuousQueryStatement.Drop drop) {
+      RemoteFailure.check(configNode.call(node -> node.dropContinuousQuery(drop.name())));
+      return new StatementResult.Done();
+    }
+    return new QueryTable(timeBase(context)).of(list());
+  }
+
+  private TimeBase timeBase(StatementContext context) {
+    return new TimeBase(context.zone(), regions.precision());
+  }
+
+  private List<ContinuousQueryInfo> list() throws StatusException {
+    ContinuousQueriesResp answer = configNode.read(node -> node.getContinuousQueries(0));
+    RemoteFailure.check(answer.getStatus());
+    return answer.getQueries();
+  }
+
+  private ContinuousQueryInfo find(String name) throws StatusException {
+    return list().stream()
+        .filter(query -> query.getName().equals(name))
+        .findAny()
+        .orElseThrow(
+            () ->
+                new StatusException(
+                    StatusCode.NO_SUCH_CONTINUOUS_QUERY, "CQ %s doesn't exist.".formatted(name)));
+  }
+
+  private String create(
+      ContinuousQueryStatement.Create create, StatementContext context, UserView view)
+      throws StatusException {
+    if (create.everyMs() < everyMsMin) {
+      throw new StatusException(
+          StatusCode.INTERNAL_ERROR,
+          "CQ: Every interval [%d] should not be lower than the `continuous_query_minimum_every_interval` [%d] configured."
+              .formatted(create.everyMs(), everyMsMin));
+    }
+    String notes = new NewQuery(create, view, definitions, context).check();
+    var info =
+        new ContinuousQueryInfo(
+            create.name(),
+            create.text(),
+            context.zone().getId(),
+            context.user(),
+            create.everyMs(),
+            create.startOffsetMs(),
+            create.endOffsetMs(),
+            create.discards());
+    RemoteFailure.check(
+        configNode.call(node -> node.createContinuousQuery(info, create.boundaryMs())));
+    return notes;
+  }
+
+  private String recompute(ContinuousQueryStatement.Recompute request, StatementContext context)
+      throws StatusException {
+    regions.features().require(Feature.RESULT_STATES);
+    ContinuousQueryInfo query = find(request.name());
+    ContinuousQueryStatement.Create definition =
+        QueryDefinitions.parse(query.getStatement(), query.getZone(), regions.precision(), 0);
+    views.allowed(context.account(), StatementNeeds.of(definition.query(), context.user()));
+    if (QueryWindows.of(definition, 0, timeBase(context)).isEmpty()) {
+      throw new StatusException(
+          StatusCode.SEMANTIC_ERROR,
+          "Cannot recompute continuous query "
+              + request.name()
+              + " because its results depend on the range of each run. Run its SELECT INTO with a time range instead.");
+    }
+    RemoteFailure.check(
+        configNode.call(
+            node ->
+                node.recomputeContinuousQuery(
+                    request.name(),
+                    request.times().first(),
+                    request.times().last(),
+                    request.force())));
+    Backoff wait = Backoff.within(MonotonicClock.SYSTEM, RECOMPUTE_WAIT_MS, POLL_MS);
+    while (true) {
+      query = find(request.name());
+      ResultState state = QueryTable.resultsOf(query);
+      if (state.request().isEmpty()) {
+        String skipped = new QueryTable(timeBase(context)).skipped(query, request.times());
+        return skipped.isEmpty()
+            ? ""
+            : "Skipped: "
+                + skipped
+                + ". Add FORCE to compute these windows from the rows that exist.";
+      } else if (wait.expired()) {
+        return "The recomputation continues. SHOW CONTINUOUS QUERIES lists it until it has finished."
+            + (query.isSetLastError()
+                ? " Its latest attempt has failed: " + query.getLastError()
+                : "");
+      }
+      wait.pause(
+          e -> new StatusException(StatusCode.INTERNAL_ERROR, "This DataNode is stopping.", e));
+    }
+  }
+
+  @Override
+  public String noteOnDeletion(List<PathPattern> series, TimeRange times) {
+    if (DeletionEffect.Kind.of(times) != DeletionEffect.Kind.CORRECTION) {
+      return "";
+    }
+    try {
+      List<PathPattern> results =
+          definitions.probe().derivedFrom(series.stream().map(Footprint::unquoted).toList());
+      return !results.isEmpty() && areSentWithoutDeletions(results)
+          ? "A pipe without SyncDelOp sends summaries of these series. If a window has become empty, delete its result at the receiver too."
+          : "";
+    } catch (StatusException e) {
+      LOG.debug("Cannot tell whether a deletion concerns the summaries of a receiver", e);
+      return "";
+    }
+  }
+
+  private boolean areSentWithoutDeletions(List<PathPattern> series) throws StatusException {
+    PipesResp answer = configNode.probe(node -> node.getPipes(""));
+    RemoteFailure.check(answer.getStatus());
+    return answer.getPipes().stream()
+        .map(PipeView::getPipe)
+        .filter(pipe -> !pipe.isSyncDeletions())
+        .flatMap(pipe -> PipeScopeConverter.of(pipe).selection().patterns().stream())
+        .map(Footprint::unquoted)
+        .anyMatch(selected -> series.stream().anyMatch(selected::overlaps));
+  }
+}

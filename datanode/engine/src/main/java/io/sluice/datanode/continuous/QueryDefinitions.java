@@ -1,0 +1,97 @@
+package io.sluice.datanode.continuous;
+
+import io.sluice.common.rpc.ContinuousQueriesResp;
+import io.sluice.common.rpc.ContinuousQueryInfo;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.time.TimeBase;
+import io.sluice.common.time.TimePrecision;
+import io.sluice.datanode.continuous.core.QueryGraph;
+import io.sluice.datanode.membership.ConfigNodeClient;
+import io.sluice.datanode.membership.RemoteFailure;
+import io.sluice.datanode.query.into.Footprint;
+import io.sluice.datanode.routing.ClusterRegions;
+import io.sluice.sql.SqlParser;
+import io.sluice.sql.refusal.SqlException;
+import io.sluice.sql.statement.ContinuousQueryStatement;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** This node's copy of the graph of all continuous queries. Thread-safe. */
+public final class QueryDefinitions {
+  private static final Logger LOG = LoggerFactory.getLogger(QueryDefinitions.class);
+
+  private final ConfigNodeClient configNode;
+  private final ClusterRegions regions;
+  private volatile Known known = new Known(0, Map.of(), new QueryGraph(Map.of()));
+
+  private record Known(long version, Map<String, Footprint> byStatement, QueryGraph graph) {}
+
+  public QueryDefinitions(ConfigNodeClient configNode, ClusterRegions regions) {
+    this.configNode = configNode;
+    this.regions = regions;
+  }
+
+  /** Parses a CREATE statement such that {@code now()} is the given time. */
+  static ContinuousQueryStatement.Create parse(
+      String statement, String zone, TimePrecision precision, long nowMs) throws StatusException {
+    try {
+      return (ContinuousQueryStatement.Create)
+          SqlParser.parse(
+              statement,
+              new TimeBase(ZoneId.of(zone), precision),
+              TimePrecision.MILLISECOND.instant(nowMs));
+    } catch (SqlException e) {
+      throw new StatusException(e.code(), e.getMessage(), e);
+    }
+  }
+
+  /** Returns the graph of the current definitions. */
+  QueryGraph current() throws StatusException {
+    Known before = known;
+    return update(before, configNode.read(node -> node.getContinuousQueries(before.version())))
+        .graph();
+  }
+
+  /** Like {@link #current}, but fails quickly if no ConfigNode is reachable. */
+  QueryGraph probe() throws StatusException {
+    Known before = known;
+    return update(before, configNode.probe(node -> node.getContinuousQueries(before.version())))
+        .graph();
+  }
+
+  private Known update(Known before, ContinuousQueriesResp answer) throws StatusException {
+    RemoteFailure.check(answer.getStatus());
+    if (!answer.isSetQueries()) {
+      return before;
+    }
+    Map<String, Footprint> byStatement = new HashMap<>();
+    Map<String, Footprint> byName = new HashMap<>();
+    for (ContinuousQueryInfo query : answer.getQueries()) {
+      Optional.ofNullable(before.byStatement().get(query.getStatement()))
+          .or(() -> footprint(query))
+          .ifPresent(
+              footprint -> {
+                byStatement.put(query.getStatement(), footprint);
+                byName.put(query.getName(), footprint);
+              });
+    }
+    var current = new Known(answer.getVersion(), byStatement, new QueryGraph(byName));
+    known = current;
+    return current;
+  }
+
+  private Optional<Footprint> footprint(ContinuousQueryInfo query) {
+    try {
+      return Optional.of(
+          Footprint.of(
+              parse(query.getStatement(), query.getZone(), regions.precision(), 0).query()));
+    } catch (StatusException e) {
+      LOG.debug("Continuous query {} cannot run, so it writes nothing", query.getName(), e);
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package io.sluice.storage.change;
+
+import io.sluice.common.continuous.LogPosition;
+import io.sluice.common.path.PathPattern;
+import io.sluice.common.path.PatternSet;
+import io.sluice.storage.point.SeriesKey;
+import io.sluice.storage.region.DeletionEffect;
+import io.sluice.storage.region.RegionView;
+import io.sluice.storage.region.image.RegionImage;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * How the series of one region have lost rows.
+ *
+ * @param position up to which deletions are included
+ * @param lastDeletion the index of the region's newest deletion, or 0
+ * @param expiredBefore a TTL may have removed points before this time
+ * @param drops the files that {@code drop_oldest} has removed, which concern all series
+ * @param deletions oldest first, also of series that no longer exist
+ */
+public record RemovalHistory(
+    LogPosition position,
+    long lastDeletion,
+    long expiredBefore,
+    List<DeletionEffect> drops,
+    Map<SeriesKey, List<Entry>> deletions) {
+  /**
+   * What to list.
+   *
+   * @param after the caller has processed the deletions up to this position
+   * @param knownDeletion no deletions are listed if this is still the index of the newest one
+   */
+  public record Query(List<PathPattern> patterns, LogPosition after, long knownDeletion) {}
+
+  /**
+   * One deletion. Corrections are listed only while they are new.
+   *
+   * @param isNew whether the log contains the query's position, and the deletion after it
+   * @param series whether the series itself was deleted
+   */
+  public record Entry(long index, boolean isNew, boolean series, DeletionEffect effect) {}
+
+  /** Answers a query. */
+  public static RemovalHistory of(RegionImage image, long expiredBefore, Query query) {
+    long newAfter =
+        query.after().isIn(image.epochs(), image.index()) ? query.after().index() : Long.MAX_VALUE;
+    Map<SeriesKey, List<Entry>> deletions = new HashMap<>();
+    if (image.lastDeletion() != query.knownDeletion() && !query.patterns().isEmpty()) {
+      var patterns = new PatternSet(query.patterns());
+      Map<List<RegionView.Hidden>, List<Entry>> shared = new HashMap<>();
+      image
+          .hidden()
+          .forEach(
+              (series, history) -> {
+                List<Entry> entries =
+                    shared.computeIfAbsent(history, absent -> entries(history, newAfter));
+                if (!entries.isEmpty()
+                    && (patterns.matches(series.path())
+                        || aliasPath(image, series).filter(patterns::matches).isPresent())) {
+                  deletions.put(series, entries);
+                }
+              });
+    }
+    return new RemovalHistory(
+        new LogPosition(image.index(), image.epochs().numberAt(image.index())),
+        image.lastDeletion(),
+        expiredBefore,
+        image.unsentDrops().stream()
+            .map(drop -> DeletionEffect.Kind.CLEANUP.over(drop.times()).at(drop.atMs()))
+            .toList(),
+        deletions);
+  }
+
+  private static Optional<String> aliasPath(RegionImage image, SeriesKey series) {
+    return image
+        .series(series)
+        .map(info -> info.properties().alias())
+        .map(alias -> series.device() + "." + alias);
+  }
+
+  private static List<Entry> entries(List<RegionView.Hidden> history, long newAfter) {
+    return history.stream()
+        .map(
+            one ->
+                new Entry(
+                    one.atIndex(),
+                    one.atIndex() > newAfter,
+                    one.series(),
+                    // Version 0.2.0 has stored deletions of series with a limited range.
+                    one.series() && !one.effect().isDated()
+                        ? DeletionEffect.Kind.RESET.over(one.range())
+                        : one.effect()))
+        .filter(entry -> entry.isNew() || entry.effect().kind() != DeletionEffect.Kind.CORRECTION)
+        .toList();
+  }
+
+  /** Completes an answer that has omitted the deletions of an earlier one. */
+  public RemovalHistory since(RemovalHistory known) {
+    return lastDeletion == known.lastDeletion
+        ? new RemovalHistory(position, lastDeletion, expiredBefore, drops, known.deletions)
+        : this;
+  }
+}
