@@ -134,7 +134,9 @@ final class SummaryModel {
   }
 
   static boolean isSame(Double one, Double other) {
-    return one == null || other == null ? Objects.equals(one, other) : Math.abs(one - other) < 1e-6;
+    return (one == null || other == null)
+        ? Objects.equals(one, other)
+        : Math.abs(one - other) < 1e-6;
   }
 
   private boolean isMissing(Series series, TimeRange window) {

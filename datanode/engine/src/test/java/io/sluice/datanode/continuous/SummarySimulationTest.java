@@ -36,6 +36,10 @@ class SummarySimulationTest {
   private static final List<String> SERIES = List.of("a.u", "a.v", "b.u", "b.v");
   private static final int EVENTS = 80;
 
+  /** Only sums run with emptied series, so they get two shares. */
+  private static final List<Aggregate> AGGREGATES =
+      Stream.concat(Stream.of(Aggregate.values()), Stream.of(Aggregate.SUM)).toList();
+
   private final Map<String, Series> series = new HashMap<>();
   private final Map<String, SummaryModel> models = new TreeMap<>();
   private final Set<String> existing = new HashSet<>();
@@ -61,7 +65,7 @@ class SummarySimulationTest {
   void storedResultsMatchTheManual(int seed, @TempDir Path folder) throws Exception {
     db = new Summaries(folder);
     random = new Random(seed);
-    aggregate = Aggregate.values()[seed % 6 % Aggregate.values().length];
+    aggregate = AGGREGATES.get(seed % AGGREGATES.size());
     events.add("seed " + seed + ", " + aggregate);
     createQueries();
     for (int event = 0; event < EVENTS; event++) {
