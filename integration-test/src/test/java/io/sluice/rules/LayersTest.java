@@ -21,14 +21,18 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.net.InternalServer;
 import io.sluice.common.node.Main;
+import io.sluice.common.path.InvisibleCharacters;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
 import io.sluice.common.thread.DaemonThreads;
+import io.sluice.common.time.ImplausibleTimes;
+import io.sluice.common.time.LocalReading;
 import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.TimeSet;
+import io.sluice.common.time.WallClock;
 import io.sluice.sync.receiver.config.SyncReceiverOptions;
 import io.sluice.sync.receiver.port.LoadOutcome;
 import io.sluice.sync.sender.config.SyncSenderOptions;
@@ -148,7 +152,13 @@ class LayersTest {
         .should()
         .onlyDependOnClassesThat(
             resideInAnyPackage("io.sluice.sql..", "org.antlr..", "java..")
-                .or(belongToAnyOf(TimeRange.class, TimePrecision.class, TimeBase.class)))
+                .or(
+                    belongToAnyOf(
+                        TimeRange.class,
+                        TimeSet.class,
+                        TimePrecision.class,
+                        TimeBase.class,
+                        LocalReading.class)))
         .check(SLUICE);
   }
 
@@ -167,7 +177,14 @@ class LayersTest {
         .dependOnClassesThat(
             resideInAnyPackage("io.sluice.common..")
                 .and(not(resideInAnyPackage("io.sluice.common.iotdb", "io.sluice.common.value")))
-                .and(not(belongToAnyOf(TimePrecision.class))))
+                .and(
+                    not(
+                        belongToAnyOf(
+                            TimePrecision.class,
+                            WallClock.class,
+                            LocalReading.class,
+                            ImplausibleTimes.class,
+                            InvisibleCharacters.class))))
         .check(SLUICE);
   }
 

@@ -72,6 +72,9 @@ public final class MqttDryRun {
       return true;
     }
     print(payload, settings.precision(), out);
+    payload
+        .noticesAt(WallClock.SYSTEM.nowMs(), settings.precision())
+        .forEach(notice -> out.accept("Warning: " + notice));
     if (payload.problem() != null) {
       out.accept(
           (payload.rowCount() == 0 ? "Rejected: " : "Partly rejected: ") + payload.problem());

@@ -13,8 +13,12 @@ final class AlterationBuilder {
   private AlterationBuilder() {}
 
   static SeriesStatement.Alter alter(SqlGrammar.AlterTimeseriesContext context) {
+    Alteration alteration = alteration(context.alteration());
+    boolean takesPattern =
+        alteration instanceof Alteration.SetDataType && !context.path().node().isEmpty();
     return new SeriesStatement.Alter(
-        SeriesBuilder.seriesPath(context.path()), alteration(context.alteration()));
+        takesPattern ? Words.pattern(context.path()) : SeriesBuilder.seriesPath(context.path()),
+        alteration);
   }
 
   private static Alteration alteration(SqlGrammar.AlterationContext context) {

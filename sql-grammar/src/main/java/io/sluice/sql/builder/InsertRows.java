@@ -27,6 +27,7 @@ public final class InsertRows {
   private final List<String> measurements = new ArrayList<>();
   private final List<Insert.Row> rows = new ArrayList<>();
   private final int timeIndex;
+  private String note = "";
 
   public InsertRows(SqlGrammar.InsertColumnsContext columns, TimeContext moment) {
     this.moment = moment;
@@ -85,7 +86,7 @@ public final class InsertRows {
   }
 
   Insert insert(List<String> device, boolean aligned) {
-    return new Insert(device, aligned, List.copyOf(measurements), List.copyOf(rows));
+    return new Insert(device, aligned, List.copyOf(measurements), List.copyOf(rows), note);
   }
 
   private long time(LiteralContext context) {
@@ -97,7 +98,7 @@ public final class InsertRows {
       return Moments.wholeNumber(number.text());
     }
     if (literal instanceof Literal.Text date) {
-      return moment.requireDate(date.value());
+      return date(date.value());
     }
     throw ParseRefusal.semantic(
         ParseRefusal.textOf(context) + " is not a timestamp. Use an integer, a date or now().");
@@ -133,12 +134,13 @@ public final class InsertRows {
   }
 
   private Literal time(SqlGrammar.TimeLiteralContext context) {
-    long start =
-        context.DATETIME() == null
-            ? moment.now()
-            : moment.requireDate(context.DATETIME().getText());
+    long start = context.DATETIME() == null ? moment.now() : date(context.DATETIME().getText());
     return new Literal.Time(
         moment.shift(start, context.sign(), context.DURATION()), ParseRefusal.textOf(context));
+  }
+
+  private long date(String text) {
+    return moment.dateOfRow(text, warning -> note = warning);
   }
 
   static Literal blob(String text) {

@@ -1,23 +1,29 @@
 package io.sluice.sql.builder;
 
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.time.TimeSet;
 import io.sluice.sql.expression.Comparison;
 import io.sluice.sql.expression.Expression;
 import io.sluice.sql.refusal.ParseRefusal;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Converts a condition on time alone into ascending, disjoint ranges. */
-final class TimeCondition {
+/** Converts a condition on time alone into a set of times. */
+public final class TimeCondition {
   /** Each range costs one pass over the series. */
   private static final int RANGES_MAX = 100;
 
   private TimeCondition() {}
 
   static List<TimeRange> ranges(Expression condition) {
-    List<TimeRange> ranges = of(condition);
+    List<TimeRange> ranges =
+        of(condition)
+            .orElseThrow(
+                () ->
+                    ParseRefusal.semantic(
+                        "This WHERE clause accepts one filter, or comparisons of time with constants, such as time > now() - 1h"))
+            .ranges();
     if (ranges.size() > RANGES_MAX) {
       throw ParseRefusal.semantic(
           "The time condition has more than %d separate ranges. Use fewer, wider ones."
@@ -26,7 +32,8 @@ final class TimeCondition {
     return ranges;
   }
 
-  private static List<TimeRange> of(Expression condition) {
+  /** Returns nothing unless the condition only compares time with constants. */
+  public static Optional<TimeSet> of(Expression condition) {
     if (condition instanceof Expression.Or or) {
       return union(or.parts().stream().map(TimeCondition::of));
     } else if (condition instanceof Expression.And and) {
@@ -40,48 +47,26 @@ final class TimeCondition {
       return complement(
           of(new Expression.Between(between.value(), between.from(), between.to(), false)));
     } else if (condition instanceof Expression.In in) {
-      List<TimeRange> listed = union(in.options().stream().map(one -> equal(in.value(), one)));
+      Optional<TimeSet> listed = union(in.options().stream().map(one -> equal(in.value(), one)));
       return in.negated() ? complement(listed) : listed;
     }
     Where where = Where.of(condition);
-    if (where.rows() != null) {
-      throw ParseRefusal.semantic(
-          "This WHERE clause accepts one filter, or comparisons of time with constants, such as time > now() - 1h");
-    }
-    return where.times().empty() ? List.of() : List.of(where.times());
+    return where.rows() == null ? Optional.of(TimeSet.of(where.times())) : Optional.empty();
   }
 
-  private static List<TimeRange> equal(Expression left, Expression right) {
+  private static Optional<TimeSet> equal(Expression left, Expression right) {
     return of(new Expression.Compare(left, Comparison.EQUAL, right));
   }
 
-  private static List<TimeRange> union(Stream<List<TimeRange>> parts) {
-    List<TimeRange> merged = new ArrayList<>();
-    for (TimeRange next :
-        parts.flatMap(List::stream).sorted(Comparator.comparingLong(TimeRange::first)).toList()) {
-      int last = merged.size() - 1;
-      if (last >= 0 && merged.get(last).overlaps(next)) {
-        merged.set(last, merged.get(last).span(next));
-      } else {
-        merged.add(next);
-      }
-    }
-    return merged;
+  private static Optional<TimeSet> union(Stream<Optional<TimeSet>> parts) {
+    List<Optional<TimeSet>> sets = parts.toList();
+    return sets.stream().allMatch(Optional::isPresent)
+        ? Optional.of(
+            new TimeSet(sets.stream().flatMap(set -> set.orElseThrow().ranges().stream()).toList()))
+        : Optional.empty();
   }
 
-  private static List<TimeRange> complement(List<TimeRange> ranges) {
-    List<TimeRange> gaps = new ArrayList<>();
-    long first = Long.MIN_VALUE;
-    for (TimeRange range : ranges) {
-      if (range.first() > first) {
-        gaps.add(new TimeRange(first, range.first() - 1));
-      }
-      if (range.last() == Long.MAX_VALUE) {
-        return gaps;
-      }
-      first = range.last() + 1;
-    }
-    gaps.add(new TimeRange(first, Long.MAX_VALUE));
-    return gaps;
+  private static Optional<TimeSet> complement(Optional<TimeSet> times) {
+    return times.map(TimeSet.of(TimeRange.ALL)::minus);
   }
 }

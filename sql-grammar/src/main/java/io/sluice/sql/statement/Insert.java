@@ -10,9 +10,10 @@ import java.util.List;
  * @param measurements at least one, in the order of the text, without the time column; may hold
  *     duplicates
  * @param rows at least one, in the order of the text; each has one value per measurement
+ * @param note a warning about an ambiguous time, or empty
  */
 public record Insert(
-    List<String> device, boolean aligned, List<String> measurements, List<Row> rows)
+    List<String> device, boolean aligned, List<String> measurements, List<Row> rows, String note)
     implements Statement {
   /** One row; a row written without a time has the moment of the parse. */
   public record Row(long timeMs, List<Literal> values) {}

@@ -1,10 +1,12 @@
 package io.sluice.sql.time;
 
+import io.sluice.common.time.LocalReading;
 import io.sluice.common.time.TimeBase;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,12 +30,23 @@ final class DateText {
 
   /** Returns the timestamp, or nothing if the text is not a date that the precision can express. */
   static OptionalLong timestamp(String text, TimeBase base) {
-    if (text.length() > LENGTH_CHARS_MAX) {
+    try {
+      return read(text, base.zone())
+          .map(time -> OptionalLong.of(base.precision().timestamp(time.first())))
+          .orElse(OptionalLong.empty());
+    } catch (ArithmeticException outOfRange) {
       return OptionalLong.empty();
+    }
+  }
+
+  /** Returns the instants that a date can mean, or nothing if the text is not a date. */
+  static Optional<LocalReading> read(String text, ZoneId sessionZone) {
+    if (text.length() > LENGTH_CHARS_MAX) {
+      return Optional.empty();
     }
     Matcher date = FORM.matcher(text.strip());
     if (!date.matches()) {
-      return OptionalLong.empty();
+      return Optional.empty();
     }
     try {
       LocalDateTime local =
@@ -45,9 +58,9 @@ final class DateText {
               field(date, "minute"),
               field(date, "second"),
               nanos(date.group("fraction")));
-      return OptionalLong.of(base.timestamp(local.atZone(zone(date, base.zone()))));
-    } catch (DateTimeException | ArithmeticException noSuchDay) {
-      return OptionalLong.empty();
+      return Optional.of(LocalReading.of(local, zone(date, sessionZone)));
+    } catch (DateTimeException noSuchDay) {
+      return Optional.empty();
     }
   }
 

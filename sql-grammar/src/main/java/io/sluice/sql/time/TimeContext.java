@@ -1,11 +1,13 @@
 package io.sluice.sql.time;
 
+import io.sluice.common.time.LocalReading;
 import io.sluice.common.time.TimeBase;
 import io.sluice.sql.grammar.SqlGrammar;
 import io.sluice.sql.refusal.ParseRefusal;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.antlr.v4.runtime.tree.TerminalNode;
 
 /** When and where a statement is read: what {@code now()} and a date without a zone mean. */
@@ -22,6 +24,35 @@ public record TimeContext(TimeBase base, long now) {
   /** As {@link #date}, for text that can be nothing but a date. */
   public long requireDate(String text) {
     return date(text).orElseThrow(() -> ParseRefusal.semantic(noDate(text)));
+  }
+
+  /**
+   * Returns the timestamp of a new row. A time that clocks are now showing for the second time
+   * means the present.
+   *
+   * @param notes receives a warning if the date is ambiguous or does not exist
+   */
+  public long dateOfRow(String text, Consumer<String> notes) {
+    long first = requireDate(text);
+    if (base.zone().getRules().isFixedOffset()) {
+      return first;
+    }
+    LocalReading time = DateText.read(text, base.zone()).orElseThrow();
+    if (!time.isRepeated() && !time.skipped()) {
+      return first;
+    }
+    long chosen =
+        time.isSecondAt(base.precision().instant(now))
+            ? base.precision().timestamp(time.second())
+            : first;
+    notes.accept(
+        "The time %s %s in %s, and was read as %s. Add an offset to such times."
+            .formatted(
+                text.strip(),
+                time.skipped() ? "does not exist" : "occurs twice",
+                base.zone(),
+                base.dateTime(chosen).toOffsetDateTime()));
+    return chosen;
   }
 
   /** For a refusal of {@code text}. */

@@ -5,6 +5,7 @@ import io.sluice.common.continuous.ResultState;
 import io.sluice.common.continuous.SkippedWindows.Cause;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.ImplausibleTimes;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.TimeScale;
 import io.sluice.common.time.TimeSet;
@@ -30,8 +31,6 @@ import java.util.stream.Stream;
  * Translates the records of regions and the TTLs into the losses of each series. Not thread-safe.
  */
 final class SourceLosses implements SourceFacts {
-  /** A clock that shows a time before 2020 has not been set. */
-  static final long CLOCK_SET_MS = 1_577_836_800_000L;
 
   private final ClusterRegions regions;
   private final SelectedSeries series;
@@ -153,7 +152,7 @@ final class SourceLosses implements SourceFacts {
   }
 
   private long timeOf(DeletionEffect effect) {
-    return effect.isDated() && effect.atMs() >= CLOCK_SET_MS
+    return effect.isDated() && effect.atMs() >= ImplausibleTimes.CLOCK_SET_MS
         ? regions.precision().fromMs(effect.atMs())
         : Long.MAX_VALUE;
   }

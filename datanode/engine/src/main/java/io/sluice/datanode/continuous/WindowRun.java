@@ -5,6 +5,7 @@ import io.sluice.common.continuous.QueryProgress;
 import io.sluice.common.continuous.ResultState;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.ImplausibleTimes;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.TimeScale;
@@ -93,7 +94,7 @@ final class WindowRun {
             upgraded ? units.targets() : Set.of());
     this.writer = new ResultWriter(query, context, grid, losses, before.results().skipped());
     this.toMs =
-        dueToMs >= SourceLosses.CLOCK_SET_MS
+        dueToMs >= ImplausibleTimes.CLOCK_SET_MS
             ? dueToMs
             : Math.max(
                 Math.max(dueToMs, before.finishedToMs()),

@@ -54,7 +54,7 @@ final class ConvertedRows {
     return outcomes;
   }
 
-  private static UntypedRow untyped(LogEntry.Row row) {
+  static UntypedRow untyped(LogEntry.Row row) {
     return new UntypedRow(
         row.device(),
         row.aligned(),

@@ -158,6 +158,11 @@ public final class Session implements AutoCloseable {
     return services.statements().policies().pathOf(database, ownPath);
   }
 
+  /** Returns whether a database exists at or below a path. */
+  public boolean hasDatabase(String path) throws StatusException {
+    return services.statements().policies().hasDatabase(path);
+  }
+
   /** Parses a statement without executing it, and throws if it is malformed. */
   public void checkSyntax(String sql) throws StatusException {
     try (HeapBudget.Lease lease = heap.lease()) {

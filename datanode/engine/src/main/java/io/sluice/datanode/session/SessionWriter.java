@@ -147,6 +147,12 @@ public final class SessionWriter {
         converted::write);
   }
 
+  /** Returns the measurements of a row that {@link #writeRowsConverting} rejects for their type. */
+  public Set<String> unfitMeasurements(TypedRow row) throws StatusException {
+    LogEntry.Row valid = validator.validate(row);
+    return authorize(List.of(valid), Target::of).unfitMeasurements(ConvertedRows.untyped(valid));
+  }
+
   /** Writes {@code count} rows of texts and returns their outcomes in order. */
   public List<WriteOutcome> writeTextRows(int count, RowParser<TextRow> parser)
       throws StatusException {

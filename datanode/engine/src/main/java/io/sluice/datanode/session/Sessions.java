@@ -2,6 +2,7 @@ package io.sluice.datanode.session;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.sluice.common.memory.HeapBudget;
+import io.sluice.common.net.LogText;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;

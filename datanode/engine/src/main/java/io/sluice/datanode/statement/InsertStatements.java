@@ -43,7 +43,8 @@ final class InsertStatements {
         WriteOutcome outcome = written.get(next++);
         worst = worst.done() ? outcome : worst;
       }
-      outcomes.add(worst);
+      outcomes.add(
+          worst.done() ? new WriteOutcome(StatusCode.SUCCESS, insert.note(), false) : worst);
     }
     return outcomes;
   }

@@ -262,7 +262,7 @@ public final class StatementExecutor {
     UserView view = views.allowed(context.account(), StatementNeeds.of(statement, context.user()));
     if (statement instanceof Insert insert) {
       InsertStatements.write(insert, view.writer(), context.zone());
-      return new StatementResult.Done();
+      return new StatementResult.Done(insert.note());
     }
     if (statement instanceof Select select) {
       return view.queries().select(select, context.zone(), context.memory());

@@ -1,7 +1,9 @@
 package io.sluice.datanode.write;
 
+import io.sluice.common.net.RefusalLog;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.routing.ClusterRegions;
 import io.sluice.datanode.routing.RegionAccess;
@@ -59,7 +61,9 @@ public final class PointWriter {
     this.inferred = inferred;
     this.types = types;
     this.templates = templates;
-    this.times = new WrittenTimes(regions, new AtomicBoolean(timesChecked));
+    this.times =
+        new WrittenTimes(
+            regions, new AtomicBoolean(timesChecked), new RefusalLog(MonotonicClock.SYSTEM));
     this.extensionCheck = (template, measurement, created) -> {};
   }
 
@@ -323,6 +327,17 @@ public final class PointWriter {
         outcomes[i] = leftOut[i].outcome(outcomes[i]);
       }
     }
+  }
+
+  /** Returns the measurements of a row whose series cannot store their values. */
+  public Set<String> unfitMeasurements(UntypedRow row) throws StatusException {
+    Set<String> unfit = new HashSet<>(row.measurements());
+    new RowTyping(types, storage, inferred, regions.precision(), List.of(row))
+        .of(row)
+        .row()
+        .columns()
+        .forEach(column -> unfit.remove(column.measurement()));
+    return unfit;
   }
 
   /** Returns whether no row would create a series; false if that cannot be determined now. */

@@ -1,5 +1,7 @@
 package io.sluice.datanode.write;
 
+import io.sluice.common.net.LogText;
+import io.sluice.common.net.RefusalLog;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimePrecision;
@@ -16,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Checks the time stamps of writes: whether they have the right precision, and whether their points
@@ -23,7 +27,12 @@ import java.util.stream.Collectors;
  *
  * @param checked whether to reject timestamps that are too large for the cluster's precision
  */
-record WrittenTimes(ClusterRegions regions, AtomicBoolean checked) {
+record WrittenTimes(ClusterRegions regions, AtomicBoolean checked, RefusalLog logged) {
+  private static final Logger LOG = LoggerFactory.getLogger(WrittenTimes.class);
+
+  /** The years 2014 to 2039 in seconds. */
+  private static final TimeRange PRESENT_SECONDS = new TimeRange(1_400_000_000L, 2_200_000_000L);
+
   /** The year 2286 in milliseconds, but April 1970 in microseconds. */
   private static final long TIME_MS_MAX = 10_000_000_000_000L;
 
@@ -34,6 +43,7 @@ record WrittenTimes(ClusterRegions regions, AtomicBoolean checked) {
                   unit -> unit,
                   unit -> TimeScale.fromMs(unit).toFine(new TimeRange(-TIME_MS_MAX, TIME_MS_MAX))));
 
+  private static final int LOGGED_CHARS_MAX = 200;
   private static final long[] UNREADABLE = {};
 
   /** The tablet's time stamps; empty if they are malformed, which the region will refuse. */
@@ -75,6 +85,9 @@ record WrittenTimes(ClusterRegions regions, AtomicBoolean checked) {
     if (!written.done()) {
       return written;
     }
+    if (timesMs.length > 0) {
+      warnOfCoarserUnit(device, timesMs[0]);
+    }
     long firstMs = regions.firstShownTime(device);
     long expired = Arrays.stream(timesMs).filter(timeMs -> timeMs < firstMs).count();
     return expired == 0 ? written : warning(expired, timesMs.length, device, firstMs);
@@ -85,6 +98,7 @@ record WrittenTimes(ClusterRegions regions, AtomicBoolean checked) {
     Map<String, List<Integer>> expired = new HashMap<>();
     for (int i = 0; i < outcomes.length; i++) {
       LogEntry.Row row = rows.get(i);
+      warnOfCoarserUnit(row.device(), row.time());
       if (outcomes[i].done()
           && !row.values().isEmpty()
           && row.time() < regions.firstShownTime(row.device())) {
@@ -102,6 +116,20 @@ record WrittenTimes(ClusterRegions regions, AtomicBoolean checked) {
               warning(indexes.size(), counts.get(device), device, regions.firstShownTime(device));
           indexes.forEach(i -> outcomes[i] = warning);
         });
+  }
+
+  private void warnOfCoarserUnit(String device, long time) {
+    TimePrecision precision = regions.precision();
+    for (long perSecond = 1; perSecond < precision.perSecond(); perSecond *= 1_000) {
+      if (PRESENT_SECONDS.contains(time / perSecond) && logged.isNews("unit")) {
+        LOG.warn(
+            "The timestamp {} of {} means {}, because this cluster counts {}. Its client seems to use a coarser unit. (logged at most once a minute)",
+            time,
+            LogText.sanitize(device, LOGGED_CHARS_MAX),
+            precision.instant(time),
+            precision.plural());
+      }
+    }
   }
 
   private static WriteOutcome warning(long expired, long rows, String device, long firstMs) {

@@ -234,6 +234,24 @@ class SummaryRulesTest {
   }
 
   @Test
+  void aWildcardWidensAllDevicesOrNone() throws Exception {
+    String query = "SELECT v FROM root.r.* ALIGN BY DEVICE";
+    db.run(
+        "CREATE TIMESERIES root.r.a.v INT32",
+        "CREATE TIMESERIES root.r.b.v INT64",
+        "CREATE TIMESERIES root.r.b.w TEXT");
+    insert("root.r.a", "(@1, 1)");
+    assertThatThrownBy(() -> db.run("ALTER TIMESERIES root.r.** SET DATA TYPE INT64"))
+        .hasMessageContaining("root.r.b.w");
+    assertThatThrownBy(() -> db.rows(query))
+        .hasMessageContaining("v is INT32 in root.r.a, but INT64 in root.r.b");
+
+    assertThat(db.note("ALTER TIMESERIES root.r.*.v SET DATA TYPE INT64"))
+        .isEqualTo("Changed 1 of 2 series.");
+    assertThat(db.rows(query)).containsExactly("1=root.r.a,1");
+  }
+
+  @Test
   void anOverflowInOneDeviceFailsTheRunAfterTheOthersAreStored() throws Exception {
     db.run("CREATE TIMESERIES root.r.a.v INT32", "CREATE TIMESERIES root.r.d.v INT32");
     insert("root.r.a", "(@1, -2000000000), (@2, 2000000000)");

@@ -2,9 +2,9 @@ package io.sluice.datanode.http;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.common.net.LogText;
 import io.sluice.common.net.RefusalLog;
 import io.sluice.common.time.MonotonicClock;
-import io.sluice.datanode.session.LogText;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;

@@ -16,6 +16,10 @@ final class FieldSet {
   private static final int INITIAL_FIELDS = 16;
 
   private final LineScanner in;
+
+  /** Told of each failed reading that is left out. Null if one rejects its line. */
+  private Runnable onFailedReading;
+
   private int count;
 
   /** The start and end of each key in the text. */
@@ -40,6 +44,10 @@ final class FieldSet {
     this.in = in;
   }
 
+  void skipFailedReadings(Runnable listener) {
+    onFailedReading = listener;
+  }
+
   /** Reads the fields at the scanner's position. */
   void parse() throws MalformedLineException {
     count = 0;
@@ -52,11 +60,31 @@ final class FieldSet {
       if (from == to || !in.accept('=')) {
         throw in.malformed(from, to, "is not a field of the form key=value");
       }
+      if (skipFailedReading()) {
+        continue;
+      }
       keys[2 * count] = from;
       keys[2 * count + 1] = to;
       types[count] = in.accept('"') ? parseString() : parseScalar();
       count++;
     } while (in.accept(','));
+  }
+
+  private boolean skipFailedReading() {
+    if (onFailedReading == null || in.peek() == '"') {
+      return false;
+    }
+    int from = in.position();
+    in.skipValue();
+    int to = in.position();
+    if (to > from
+        && !Character.isDigit(in.byteAt(to - 1))
+        && FailedReadings.WORD.matcher(in.ascii(from, to)).matches()) {
+      onFailedReading.run();
+      return true;
+    }
+    in.moveTo(from);
+    return false;
   }
 
   private void makeRoom() throws MalformedLineException {

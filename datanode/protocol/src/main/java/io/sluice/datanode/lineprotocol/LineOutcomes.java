@@ -1,6 +1,6 @@
 package io.sluice.datanode.lineprotocol;
 
-import io.sluice.datanode.session.LogText;
+import io.sluice.common.net.LogText;
 import io.sluice.datanode.write.WriteOutcome;
 import java.util.TreeMap;
 

@@ -1,8 +1,9 @@
 package io.sluice.datanode.lineprotocol;
 
+import io.sluice.common.net.LogText;
+import io.sluice.common.path.InvisibleCharacters;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.lineprotocol.LineScanner.MalformedLineException;
-import io.sluice.datanode.session.LogText;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.temporal.ChronoField;
@@ -84,6 +85,11 @@ final class LineParser {
     this.errors = errors;
   }
 
+  /** Leaves out fields such as {@code t=nan}, for which InfluxDB rejects the whole line. */
+  void skipFailedReadings(Runnable listener) {
+    fields.skipFailedReadings(listener);
+  }
+
   /** Returns the next valid lines; none at the end of the text. */
   List<Line> nextBatch() {
     devices.clear();
@@ -95,6 +101,7 @@ final class LineParser {
         && lines.size() < BATCH_LINES
         && points < BATCH_POINTS
         && (lines.isEmpty() || in.position() < end)) {
+      in.skipByteOrderMark();
       in.skipBlanks();
       if (in.peek() == '#' || in.peek() == '\n') {
         in.skipComment();
@@ -234,7 +241,7 @@ final class LineParser {
   private String parseName(char end, String escapable) throws MalformedLineException {
     int from = in.position();
     in.skipName(end, ',');
-    return in.unescape(from, in.position(), escapable);
+    return InvisibleCharacters.removeFrom(in.unescape(from, in.position(), escapable));
   }
 
   static void checkLength(int bytes) throws MalformedLineException {

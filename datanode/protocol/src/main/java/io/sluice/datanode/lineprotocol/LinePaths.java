@@ -1,5 +1,6 @@
 package io.sluice.datanode.lineprotocol;
 
+import io.sluice.common.path.InvisibleCharacters;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
@@ -25,7 +26,8 @@ public final class LinePaths {
    *
    * @throws StatusException 303 or 509 if the name is empty, too long or a malformed path
    */
-  public static String prefix(String database) throws StatusException {
+  public static String prefix(String sent) throws StatusException {
+    String database = sent.contains("`") ? sent : InvisibleCharacters.removeFrom(sent);
     if (database.isEmpty() || database.length() > DATABASE_CHARS_MAX) {
       throw new StatusException(
           StatusCode.ILLEGAL_PARAMETER,
@@ -48,9 +50,19 @@ public final class LinePaths {
           StatusCode.ILLEGAL_PARAMETER,
           "The name of the retention policy is longer than " + DATABASE_CHARS_MAX + " characters.");
     }
-    return Set.of("", "autogen", "default").contains(policy)
-        ? null
-        : prefix + "." + node("rp:" + policy);
+    return isDefaultPolicy(policy) ? null : prefix + "." + node("rp:" + policy);
+  }
+
+  private static boolean isDefaultPolicy(String name) {
+    return Set.of("", "autogen", "default").contains(InvisibleCharacters.removeFrom(name));
+  }
+
+  /** Removes the default policy from a bucket of the form {@code database/policy}. */
+  public static String withoutDefaultPolicy(String bucket) {
+    int slash = bucket.indexOf('/');
+    return slash > 0 && isDefaultPolicy(bucket.substring(slash + 1))
+        ? bucket.substring(0, slash)
+        : bucket;
   }
 
   /** Returns the shortest name whose {@link #prefix} is the given path. */
@@ -62,8 +74,12 @@ public final class LinePaths {
     return nodes.size() == 2 && !name.startsWith("root.") ? name : prefix;
   }
 
-  /** Returns a non-empty name as one node of a path, in backquotes if it needs them. */
-  public static String node(String name) {
+  /**
+   * Returns a non-empty name as one node of a path, without invisible characters, and in backquotes
+   * if it needs them.
+   */
+  public static String node(String sent) {
+    String name = InvisibleCharacters.removeFrom(sent);
     return PathPattern.plain(name) ? name : "`" + name.replace("`", "``") + "`";
   }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.io.NumberInput;
+import io.sluice.common.file.ByteOrderMarks;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.util.Arrays;
@@ -64,6 +65,11 @@ final class LineScanner {
       position++;
     }
     return found;
+  }
+
+  /** A text that was concatenated from several files can have a mark on any line. */
+  void skipByteOrderMark() {
+    position += ByteOrderMarks.lengthAt(text, position, length);
   }
 
   void skipBlanks() {
@@ -245,7 +251,7 @@ final class LineScanner {
     return text[at];
   }
 
-  private String ascii(int from, int to) {
+  String ascii(int from, int to) {
     return new String(text, from, to - from, ISO_8859_1);
   }
 

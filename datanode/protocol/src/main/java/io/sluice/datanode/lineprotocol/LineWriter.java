@@ -2,13 +2,14 @@ package io.sluice.datanode.lineprotocol;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.sluice.common.net.LogText;
 import io.sluice.common.net.RefusalLog;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.time.ImplausibleTimes;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.WallClock;
-import io.sluice.datanode.session.LogText;
 import io.sluice.datanode.session.SessionWriter;
 import io.sluice.datanode.session.TypedRow;
 import io.sluice.datanode.write.WriteOutcome;
@@ -16,6 +17,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -90,6 +93,7 @@ public final class LineWriter {
       } catch (StatusException e) {
         outcomes.stop(WriteOutcome.refused(e));
       }
+      warnOfImplausibleTimes(devices, stored.toMs(now));
       collided += outcomes.stopped() ? 0 : countCollisions(devices);
     }
     LineReport report = outcomes.report(collided, parser.gaveUp());
@@ -103,7 +107,12 @@ public final class LineWriter {
    *
    * @param defaultTime asked for each line that has no timestamp
    */
-  public LineRows parse(String prefix, Precision precision, byte[] text, LongSupplier defaultTime) {
+  public LineRows parse(
+      String prefix,
+      Precision precision,
+      byte[] text,
+      LongSupplier defaultTime,
+      Consumer<String> notices) {
     List<String> problems = new ArrayList<>(1);
     LineParser parser =
         new LineParser(
@@ -118,6 +127,7 @@ public final class LineWriter {
                 problems.add("line " + number + ": " + problem);
               }
             });
+    parser.skipFailedReadings(() -> notices.accept(FailedReadings.NOTICE));
     List<TypedRow> rows = new ArrayList<>();
     for (List<Line> lines = parser.nextBatch(); !lines.isEmpty(); lines = parser.nextBatch()) {
       countCollisions(byDevice(lines));
@@ -162,6 +172,23 @@ public final class LineWriter {
           writer.writeRowsConverting(rows.size(), i -> rows.get(i).toRow());
       for (int i = 0; i < rows.size(); i++) {
         outcomes.add(rows.get(i).number, written.get(i));
+      }
+    }
+  }
+
+  private void warnOfImplausibleTimes(List<List<Line>> devices, long nowMs) {
+    for (List<Line> lines : devices) {
+      for (Line line : lines) {
+        Optional<String> cause = ImplausibleTimes.check(stored.toMs(line.time), nowMs);
+        if (cause.isPresent()) {
+          if (logged.isNews("time")) {
+            LOG.warn(
+                "Line protocol for {}: {}. Without the parameter precision, timestamps are nanoseconds. (logged at most once a minute)",
+                LogText.sanitize(line.device, LOGGED_CHARS_MAX),
+                cause.get());
+          }
+          return;
+        }
       }
     }
   }

@@ -119,7 +119,7 @@ final class BrokerConnection extends MqttConnection {
   private void subscribed(List<Integer> granted) {
     if (granted.size() == options.topics().size()) {
       subscription.subscribed(granted);
-      requestBirths();
+      checkEdgeNodes();
     } else {
       fail(Fault.PROTOCOL, "its SUBACK packet does not match the subscription");
     }
@@ -134,22 +134,25 @@ final class BrokerConnection extends MqttConnection {
   @Override
   public void completed(Message message, MessageOutcome outcome, boolean last) {
     acknowledge(message, SUCCESS, MqttProperties.NO_PROPERTIES);
-    requestBirths();
+    checkEdgeNodes();
   }
 
-  /** Publishes the due rebirth requests, and repeats that for as long as a birth is missing. */
-  private void requestBirths() {
-    if (birthCheckScheduled || !isOpen() || !subscription.sparkplug().needsBirths()) {
+  /**
+   * Publishes the due rebirth requests and ends overdue waits, for as long as a message is missing.
+   */
+  private void checkEdgeNodes() {
+    if (birthCheckScheduled || !isOpen() || !subscription.sparkplug().isWaiting()) {
       return;
     }
     subscription.takeRebirthRequests().forEach(ctx::write);
     ctx.flush();
     birthCheckScheduled = true;
+    subscription.sparkplug().overdue().forEach(this::enqueueSilence);
     ctx.executor()
         .schedule(
             () -> {
               birthCheckScheduled = false;
-              requestBirths();
+              checkEdgeNodes();
             },
             BIRTH_CHECK_MS,
             TimeUnit.MILLISECONDS);

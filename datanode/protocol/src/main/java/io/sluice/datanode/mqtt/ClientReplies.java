@@ -18,8 +18,8 @@ import io.netty.handler.codec.mqtt.MqttSubAckPayload;
 import io.netty.handler.codec.mqtt.MqttSubscribeMessage;
 import io.netty.handler.codec.mqtt.MqttUnsubscribeMessage;
 import io.netty.handler.codec.mqtt.MqttVersion;
+import io.sluice.common.net.LogText;
 import io.sluice.common.status.StatusCode;
-import io.sluice.datanode.session.LogText;
 import io.sluice.datanode.write.WriteOutcome;
 import java.util.Collections;
 

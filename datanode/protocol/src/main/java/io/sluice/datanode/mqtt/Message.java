@@ -1,6 +1,8 @@
 package io.sluice.datanode.mqtt;
 
 import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.mqtt.MqttMessageBuilders;
 import io.netty.handler.codec.mqtt.MqttPublishMessage;
 import io.netty.handler.codec.mqtt.MqttQoS;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +22,19 @@ final class Message {
   final ArrivalClock.Arrival arrival;
   final PacketFramer.Frame frame;
 
+  /** Whether it only marks the end of a wait for a Sparkplug edge node. */
+  final boolean silence;
+
   Message(MqttPublishMessage packet, ArrivalClock.Arrival arrival, PacketFramer.Frame frame) {
+    this(packet, arrival, frame, /* silence= */ false);
+  }
+
+  private Message(
+      MqttPublishMessage packet,
+      ArrivalClock.Arrival arrival,
+      PacketFramer.Frame frame,
+      boolean silence) {
+    this.silence = silence;
     this.topic = packet.variableHeader().topicName();
     this.payload = ByteBufUtil.getBytes(packet.payload());
     this.qos = packet.fixedHeader().qosLevel();
@@ -29,6 +43,17 @@ final class Message {
     this.arrival = arrival;
     this.frame = frame;
     this.retained = packet.fixedHeader().isRetain();
+  }
+
+  /** Returns the mark that nothing has arrived on a topic. */
+  static Message silence(String topic, ArrivalClock.Arrival arrival) {
+    MqttPublishMessage empty =
+        MqttMessageBuilders.publish()
+            .topicName(topic)
+            .qos(MqttQoS.AT_MOST_ONCE)
+            .payload(Unpooled.EMPTY_BUFFER)
+            .build();
+    return new Message(empty, arrival, new PacketFramer.Frame(0, () -> {}), /* silence= */ true);
   }
 
   int sizeBytes() {

@@ -1,5 +1,6 @@
 package io.sluice.datanode.mqtt;
 
+import io.micrometer.core.instrument.Counter;
 import io.netty.util.concurrent.EventExecutor;
 import io.sluice.common.status.StatusCode;
 import io.sluice.datanode.write.WriteOutcome;
@@ -140,10 +141,8 @@ final class MessageQueue {
       Message message = batch.get(done);
       MessageOutcome outcome = outcomes.get(done++);
       message.frame.release().run();
-      if (outcome.ignored()) {
-        counters.ignored().increment();
-      } else {
-        (outcome.write().done() ? counters.stored() : counters.rejected()).increment();
+      if (!message.silence) {
+        counterOf(outcome).increment();
       }
       owner.completed(message, outcome, done == batch.size() && waiting.isEmpty());
       retryMs = 0;
@@ -158,6 +157,13 @@ final class MessageQueue {
     } else {
       retryOrAbandon(outcomes.get(done).write());
     }
+  }
+
+  private Counter counterOf(MessageOutcome outcome) {
+    if (outcome.ignored()) {
+      return counters.ignored();
+    }
+    return outcome.write().done() ? counters.stored() : counters.rejected();
   }
 
   private void retryOrAbandon(WriteOutcome failure) {

@@ -1,8 +1,10 @@
 package io.sluice.datanode.mqtt;
 
+import io.micrometer.core.instrument.Counter;
 import io.netty.handler.codec.mqtt.MqttQoS;
 import io.sluice.common.file.FileTrouble;
 import io.sluice.common.memory.HeapBudget;
+import io.sluice.common.net.LogText;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.mqtt.payload.Payload;
@@ -10,8 +12,8 @@ import io.sluice.datanode.mqtt.payload.PayloadParser;
 import io.sluice.datanode.mqtt.rule.Rule;
 import io.sluice.datanode.mqtt.sparkplug.SparkplugHost;
 import io.sluice.datanode.mqtt.sparkplug.SparkplugReader;
+import io.sluice.datanode.mqtt.sparkplug.SparkplugRows;
 import io.sluice.datanode.mqtt.sparkplug.core.SparkplugTopic;
-import io.sluice.datanode.session.LogText;
 import io.sluice.datanode.session.SessionWriter;
 import io.sluice.datanode.session.TextRow;
 import io.sluice.datanode.session.TypedRow;
@@ -33,6 +35,7 @@ final class MessageWriter {
 
   private final SessionWriter writer;
   private final MqttContext context;
+  private final Counter doubtful;
 
   /** Null for the connection of a client. */
   private final SparkplugHost sparkplug;
@@ -54,6 +57,7 @@ final class MessageWriter {
     this.writer = writer;
     this.context = context;
     this.sparkplug = sparkplug;
+    this.doubtful = context.metrics().doubtfulMessages();
   }
 
   /** Returns whether a message is stored or can never be stored. */
@@ -72,6 +76,11 @@ final class MessageWriter {
       List<WriteOutcome> written = new ArrayList<>(batch.size());
       for (List<Payload> run : runs(parsed.stream().map(Parsed::rows).toList())) {
         written.addAll(writeTogether(run));
+      }
+      for (int i = 0; i < parsed.size(); i++) {
+        if (parsed.get(i).effect() != null && written.get(i).code() == StatusCode.METADATA_ERROR) {
+          written.set(i, worst(List.of(written.get(i), markRejectedValues(parsed.get(i).rows()))));
+        }
       }
       int done = (int) written.stream().takeWhile(MessageWriter::isFinal).count();
       if (edgeNodes != null) {
@@ -100,6 +109,19 @@ final class MessageWriter {
     }
   }
 
+  /** The quality of a Sparkplug value is stored even if the value is not. */
+  private WriteOutcome markRejectedValues(Payload payload) {
+    try {
+      List<TypedRow> qualities = new ArrayList<>();
+      for (TypedRow row : payload.typed()) {
+        qualities.add(SparkplugRows.badQualities(row, writer.unfitMeasurements(row)));
+      }
+      return worst(writer.writeRowsConverting(qualities.size(), qualities::get));
+    } catch (StatusException e) {
+      return WriteOutcome.refused(e);
+    }
+  }
+
   /** Counts and logs what went wrong with a message that is not written again. */
   private MessageOutcome conclude(Parsed parsed, WriteOutcome written) {
     if (parsed.payload() == null) {
@@ -122,6 +144,12 @@ final class MessageWriter {
     Stream.of(payload.problem(), written.done() ? null : written.text(), replaced, notice)
         .filter(Objects::nonNull)
         .forEach(cause -> context.log().warn(message.topic, cause));
+    List<String> doubts =
+        payload.noticesAt(context.wallClock().nowMs(), context.parser().precision());
+    if (!doubts.isEmpty()) {
+      doubtful.increment();
+      doubts.forEach(cause -> context.log().warn(message.topic, cause));
+    }
     return new MessageOutcome(
         payload.problem() == null ? written : reject(message, payload.problem()),
         replaced,
@@ -173,7 +201,7 @@ final class MessageWriter {
     return edgeNodes.read(
         new SparkplugReader.Delivery(
             message.topic,
-            ByteBuffer.wrap(message.payload),
+            message.silence ? null : ByteBuffer.wrap(message.payload),
             oversized(message),
             queued,
             message.arrival::time),

@@ -133,6 +133,16 @@ abstract class MqttConnection extends SimpleChannelInboundHandler<MqttMessage>
     applyBackPressure();
   }
 
+  /**
+   * Queues the mark of a silence, unless the awaited message may be among those that are not yet
+   * read.
+   */
+  final void enqueueSilence(String topic) {
+    if (!isHeldBack()) {
+      queue.add(Message.silence(topic, context.arrivals().arrive()));
+    }
+  }
+
   /** Returns the writer of this connection's messages. */
   MessageWriter writer(SessionWriter target) {
     return new MessageWriter(target, context, null);

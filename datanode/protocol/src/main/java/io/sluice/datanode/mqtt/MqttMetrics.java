@@ -37,6 +37,13 @@ record MqttMetrics(MeterRegistry registry) {
         .register(registry);
   }
 
+  Counter doubtfulMessages() {
+    return Counter.builder("sluice.mqtt.doubtful.messages")
+        .description(
+            "MQTT messages with a failed reading, or an ambiguous or implausible timestamp")
+        .register(registry);
+  }
+
   Counter rebirthRequests() {
     return Counter.builder("sluice.mqtt.sparkplug.rebirth.requests")
         .description("Requests to Sparkplug edge nodes to publish their births again")

@@ -1,8 +1,8 @@
 package io.sluice.datanode.mqtt;
 
 import io.sluice.common.collect.LastUsed;
+import io.sluice.common.net.LogText;
 import io.sluice.common.time.MonotonicClock;
-import io.sluice.datanode.session.LogText;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;

@@ -7,21 +7,27 @@ import static io.sluice.datanode.mqtt.MqttPeer.duplicate;
 import static io.sluice.datanode.mqtt.MqttPeer.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.mqtt.MqttConnectMessage;
 import io.netty.handler.codec.mqtt.MqttConnectReturnCode;
+import io.netty.handler.codec.mqtt.MqttMessage;
 import io.netty.handler.codec.mqtt.MqttMessageBuilders;
 import io.netty.handler.codec.mqtt.MqttQoS;
 import io.sluice.common.config.BrokerUrl;
 import io.sluice.common.node.NodeProblems;
 import io.sluice.common.status.StatusCode;
 import io.sluice.datanode.mqtt.rule.Rules;
+import io.sluice.datanode.mqtt.sparkplug.TahuPayloads;
 import io.sluice.datanode.routing.FakeRegionAccess;
 import io.sluice.storage.region.ApplyResult;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.eclipse.tahu.message.model.Metric;
+import org.eclipse.tahu.message.model.MetricDataType;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -91,6 +97,37 @@ class BrokerSubscriptionTest extends MqttFixture {
 
     second.expect(PUBACK, 1);
     assertThat(points("root.plant", "t")).containsExactly("0=1.0");
+  }
+
+  private static MqttMessage birth(String topic, long seq, Metric... metrics) throws IOException {
+    byte[] payload =
+        TahuPayloads.encode("NBIRTH", TahuPayloads.payload(seq, NOW_MS + seq, metrics));
+    return MqttMessageBuilders.publish()
+        .topicName("spBv1.0/g/" + topic)
+        .qos(MqttQoS.AT_MOST_ONCE)
+        .payload(Unpooled.wrappedBuffer(payload))
+        .build();
+  }
+
+  @Test
+  void aRejectedValueHasABadQualityAndAMissingDeviceGoesOfflineWithoutAMessage() throws Exception {
+    accept(MqttQoS.AT_LEAST_ONCE)
+        .send(
+            birth("NBIRTH/n", 0),
+            birth("DBIRTH/n/d", 1, TahuPayloads.metric("v", null, MetricDataType.Int32, 1)),
+            birth(
+                "DBIRTH/n/d",
+                2,
+                TahuPayloads.metric("v", null, MetricDataType.Double, 1.5),
+                TahuPayloads.metric("w", null, MetricDataType.Int32, 1)),
+            birth("NBIRTH/n", 0));
+    eventually(() -> messages("stored") == 3);
+    assertThat(points("root.g.n.d", "v@quality")).containsExactly("1=192", "2=0");
+    assertThat(points("root.g.n.d", "w@quality")).containsExactly("2=192");
+
+    elapsedMs.addAndGet(LONG_TIMEOUT_MS);
+    eventually(() -> points("root.g.n.d", "@online").toString().endsWith("=false]"));
+    assertThat(messages("stored")).isEqualTo(3);
   }
 
   @Test

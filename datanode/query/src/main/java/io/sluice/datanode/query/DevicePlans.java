@@ -137,6 +137,7 @@ final class DevicePlans {
     List<TSDataType> types =
         new ArrayList<>(Collections.nCopies(columns.size(), TSDataType.UNKNOWN));
     Set<String> names = names();
+    String[] origins = new String[columns.size()];
     Set<List<TSDataType>> seen = new HashSet<>();
     for (String device : devices) {
       List<TSDataType> own = new ArrayList<>();
@@ -148,23 +149,27 @@ final class DevicePlans {
         RowsPlan plan = of(device);
         plan.checkWhere();
         plan.discard();
-        merge(types, plan.types());
+        merge(types, origins, plan.types(), device);
       }
     }
     types.replaceAll(RowOrder::known);
     return types;
   }
 
-  private static void merge(List<TSDataType> types, List<TSDataType> own) throws StatusException {
+  private void merge(List<TSDataType> types, String[] origins, List<TSDataType> own, String device)
+      throws StatusException {
     for (int i = 0; i < types.size(); i++) {
       TSDataType before = types.get(i);
       if (before == TSDataType.UNKNOWN) {
         types.set(i, own.get(i));
+        origins[i] = device;
       } else if (own.get(i) != TSDataType.UNKNOWN && own.get(i) != before) {
         throw new StatusException(
             StatusCode.SEMANTIC_ERROR,
             "ALIGN BY DEVICE: the data types of the same measurement column should be the same"
-                + " across devices.");
+                + " across devices. %s is %s in %s, but %s in %s. Use CAST, or ALTER TIMESERIES ... SET DATA TYPE with a wildcard."
+                    .formatted(
+                        ExpressionText.of(columns.get(i)), before, origins[i], own.get(i), device));
       }
     }
   }

@@ -3,10 +3,10 @@ package io.sluice.datanode.join;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.net.LogText;
 import io.sluice.common.sync.HttpProxy;
 import io.sluice.common.tls.TlsFailure;
 import io.sluice.common.tls.TlsIdentity;
-import io.sluice.datanode.session.LogText;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;

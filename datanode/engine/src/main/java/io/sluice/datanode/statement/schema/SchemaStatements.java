@@ -16,6 +16,7 @@ import io.sluice.datanode.write.SeriesTypes;
 import io.sluice.datanode.write.WriteOutcome;
 import io.sluice.sql.statement.SeriesStatement;
 import io.sluice.sql.statement.SeriesStatement.Alteration;
+import io.sluice.storage.point.ExactConversion;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.point.SeriesProperties;
@@ -112,16 +113,20 @@ public final class SchemaStatements {
   }
 
   private StatementResult alter(SeriesStatement.Alter alter) throws StatusException {
+    PathPattern pattern = PathPattern.of(alter.path());
+    if (alter.alteration() instanceof Alteration.SetDataType set && pattern.hasWildcard()) {
+      return widenAll(pattern, set);
+    }
     int last = alter.path().size() - 1;
     String device = String.join(".", alter.path().subList(0, last));
     SeriesKey series = new SeriesKey(device, alter.path().get(last));
-    if (regions.databasesOf(List.of(PathPattern.of(alter.path()))).isEmpty()) {
+    if (regions.databasesOf(List.of(pattern)).isEmpty()) {
       regions.refresh();
     }
     templated.refuseAltering(series);
     LogEntry entry =
         alter.alteration() instanceof Alteration.SetDataType set
-            ? setDataType(series, set.dataType())
+            ? new LogEntry.SetDataType(new TypeChange(device, specOf(series, set), Route.HERE))
             : new LogEntry.AlterSeries(series, change(alter.alteration()));
     try {
       WriteOutcome.of(regions.regionOf(device).propose(entry).join()).orThrow();
@@ -131,11 +136,36 @@ public final class SchemaStatements {
     return new StatementResult.Done();
   }
 
-  private LogEntry setDataType(SeriesKey series, String type) throws StatusException {
-    SeriesSpec spec =
-        definitions.spec(
-            new SeriesStatement.Definition(series.measurement(), type, null, null, null));
-    return new LogEntry.SetDataType(new TypeChange(series.device(), spec, Route.HERE));
+  /** Changes no series if the type of one of them rules the change out. */
+  private StatementResult widenAll(PathPattern pattern, Alteration.SetDataType set)
+      throws StatusException {
+    regions.refreshForRead(List.of(pattern));
+    List<SeriesInfo> found = find(pattern);
+    if (found.isEmpty()) {
+      throw new StatusException(
+          StatusCode.PATH_NOT_EXIST, "Path [%s] does not exist".formatted(pattern));
+    }
+    TSDataType type = specOf(found.get(0).key(), set).type();
+    List<SeriesInfo> narrow = found.stream().filter(one -> one.spec().type() != type).toList();
+    for (SeriesInfo one : narrow) {
+      templated.refuseAltering(one.key());
+      if (!ExactConversion.widens(one.spec().type(), type)) {
+        throw new StatusException(
+            StatusCode.SEMANTIC_ERROR,
+            "Cannot change %s from %s to %s, so no series was changed. Use a narrower pattern."
+                .formatted(one.key().path(), one.spec().type(), type));
+      }
+    }
+    for (SeriesInfo one : narrow) {
+      alter(new SeriesStatement.Alter(PathPattern.split(one.key().path()), set));
+    }
+    return new StatementResult.Done(
+        "Changed %d of %d series.".formatted(narrow.size(), found.size()));
+  }
+
+  private SeriesSpec specOf(SeriesKey series, Alteration.SetDataType set) throws StatusException {
+    return definitions.spec(
+        new SeriesStatement.Definition(series.measurement(), set.dataType(), null, null, null));
   }
 
   private static PropertyChange change(Alteration alteration) {

@@ -60,6 +60,11 @@ public final class RetentionPolicies {
     return known.separate() && ownPath != null ? ownPath : database;
   }
 
+  /** Returns whether a database exists at or below a path. */
+  public boolean hasDatabase(String path) throws StatusException {
+    return !regions.databasesOf(below(path)).isEmpty();
+  }
+
   /** One thread at a time, because another node answers with all series of its region. */
   private synchronized Decision decide(Policy policy, long catalogVersion) throws StatusException {
     List<UUID> now = regionsOf(below(policy.database())).stream().map(RegionAccess::id).toList();

@@ -42,10 +42,12 @@ public final class InfluxApi {
     return List.of(
         Route.anonymous(GET, "/ping", InfluxApi::ping),
         Route.anonymous(GET, "/health", request -> health()),
-        Route.authenticated(POST, "/write", request -> write(request, "db"))
+        Route.authenticated(
+                POST, "/write", request -> write(request, request.head().parameter("db")))
             .withWorkload(Workload.WRITE)
             .withErrors(InfluxApi::errorOfVersion1),
-        Route.authenticated(POST, "/api/v2/write", request -> write(request, "bucket"))
+        Route.authenticated(
+                POST, "/api/v2/write", request -> write(request, databaseOfBucket(request)))
             .withWorkload(Workload.WRITE)
             .withErrors(InfluxApi::errorOfVersion2),
         Route.authenticated(POST, "/query", InfluxQl::execute)
@@ -92,13 +94,24 @@ public final class InfluxApi {
     return withVersion(Response.json(HttpResponseStatus.OK, body));
   }
 
-  private Response write(Request request, String databaseParameter)
-      throws HttpException, StatusException {
+  /**
+   * Earlier versions created a database for the bucket {@code plant/autogen}. It keeps its series.
+   */
+  private static String databaseOfBucket(Request request) throws StatusException {
+    String bucket = request.head().parameter("bucket");
+    String database = LinePaths.withoutDefaultPolicy(bucket);
+    return database.equals(bucket)
+            || request.session().hasDatabase("root." + LinePaths.node(bucket))
+        ? bucket
+        : database;
+  }
+
+  private Response write(Request request, String name) throws HttpException, StatusException {
     SessionWriter writer = request.session().writer();
     String prefix;
     Precision precision;
     try {
-      String database = LinePaths.prefix(request.head().parameter(databaseParameter));
+      String database = LinePaths.prefix(name);
       precision = Precision.named(request.head().parameter("precision"));
       prefix =
           request

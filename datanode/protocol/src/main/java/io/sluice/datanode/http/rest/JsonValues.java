@@ -1,10 +1,10 @@
 package io.sluice.datanode.http.rest;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.sluice.common.net.LogText;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.value.Conversions;
-import io.sluice.datanode.session.LogText;
 import io.sluice.datanode.write.BlobText;
 import java.time.DateTimeException;
 import java.time.LocalDate;

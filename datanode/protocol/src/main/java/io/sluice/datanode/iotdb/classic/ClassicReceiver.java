@@ -2,13 +2,13 @@ package io.sluice.datanode.iotdb.classic;
 
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.file.FileTrouble;
+import io.sluice.common.net.LogText;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.rpc.Receipt;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.iotdb.IotdbSender;
-import io.sluice.datanode.session.LogText;
 import io.sluice.datanode.session.SessionSchema;
 import io.sluice.datanode.statement.schema.LegalPath;
 import io.sluice.datanode.write.WriteOutcome;

@@ -1,11 +1,11 @@
 package io.sluice.datanode.iotdb.pipe;
 
+import io.sluice.common.net.LogText;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.iotdb.IotdbSender;
 import io.sluice.datanode.iotdb.RequestMemory;
 import io.sluice.datanode.iotdb.pipe.FileRequests.Piece;
 import io.sluice.datanode.iotdb.pipe.FileRequests.Seal;
-import io.sluice.datanode.session.LogText;
 import io.sluice.datanode.statement.schema.SeriesDefinitions;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -5,6 +5,7 @@ import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.value.Conversions;
+import io.sluice.datanode.lineprotocol.FailedReadings;
 import io.sluice.datanode.session.TextRow;
 import io.sluice.datanode.session.TypedRow;
 import io.sluice.datanode.statement.schema.LegalPath;
@@ -149,6 +150,11 @@ final class IotdbJson {
 
   private static Object value(TSDataType type, JsonNode json) throws MalformedPayloadException {
     String text = text(json);
+    if (type.isNumeric()
+        && FailedReadings.WORD.matcher(text).matches()
+        && !Conversions.isNumber(text)) {
+      return null;
+    }
     try {
       return switch (type) {
         case BOOLEAN -> Conversions.toBoolean(text);

@@ -1,18 +1,21 @@
 package io.sluice.datanode.mqtt.payload;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.lineprotocol.Precision;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Duration;
-import java.time.ZonedDateTime;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
+import java.time.temporal.TemporalAccessor;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Finds and reads the timestamp of a plain JSON object. */
@@ -58,23 +61,32 @@ final class JsonTimestamps {
   /**
    * Converts a date and time, or a number.
    *
-   * @param base has the zone of a text without an offset, and the unit of the result
+   * @param local interprets a text without an offset
    */
-  static long read(JsonNode value, TimeBase base, Precision declared)
+  static long read(
+      JsonNode value,
+      Precision declared,
+      TimePrecision stored,
+      Function<LocalDateTime, Instant> local)
       throws MalformedPayloadException {
     String text = value.asText();
     try {
-      return value.isTextual() && !NUMBER.matcher(text).matches()
-          ? base.timestamp(
-              ZonedDateTime.parse(text.replace(' ', 'T'), ISO_8601.withZone(base.zone())))
-          : ofNumber(new BigDecimal(text), declared, base.precision());
+      if (!value.isTextual() || NUMBER.matcher(text).matches()) {
+        return ofNumber(new BigDecimal(text), declared, stored);
+      }
+      TemporalAccessor time =
+          ISO_8601.parseBest(text.replace(' ', 'T'), OffsetDateTime::from, LocalDateTime::from);
+      return stored.timestamp(
+          time instanceof LocalDateTime withoutOffset
+              ? local.apply(withoutOffset)
+              : Instant.from(time));
     } catch (DateTimeException | ArithmeticException | NumberFormatException e) {
       throw new MalformedPayloadException(
           value,
           "a timestamp%s. Send the time since 1970 or a text like 2025-06-01T12:00:00Z"
               .formatted(
-                  e instanceof ArithmeticException && base.precision() != TimePrecision.MILLISECOND
-                      ? " in the range of " + base.precision().plural()
+                  e instanceof ArithmeticException && stored != TimePrecision.MILLISECOND
+                      ? " in the range of " + stored.plural()
                       : ""),
           e);
     }

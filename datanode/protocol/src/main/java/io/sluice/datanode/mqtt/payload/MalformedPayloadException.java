@@ -1,6 +1,6 @@
 package io.sluice.datanode.mqtt.payload;
 
-import io.sluice.datanode.session.LogText;
+import io.sluice.common.net.LogText;
 
 /** Signals that a message cannot be read. Its text is meant for the sender. */
 public final class MalformedPayloadException extends Exception {

@@ -27,6 +27,10 @@ final class MappedJson {
   private final TimeBase base;
   private final LongSupplier arrival;
   private final PlainJson values;
+  private final DeviceClocks.Readings clocks;
+
+  /** The time of the last reading, which alone can be live. */
+  private JsonNode lastTime;
 
   MappedJson(
       JsonNode message,
@@ -34,7 +38,9 @@ final class MappedJson {
       TopicPaths paths,
       String topic,
       TimeBase ofNode,
-      LongSupplier arrival) {
+      LongSupplier arrival,
+      DeviceClocks.Readings clocks) {
+    this.clocks = clocks;
     this.message = message;
     this.mapping = mapping;
     this.pathKeys = mapping.path() == null ? List.of() : mapping.path().keys();
@@ -48,7 +54,11 @@ final class MappedJson {
   }
 
   Payload read() throws MalformedPayloadException {
-    for (JsonNode reading : readings()) {
+    List<JsonNode> readings = readings();
+    if (!readings.isEmpty()) {
+      lastTime = timeOf(readings.get(readings.size() - 1));
+    }
+    for (JsonNode reading : readings) {
       try {
         read(reading);
       } catch (MalformedPayloadException e) {
@@ -58,7 +68,7 @@ final class MappedJson {
     return values.payload();
   }
 
-  private Iterable<JsonNode> readings() throws MalformedPayloadException {
+  private List<JsonNode> readings() throws MalformedPayloadException {
     if (mapping.arrayKey() != null) {
       JsonNode array = find(message, mapping.arrayKey());
       if (!array.isArray()) {
@@ -66,14 +76,14 @@ final class MappedJson {
             "the message has no array \"%s\", which the rule's array_key names"
                 .formatted(mapping.arrayKey()));
       }
-      return array;
+      return array.valueStream().toList();
     }
     boolean ofReadings =
         message.isArray()
             && (!pathKeys.isEmpty()
                 || !mapping.valueKeys().isEmpty()
                 || message.valueStream().allMatch(element -> timeKey(element) != null));
-    return ofReadings ? message : List.of(message);
+    return ofReadings ? message.valueStream().toList() : List.of(message);
   }
 
   private void read(JsonNode reading) throws MalformedPayloadException {
@@ -82,13 +92,13 @@ final class MappedJson {
             ? paths.nodes(topic)
             : paths.nodes(mapping.path(), topic, key -> nodeName(reading, key));
     JsonKey timeKey = timeKey(reading);
-    LongSupplier time = timeKey == null ? time(message, timeKey(message)) : time(reading, timeKey);
+    LongSupplier time = time(timeOf(reading), path);
     pathKeys.forEach(key -> remove(reading, key));
     if (timeKey != null) {
       remove(reading, timeKey);
     }
     List<JsonKey> keys = mapping.valueKeys();
-    if (keys.isEmpty()) {
+    if (keys.isEmpty() || (keys.size() == 1 && message.isValueNode())) {
       values.readAt(reading, path, time);
     } else if (keys.stream().allMatch(key -> find(reading, key).isMissingNode())) {
       throw new MalformedPayloadException(
@@ -130,11 +140,27 @@ final class MappedJson {
     return customary == null ? null : new JsonKey(List.of(customary));
   }
 
-  private LongSupplier time(JsonNode json, JsonKey key) throws MalformedPayloadException {
-    if (key == null) {
+  /** Returns the timestamp of a reading or else of its message, or null. */
+  private JsonNode timeOf(JsonNode reading) {
+    for (JsonNode owner : List.of(reading, message)) {
+      JsonKey key = timeKey(owner);
+      if (key != null) {
+        return find(owner, key);
+      }
+    }
+    return null;
+  }
+
+  private LongSupplier time(JsonNode value, List<String> path) throws MalformedPayloadException {
+    if (value == null) {
       return arrival;
     }
-    long time = JsonTimestamps.read(find(json, key), base, mapping.time().unit());
+    long time =
+        JsonTimestamps.read(
+            value,
+            mapping.time().unit(),
+            base.precision(),
+            local -> clocks.resolve(topic + path, local, base.zone(), value.equals(lastTime)));
     return base.precision().toMs(time) < mapping.time().notBeforeMs() ? arrival : () -> time;
   }
 

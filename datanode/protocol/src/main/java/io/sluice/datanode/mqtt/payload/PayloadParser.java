@@ -2,6 +2,7 @@ package io.sluice.datanode.mqtt.payload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.sluice.common.file.ByteOrderMarks;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeBase;
 import io.sluice.common.time.TimePrecision;
@@ -15,8 +16,12 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -35,6 +40,7 @@ public final class PayloadParser {
   private final TopicPaths paths;
   private final ZoneId zone;
   private final LineWriter lines;
+  private final DeviceClocks clocks = new DeviceClocks();
 
   /** The values of {@code mqtt_payload_formatter}. */
   public enum Format {
@@ -67,18 +73,36 @@ public final class PayloadParser {
    * @param arrival asked only if a row has no timestamp
    */
   public Payload parse(String topic, byte[] payload, Mapping mapping, LongSupplier arrival) {
+    int mark = ByteOrderMarks.lengthAt(payload, 0, payload.length);
+    Set<String> notices = new LinkedHashSet<>();
+    return parse(
+            topic,
+            mark == 0 ? payload : Arrays.copyOfRange(payload, mark, payload.length),
+            mapping,
+            arrival,
+            notices::add)
+        .with(notices);
+  }
+
+  private Payload parse(
+      String topic,
+      byte[] payload,
+      Mapping mapping,
+      LongSupplier arrival,
+      Consumer<String> notices) {
     try {
       if (mapping != null) {
-        return read(readValue(payload, mapping), mapping, topic, arrival);
+        return read(readValue(payload, mapping, notices), mapping, topic, arrival, notices);
       }
       if (format == Format.LINE || (format == Format.AUTO && isLineProtocol(payload))) {
-        LineRows rows = lines.parse(paths.linePrefix(topic), Precision.GUESSED, payload, arrival);
+        LineRows rows =
+            lines.parse(paths.linePrefix(topic), Precision.GUESSED, payload, arrival, notices);
         return new Payload(rows.rows(), List.of(), rows.problem());
       }
-      JsonNode json = readValue(payload);
+      JsonNode json = readValue(payload, notices);
       return IotdbJson.matches(json)
           ? IotdbJson.read(json, paths.confinement(topic), precision(), arrival)
-          : read(json, Mapping.DEFAULT, topic, arrival);
+          : read(json, Mapping.DEFAULT, topic, arrival, notices);
     } catch (MalformedPayloadException e) {
       return Payload.malformed(e.getMessage());
     }
@@ -108,11 +132,19 @@ public final class PayloadParser {
     return bytes;
   }
 
-  private Payload read(JsonNode json, Mapping mapping, String topic, LongSupplier arrival)
+  private Payload read(
+      JsonNode json, Mapping mapping, String topic, LongSupplier arrival, Consumer<String> notices)
       throws MalformedPayloadException {
     return json.isMissingNode()
         ? Payload.EMPTY
-        : new MappedJson(json, mapping, paths, topic, new TimeBase(zone, precision()), arrival)
+        : new MappedJson(
+                json,
+                mapping,
+                paths,
+                topic,
+                new TimeBase(zone, precision()),
+                arrival,
+                clocks.ofMessage(() -> precision().instant(arrival.getAsLong()), notices))
             .read();
   }
 
@@ -124,7 +156,7 @@ public final class PayloadParser {
   }
 
   /** If a rule declares texts, a payload without JSON's punctuation is one text. */
-  private static JsonNode readValue(byte[] payload, Mapping mapping)
+  private static JsonNode readValue(byte[] payload, Mapping mapping, Consumer<String> notices)
       throws MalformedPayloadException {
     if (mapping.type() == TSDataType.TEXT || mapping.type() == TSDataType.STRING) {
       try {
@@ -141,16 +173,17 @@ public final class PayloadParser {
         throw new MalformedPayloadException("the payload is not valid UTF-8");
       }
     }
-    return readValue(payload);
+    return readValue(payload, notices);
   }
 
-  private static JsonNode readValue(byte[] payload) throws MalformedPayloadException {
+  private static JsonNode readValue(byte[] payload, Consumer<String> notices)
+      throws MalformedPayloadException {
     int length = length(payload);
     Optional<JsonNode> word = BareText.read(payload, length);
     if (word.isPresent()) {
       return word.get();
     }
-    JsonNode json = LenientJson.read(payload, length);
+    JsonNode json = LenientJson.read(payload, length, notices);
     // Jackson takes zero bytes for UTF-16, and would read the register 00 35 as 5.
     if (!json.isContainerNode() && IntStream.range(0, length).anyMatch(i -> payload[i] == 0)) {
       throw new MalformedPayloadException("the payload seems to be binary. Send numbers as text");

@@ -1,5 +1,6 @@
 package io.sluice.datanode.mqtt.payload;
 
+import io.sluice.common.path.InvisibleCharacters;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.lineprotocol.LinePaths;
@@ -73,8 +74,9 @@ final class TopicPaths {
     return String.join(".", confined ? nodes(topic) : nodes(topic, 1));
   }
 
-  private List<String> nodes(String topic, int levelsMax) throws MalformedPayloadException {
-    Limits.checkPath(topic);
+  private List<String> nodes(String sent, int levelsMax) throws MalformedPayloadException {
+    String topic =
+        Limits.checkPath(sent).contains("`") ? sent : InvisibleCharacters.removeFrom(sent);
     if (topic.startsWith(ROOT + ".") && topic.indexOf('/') < 0) {
       try {
         return PathPattern.split(LegalPath.of(topic));

@@ -1,5 +1,6 @@
 package io.sluice.datanode.mqtt.rule;
 
+import io.sluice.common.path.InvisibleCharacters;
 import io.sluice.common.value.Conversions;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.regex.Pattern;
 public record PathTemplate(List<Part> parts) {
   /** A placeholder, a name in backquotes or a plain name, with the dot that follows it. */
   private static final Pattern PART =
-      Pattern.compile("(\\{[^{}]++}|(?:`[^`]*+`)++|[^.`{}*/+\\s]++)(\\.(?!$)|$)");
+      Pattern.compile("(\\{[^{}]++}|(?:`[^`]*+`)++|[^.`{}*/+\\s\\h]++)(\\.(?!$)|$)");
 
   /** One element of a template. */
   public sealed interface Part {}
@@ -36,7 +37,7 @@ public record PathTemplate(List<Part> parts) {
       String node = part.group(1);
       parts.add(
           node.startsWith("{")
-              ? placeholder(node.substring(1, node.length() - 1).strip(), filter)
+              ? placeholder(InvisibleCharacters.strip(node.substring(1, node.length() - 1)), filter)
               : new Name(JsonKey.unquote(node)));
     }
     PathTemplate template = new PathTemplate(List.copyOf(parts));

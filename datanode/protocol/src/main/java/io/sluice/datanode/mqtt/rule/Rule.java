@@ -13,11 +13,12 @@ public record Rule(
     boolean ignored,
     Retained retained,
     boolean fixedAliases,
+    Timestamps timestamps,
     Mapping mapping) {
 
   /** Applies to the topics that no rule matches. */
   public static final Rule DEFAULT =
-      new Rule(TopicFilter.parse("#"), 0, false, Retained.DEFAULT, false, null);
+      new Rule(TopicFilter.parse("#"), 0, false, Retained.DEFAULT, false, Timestamps.AUTO, null);
 
   /** What happens to a message that has the retain flag. */
   public enum Retained {
@@ -27,5 +28,13 @@ public record Rule(
     IGNORE,
     /** Stored unless it repeats the last message of its topic. */
     CHANGED
+  }
+
+  /** Which timestamp a Sparkplug value gets if both its metric and its message have one. */
+  public enum Timestamps {
+    /** That of the metric, unless it stands still while the value changes. */
+    AUTO,
+    METRIC,
+    MESSAGE
   }
 }

@@ -1,6 +1,7 @@
 package io.sluice.datanode.mqtt.rule;
 
 import io.sluice.common.config.Parameter;
+import io.sluice.common.path.InvisibleCharacters;
 import io.sluice.common.time.TimeBase;
 import io.sluice.datanode.lineprotocol.LinePaths;
 import io.sluice.datanode.lineprotocol.Precision;
@@ -35,6 +36,7 @@ final class RuleBuilder {
   private boolean ignored;
   private Rule.Retained retained = Rule.Retained.DEFAULT;
   private boolean fixedAliases;
+  private Rule.Timestamps timestamps = Rule.Timestamps.AUTO;
   private boolean mapped;
   private PathTemplate path;
   private boolean noTime;
@@ -63,6 +65,10 @@ final class RuleBuilder {
       checkSparkplug(name);
       switch (name) {
         case "aliases" -> fixedAliases = oneOf(value, "fixed", "confirmed").equals("fixed");
+        case "timestamps" ->
+            timestamps =
+                Rule.Timestamps.valueOf(
+                    oneOf(value, "auto", "metric", "message").toUpperCase(Locale.ROOT));
         case "ignore" -> ignored = Parameter.flag().parse(value);
         case "retained" ->
             retained =
@@ -76,14 +82,16 @@ final class RuleBuilder {
   }
 
   private void checkSparkplug(String name) {
-    if (name.equals("aliases") || (filter.isSparkplug() && name.equals("path"))) {
+    if (name.equals("aliases")
+        || name.equals("timestamps")
+        || (filter.isSparkplug() && name.equals("path"))) {
       if (!filter.namesEdgeNodes()) {
         throw new IllegalArgumentException(
             "the topic filter must be spBv1.0/GROUP/+/NODE/#, where GROUP and NODE may be +");
       }
     } else if (filter.isSparkplug() && !name.equals("ignore")) {
       throw new IllegalArgumentException(
-          "a rule for Sparkplug can have only path, aliases and ignore");
+          "a rule for Sparkplug can have only path, aliases, timestamps and ignore");
     }
   }
 
@@ -108,7 +116,7 @@ final class RuleBuilder {
         if (!name.startsWith(TYPE_OF)) {
           throw new IllegalArgumentException(
               "there is no such setting. Use path, time_key, time_unit, time_zone, time_not_before,"
-                  + " array_key, value_keys, omit, type, type.NAME, retained, ignore or aliases");
+                  + " array_key, value_keys, omit, type, type.NAME, retained, ignore, aliases or timestamps");
         }
         types.put(
             LinePaths.node(name(JsonKey.parse(name.substring(TYPE_OF.length())))), type(value));
@@ -126,7 +134,8 @@ final class RuleBuilder {
             omitted,
             type,
             Map.copyOf(types));
-    return new Rule(filter, line, ignored, retained, fixedAliases, mapped ? mapping : null);
+    return new Rule(
+        filter, line, ignored, retained, fixedAliases, timestamps, mapped ? mapping : null);
   }
 
   private PathTemplate path(String value) {
@@ -143,7 +152,10 @@ final class RuleBuilder {
   }
 
   private static List<JsonKey> keys(String value) {
-    return Arrays.stream(COMMA.split(value, -1)).map(String::strip).map(JsonKey::parse).toList();
+    return Arrays.stream(COMMA.split(value, -1))
+        .map(InvisibleCharacters::strip)
+        .map(JsonKey::parse)
+        .toList();
   }
 
   private static String name(JsonKey key) {

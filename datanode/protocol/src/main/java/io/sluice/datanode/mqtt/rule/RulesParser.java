@@ -1,7 +1,8 @@
 package io.sluice.datanode.mqtt.rule;
 
 import io.sluice.common.config.SettingsException;
-import io.sluice.datanode.session.LogText;
+import io.sluice.common.net.LogText;
+import io.sluice.common.path.InvisibleCharacters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -10,7 +11,7 @@ import java.util.regex.Pattern;
 final class RulesParser {
   private static final int MISTAKES_MAX = 10;
   private static final int MISTAKE_CHARS_MAX = 400;
-  private static final Pattern TRAILING_COMMENT = Pattern.compile("\\s#");
+  private static final Pattern TRAILING_COMMENT = Pattern.compile("\\h#");
 
   private final List<Rule> rules = new ArrayList<>();
   private final List<String> mistakes = new ArrayList<>();
@@ -23,7 +24,7 @@ final class RulesParser {
 
   static List<Rule> parse(String text) throws SettingsException {
     RulesParser parser = new RulesParser();
-    List<String> lines = text.lines().map(String::strip).toList();
+    List<String> lines = text.lines().map(InvisibleCharacters::strip).toList();
     for (int i = 0; i < lines.size(); i++) {
       try {
         parser.read(lines.get(i), i + 1);
@@ -54,7 +55,9 @@ final class RulesParser {
     } else if (TRAILING_COMMENT.matcher(line).find()) {
       throw new IllegalArgumentException("a comment must be on a line of its own");
     } else if (rule != null) {
-      rule.set(line.substring(0, equals).strip(), line.substring(equals + 1).strip());
+      rule.set(
+          InvisibleCharacters.strip(line.substring(0, equals)),
+          InvisibleCharacters.strip(line.substring(equals + 1)));
     }
   }
 
@@ -62,7 +65,8 @@ final class RulesParser {
     if (!line.endsWith("]")) {
       throw new IllegalArgumentException("the line of a topic filter must end with ]");
     }
-    TopicFilter filter = TopicFilter.parse(line.substring(1, line.length() - 1).strip());
+    TopicFilter filter =
+        TopicFilter.parse(InvisibleCharacters.strip(line.substring(1, line.length() - 1)));
     if (filter.levels().get(0).equals("$share")) {
       throw new IllegalArgumentException(
           "omit $share and the group, because they are not part of a message's topic");

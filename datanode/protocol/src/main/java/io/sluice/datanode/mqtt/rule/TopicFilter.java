@@ -1,6 +1,8 @@
 package io.sluice.datanode.mqtt.rule;
 
+import io.sluice.common.path.InvisibleCharacters;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** An MQTT topic filter: {@code +} matches one level, and {@code #} all remaining levels. */
 public record TopicFilter(List<String> levels) {
@@ -31,7 +33,7 @@ public record TopicFilter(List<String> levels) {
 
   /** Returns the levels of a topic, including the empty ones. */
   public static List<String> split(String topic) {
-    return List.of(topic.split("/", -1));
+    return Stream.of(topic.split("/", -1)).map(InvisibleCharacters::removeFrom).toList();
   }
 
   /** Returns the number of levels before {@code #}, which every matching topic has. */

@@ -141,7 +141,8 @@ final class EdgeNodeCodec {
             in.readLong(),
             in.readInt(),
             readValue(in),
-            true);
+            true,
+            false);
     return new EdgeNode.Held(device, metric, sentMs, nowMs);
   }
 

@@ -1,5 +1,6 @@
 package io.sluice.datanode.mqtt.sparkplug;
 
+import io.sluice.common.path.InvisibleCharacters;
 import io.sluice.datanode.mqtt.payload.Limits;
 import io.sluice.datanode.mqtt.payload.MalformedPayloadException;
 import io.sluice.datanode.mqtt.sparkplug.core.Datatypes;
@@ -153,7 +154,7 @@ public final class SparkplugCodec {
             || text.length() > Limits.PATH_CHARS_MAX
             || text.chars().allMatch(c -> c == '/')
         ? null
-        : text;
+        : InvisibleCharacters.removeFrom(text);
   }
 
   /** A property set has a list of keys and a list of values. */
@@ -215,7 +216,8 @@ public final class SparkplugCodec {
             metric.timeMs == Metric.NO_TIME ? timeMs : metric.timeMs,
             Objects.requireNonNullElse(metric.quality, value == null ? Metric.BAD : Metric.GOOD),
             value,
-            metric.flaw == null && !metric.isTransient && metric.template == null));
+            metric.flaw == null && !metric.isTransient && metric.template == null,
+            metric.historical));
     if (metric.template != null) {
       addMembers(metric, depth);
     }

@@ -3,6 +3,7 @@ package io.sluice.datanode.mqtt.sparkplug;
 import io.sluice.common.file.FileTrouble;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.datanode.mqtt.rule.Rule;
 import io.sluice.datanode.mqtt.rule.Rules;
 import io.sluice.datanode.mqtt.sparkplug.core.EdgeNode;
 import io.sluice.datanode.mqtt.sparkplug.core.RebirthSchedule;
@@ -13,7 +14,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -29,10 +29,11 @@ public final class SparkplugHost {
 
   private final SparkplugReader reader;
   private final SparkplugJournal journal;
+  private final MetricTimes times;
   private final Supplier<Rules> rules;
   private final MonotonicClock clock;
   private final long heapBytesMax;
-  private final Set<String> needingBirth = ConcurrentHashMap.newKeySet();
+  private final Map<String, EdgeNode> waiting = new ConcurrentHashMap<>();
   private final AtomicLong heldValues = new AtomicLong();
 
   /** Event loop only. */
@@ -54,11 +55,12 @@ public final class SparkplugHost {
       throws IOException {
     this.reader = reader;
     this.journal = new SparkplugJournal(directory, clock.nowMs());
+    this.times = new MetricTimes(heapBytesMax / 2);
     this.rules = rules;
     this.clock = clock;
     this.heapBytesMax = heapBytesMax;
     for (EdgeNode node : journal.nodes().values()) {
-      heapBytes += node.heapBytes();
+
       heldValues.addAndGet(node.held().size());
     }
   }
@@ -66,11 +68,12 @@ public final class SparkplugHost {
   /** Must precede the messages of each connection. Blocks. */
   public synchronized void connected(boolean sessionPresent) {
     try {
-      journal.reconnected(sessionPresent);
+      journal.reconnected(sessionPresent, clock.nowMs());
     } catch (IOException e) {
       LOG.warn("Could not save the state of Sparkplug: {}", FileTrouble.textOf(e));
     }
     journal.nodes().forEach(this::noteStatus);
+    heapBytes = journal.nodes().values().stream().mapToLong(EdgeNode::heapBytes).sum();
   }
 
   /** Begins a batch of messages, which changes nothing before it is committed. */
@@ -83,28 +86,44 @@ public final class SparkplugHost {
     return heldValues.get();
   }
 
-  /** Returns whether {@link #takeDueRequests} may return something now or later. */
-  public boolean needsBirths() {
-    return !needingBirth.isEmpty();
+  /**
+   * Returns whether {@link #takeDueRequests} or {@link #overdue} may return something now or later.
+   */
+  public boolean isWaiting() {
+    return !waiting.isEmpty();
   }
 
   /** Returns the topics to which a rebirth request must be published now. Does not block. */
   public List<String> takeDueRequests() {
     List<String> topics = new ArrayList<>();
-    for (String id : needingBirth) {
-      if (!SparkplugReader.ruleOf(id, rules.get()).ignored()
-          && schedule.tryRequest(id, clock.nowMs())) {
-        topics.add(SparkplugTopic.of(id, "NCMD"));
-      }
-    }
+    waiting.forEach(
+        (id, node) -> {
+          Rule rule = SparkplugReader.ruleOf(id, rules.get());
+          if (!rule.ignored()
+              && node.needsBirth(clock.nowMs(), rule.fixedAliases())
+              && schedule.tryRequest(id, clock.nowMs())) {
+            topics.add(SparkplugTopic.of(id, "NCMD"));
+          }
+        });
     return topics;
   }
 
+  /** Returns the topics for which a delivery without a payload must be read now. Does not block. */
+  public List<String> overdue() {
+    return waiting.entrySet().stream()
+        .filter(
+            node ->
+                node.getValue().isOverdue(clock.nowMs())
+                    && !SparkplugReader.ruleOf(node.getKey(), rules.get()).ignored())
+        .map(node -> SparkplugTopic.of(node.getKey(), "NDATA"))
+        .toList();
+  }
+
   private void noteStatus(String id, EdgeNode node) {
-    if (node.position().status() == EdgeNode.Status.NEEDS_BIRTH) {
-      needingBirth.add(id);
+    if (node.isWaiting()) {
+      waiting.put(id, node);
     } else {
-      needingBirth.remove(id);
+      waiting.remove(id);
     }
   }
 
@@ -145,7 +164,7 @@ public final class SparkplugHost {
                 : reader.read(
                     delivery,
                     rules.get(),
-                    new SparkplugReader.Known(this::node, full, clock.nowMs()),
+                    new SparkplugReader.Known(this::node, times, full, clock.nowMs()),
                     memory);
         String id = effect.edgeNode();
         boolean known = id != null && (pending.containsKey(id) || journal.nodes().containsKey(id));
@@ -204,7 +223,9 @@ public final class SparkplugHost {
   }
 
   private static long growth(EdgeNode before, EdgeNode after) {
-    return hasSameContent(before, after) ? 0 : after.heapBytes() - before.heapBytes();
+    return hasSameContent(before, after) && before.gap().isEmpty() && after.gap().isEmpty()
+        ? 0
+        : after.heapBytes() - before.heapBytes();
   }
 
   private static boolean hasSameContent(EdgeNode before, EdgeNode after) {

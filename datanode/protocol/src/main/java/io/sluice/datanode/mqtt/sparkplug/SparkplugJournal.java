@@ -72,10 +72,16 @@ final class SparkplugJournal {
   }
 
   /** Applies a new connection to the state. If it fails, the next append writes the change. */
-  void reconnected(boolean sessionPresent) throws IOException {
+  void reconnected(boolean sessionPresent, long nowMs) throws IOException {
     Map<String, EdgeNode> before = new HashMap<>(nodes);
-    nodes.replaceAll((id, node) -> node.reconnected(sessionPresent && !outdated));
-    boolean changed = outdated || !before.equals(nodes);
+    nodes.replaceAll((id, node) -> node.reconnected(sessionPresent && !outdated, nowMs));
+    boolean changed =
+        outdated
+            || nodes.keySet().stream()
+                .anyMatch(
+                    id ->
+                        !nodes.get(id).position().equals(before.get(id).position())
+                            || !nodes.get(id).confirmed().equals(before.get(id).confirmed()));
     outdated = false;
     if (!sessionPresent && fingerprints != null) {
       fingerprints = null;

@@ -12,12 +12,16 @@ import io.sluice.datanode.mqtt.rule.Rule;
 import io.sluice.datanode.mqtt.rule.Rules;
 import io.sluice.datanode.mqtt.sparkplug.core.EdgeNode;
 import io.sluice.datanode.mqtt.sparkplug.core.Metric;
+import io.sluice.datanode.mqtt.sparkplug.core.Point;
+import io.sluice.datanode.mqtt.sparkplug.core.Reordering;
 import io.sluice.datanode.mqtt.sparkplug.core.SparkplugPayload;
 import io.sluice.datanode.mqtt.sparkplug.core.SparkplugTopic;
 import io.sluice.datanode.mqtt.sparkplug.core.Transition;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
@@ -36,6 +40,7 @@ public final class SparkplugReader {
   /**
    * A received message.
    *
+   * @param payload null if no message has arrived, but a wait for one has ended
    * @param unreadable why the payload is not available, or null
    * @param queued whether it has QoS 1
    * @param arrival returns a timestamp that increases for each edge node
@@ -75,7 +80,7 @@ public final class SparkplugReader {
   }
 
   /** The state in which a message is read. */
-  record Known(Function<String, EdgeNode> nodes, boolean full, long nowMs) {}
+  record Known(Function<String, EdgeNode> nodes, MetricTimes times, boolean full, long nowMs) {}
 
   /**
    * Creates a reader that takes the prefix of its paths and the unit of timestamps from a parser.
@@ -95,7 +100,11 @@ public final class SparkplugReader {
             .filter(topic -> topic.kind() == SparkplugTopic.Kind.DATA)
             .isPresent();
     try {
-      return read(delivery, rules, new Known(id -> EdgeNode.UNKNOWN, holdNothing, 0), bytes -> null)
+      return read(
+              delivery,
+              rules,
+              new Known(id -> EdgeNode.UNKNOWN, new MetricTimes(0), holdNothing, 0),
+              bytes -> null)
           .payload();
     } catch (StatusException e) {
       throw new IllegalStateException("a preview reserves no memory", e);
@@ -129,25 +138,37 @@ public final class SparkplugReader {
       EdgeNode next = node.unconfirmed();
       return next.equals(node) ? Effect.IGNORED : new Effect(id, next, null, null, 0);
     }
+    ToLongFunction<String> arrival = delivery.arrival();
     Transition.Circumstances circumstances =
         new Transition.Circumstances(
             delivery.queued(),
             rule.fixedAliases(),
             known.full(),
             known.nowMs(),
-            () -> delivery.arrival().applyAsLong(id));
+            () -> arrival.applyAsLong(id));
+    if (delivery.payload() == null) {
+      Transition.Result result = Transition.ofSilence(node, circumstances);
+      return new Effect(id, result.node(), rows(id, rule, result, Set.of()), result.notice(), 0);
+    }
+    Set<String> notices = new HashSet<>();
     Transition.Result result;
     try {
-      SparkplugPayload payload = decode(delivery, memory);
+      SparkplugPayload payload =
+          convertTimes(
+              known.times().apply(topic, decode(delivery, memory), rule.timestamps(), notices::add),
+              paths.precision());
       // An ignored message still has a sequence number.
       if (ignored) {
         payload = new SparkplugPayload(payload.timeMs(), payload.seq(), List.of(), null);
       }
-      result = Transition.of(node, topic, payload, circumstances);
+      result = Reordering.apply(node, new Reordering.Received(topic, payload, circumstances));
     } catch (MalformedPayloadException e) {
       result = Transition.ofUnreadable(node, topic, e.getMessage(), circumstances);
     }
-    Payload rows = ignored && result.unresolved() == 0 ? null : rows(id, rule, result);
+    // An ignored message can release the values of others.
+    boolean storesNothing =
+        ignored && result.points().stream().allMatch(point -> point.name().equals(Point.ONLINE));
+    Payload rows = storesNothing ? null : rows(id, rule, result, notices);
     return new Effect(id, result.node(), rows, result.notice(), result.unresolved());
   }
 
@@ -162,15 +183,16 @@ public final class SparkplugReader {
     if (refusal != null) {
       throw new MalformedPayloadException(refusal);
     }
-    return convertTimes(payload, paths.precision());
+    return payload;
   }
 
-  private Payload rows(String edgeNode, Rule rule, Transition.Result result) {
+  private Payload rows(String edgeNode, Rule rule, Transition.Result result, Set<String> notices) {
     boolean ownPath = rule.filter().isSparkplug() && rule.mapping() != null;
     try {
       String path =
           paths.path(ownPath ? rule.mapping().path() : DEFAULT_PATH, birthTopic(edgeNode));
-      return SparkplugRows.of(path, result.points(), paths.precision(), result.problem());
+      return SparkplugRows.of(path, result.points(), paths.precision(), result.problem())
+          .with(notices);
     } catch (MalformedPayloadException e) {
       return Payload.malformed(e.getMessage());
     }

@@ -68,6 +68,22 @@ class InfluxApiTest extends HttpFixture {
   }
 
   @Test
+  void invisibleCharactersAndTheDefaultPolicySplitNoSeries() throws Exception {
+    String bucket = "/api/v2/write?precision=ms&bucket=";
+    assertThat(post(bucket + "db/autogen", "\ufeffm,a=x,b=y v=1 1\n\ufeff# comment").statusCode())
+        .isEqualTo(204);
+    post(bucket + "db/", "m\u00a0,b=y\u200e,\u200ba=x v\u00ad=2 2");
+    assertThat(query("select v from root.db.m.a.x.b.y")).contains("\"timestamps\":[1,2]");
+  }
+
+  @Test
+  void aBucketKeepsTheDatabaseThatHasItsWholeName() throws Exception {
+    post("/write?precision=ms&db=db/autogen", "m v=1 1");
+    post("/api/v2/write?precision=ms&bucket=db/autogen", "m v=1 2");
+    assertThat(query("select v from root.`db/autogen`.m")).contains("\"timestamps\":[1,2]");
+  }
+
+  @Test
   void aLineWithoutTimestampGetsTheNodesTime() throws Exception {
     post("/write?db=root.db.site", "m v=1");
     assertThat(query("select v from root.db.site.m")).contains("[" + FakeCluster.NOW_MS + "]");

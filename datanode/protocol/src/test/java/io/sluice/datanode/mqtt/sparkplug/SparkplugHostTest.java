@@ -45,6 +45,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SparkplugHostTest {
@@ -182,6 +183,21 @@ class SparkplugHostTest {
         .templateRef(definition ? null : "Motor")
         .addMetric(metric("rpm", null, MetricDataType.Int16, rpm))
         .createTemplate();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"auto, 5 5 3000 4000 5", "metric, 5 5 5 5 5", "message, 1000 2000 3000 4000 5"})
+  void aTimestampThatStandsStillReplacesNoValue(String source, String times) throws Exception {
+    rules = Rules.parse("[spBv1.0/g/+/+/#]\ntimestamps = " + source);
+    double[] values = {1, 1, 2, 1, 3};
+    for (int seq = 0; seq < values.length; seq++) {
+      Metric metric =
+          historical(5, metric(seq == 0 ? "t" : null, 1L, MetricDataType.Double, values[seq]));
+      metric.setHistorical(seq == 4);
+      receive(seq == 0 ? "NBIRTH" : "NDATA", seq, metric);
+      timeMs += 1_000;
+    }
+    assertThat(points).map(point -> point.split(" ", -1)[1]).containsExactly(times.split(" ", -1));
   }
 
   @Test

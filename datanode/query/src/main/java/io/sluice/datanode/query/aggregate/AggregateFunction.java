@@ -22,4 +22,9 @@ public interface AggregateFunction {
       throws StatusException {
     return of(types, attributes);
   }
+
+  /** Returns whether the result includes what happens between rows. */
+  default boolean coversTime() {
+    return false;
+  }
 }

@@ -17,6 +17,11 @@ final class CounterIncrease implements Accumulator {
   static final AggregateFunction FUNCTION =
       new AggregateFunction() {
         @Override
+        public boolean coversTime() {
+          return true;
+        }
+
+        @Override
         public Aggregation of(List<TSDataType> types, Attributes attributes)
             throws StatusException {
           return of(types, attributes, null);

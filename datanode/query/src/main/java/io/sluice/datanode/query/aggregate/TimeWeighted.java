@@ -61,6 +61,11 @@ final class TimeWeighted implements AggregateFunction {
         TSDataType.DOUBLE, () -> new AreaUnderCurve(options, adjacent), true, reach);
   }
 
+  @Override
+  public boolean coversTime() {
+    return true;
+  }
+
   /** Whether an attribute has its other value instead of its default. */
   private static boolean chosen(Attributes attributes, String key, String byDefault, String other)
       throws StatusException {

@@ -5,7 +5,9 @@ import io.sluice.common.status.StatusException;
 import io.sluice.datanode.query.aggregate.AggregateFunction;
 import io.sluice.datanode.query.aggregate.AggregateFunctions;
 import io.sluice.datanode.query.aggregate.Aggregation;
+import io.sluice.datanode.query.aggregate.Attributes;
 import io.sluice.datanode.query.aggregate.CountTime;
+import io.sluice.datanode.query.aggregate.SeparatePeriods;
 import io.sluice.datanode.query.expression.ColumnExpression;
 import io.sluice.datanode.query.expression.Constant;
 import io.sluice.datanode.query.expression.InputColumn;
@@ -115,12 +117,16 @@ final class AggregatePlan implements RowSource {
       return null;
     }
     AggregateFunction builtIn = AggregateFunctions.named(call.name());
-    return builtIn == null
-        ? scans.userCalls().aggregation(call, types)
-        : builtIn.of(
-            types,
-            Constants.attributes(call, wanted.timeBase()),
-            ArgumentLookup.of(scans, call.arguments().get(0), wanted.where()));
+    if (builtIn == null) {
+      return scans.userCalls().aggregation(call, types);
+    }
+    Attributes attributes = Constants.attributes(call, wanted.timeBase());
+    if (!builtIn.coversTime()) {
+      return builtIn.of(types, attributes);
+    }
+    CoveredTimes covered = CoveredTimes.of(wanted.where(), call);
+    ArgumentLookup lookup = ArgumentLookup.of(scans, call.arguments().get(0), covered.rows());
+    return SeparatePeriods.of(covered.periods(), () -> builtIn.of(types, attributes, lookup));
   }
 
   /** The rows from which the arguments of these aggregates are computed. */

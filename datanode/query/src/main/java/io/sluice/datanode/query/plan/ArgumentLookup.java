@@ -14,7 +14,8 @@ import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.read.common.block.TsBlock;
 
 /** Finds a value of an aggregate's argument with a scan of its own, to which the WHERE applies. */
-record ArgumentLookup(Scans scans, Expression argument, boolean onlyFinite) implements PointLookup {
+record ArgumentLookup(Scans scans, Expression argument, Expression where, boolean onlyFinite)
+    implements PointLookup {
   /**
    * Returns null if values depend on other rows, so that a separate scan would compute different
    * ones.
@@ -23,7 +24,7 @@ record ArgumentLookup(Scans scans, Expression argument, boolean onlyFinite) impl
    */
   static ArgumentLookup of(Scans scans, Expression argument, Expression where) {
     boolean dependent = needsOtherRows(argument) || (where != null && needsOtherRows(where));
-    return dependent ? null : new ArgumentLookup(scans, argument, /* onlyFinite= */ false);
+    return dependent ? null : new ArgumentLookup(scans, argument, where, /* onlyFinite= */ false);
   }
 
   private static boolean needsOtherRows(Expression expression) {
@@ -34,7 +35,7 @@ record ArgumentLookup(Scans scans, Expression argument, boolean onlyFinite) impl
 
   @Override
   public PointLookup finite() {
-    return new ArgumentLookup(scans, argument, /* onlyFinite= */ true);
+    return new ArgumentLookup(scans, argument, where, /* onlyFinite= */ true);
   }
 
   @Override
@@ -45,7 +46,7 @@ record ArgumentLookup(Scans scans, Expression argument, boolean onlyFinite) impl
     Scans.Scan scan = scans.scan();
     ColumnExpression compiled = scan.compiler().compile(argument);
     long limitRows = argument instanceof Expression.Series && !onlyFinite ? 1 : 0;
-    try (RowBlocks rows = scan.open(times, latest, limitRows, Profile.NONE)) {
+    try (RowBlocks rows = scan.open(times, where, latest, limitRows, Profile.NONE)) {
       for (TsBlock block = rows.next(); block != null; block = rows.next()) {
         Column values = compiled.evaluate(block);
         for (int row = 0; row < block.getPositionCount(); row++) {

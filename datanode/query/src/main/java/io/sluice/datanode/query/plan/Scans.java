@@ -121,16 +121,17 @@ final class Scans {
               .ifPresent(one.getKey()::continueFrom);
         }
       }
-      return open(wanted.times(), descending, limitRows, profile());
+      return open(wanted.times(), wanted.where(), descending, limitRows, profile());
     }
 
-    /** The same in another time range than the query's. */
-    RowBlocks open(TimeRange times, boolean descending, long limitRows, Profile profile)
+    /** The same with another time range and condition. */
+    RowBlocks open(
+        TimeRange times, Expression where, boolean descending, long limitRows, Profile profile)
         throws StatusException {
-      if (wanted.where() == null) {
+      if (where == null) {
         return profile.measure("Scan points", plan.open(times, descending, limitRows));
       }
-      ColumnExpression condition = compiler.clause("WHERE", wanted.where());
+      ColumnExpression condition = compiler.clause("WHERE", where);
       RowBlocks points = profile.measure("Scan points", plan.open(times, descending, 0));
       return profile.measure("Filter (WHERE)", new FilteredRows(points, condition));
     }

@@ -52,6 +52,18 @@ public record Birth(Map<Long, String> names, Map<String, Integer> datatypes) {
         : datatypes.getOrDefault(nameOf(metric) + metric.member(), 0);
   }
 
+  /**
+   * Returns this birth together with the definitions of an earlier one that it does not replace.
+   */
+  Birth over(Birth earlier) {
+    Map<Long, String> allNames = new HashMap<>(earlier.names);
+    Map<String, Integer> allDatatypes = new HashMap<>(earlier.datatypes);
+    allNames.putAll(names);
+    allDatatypes.putAll(datatypes);
+    return new Birth(
+        Collections.unmodifiableMap(allNames), Collections.unmodifiableMap(allDatatypes));
+  }
+
   /** Returns whether an alias has different names in the two births. */
   boolean contradicts(Birth other) {
     return names.entrySet().stream()

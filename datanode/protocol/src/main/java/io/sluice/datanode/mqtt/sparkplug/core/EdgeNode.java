@@ -2,6 +2,7 @@ package io.sluice.datanode.mqtt.sparkplug.core;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -11,14 +12,41 @@ import java.util.Set;
  * @param confirmed the devices for which no birth can have been missed since the last known one
  * @param births the last known birth of each device
  * @param held the values that wait for a birth, oldest first
+ * @param recent is not saved, like {@code gap}
  */
 public record EdgeNode(
-    Position position, Set<String> confirmed, Map<String, Birth> births, List<Held> held) {
+    Position position,
+    Set<String> confirmed,
+    Map<String, Birth> births,
+    List<Held> held,
+    Recent recent,
+    Optional<Reordering.Gap> gap) {
   /** An edge node of which no message has been received. */
   public static final EdgeNode UNKNOWN =
       new EdgeNode(new Position(Status.DEAD, -1, 0, -1, false), Set.of(), Map.of(), List.of());
 
   private static final int OVERHEAD_BYTES = 1_000;
+
+  /** Creates the state of a node from its saved parts. */
+  public EdgeNode(
+      Position position, Set<String> confirmed, Map<String, Birth> births, List<Held> held) {
+    this(
+        position,
+        confirmed,
+        births,
+        held,
+        new Recent(Presence.UNKNOWN, confirmed, -1),
+        Optional.empty());
+  }
+
+  /**
+   * What this process has seen.
+   *
+   * @param unbroken the devices since whose last birth no message is missing, even if that birth
+   *     has ended
+   * @param formerBdSeq of the connection before the present one; -1 if it is unknown
+   */
+  public record Recent(Presence presence, Set<String> unbroken, long formerBdSeq) {}
 
   /** Whether the host needs a birth. */
   public enum Status {
@@ -36,7 +64,14 @@ public record EdgeNode(
    * @param queued whether all messages since that birth had QoS 1, which a broker keeps for a
    *     subscriber that is away
    */
-  public record Position(Status status, int seq, int unreadable, long bdSeq, boolean queued) {}
+  public record Position(Status status, int seq, int unreadable, long bdSeq, boolean queued) {
+    /** Returns whether no message is missing before the one with this number. */
+    boolean precedes(int received) {
+      return seq >= 0
+          && received >= 0
+          && Math.floorMod(received - seq - 1, Transition.SEQ_COUNT) <= unreadable;
+    }
+  }
 
   /**
    * A value whose name or type is not certain.
@@ -52,22 +87,72 @@ public record EdgeNode(
    *
    * @param resumed whether the broker continues exactly where this state ends
    */
-  public EdgeNode reconnected(boolean resumed) {
-    return resumed && position.queued() ? this : unconfirmed();
+  public EdgeNode reconnected(boolean resumed, long nowMs) {
+    EdgeNode node = resumed && position.queued() ? this : unconfirmed();
+    // A broker that has crashed publishes no wills, even if it has kept our session.
+    List<String> doubted =
+        position.status() == Status.DEAD
+            ? List.of()
+            : births.keySet().stream()
+                .filter(device -> device.isEmpty() || !node.confirmed.contains(device))
+                .toList();
+    Presence presence =
+        new Presence(recent.presence().states(), Map.of())
+            .doubting(doubted, nowMs + Presence.ANSWER_WAIT_MS);
+    return new EdgeNode(
+        node.position,
+        node.confirmed,
+        births,
+        held,
+        new Recent(presence, node.recent.unbroken(), recent.formerBdSeq()),
+        Optional.empty());
+  }
+
+  EdgeNode with(Optional<Reordering.Gap> other) {
+    return new EdgeNode(position, confirmed, births, held, recent, other);
+  }
+
+  /** Returns whether time alone can lead to a rebirth request or a change of the state. */
+  public boolean isWaiting() {
+    return position.status() == Status.NEEDS_BIRTH
+        || gap.isPresent()
+        || !recent.presence().deadlinesMs().isEmpty();
+  }
+
+  /** Returns whether {@link Transition#ofSilence} would change the state. */
+  public boolean isOverdue(long nowMs) {
+    return gap.map(one -> !one.isOpen(nowMs))
+        .orElseGet(() -> !recent.presence().overdue(nowMs).isEmpty());
+  }
+
+  /** Returns whether to ask for the births. With fixed aliases, only an unknown one is a reason. */
+  public boolean needsBirth(long nowMs, boolean fixedAliases) {
+    if (gap.filter(one -> one.isOpen(nowMs)).isPresent()) {
+      return false;
+    }
+    boolean missing = position.status() == Status.NEEDS_BIRTH;
+    return fixedAliases
+        ? missing && !held.isEmpty()
+        : missing || recent.presence().needsAnswer(nowMs);
   }
 
   /** Returns the state in which any number of messages may have been missed. */
   public EdgeNode unconfirmed() {
     Status status = position.status() == Status.DEAD ? Status.DEAD : Status.NEEDS_BIRTH;
     Position unknown = new Position(status, -1, 0, position.bdSeq(), false);
-    return unknown.equals(position) && confirmed.isEmpty()
-        ? this
-        : new EdgeNode(unknown, Set.of(), births, held);
+    return new EdgeNode(
+        unknown,
+        Set.of(),
+        births,
+        held,
+        new Recent(recent.presence(), Set.of(), recent.formerBdSeq()),
+        Optional.empty());
   }
 
   /** Returns an estimate of the heap that the state occupies. */
   public long heapBytes() {
     return OVERHEAD_BYTES
+        + gap.map(Reordering.Gap::heapBytes).orElse(0L)
         + births.entrySet().stream()
             .mapToLong(birth -> birth.getKey().length() + birth.getValue().heapBytes())
             .sum()

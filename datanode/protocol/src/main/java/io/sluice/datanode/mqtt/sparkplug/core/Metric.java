@@ -22,7 +22,8 @@ public record Metric(
     long time,
     int quality,
     Object value,
-    boolean stored) {
+    boolean stored,
+    boolean historical) {
   public static final long NO_TIME = Long.MIN_VALUE;
   public static final int GOOD = 192;
   public static final int BAD = 0;
@@ -31,12 +32,12 @@ public record Metric(
 
   /** Returns the metric with another time. */
   public Metric at(long other) {
-    return new Metric(alias, name, member, datatype, other, quality, value, stored);
+    return new Metric(alias, name, member, datatype, other, quality, value, stored, historical);
   }
 
   /** Returns the metric as one that only defines its alias. */
   public Metric unstored() {
-    return new Metric(alias, name, member, datatype, NO_TIME, quality, value, false);
+    return new Metric(alias, name, member, datatype, NO_TIME, quality, value, false, historical);
   }
 
   /** Returns an estimate of the heap that the metric occupies. */

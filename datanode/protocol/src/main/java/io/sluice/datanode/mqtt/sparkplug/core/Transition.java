@@ -4,16 +4,18 @@ import io.sluice.datanode.mqtt.sparkplug.core.EdgeNode.Held;
 import io.sluice.datanode.mqtt.sparkplug.core.EdgeNode.Position;
 import io.sluice.datanode.mqtt.sparkplug.core.EdgeNode.Status;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.tsfile.enums.TSDataType;
 
 /** The effect of one message on an edge node. */
 public final class Transition {
@@ -23,16 +25,13 @@ public final class Transition {
   /** How close to a value a birth must have been sent to be the only evidence for its alias. */
   static final long BIRTH_DISTANCE_MS_MAX = 60_000;
 
-  private static final String ONLINE = "@online";
-  private static final String QUALITY = "@quality";
-  private static final String UNRESOLVED = "@unresolved/";
-  private static final int SEQ_COUNT = 256;
+  static final int SEQ_COUNT = 256;
   private static final int UNREADABLE_MAX = 8;
-  private static final Pattern CONTROL = Pattern.compile("bdSeq$|(?:Node|Device) Control/");
 
   private final String device;
   private final Circumstances circumstances;
-  private final List<Point> points = new ArrayList<>();
+  private final Position before;
+  private final Points points = new Points();
   private Status status;
   private int seq;
   private int unreadable;
@@ -41,9 +40,9 @@ public final class Transition {
   private Set<String> confirmed;
   private Map<String, Birth> births;
   private List<Held> held;
-  private String problem;
-  private String notice;
-  private int unresolved;
+  private Presence presence;
+  private Set<String> unbroken;
+  private long formerBdSeq;
 
   /**
    * How a message has arrived.
@@ -78,13 +77,18 @@ public final class Transition {
     confirmed = node.confirmed();
     births = node.births();
     held = node.held();
+    before = node.position();
+    presence = node.recent().presence();
+    unbroken = node.recent().unbroken();
+    formerBdSeq = node.recent().formerBdSeq();
+    node.gap().map(Reordering.Gap::notice).ifPresent(points::note);
   }
 
-  /** Returns the effect of a message. */
-  public static Result of(
+  /** Returns the effect of a message, if those that are missing before it are lost. */
+  static Result of(
       EdgeNode node, SparkplugTopic topic, SparkplugPayload payload, Circumstances circumstances) {
     Transition transition = new Transition(node, topic.device(), circumstances);
-    transition.problem = payload.problem();
+    transition.points.reject(payload.problem());
     switch (topic.kind()) {
       case BIRTH -> transition.birth(payload);
       case DATA -> transition.data(payload);
@@ -97,7 +101,7 @@ public final class Transition {
   public static Result ofUnreadable(
       EdgeNode node, SparkplugTopic topic, String problem, Circumstances circumstances) {
     Transition transition = new Transition(node, topic.device(), circumstances);
-    transition.problem = problem;
+    transition.points.reject(problem);
     if (topic.kind() == SparkplugTopic.Kind.DATA) {
       transition.unreadable = Math.min(UNREADABLE_MAX, transition.unreadable + 1);
     } else {
@@ -106,27 +110,78 @@ public final class Transition {
     return transition.result();
   }
 
+  /** Returns the effect of the time that has passed without a message. */
+  public static Result ofSilence(EdgeNode node, Circumstances circumstances) {
+    if (!node.isOverdue(circumstances.nowMs())) {
+      return new Points().result(node);
+    }
+    Transition transition = new Transition(node, "", circumstances);
+    List<String> overdue = transition.presence.overdue(circumstances.nowMs());
+    if (!overdue.isEmpty()) {
+      transition.points.note(
+          "a death may have been missed, so @online is now false for the equipment that has stayed silent");
+      transition.setOnline(
+          overdue.contains("")
+              ? transition.devices().stream().filter(transition.presence::mayBeOnline).toList()
+              : overdue,
+          Presence.State.SILENT);
+    }
+    return transition.result();
+  }
+
   private Result result() {
     Position position = new Position(status, seq, unreadable, bdSeq, queued);
-    return new Result(
-        new EdgeNode(position, confirmed, births, held), points, unresolved, problem, notice);
+    return points.result(
+        new EdgeNode(
+            position,
+            confirmed,
+            births,
+            held,
+            new EdgeNode.Recent(presence, unbroken, formerBdSeq),
+            Optional.empty()));
   }
 
   private void distrust() {
     status = Status.NEEDS_BIRTH;
     confirmed = Set.of();
+    unbroken = Set.of();
+    doubt(devices(), Presence.ANSWER_WAIT_MS);
+  }
+
+  /** Returns the node and its devices. */
+  private Set<String> devices() {
+    Set<String> all = new TreeSet<>(births.keySet());
+
+    all.add("");
+    return all;
+  }
+
+  private void doubt(Collection<String> devices, long waitMs) {
+    presence = presence.doubting(devices, circumstances.nowMs() + waitMs);
+  }
+
+  /** With fixed aliases, no birth will follow to say that a device is back. */
+  private void hear(String sender) {
+    Presence.State state = presence.states().get(sender);
+    presence = presence.heard(sender);
+    if (state == Presence.State.SILENT
+        || (circumstances.fixedAliases()
+            && state != Presence.State.ONLINE
+            && births.containsKey(sender))) {
+      setOnline(List.of(sender), Presence.State.ONLINE);
+    }
   }
 
   /** Any missing message may have been a birth. */
   private void advance(int received) {
-    if (seq < 0 || received < 0) {
-      distrust();
-    } else if (Math.floorMod(received - seq - 1, SEQ_COUNT) > unreadable) {
-      notice =
-          "the sequence number %d follows %d, so messages are missing. A rebirth is requested"
-              .formatted(received, seq);
+    if (!before.precedes(received)) {
+      if (seq >= 0 && received >= 0) {
+        points.note(
+            "the sequence number %d follows %d, so messages are missing".formatted(received, seq));
+      }
       distrust();
     }
+    hear("");
     seq = received;
     unreadable = 0;
     queued &= circumstances.queued();
@@ -137,19 +192,23 @@ public final class Transition {
       status = Status.SYNCHRONIZED;
       seq = Math.max(0, payload.seq());
       unreadable = 0;
+      formerBdSeq = payload.bdSeq() == bdSeq ? formerBdSeq : bdSeq;
       bdSeq = payload.bdSeq();
+      doubt(devices(), Presence.BIRTH_WAIT_MS);
       queued = circumstances.queued();
       confirmed = Set.of();
     } else {
       advance(payload.seq());
     }
-    Birth birth = Birth.of(payload.metrics(), cause -> problem = cause);
     Birth previous = births.getOrDefault(device, Birth.UNKNOWN);
+    Birth birth = definitions(payload, previous);
     if (circumstances.full() && birth.heapBytes() > previous.heapBytes()) {
-      problem = "the memory for the aliases of Sparkplug is full. Raise SLUICE_HEAP";
+      points.reject("the memory for the aliases of Sparkplug is full. Raise SLUICE_HEAP");
+      unbroken = Set.of();
       setConfirmed(false);
     } else {
       setConfirmed(true);
+      unbroken = Stream.concat(unbroken.stream(), Stream.of(device)).collect(Collectors.toSet());
       release(previous, birth, payload.timeMs());
       if (!birth.equals(previous) || !births.containsKey(device)) {
         Map<String, Birth> all = new HashMap<>(births);
@@ -157,14 +216,29 @@ public final class Transition {
         births = Collections.unmodifiableMap(all);
       }
     }
-    addOnline(device, true);
+    setOnline(List.of(device), Presence.State.ONLINE);
     for (Metric metric : payload.metrics()) {
-      if (metric.name() == null) {
-        problem = "a metric of the birth has no name";
+      if (metric.stored() && birth.nameOf(metric) == null) {
+        points.addUnresolved(device, timed(metric));
       } else if (metric.stored()) {
-        add(timed(metric), birth);
+        points.add(device, timed(metric), birth);
       }
     }
+  }
+
+  /** A birth that omits names relies on the previous one, which must be the one that is known. */
+  private Birth definitions(SparkplugPayload payload, Birth previous) {
+    Birth birth = Birth.of(payload.metrics(), points::reject);
+    if (payload.metrics().stream().allMatch(metric -> metric.name() != null)) {
+      return birth;
+    }
+    if (circumstances.fixedAliases()
+        || (unbroken.contains(device) && !birth.contradicts(previous))) {
+      return birth.over(previous);
+    }
+    points.reject(
+        "a metric of the birth has no name. If its alias never changes, set aliases = fixed in a rule");
+    return birth;
   }
 
   /** Stores the values that have waited for this birth. */
@@ -183,9 +257,9 @@ public final class Transition {
                 : isClose(value.sentMs(), sentMs);
         if (defines(birth, metric)
             && (metric.name() != null ? isUnchanged(previous, birth, metric) : stable && agreed)) {
-          add(metric, birth);
+          points.add(device, metric, birth);
         } else {
-          addUnresolved(value.device(), metric);
+          points.addUnresolved(value.device(), metric);
         }
       }
     }
@@ -205,8 +279,9 @@ public final class Transition {
 
   private void data(SparkplugPayload payload) {
     advance(payload.seq());
+    hear(device);
     if (!held.isEmpty() && circumstances.nowMs() - held.get(0).sinceMs() > HOLD_MS_MAX) {
-      held.forEach(value -> addUnresolved(value.device(), value.metric()));
+      held.forEach(value -> points.addUnresolved(value.device(), value.metric()));
       held = List.of();
     }
     Birth birth = births.getOrDefault(device, Birth.UNKNOWN);
@@ -219,21 +294,19 @@ public final class Transition {
       Metric metric = timed(received);
       // A missed birth may also have changed the width of an integer.
       if (defines(trusted ? birth : Birth.UNKNOWN, metric)) {
-        add(metric, birth);
+        points.add(device, metric, birth);
         continue;
       }
       status = Status.NEEDS_BIRTH;
       if (circumstances.full() || held.size() + waiting.size() >= HELD_VALUES_MAX) {
-        addUnresolved(device, metric);
+        points.addUnresolved(device, metric);
       } else {
         waiting.add(new Held(device, metric, payload.timeMs(), circumstances.nowMs()));
       }
     }
     if (!waiting.isEmpty()) {
       held = Stream.concat(held.stream(), waiting.stream()).toList();
-      if (notice == null) {
-        notice = "values are held until a birth confirms their aliases. A rebirth is requested";
-      }
+      points.note("values are held until a birth confirms their aliases. A rebirth is requested");
     }
   }
 
@@ -241,18 +314,21 @@ public final class Transition {
     if (!device.isEmpty()) {
       advance(payload.seq());
       setConfirmed(false);
-      addOnline(device, false);
+      setOnline(List.of(device), Presence.State.DEAD);
     } else if (isOfEarlierSession(payload.bdSeq())) {
+      // Some publishers number their wills wrongly.
+      if (payload.bdSeq() != formerBdSeq) {
+        points.note(
+            "a will has the bdSeq %d, but the last birth had %d. It counts only if the edge node stays silent"
+                .formatted(payload.bdSeq(), bdSeq));
+        doubt(List.of(""), Presence.ANSWER_WAIT_MS);
+      }
       return;
     } else {
       status = Status.DEAD;
       seq = -1;
       confirmed = Set.of();
-      addOnline(device, false);
-      births.keySet().stream()
-          .filter(other -> !other.isEmpty())
-          .sorted()
-          .forEach(other -> addOnline(other, false));
+      setOnline(devices(), Presence.State.DEAD);
     }
     if (!held.isEmpty()) {
       held = held.stream().map(this::afterDeath).toList();
@@ -288,45 +364,16 @@ public final class Transition {
         && (birth.datatypeOf(metric) != 0 || !Datatypes.needsDatatype(metric.value()));
   }
 
-  private void add(Metric metric, Birth birth) {
-    String name = birth.nameOf(metric) + metric.member();
-    if (CONTROL.matcher(name).lookingAt()) {
-      return;
-    }
-    int datatype = birth.datatypeOf(metric);
-    Datatypes.Typed typed =
-        metric.value() == null ? null : Datatypes.convert(datatype, metric.value());
-    if (typed == null && metric.value() != null) {
-      problem =
-          "the value of %s does not fit its Sparkplug datatype %d, or is beyond INT64"
-              .formatted(name, datatype);
-    } else {
-      addWithQuality(device, name, metric, typed);
-    }
-  }
-
-  private void addUnresolved(String owner, Metric metric) {
-    String name = metric.name() != null ? metric.name() : Long.toUnsignedString(metric.alias());
-    addWithQuality(
-        owner,
-        UNRESOLVED + name + metric.member(),
-        metric,
-        metric.value() == null ? null : Datatypes.asText(metric.value()));
-    unresolved++;
-    notice =
-        "no birth has confirmed the aliases of some values, so they are stored below @unresolved";
-  }
-
-  private void addWithQuality(String owner, String name, Metric metric, Datatypes.Typed typed) {
-    if (typed != null) {
-      points.add(new Point(owner, name, metric.time(), typed.type(), typed.value()));
-    }
-    points.add(new Point(owner, name + QUALITY, metric.time(), TSDataType.INT32, metric.quality()));
-  }
-
   /** A will has no timestamp, so births and deaths are both ordered by their arrival. */
-  private void addOnline(String owner, boolean online) {
-    points.add(
-        new Point(owner, ONLINE, circumstances.arrival().getAsLong(), TSDataType.BOOLEAN, online));
+  private void setOnline(Collection<String> devices, Presence.State state) {
+    devices.forEach(
+        one ->
+            points.addOnline(
+                one, circumstances.arrival().getAsLong(), state == Presence.State.ONLINE));
+
+    presence =
+        presence.with(
+            devices.stream().filter(one -> one.isEmpty() || births.containsKey(one)).toList(),
+            state);
   }
 }

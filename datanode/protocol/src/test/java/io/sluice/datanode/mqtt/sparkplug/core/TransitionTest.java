@@ -6,8 +6,12 @@ import io.sluice.datanode.mqtt.sparkplug.core.EdgeNode.Status;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TransitionTest {
   private static final int DOUBLE = 10;
@@ -33,7 +37,7 @@ class TransitionTest {
 
   private void receive(String type, int seq, Metric... metrics) {
     SparkplugPayload payload = new SparkplugPayload(sentMs, seq, List.of(metrics), null);
-    apply(Transition.of(node, topic(type), payload, circumstances()));
+    apply(Reordering.apply(node, new Reordering.Received(topic(type), payload, circumstances())));
   }
 
   private void apply(Transition.Result result) {
@@ -50,16 +54,21 @@ class TransitionTest {
   /** Defines the aliases 1, 2 and so on. */
   private static Metric[] aliases(String... names) {
     return IntStream.range(0, names.length)
-        .mapToObj(i -> new Metric(i + 1L, names[i], "", DOUBLE, 1, Metric.BAD, null, true))
+        .mapToObj(i -> new Metric(i + 1L, names[i], "", DOUBLE, 1, Metric.BAD, null, true, false))
         .toArray(Metric[]::new);
   }
 
   private static Metric value(long alias, double value) {
-    return new Metric(alias, null, "", 0, 1, Metric.GOOD, value, true);
+    return new Metric(alias, null, "", 0, 1, Metric.GOOD, value, true, false);
   }
 
   private static Metric bdSeq(long number) {
-    return new Metric(null, "bdSeq", "", 4, 1, Metric.GOOD, number, true);
+    return new Metric(null, "bdSeq", "", 4, 1, Metric.GOOD, number, true, false);
+  }
+
+  private void pass(long ms) {
+    nowMs += ms;
+    apply(Transition.ofSilence(node, circumstances()));
   }
 
   private Status status() {
@@ -81,10 +90,14 @@ class TransitionTest {
   void afterAGapValuesWaitForABirthThatAgrees() {
     receive("NBIRTH", 0, aliases("a"));
     receive("DBIRTH/d", 1, aliases("b"));
-    receive("DDATA/d", 5, value(1, 1), new Metric(null, "c", "", 0, 1, Metric.GOOD, true, true));
+    receive(
+        "DDATA/d", 5, value(1, 1), new Metric(null, "c", "", 0, 1, Metric.GOOD, true, true, false));
 
     assertThat(stored).containsExactly("d/c=true");
     assertThat(status()).isEqualTo(Status.NEEDS_BIRTH);
+    assertThat(node.needsBirth(nowMs, fixed)).isFalse();
+    pass(Reordering.WAIT_MS);
+    assertThat(node.needsBirth(nowMs, fixed)).isTrue();
     assertThat(last.notice()).contains("5 follows 1");
 
     receive("NBIRTH", 0, aliases("a"));
@@ -98,18 +111,18 @@ class TransitionTest {
 
   @Test
   void afterAGapAnIntegerIsNotCutToItsFormerWidth() {
-    receive("NBIRTH", 0, new Metric(null, "count", "", 2, 1, Metric.BAD, null, true));
-    receive("NDATA", 5, new Metric(null, "count", "", 0, 1, Metric.GOOD, 40_000, true));
+    receive("NBIRTH", 0, new Metric(null, "count", "", 2, 1, Metric.BAD, null, true, false));
+    receive("NDATA", 5, new Metric(null, "count", "", 0, 1, Metric.GOOD, 40_000, true, false));
     assertThat(stored).isEmpty();
 
-    receive("NBIRTH", 0, new Metric(null, "count", "", 3, 1, Metric.BAD, null, true));
+    receive("NBIRTH", 0, new Metric(null, "count", "", 3, 1, Metric.BAD, null, true, false));
     assertThat(stored).containsExactly("@unresolved/count=40000");
   }
 
   @Test
   void ifAnyAliasHasMovedNoHeldValueGetsAName() {
     receive("NBIRTH", 0, aliases("a", "b", "c"));
-    node = node.reconnected(true);
+    node = node.reconnected(true, nowMs);
     receive("NDATA", 1, value(1, 1), value(3, 3));
     receive("NBIRTH", 0, aliases("b", "a", "c"));
 
@@ -122,11 +135,11 @@ class TransitionTest {
     queued = true;
     receive("NBIRTH", 0, aliases("a"));
 
-    assertThat(node.reconnected(true).confirmed()).isNotEmpty();
-    assertThat(node.reconnected(false).confirmed()).isEmpty();
+    assertThat(node.reconnected(true, nowMs).confirmed()).isNotEmpty();
+    assertThat(node.reconnected(false, nowMs).confirmed()).isEmpty();
     queued = false;
     receive("NDATA", 1);
-    assertThat(node.reconnected(true).confirmed()).isEmpty();
+    assertThat(node.reconnected(true, nowMs).confirmed()).isEmpty();
   }
 
   @Test
@@ -185,7 +198,7 @@ class TransitionTest {
   void fixedAliasesNeedNoConfirmation() {
     fixed = true;
     receive("NBIRTH", 0, aliases("a"));
-    node = node.reconnected(false);
+    node = node.reconnected(false, nowMs);
     receive("NDATA", 9, value(1, 1));
 
     assertThat(stored).containsExactly("a=1.0");
@@ -221,6 +234,94 @@ class TransitionTest {
             "d/@online=false");
     assertThat(stored).isEmpty();
     assertThat(status()).isEqualTo(Status.DEAD);
+  }
+
+  @Test
+  void everyOrderOfASessionGivesTheSameValuesAndStates() {
+    List<Runnable> session =
+        List.of(
+            () -> receive("NBIRTH", 0, aliases("a")),
+            () -> receive("DBIRTH/d", 1, aliases("b")),
+            () -> receive("DDATA/d", 2, value(1, 2)),
+            () -> receive("NDATA", 3, value(1, 3)),
+            () -> receive("DDATA/d", 4, value(1, 4)),
+            () -> receive("DDEATH/d", 5));
+    for (int seed = 0; seed < 300; seed++) {
+      node = EdgeNode.UNKNOWN;
+      receive("NBIRTH", 100, aliases("former"));
+      stored.clear();
+      List<Integer> order = new ArrayList<>(List.of(0, 1, 2, 3, 4, 5));
+      Collections.shuffle(order, new Random(seed));
+      for (int next : order) {
+        sentMs = next;
+        session.get(next).run();
+        assertThat(node.needsBirth(nowMs, fixed)).as("%s", order).isFalse();
+      }
+      assertThat(stored)
+          .as("%s", order)
+          .contains("d/b=2.0", "a=3.0", "d/b=4.0")
+          .noneMatch(value -> value.contains("former"));
+      assertThat(online)
+          .filteredOn(state -> state.startsWith("d/"))
+          .last()
+          .isEqualTo("d/@online=false");
+      assertThat(node.isWaiting()).isFalse();
+    }
+  }
+
+  @Test
+  void theNumbersOfASessionWhoseBirthIsLostFillNoGap() {
+    receive("NBIRTH", 0, aliases("a"));
+    receive("NDATA", 1);
+    receive("NDATA", 1, value(1, 1));
+    receive("NDATA", 2, value(1, 2));
+    assertThat(stored).isEmpty();
+  }
+
+  @Test
+  void onlyADeviceThatIsMissingFromARebirthGoesOffline() {
+    receive("NBIRTH", 0, bdSeq(0));
+    receive("DBIRTH/gone", 1);
+    receive("DBIRTH/stays", 2);
+    receive("NBIRTH", 0, bdSeq(1));
+    receive("DBIRTH/stays", 1);
+    receive("NDEATH", -1, bdSeq(0));
+    online.clear();
+    pass(Presence.ANSWER_WAIT_MS);
+    assertThat(online).containsExactly("gone/@online=false");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aNodeThatStaysSilentAfterAnOutageOrAStrangeWillIsOfflineUntilItSpeaks(boolean outage) {
+    receive("NBIRTH", 0, bdSeq(1));
+    receive("DBIRTH/d", 1);
+    online.clear();
+    if (outage) {
+      node = node.reconnected(false, nowMs);
+    } else {
+      receive("NDEATH", -1, bdSeq(0));
+      assertThat(last.notice()).contains("bdSeq 0");
+    }
+    pass(Presence.ANSWER_WAIT_MS - 1);
+    assertThat(node.needsBirth(nowMs, fixed)).isTrue();
+    assertThat(online).isEmpty();
+    pass(1);
+    receive("DDATA/d", 2);
+    assertThat(online)
+        .containsExactly("@online=false", "d/@online=false", "@online=true", "d/@online=true");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 1, a=1.0", "true, 9, a=1.0", "false, 9, @unresolved/1=1.0"})
+  void aBirthWithoutNamesKeepsThoseThatAreCertain(boolean fixedAliases, int seq, String expected) {
+    fixed = fixedAliases;
+    receive("NBIRTH", 0, aliases("a"));
+    receive("NDATA", seq);
+    pass(Reordering.WAIT_MS);
+    assertThat(node.needsBirth(nowMs, /* fixedAliases= */ true)).isFalse();
+    receive("NBIRTH", 0, value(1, 1));
+    assertThat(stored).containsExactly(expected);
   }
 
   @Test

@@ -1,4 +1,4 @@
-package io.sluice.datanode.session;
+package io.sluice.common.net;
 
 import java.util.regex.Pattern;
 
