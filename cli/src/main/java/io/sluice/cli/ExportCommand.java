@@ -6,6 +6,7 @@ import io.sluice.cli.dump.ExportFormat;
 import io.sluice.cli.dump.ExportLayout;
 import io.sluice.cli.dump.ExportTarget;
 import io.sluice.cli.dump.ParquetExport;
+import io.sluice.cli.dump.ParquetTimes;
 import io.sluice.cli.dump.TsFileExport;
 import io.sluice.cli.server.Answer;
 import io.sluice.cli.server.RefusedException;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -66,9 +68,15 @@ final class ExportCommand implements Callable<Integer> {
   @Option(
       names = "--format",
       paramLabel = "FORMAT",
-      defaultValue = "csv",
-      description = "csv (default), parquet or tsfile.")
+      description = "csv, parquet or tsfile (default: by the extension of the file, or else csv).")
   private ExportFormat format;
+
+  @Option(
+      names = "--time-unit",
+      paramLabel = "UNIT",
+      description =
+          "For Parquet: ms, us, ns, or integer for plain numbers (default: the server's precision).")
+  private ParquetTimes.Unit timeUnit;
 
   @Option(
       names = "--tsfile-version",
@@ -93,6 +101,9 @@ final class ExportCommand implements Callable<Integer> {
   public Integer call() {
     ServerAddress address = cli.address();
     String statement = statement();
+    if (format == null) {
+      format = ExportFormat.ofFile(targetName());
+    }
     checkOptions();
     try (ServerConnection connection = ServerConnection.open(address)) {
       Answer answer = connection.execute(statement, address.zone());
@@ -119,6 +130,7 @@ final class ExportCommand implements Callable<Integer> {
 
   private void checkOptions() {
     requireFormat("--layout", format != ExportFormat.TSFILE, "csv or parquet");
+    requireFormat("--time-unit", format == ExportFormat.PARQUET, "parquet");
     requireFormat("--spreadsheet", format == ExportFormat.CSV, "csv");
     requireFormat("--tsfile-version", format == ExportFormat.TSFILE, "tsfile");
     if (format != ExportFormat.CSV && target == null) {
@@ -147,7 +159,8 @@ final class ExportCommand implements Callable<Integer> {
 
   private void exportParquet(ResultRows rows, ExportTarget to, TimePrecision precision)
       throws IOException, BadColumnsException, RefusedException, UnreachableException {
-    ParquetExport export = new ParquetExport(layout, precision, Runtime.getRuntime().maxMemory());
+    var times = new ParquetTimes(precision, Optional.ofNullable(timeUnit));
+    ParquetExport export = new ParquetExport(layout, times, Runtime.getRuntime().maxMemory());
     long written;
     try (ProgressLine line =
         new ProgressLine(cli.console().err(), cli.console().liveErrors(), ElapsedClock.SYSTEM)) {
@@ -160,8 +173,12 @@ final class ExportCommand implements Callable<Integer> {
                       () ->
                           String.format(
                               Locale.ROOT, "exporting %s  %,d rows", targetName(), count)));
+    } catch (ArithmeticException e) {
+      throw new BadColumnsException(
+          "A timestamp is outside the range of the --time-unit. Choose a coarser one.");
     }
     report("Exported " + written + " rows to " + targetName() + ".");
+    times.warning().ifPresent(warning -> cli.console().err().println("WARN: " + warning));
     if (export.invalidTexts() > 0) {
       cli.console()
           .err()

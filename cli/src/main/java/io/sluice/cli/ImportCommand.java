@@ -19,6 +19,7 @@ import io.sluice.cli.value.DecimalMark;
 import io.sluice.cli.value.TimeText;
 import io.sluice.cli.value.TimeUnit;
 import io.sluice.cli.value.ValueText;
+import io.sluice.common.time.WallClock;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
@@ -227,7 +228,8 @@ final class ImportCommand implements Callable<Integer> {
               zoneInFile ? times.in(result.zoneOfFile()) : times,
               cli.address().zone(),
               zone != null || zoneInFile,
-              dryRun)
+              dryRun,
+              WallClock.SYSTEM.nowMs())
           .print(result, clock.nowMs() - beginMs, cli.console().out(), err);
       return ExitStatus.of(isWhole(result));
     } catch (BadLayoutException | RefusedException | UnreachableException e) {

@@ -6,6 +6,7 @@ import io.sluice.cli.table.TablePrinter;
 import io.sluice.cli.value.DecimalMark;
 import io.sluice.cli.value.TimeText;
 import io.sluice.cli.value.ValueText;
+import io.sluice.common.time.ImplausibleTimes;
 import java.io.PrintWriter;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -21,7 +22,8 @@ import java.util.stream.Collectors;
  * @param zoneChosen whether the caller named the zone of times without one
  * @param dryRun whether nothing was written
  */
-record ImportSummary(TimeText times, ZoneId promptZone, boolean zoneChosen, boolean dryRun) {
+record ImportSummary(
+    TimeText times, ZoneId promptZone, boolean zoneChosen, boolean dryRun, long nowMs) {
   /** Prints the result to {@code out} and what may surprise to {@code err}. */
   void print(ImportResult result, long elapsedMs, PrintWriter out, PrintWriter err) {
     if (dryRun && result.rows() > 0) {
@@ -68,6 +70,7 @@ record ImportSummary(TimeText times, ZoneId promptZone, boolean zoneChosen, bool
     if (result.rows() > 0) {
       printTimes(result, out, err);
     }
+    result.warnings().forEach(warning -> err.println("WARN: " + warning));
     result.assumedMarks().forEach(assumed -> err.println(warning(assumed)));
   }
 
@@ -104,6 +107,14 @@ record ImportSummary(TimeText times, ZoneId promptZone, boolean zoneChosen, bool
                 : "; numbers are read as " + result.numberUnit().words())
             + (result.zoneMissing() ? "; those without a zone are read as " + name(zone) : "")
             + ".");
+    long firstMs = times.precision().toMs(result.firstTime());
+    long lastMs = times.precision().toMs(result.lastTime());
+    // A file whose times are all small counts from zero on purpose.
+    if (lastMs >= ImplausibleTimes.CLOCK_SET_MS) {
+      ImplausibleTimes.check(firstMs, nowMs)
+          .or(() -> ImplausibleTimes.check(lastMs, nowMs))
+          .ifPresent(cause -> out.println("Note: " + cause + "."));
+    }
     // The rules, not the names: UTC and Z are one zone.
     if (result.zoneMissing() && !zoneChosen && !zone.getRules().equals(promptZone.getRules())) {
       err.println(

@@ -7,6 +7,7 @@ import io.sluice.cli.dump.BadColumnsException;
 import io.sluice.cli.dump.ExportLayout;
 import io.sluice.cli.dump.ExportTarget;
 import io.sluice.cli.dump.ParquetExport;
+import io.sluice.cli.dump.ParquetTimes;
 import io.sluice.cli.server.Answer;
 import io.sluice.cli.server.FakeServer;
 import io.sluice.cli.server.FakeTable;
@@ -26,6 +27,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.StringJoiner;
 import java.util.function.LongConsumer;
@@ -120,6 +122,25 @@ class ParquetExportTest {
     server.precision(precision);
     assertThat(export(table(TSDataType.INT32, List.of("s"), new FakeTable.Row(5_000, 1)))).isZero();
     assertThat(query("SELECT epoch_us(Time) FROM f")).containsExactly(microseconds);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "integer, Time, 5100, ''",
+    "us, epoch_ns(Time), 5000, 1 timestamps were rounded",
+    "ns, epoch_us(Time), 5, Spark rejects"
+  })
+  void nanosecondsAreExactOrReported(String unit, String column, String expected, String warning)
+      throws SQLException {
+    server.precision("ns");
+    assertThat(
+            export(
+                table(TSDataType.INT32, List.of("s"), new FakeTable.Row(5_100, 1)),
+                "--time-unit",
+                unit))
+        .isZero();
+    assertThat(query("SELECT " + column + " FROM f")).containsExactly(expected);
+    assertThat(console.err()).contains(warning);
   }
 
   @Test
@@ -235,7 +256,7 @@ class ParquetExportTest {
 
   private int export(FakeTable result, String... options) {
     server.answer("q", result);
-    List<String> arguments = new ArrayList<>(List.of("export", "q", "--format", "parquet"));
+    List<String> arguments = new ArrayList<>(List.of("export", "q"));
     Collections.addAll(arguments, "-p", String.valueOf(server.port()), "--to", file.toString());
     Collections.addAll(arguments, options);
     return console.run(arguments.toArray(String[]::new));
@@ -246,7 +267,10 @@ class ParquetExportTest {
     server.answer("q", result);
     try (ServerConnection connection = ServerConnection.open(server.address());
         ResultRows rows = ((Answer.Rows) connection.execute("q", ZoneOffset.UTC)).rows()) {
-      new ParquetExport(ExportLayout.TIME, connection.precision(), heapBytes)
+      new ParquetExport(
+              ExportLayout.TIME,
+              new ParquetTimes(connection.precision(), Optional.empty()),
+              heapBytes)
           .run(rows, target, progress);
     }
   }

@@ -3,12 +3,10 @@ package io.sluice.cli.dump;
 import static org.apache.parquet.io.api.Binary.fromConstantByteArray;
 
 import io.sluice.cli.server.ResultRows;
-import io.sluice.common.time.TimePrecision;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.apache.parquet.column.ColumnWriter;
 import org.apache.parquet.schema.LogicalTypeAnnotation;
-import org.apache.parquet.schema.LogicalTypeAnnotation.TimeUnit;
 import org.apache.parquet.schema.PrimitiveType;
 import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 import org.apache.parquet.schema.Types;
@@ -22,13 +20,13 @@ final class ParquetColumn {
 
   private final String name;
   private final TSDataType type;
-  private final TimePrecision precision;
+  private final ParquetTimes times;
   private long invalidTexts;
 
-  ParquetColumn(String name, TSDataType type, TimePrecision precision) {
+  ParquetColumn(String name, TSDataType type, ParquetTimes times) {
     this.name = name;
     this.type = type;
-    this.precision = precision;
+    this.times = times;
   }
 
   String name() {
@@ -53,22 +51,12 @@ final class ParquetColumn {
           case FLOAT -> Types.optional(PrimitiveTypeName.FLOAT);
           case DOUBLE -> Types.optional(PrimitiveTypeName.DOUBLE);
           case DATE -> Types.optional(PrimitiveTypeName.INT32).as(LogicalTypeAnnotation.dateType());
-          case TIMESTAMP ->
-              Types.optional(PrimitiveTypeName.INT64)
-                  .as(LogicalTypeAnnotation.timestampType(true, unit()));
+          case TIMESTAMP -> times.field();
           case TEXT, STRING ->
               Types.optional(PrimitiveTypeName.BINARY).as(LogicalTypeAnnotation.stringType());
           default -> Types.optional(PrimitiveTypeName.BINARY);
         };
     return field.named(name);
-  }
-
-  private TimeUnit unit() {
-    return switch (precision) {
-      case MILLISECOND -> TimeUnit.MILLIS;
-      case MICROSECOND -> TimeUnit.MICROS;
-      case NANOSECOND -> TimeUnit.NANOS;
-    };
   }
 
   /**
@@ -85,7 +73,8 @@ final class ParquetColumn {
     switch (type) {
       case BOOLEAN -> writer.write((Boolean) value, 0, 1);
       case INT32 -> writer.write((Integer) value, 0, 1);
-      case INT64, TIMESTAMP -> writer.write((Long) value, 0, 1);
+      case TIMESTAMP -> writer.write(times.convert((Long) value), 0, 1);
+      case INT64 -> writer.write((Long) value, 0, 1);
       case FLOAT -> writer.write((Float) value, 0, 1);
       case DOUBLE -> writer.write((Double) value, 0, 1);
       case DATE -> writer.write((int) ResultRows.date((Integer) value).toEpochDay(), 0, 1);

@@ -3,7 +3,6 @@ package io.sluice.cli.dump;
 import io.sluice.cli.server.RefusedException;
 import io.sluice.cli.server.ResultRows;
 import io.sluice.cli.server.UnreachableException;
-import io.sluice.common.time.TimePrecision;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -25,7 +24,7 @@ public final class ParquetExport {
   private static final int CHUNK_BYTES = 3 << 10;
 
   private final ExportLayout layout;
-  private final TimePrecision precision;
+  private final ParquetTimes times;
   private final long heapBytes;
   private final List<ParquetColumn> columns = new ArrayList<>();
 
@@ -33,9 +32,9 @@ public final class ParquetExport {
    * @param heapBytes the size of the heap. The open row group, the encoders and the index each use
    *     a part of it.
    */
-  public ParquetExport(ExportLayout layout, TimePrecision precision, long heapBytes) {
+  public ParquetExport(ExportLayout layout, ParquetTimes times, long heapBytes) {
     this.layout = layout;
-    this.precision = precision;
+    this.times = times;
     this.heapBytes = heapBytes;
   }
 
@@ -112,7 +111,7 @@ public final class ParquetExport {
   }
 
   private void define(String name, TSDataType type) {
-    columns.add(new ParquetColumn(name, type, precision));
+    columns.add(new ParquetColumn(name, type, times));
   }
 
   private static int addByDevice(ParquetOutput file, DeviceColumns devices, List<Object> row)

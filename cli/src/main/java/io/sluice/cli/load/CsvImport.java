@@ -100,6 +100,9 @@ public final class CsvImport {
     ImportTally tally = new ImportTally();
     try (TabletPipeline pipeline = new TabletPipeline(sink)) {
       RowReader reader = new RowReader(layout, look, options, catalog);
+      if (look.times().mayRepeat()) {
+        read(ImportWatcher.Pass.TYPES, reader::seeTime);
+      }
       RowGathering rows = new RowGathering(reader.targets(), options.batchRows(), pipeline);
       send(reader, rows, tally);
       pipeline.await();

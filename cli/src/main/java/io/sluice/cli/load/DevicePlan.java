@@ -5,6 +5,7 @@ import io.sluice.cli.load.layout.FileSample;
 import io.sluice.cli.load.layout.LinePaths;
 import io.sluice.cli.server.SeriesCatalog;
 import io.sluice.cli.value.DecimalMark;
+import io.sluice.cli.value.Radix;
 import io.sluice.cli.value.SeriesPath;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,6 +30,7 @@ record DevicePlan(String device, boolean aligned, List<Value> values) {
       String measurement,
       TSDataType type,
       DecimalMark mark,
+      Radix radix,
       boolean guarded,
       boolean inferred) {}
 
@@ -65,6 +67,7 @@ record DevicePlan(String device, boolean aligned, List<Value> values) {
                   measurement,
                   type,
                   look.mark(i),
+                  look.radix(i, place),
                   column.guarded(),
                   look.isInferred(i) && !existingTypes.containsKey(SeriesPath.nodeNames(path))));
         }

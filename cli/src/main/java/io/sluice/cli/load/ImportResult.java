@@ -28,6 +28,7 @@ import java.util.Map;
  * @param assumedMarks columns whose numbers could as well be others
  * @param missing placeholders for missing readings, by column
  * @param remarks what was skipped and assumed, in sentences
+ * @param warnings about times that may be wrong
  * @param preview the first rows
  */
 public record ImportResult(
@@ -50,6 +51,7 @@ public record ImportResult(
     List<AssumedMark> assumedMarks,
     Map<String, Long> missing,
     List<String> remarks,
+    List<String> warnings,
     RowPreview preview) {
   /** Of a file without a line. */
   static final ImportResult NOTHING =
@@ -72,6 +74,7 @@ public record ImportResult(
           null,
           List.of(),
           Map.of(),
+          List.of(),
           List.of(),
           new RowPreview());
 }

@@ -1,8 +1,10 @@
 package io.sluice.cli.load;
 
 import io.sluice.cli.load.layout.FileSample;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 
 /** Counts how many lines of a file are imported, replaced, empty or bad. */
@@ -17,6 +19,7 @@ final class ImportTally {
   private final Map<String, Long> leftOut = new LinkedHashMap<>();
   private final Map<String, Long> notNumbers = new LinkedHashMap<>();
   private final Map<String, Long> missing = new LinkedHashMap<>();
+  private final Map<TimeDoubt, LongSummaryStatistics> doubts = new EnumMap<>(TimeDoubt.class);
   private final RowPreview preview = new RowPreview();
 
   void badLine() {
@@ -34,6 +37,12 @@ final class ImportTally {
       return;
     }
     row.leftOut().forEach(value -> leftOut.merge(value.title(), 1L, Long::sum));
+    row.doubts()
+        .forEach(
+            doubt ->
+                doubts
+                    .computeIfAbsent(doubt, absent -> new LongSummaryStatistics())
+                    .accept(row.line()));
     firstTime = Math.min(firstTime, row.time());
     lastTime = Math.max(lastTime, row.time());
     for (RowReader.Part part : row.parts()) {
@@ -90,6 +99,7 @@ final class ImportTally {
         look.assumed(),
         missing,
         remarks,
+        doubts.entrySet().stream().map(doubt -> doubt.getKey().warning(doubt.getValue())).toList(),
         preview);
   }
 }

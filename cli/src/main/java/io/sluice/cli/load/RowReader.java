@@ -12,7 +12,9 @@ import io.sluice.cli.server.RefusedException;
 import io.sluice.cli.server.SeriesCatalog;
 import io.sluice.cli.server.UnreachableException;
 import io.sluice.cli.value.BadValueException;
+import io.sluice.cli.value.DateValues;
 import io.sluice.cli.value.DecimalMark;
+import io.sluice.cli.value.Radix;
 import io.sluice.cli.value.SeriesPath;
 import io.sluice.cli.value.TimeReading;
 import io.sluice.cli.value.TimeText;
@@ -20,6 +22,7 @@ import io.sluice.cli.value.ValueText;
 import io.sluice.common.value.Conversions;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,11 +56,19 @@ final class RowReader {
    *
    * @param missing titles of the columns that have a placeholder for a missing reading
    */
-  record Row(long line, long time, List<Part> parts, List<LeftOut> leftOut, List<String> missing) {}
+  record Row(
+      long line,
+      long time,
+      Set<TimeDoubt> doubts,
+      List<Part> parts,
+      List<LeftOut> leftOut,
+      List<String> missing) {}
 
   private final CsvLayout layout;
   private final FileSample look;
   private final TimeReading times;
+  private final DateValues dates;
+  private final RepeatedHours hours = new RepeatedHours();
   private final ImportOptions options;
   private final SeriesCatalog catalog;
   private final LinePaths paths;
@@ -72,6 +83,7 @@ final class RowReader {
     this.layout = layout;
     this.look = look;
     this.times = look.times().reading();
+    this.dates = look.times().dateValues();
     this.options = options;
     this.catalog = catalog;
     this.paths = new LinePaths(layout, options.into());
@@ -88,12 +100,13 @@ final class RowReader {
     if (!layout.fits(fields)) {
       throw new BadValueException("expected " + layout.width() + " fields, found " + fields.size());
     }
-    long time = times.read(layout.timeText(fields));
+    TimeReading.Moment moment = times.moment(layout.timeText(fields));
+    LinePaths.Place place = paths.of(fields);
+    Optional<Long> time = hours.resolve(place, record.line(), moment);
     List<Part> parts = new ArrayList<>(1);
     List<LeftOut> leftOut = new ArrayList<>(0);
     List<String> missing = new ArrayList<>(0);
-    for (Target target :
-        layout.devicesKnown() ? headerTargets() : List.of(target(paths.of(fields)))) {
+    for (Target target : layout.devicesKnown() ? headerTargets() : List.of(target(place))) {
       Object[] values = values(fields, target.plan(), leftOut, missing);
       if (values != null) {
         parts.add(new Part(target, values));
@@ -102,7 +115,36 @@ final class RowReader {
     if (parts.isEmpty() && !leftOut.isEmpty()) {
       throw new BadValueException(leftOut.get(0).reason());
     }
-    return new Row(record.line(), time, parts, leftOut, missing);
+    return new Row(
+        record.line(),
+        time.orElse(moment.first()),
+        doubts(moment, time.isEmpty()),
+        parts,
+        leftOut,
+        missing);
+  }
+
+  private static Set<TimeDoubt> doubts(TimeReading.Moment moment, boolean ambiguous) {
+    Set<TimeDoubt> doubts = EnumSet.noneOf(TimeDoubt.class);
+    if (moment.rounded()) {
+      doubts.add(TimeDoubt.ROUNDED);
+    }
+    if (moment.skipped() || ambiguous) {
+      doubts.add(ambiguous ? TimeDoubt.AMBIGUOUS : TimeDoubt.SKIPPED);
+    }
+    return doubts;
+  }
+
+  /** Notes the time of a record, in a pass that precedes {@link #read}. */
+  void seeTime(CsvRecord record) {
+    if (record instanceof CsvRecord.Fields line && layout.fits(line.fields())) {
+      try {
+        hours.see(
+            paths.of(line.fields()), line.line(), times.moment(layout.timeText(line.fields())));
+      } catch (BadValueException e) {
+        return; // The next pass reports the line.
+      }
+    }
   }
 
   /** Describes the types that were chosen for new series; empty if there are none. */
@@ -182,7 +224,9 @@ final class RowReader {
                     + value.title()
                     + ": "
                     + e.getMessage()
-                    + Conversions.advice(path, value.type(), plain(field.text(), value.mark()));
+                    + (value.radix() == Radix.DECIMAL
+                        ? Conversions.advice(path, value.type(), plain(field.text(), value.mark()))
+                        : "");
             leftOut.add(new LeftOut(value.title(), reason));
           }
         }
@@ -191,13 +235,19 @@ final class RowReader {
     return any ? values : null;
   }
 
-  private static Object value(String text, DevicePlan.Value value, TimeText times)
+  private Object value(String text, DevicePlan.Value value, TimeText times)
       throws BadValueException {
     if (value.guarded()) {
       return ValueText.read(SpreadsheetText.plain(text), value.type(), times);
     }
+    if (value.type() == TSDataType.DATE || value.type() == TSDataType.TIMESTAMP) {
+      return dates.read(text, value.type());
+    }
     if (!value.type().isNumeric()) {
       return ValueText.read(text, value.type(), times);
+    }
+    if (value.radix() != Radix.DECIMAL) {
+      return ValueText.read(value.radix().decimal(text), value.type(), times);
     }
     if (value.mark() == DecimalMark.POINT) {
       try {

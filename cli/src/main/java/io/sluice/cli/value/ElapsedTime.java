@@ -2,6 +2,7 @@ package io.sluice.cli.value;
 
 import io.sluice.common.time.TimePrecision;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,7 +20,7 @@ public record ElapsedTime(long start, Duration unit, TimePrecision precision)
   private static final Pattern NUMBER = Pattern.compile("[+-]?\\d+([.,]\\d+)?([eE][+-]?\\d{1,2})?");
 
   @Override
-  public long read(String text) throws BadValueException {
+  public Moment moment(String text) throws BadValueException {
     String trimmed = text.strip();
     BigDecimal seconds =
         NUMBER.matcher(trimmed).matches()
@@ -29,11 +30,12 @@ public record ElapsedTime(long start, Duration unit, TimePrecision precision)
       throw new BadValueException("not an elapsed time: " + ValueText.shown(text));
     }
     try {
-      return Math.addExact(
-          start, seconds.multiply(BigDecimal.valueOf(precision.perSecond())).longValueExact());
+      // Computed times have errors in both directions, as in 0.00029999999999999997.
+      BigDecimal exact = seconds.multiply(BigDecimal.valueOf(precision.perSecond()));
+      BigDecimal ticks = exact.setScale(0, RoundingMode.HALF_UP);
+      return Moment.at(Math.addExact(start, ticks.longValueExact()), ticks.compareTo(exact) != 0);
     } catch (ArithmeticException e) {
-      throw new BadValueException(
-          "time out of range or finer than the server's precision: " + ValueText.shown(text));
+      throw new BadValueException("time out of range: " + ValueText.shown(text));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.sluice.cli.value;
 
+import io.sluice.common.path.InvisibleCharacters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -83,5 +84,13 @@ public record SeriesPath(String device, String measurement) {
 
   public String path() {
     return device + "." + measurement;
+  }
+
+  /**
+   * Removes invisible characters from a name or path of a file, unless back-quotes spell it
+   * exactly.
+   */
+  public static String visible(String text) {
+    return text.indexOf('`') >= 0 ? text.strip() : InvisibleCharacters.strip(text);
   }
 }

@@ -3,9 +3,27 @@ package io.sluice.cli.value;
 /** One way to read the times of a file. */
 public interface TimeReading {
   /**
-   * A time stamp in the server's unit.
+   * A time in the server's unit.
+   *
+   * @param second differs from {@code first} if clocks showed the time twice
+   * @param skipped whether clocks jumped over the time
+   * @param rounded whether the text is finer than the server's unit
+   */
+  record Moment(long first, long second, boolean skipped, boolean rounded) {
+    static Moment at(long time, boolean rounded) {
+      return new Moment(time, time, /* skipped= */ false, rounded);
+    }
+  }
+
+  /**
+   * Reads a time.
    *
    * @throws BadValueException if the text is no time of this kind
    */
-  long read(String text) throws BadValueException;
+  Moment moment(String text) throws BadValueException;
+
+  /** Returns the first timestamp that a text can mean. */
+  default long read(String text) throws BadValueException {
+    return moment(text).first();
+  }
 }

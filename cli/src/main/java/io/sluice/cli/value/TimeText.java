@@ -1,5 +1,6 @@
 package io.sluice.cli.value;
 
+import io.sluice.common.time.LocalReading;
 import io.sluice.common.time.TimePrecision;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -8,7 +9,6 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.DateTimeParseException;
@@ -17,6 +17,7 @@ import java.time.format.SignStyle;
 import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalAccessor;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * Time stamps as text: written as {@code 2022-04-03T20:08:17.127+08:00} (Z for UTC) and read in the
@@ -25,6 +26,7 @@ import java.util.Locale;
 public final class TimeText implements TimeReading {
   private static final int YEAR_DIGITS_MAX = 10;
   private static final int SHORTEST_DATE_CHARS = 8;
+  private static final Pattern BEYOND_NANOS = Pattern.compile("(\\.\\d{9})\\d+");
   private static final DateTimeFormatter READ = reader();
 
   private final ZoneId zone;
@@ -75,24 +77,21 @@ public final class TimeText implements TimeReading {
    * fraction and offset. A text without an offset is in this zone; a time that the zone's clocks
    * skipped is read with the offset before the skip, one they showed twice as the first.
    *
-   * @throws BadValueException if the text is none of these or finer than the server's unit
+   * @throws BadValueException if the text is none of these
    */
   @Override
-  public long read(String text) throws BadValueException {
+  public Moment moment(String text) throws BadValueException {
     String trimmed = text.strip();
     if (isWholeNumber(trimmed)) {
       try {
-        return Long.parseLong(trimmed);
+        return Moment.at(Long.parseLong(trimmed), false);
       } catch (NumberFormatException e) {
         throw new BadValueException("time out of range: " + quote(text));
       }
     }
     try {
       LocalDateTime usual = UsualTime.read(trimmed);
-      if (usual != null) {
-        return ofInstant(toInstant(usual), text);
-      }
-      return ofInstant(toInstant(parse(trimmed)), text);
+      return at(usual == null ? parse(trimmed) : usual, text);
     } catch (DateTimeParseException e) {
       throw new BadValueException("not a time: " + quote(text));
     } catch (DateTimeException | ArithmeticException e) {
@@ -101,7 +100,11 @@ public final class TimeText implements TimeReading {
   }
 
   private static TemporalAccessor parse(String trimmed) {
-    return READ.parseBest(trimmed, OffsetDateTime::from, LocalDateTime::from, LocalDate::from);
+    return READ.parseBest(
+        BEYOND_NANOS.matcher(trimmed).replaceFirst("$1"),
+        OffsetDateTime::from,
+        LocalDateTime::from,
+        LocalDate::from);
   }
 
   /** What a text that names a date says of its zone. */
@@ -132,43 +135,26 @@ public final class TimeText implements TimeReading {
    *
    * @param text for messages
    */
-  long at(TemporalAccessor parsed, String text) throws BadValueException {
+  Moment at(TemporalAccessor parsed, String text) throws BadValueException {
     try {
-      return ofInstant(toInstant(parsed), text);
+      LocalReading time = instants(parsed);
+      long first = precision.timestamp(time.first());
+      return new Moment(
+          first,
+          precision.timestamp(time.second()),
+          time.skipped(),
+          !precision.instant(first).equals(time.first()));
     } catch (DateTimeException | ArithmeticException e) {
       throw new BadValueException("time out of range: " + quote(text));
     }
   }
 
-  private Instant toInstant(TemporalAccessor parsed) {
-    if (parsed instanceof Instant instant) {
-      return instant;
+  private LocalReading instants(TemporalAccessor parsed) {
+    if (parsed instanceof LocalDateTime local) {
+      return LocalReading.of(local, zone);
     }
-    if (parsed instanceof OffsetDateTime withOffset) {
-      return withOffset.toInstant();
-    }
-    LocalDateTime local =
-        parsed instanceof LocalDateTime dateTime ? dateTime : ((LocalDate) parsed).atStartOfDay();
-    return ZonedDateTime.of(local, zone).toInstant();
-  }
-
-  private long ofInstant(Instant instant, String text) throws BadValueException {
-    long nanosPerUnit = 1_000_000_000L / precision.perSecond();
-    if (instant.getNano() % nanosPerUnit != 0) {
-      throw new BadValueException(
-          "time finer than the server's "
-              + precision.name().toLowerCase(Locale.ROOT)
-              + "s: "
-              + quote(text));
-    }
-    long second = instant.getEpochSecond();
-    long units = instant.getNano() / nanosPerUnit;
-    if (second < 0 && units > 0) {
-      // Computed backwards from the next second, since the smallest times would overflow otherwise.
-      return Math.addExact(
-          Math.multiplyExact(second + 1, precision.perSecond()), units - precision.perSecond());
-    }
-    return Math.addExact(Math.multiplyExact(second, precision.perSecond()), units);
+    Instant only = Instant.from(parsed instanceof LocalDate day ? day.atStartOfDay(zone) : parsed);
+    return new LocalReading(only, only, false);
   }
 
   static boolean isWholeNumber(String text) {

@@ -79,7 +79,7 @@ public enum TimeUnit {
       boolean isNumber =
           Conversions.isNumber(trimmed) && !trimmed.endsWith("N") && !trimmed.endsWith("y");
       if (!isNumber || (isServers && TimeText.isWholeNumber(trimmed))) {
-        return times.read(text);
+        return times.moment(text);
       }
       try {
         if (this == DAYS) {
@@ -89,7 +89,8 @@ public enum TimeUnit {
         BigDecimal allNanos = new BigDecimal(trimmed).multiply(BigDecimal.valueOf(nanos));
         BigDecimal[] parts = allNanos.divideAndRemainder(BigDecimal.valueOf(1_000_000_000L));
         return times.at(
-            Instant.ofEpochSecond(parts[0].longValueExact(), parts[1].longValueExact()), text);
+            Instant.ofEpochSecond(parts[0].longValueExact(), Math.round(parts[1].doubleValue())),
+            text);
       } catch (ArithmeticException | DateTimeException e) {
         throw new BadValueException("time out of range: " + ValueText.shown(text));
       }

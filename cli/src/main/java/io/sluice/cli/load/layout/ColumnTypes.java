@@ -30,6 +30,8 @@ final class ColumnTypes {
           "shutdown",
           "configure");
 
+  private final HexadecimalSigns hexadecimal = new HexadecimalSigns();
+  private boolean decimalMarks;
   private long booleans;
   private long wholes;
   private long others;
@@ -53,6 +55,8 @@ final class ColumnTypes {
   /** Looks at one value. */
   void see(long line, String text) {
     String trimmed = text.strip();
+    hexadecimal.see(trimmed);
+    decimalMarks = decimalMarks || trimmed.indexOf('.') >= 0 || trimmed.indexOf(',') >= 0;
     if (ValueText.isBoolean(trimmed)) {
       booleans++;
     } else if (Conversions.isInteger(trimmed)) {
@@ -135,6 +139,14 @@ final class ColumnTypes {
       return hasFractions(mark) || hasNan ? TSDataType.DOUBLE : TSDataType.INT64;
     }
     return TSDataType.TEXT;
+  }
+
+  boolean hasDecimalMarks() {
+    return decimalMarks;
+  }
+
+  boolean looksHexadecimal() {
+    return hexadecimal.found();
   }
 
   boolean hasFractions(DecimalMark mark) {

@@ -1,6 +1,7 @@
 package io.sluice.cli.load.layout;
 
 import io.sluice.cli.csv.CsvField;
+import io.sluice.common.path.InvisibleCharacters;
 import java.util.List;
 import org.apache.tsfile.enums.TSDataType;
 
@@ -64,7 +65,7 @@ public record CsvLayout(
 
   /** The text of a line's time. */
   public String timeText(List<CsvField> fields) {
-    return timeFields.text(fields);
+    return InvisibleCharacters.strip(timeFields.text(fields));
   }
 
   /** The field with the time, or with its first part. */

@@ -5,6 +5,7 @@ import io.sluice.cli.csv.CsvRecord;
 import io.sluice.cli.csv.CsvWriter;
 import io.sluice.cli.value.BadValueException;
 import io.sluice.cli.value.DecimalMark;
+import io.sluice.cli.value.Radix;
 import io.sluice.cli.value.ValueText;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -200,17 +201,33 @@ public final class FileSample {
       return given(column);
     }
     ColumnTypes all = columns.get(column);
-    ColumnTypes seen = column == 0 ? bySeries.getOrDefault(place, all) : all;
-    TSDataType type = seen.type(mark(column));
+    TSDataType type = seen(column, place).type(mark(column));
+    if (type != null && radix(column, place) != Radix.DECIMAL) {
+      return TSDataType.TEXT;
+    }
     // Series of one column are alike: a flow of 101 will be 101.5 in the next file.
     return type == TSDataType.INT64 && all.hasFractions(mark(column)) ? TSDataType.DOUBLE : type;
+  }
+
+  private ColumnTypes seen(int column, LinePaths.Place place) {
+    return column == 0 ? bySeries.getOrDefault(place, columns.get(0)) : columns.get(column);
+  }
+
+  /** Returns the base of a column's numbers at one place, or in the whole file if that is null. */
+  public Radix radix(int column, LinePaths.Place place) {
+    ColumnTypes seen = seen(column, place);
+    if (!seen.hasDecimalMarks()
+        && start.head().isHexadecimal(layout.columns().get(column).field())) {
+      return Radix.HEXADECIMAL;
+    }
+    return given(column) == null && seen.looksHexadecimal() ? Radix.DOUBTFUL : Radix.DECIMAL;
   }
 
   /** How many values of each column are texts by their looks. */
   public Map<String, Long> texts() {
     Map<String, Long> texts = new LinkedHashMap<>();
     for (int i = 0; i < columns.size(); i++) {
-      if (given(i) == null && columns.get(i).type(marks.get(i)) == TSDataType.TEXT) {
+      if (given(i) == null && type(i, null) == TSDataType.TEXT) {
         texts.put(layout.columns().get(i).title(), columns.get(i).values());
       }
     }

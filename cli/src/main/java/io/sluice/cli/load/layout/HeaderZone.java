@@ -1,7 +1,6 @@
 package io.sluice.cli.load.layout;
 
 import io.sluice.cli.csv.CsvRecord;
-import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Map;
@@ -31,6 +30,12 @@ record HeaderZone(String text, ZoneId zone) {
   /** Windows names a zone by its winter offset and its cities, also in summer. */
   private static final Pattern WINDOWS_NAME =
       Pattern.compile("\\((?:UTC|GMT)[+-]\\d\\d:\\d\\d\\) \\p{L}.*");
+
+  /** Performance Monitor gives the minutes that must be added to get UTC. */
+  private static final Pattern BIAS = Pattern.compile("PDH-[CT]SV.*\\((-?\\d{1,3})\\)");
+
+  private static final Pattern SPELLED_NAME =
+      Pattern.compile("(?:\\p{Lu}[\\p{L}.]* ){1,3}(?:Standard|Daylight|Summer) Time");
 
   private static final Map<String, Integer> OFFSET_HOURS =
       Map.ofEntries(
@@ -88,6 +93,11 @@ record HeaderZone(String text, ZoneId zone) {
   }
 
   private static Optional<HeaderZone> in(String text) {
+    Matcher bias = BIAS.matcher(text);
+    if (bias.find()) {
+      ZoneOffset offset = ZoneOffset.ofTotalSeconds(-60 * Integer.parseInt(bias.group(1)));
+      return Optional.of(new HeaderZone("(" + bias.group(1) + ")", offset));
+    }
     Matcher region = REGION.matcher(text);
     while (region.find()) {
       if (ZoneId.getAvailableZoneIds().contains(region.group())) {
@@ -100,6 +110,13 @@ record HeaderZone(String text, ZoneId zone) {
     return offset(NAMED_OFFSET.matcher(text))
         .or(() -> offset(BARE_OFFSET.matcher(text)))
         .or(() -> abbreviated(text))
+        .or(
+            () ->
+                SPELLED_NAME
+                    .matcher(text)
+                    .results()
+                    .findFirst()
+                    .map(name -> new HeaderZone(name.group(), null)))
         .or(() -> utc(text));
   }
 
@@ -121,12 +138,16 @@ record HeaderZone(String text, ZoneId zone) {
     int hours = Integer.parseInt(offset.group(2));
     int minutes = offset.group(3) == null ? 0 : Integer.parseInt(offset.group(3));
     String text = offset.group().strip();
-    try {
-      return Optional.of(
-          new HeaderZone(text, ZoneOffset.ofHoursMinutes(sign * hours, sign * minutes)));
-    } catch (DateTimeException e) {
-      return Optional.of(new HeaderZone(text, null));
-    }
+    // Without a colon, -300 can be three hours or 300 minutes, whose sign has no common convention.
+    boolean mayCountMinutes =
+        text.matches("[^\\p{L}\\d]*\\d{3}") && (100 * hours + minutes) % 30 == 0;
+    boolean exists = hours <= 14 && Set.of(0, 30, 45).contains(minutes);
+    return Optional.of(
+        new HeaderZone(
+            text,
+            exists && !mayCountMinutes
+                ? ZoneOffset.ofHoursMinutes(sign * hours, sign * minutes)
+                : null));
   }
 
   private static Optional<HeaderZone> abbreviated(String text) {

@@ -26,7 +26,7 @@ public record LinePaths(CsvLayout layout, String into) {
    */
   public Place of(List<CsvField> fields) throws BadValueException {
     if (layout.device() != CsvLayout.NONE) {
-      String device = fields.get(layout.device()).text().strip();
+      String device = SeriesPath.visible(fields.get(layout.device()).text());
       if (!SeriesPath.isDevice(device)) {
         throw new BadValueException("not a device's path: " + ValueText.shown(device));
       }
@@ -34,7 +34,7 @@ public record LinePaths(CsvLayout layout, String into) {
     }
     StringBuilder device = new StringBuilder(into == null ? "" : into);
     for (int node : layout.nodes()) {
-      String name = fields.get(node).text().strip();
+      String name = SeriesPath.visible(fields.get(node).text());
       if (!name.isEmpty()) {
         device.append('.').append(SeriesPath.node(name));
       }
@@ -42,7 +42,7 @@ public record LinePaths(CsvLayout layout, String into) {
     if (layout.series() == CsvLayout.NONE) {
       return new Place(device.toString(), null);
     }
-    String series = fields.get(layout.series()).text().strip();
+    String series = SeriesPath.visible(fields.get(layout.series()).text());
     if (series.isEmpty()) {
       throw new BadValueException("no series is named");
     }

@@ -15,6 +15,10 @@ final class StackedHeader {
           "(?i)analog(ue)?|digital|status|counter|bool(ean)?|bit|byte|d?word|[usdl]{0,2}int(eger)?\\d*|l?real"
               + "|u?short|u?long|float\\d*|double|string|text|u?s(8|16|32|64)|hex\\d*|bcd\\d*");
 
+  private static final Pattern FORMAT =
+      Pattern.compile(
+          "(U?SHORT|U?LONG|FLOAT|DOUBLE|BCD\\d+)\\[(HEX|(DEC|EXP)\\.\\d+)]|BIT\\[.+;.+]");
+
   private StackedHeader() {}
 
   /**
@@ -41,14 +45,15 @@ final class StackedHeader {
         && !cells.stream().allMatch(KIND.asMatchPredicate());
   }
 
-  /** Returns whether most cells name a data type, as in SHORT[DEC.0]. */
+  /** Returns whether most cells name a data type, or one has a format, as in SHORT[DEC.0]. */
   static boolean areKinds(List<String> cells) {
-    return cells.stream()
-                .map(cell -> cell.replaceFirst("\\[.*", ""))
-                .filter(KIND.asMatchPredicate())
-                .count()
-            * 2
-        > cells.size();
+    return cells.stream().anyMatch(FORMAT.asMatchPredicate())
+        || cells.stream()
+                    .map(cell -> cell.replaceFirst("\\[.*", ""))
+                    .filter(KIND.asMatchPredicate())
+                    .count()
+                * 2
+            > cells.size();
   }
 
   /** Names differ from each other. Serial numbers and addresses do too, but have more digits. */

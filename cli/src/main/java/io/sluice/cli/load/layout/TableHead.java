@@ -2,8 +2,10 @@ package io.sluice.cli.load.layout;
 
 import io.sluice.cli.csv.CsvField;
 import io.sluice.cli.csv.CsvRecord;
+import io.sluice.cli.value.SeriesPath;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -15,6 +17,9 @@ import java.util.stream.IntStream;
  */
 public record TableHead(
     List<CsvRecord.Fields> notes, CsvRecord.Fields header, List<CsvRecord.Fields> units) {
+  private static final Pattern HEX_SUFFIX = Pattern.compile("(?i).*[(\\[]hex(adecimal)?[)\\]]");
+  private static final Pattern HEX_FORMAT =
+      Pattern.compile(HEX_SUFFIX + "|hex(adecimal|8|16|32|64)?");
 
   /** Returns all of these lines in the order of the file. */
   List<CsvRecord.Fields> lines() {
@@ -76,6 +81,18 @@ public record TableHead(
     return text.toString();
   }
 
+  /** Returns whether the title, the unit or a line of formats declares a column hexadecimal. */
+  boolean isHexadecimal(int field) {
+    return header != null
+        && lines().stream()
+            .filter(line -> line.fields().size() >= header.fields().size())
+            .anyMatch(
+                line ->
+                    (line.equals(header) ? HEX_SUFFIX : HEX_FORMAT)
+                        .matcher(line.fields().get(field).text().strip())
+                        .matches());
+  }
+
   /** Returns what InfluxDB's annotation says about each field; empty without one. */
   List<CsvField> datatypes() {
     return notes.stream()
@@ -106,7 +123,7 @@ public record TableHead(
   }
 
   static List<String> texts(CsvRecord.Fields line) {
-    return line.fields().stream().map(field -> field.text().strip()).toList();
+    return line.fields().stream().map(field -> SeriesPath.visible(field.text())).toList();
   }
 
   private static List<String> join(List<String> upper, List<String> lower, List<String> titles) {

@@ -125,6 +125,15 @@ final class TimeColumn {
         .filter(form -> forms.get(form) > Math.max(usual, numbers.count()));
   }
 
+  /** Returns the order of day and month, if the times or the header show it. */
+  Optional<DateForm> order() {
+    int lead =
+        forms.getOrDefault(DateForm.DAY_FIRST, 0) - forms.getOrDefault(DateForm.MONTH_FIRST, 0);
+    return lead == 0
+        ? Optional.ofNullable(expectedOrder)
+        : Optional.of(lead > 0 ? DateForm.DAY_FIRST : DateForm.MONTH_FIRST);
+  }
+
   /** The unit of the times; null if most are dates. */
   TimeUnit numberUnit(TimeText times) throws BadLayoutException {
     if (numbers.count() <= usual || numbers.count() < forms.getOrDefault(DateForm.DIGITS, 0)) {

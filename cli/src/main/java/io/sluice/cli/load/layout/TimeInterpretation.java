@@ -2,6 +2,7 @@ package io.sluice.cli.load.layout;
 
 import io.sluice.cli.value.BadValueException;
 import io.sluice.cli.value.DateForm;
+import io.sluice.cli.value.DateValues;
 import io.sluice.cli.value.ElapsedTime;
 import io.sluice.cli.value.TimeReading;
 import io.sluice.cli.value.TimeText;
@@ -129,6 +130,18 @@ public final class TimeInterpretation {
 
   public TimeReading reading() {
     return reading;
+  }
+
+  /** Returns how the values that are dates or times are read. */
+  public DateValues dateValues() {
+    return options.format() == null
+        ? DateValues.like(column.order(), times)
+        : DateValues.ofPattern(options.format(), times);
+  }
+
+  /** Returns whether a time can occur twice because clocks were set back. */
+  public boolean mayRepeat() {
+    return zoneMissing && !times.zone().getRules().isFixedOffset();
   }
 
   /** Returns what the times count if the file decided it, or null. */

@@ -91,6 +91,9 @@ final class Titles {
 
   /** The order of day and month that a title such as {@code Date (dd/mm/yyyy)} gives, or null. */
   static DateForm dateOrder(String title) {
+    if (title.startsWith("(PDH-")) {
+      return DateForm.MONTH_FIRST;
+    }
     if (plain(title).matches("(?s).*\\bd{1,2}[/-]m{1,2}[/-]y.*")) {
       return DateForm.DAY_FIRST;
     }

@@ -1,0 +1,149 @@
+package io.sluice.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.cli.server.FakeServer;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Times, numbers and names that can be read in more than one way. */
+class ImportTimesTest extends ImportFixture {
+  private int runInto(String csv, String... options) throws Exception {
+    return run(
+        csv,
+        Stream.concat(Stream.of("--into", "root.a.b"), Stream.of(options)).toArray(String[]::new));
+  }
+
+  private NavigableMap<Long, Object> points(String measurement) {
+    return new TreeMap<>(server.points().get("root.a.b." + measurement));
+  }
+
+  private static long ms(String instant) {
+    return Instant.parse(instant).toEpochMilli();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"20, false", "20, true", "60, false", "60, true"})
+  void theOrderOfEachSeriesResolvesTheRepeatedHour(int minutes, boolean newestFirst)
+      throws Exception {
+    List<String> lines = new ArrayList<>();
+    Map<Long, Object> expected = new TreeMap<>();
+    for (String tag : List.of("u", "v")) {
+      for (long minute = 0; minute < 240; minute += minutes) {
+        Instant time = Instant.parse("2025-10-25T23:00:00Z").plusSeconds(60 * minute);
+        lines.add(
+            newestFirst ? 0 : lines.size(),
+            tag + "," + LocalDateTime.ofInstant(time, ZoneId.of("Europe/Berlin")) + "," + minute);
+        expected.put(time.toEpochMilli(), minute);
+      }
+    }
+    assertThat(runInto("Tag,Time,Value\n" + String.join("\n", lines), "--zone", "Europe/Berlin"))
+        .isZero();
+    assertThat(List.of(points("u"), points("v"))).allMatch(expected::equals);
+    assertThat(console.err()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2025-10-26 02:30, occur twice",
+    "2025-03-30 02:30, do not exist",
+    "2125-01-01 00:00, is in the future",
+    "2000-01-01 00:05, clock that is not set"
+  })
+  void aDoubtfulTimeIsReported(String time, String warning) throws Exception {
+    runInto("time,v\n2025-01-01 00:00,1\n" + time + ",2\n", "--zone", "Europe/Berlin");
+    assertThat(console.out() + console.err()).contains(warning);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"2025-01-15 08:00:00.123901", "15.01.2025 08:00:00.1239012", "1736928000.123901"})
+  void finerTimesAreRoundedWithAWarning(String time) throws Exception {
+    assertThat(runInto("time,v\n" + time + ",1\n")).isZero();
+    assertThat(points("v")).containsOnlyKeys(ms("2025-01-15T08:00:00.123Z"));
+    assertThat(console.err()).contains("the first in line 2, are finer");
+  }
+
+  @Test
+  void computedSecondsKeepTheirGridAndCollisionsAreAnError() throws Exception {
+    assertThat(
+            runInto(
+                "time,v\n0.0029999999999,1\n0.004000000001,2\n0.0041,3\n",
+                "--start",
+                "1970-01-01 00:00"))
+        .isEqualTo(1);
+    assertThat(points("v")).containsOnlyKeys(3L, 4L);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-120, 10:00", "300, 17:00", "-330, 06:30", "0, 12:00"})
+  void performanceMonitorCountsMinutesToUtc(int bias, String utc) throws Exception {
+    assertThat(
+            runInto(
+                "\"(PDH-CSV 4.0) (Some Standard Time)("
+                    + bias
+                    + ")\",v\n07/03/2025 12:00:00.000,1\n"))
+        .as(console.err())
+        .isZero();
+    assertThat(points("v")).containsOnlyKeys(ms("2025-07-03T" + utc + ":00Z"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-120", "+300", "Pacific Standard Time"})
+  void anUnclearZoneStopsTheImport(String zone) throws Exception {
+    assertThat(runInto("Time (" + zone + "),v\n2025-07-03 12:00,1\n")).isEqualTo(1);
+    assertThat(console.err()).contains("--zone");
+  }
+
+  @Test
+  void aColumnThatIsDeclaredHexadecimalIsNeverReadAsDecimal() throws Exception {
+    String csv =
+        """
+        DATETIME[YYYY/MM/DD hh:mm:ss],INTERVAL,INDEX,USHORT[HEX],USHORT[HEX]
+        TIME,INTERVAL[us],INDEX,W1,W2
+        2025/1/15 08:00:00,0,1,0010,1E02
+        """;
+    assertThat(runInto(csv, "--type", "W2=INT64")).as(console.err()).isZero();
+    assertThat(points("W1").values()).containsExactly(FakeServer.binary("0010"));
+    assertThat(points("W2").values()).containsExactly(7682L);
+  }
+
+  @Test
+  void wordsThatLookHexadecimalStayTexts() throws Exception {
+    assertThat(runInto("time,word,padded,exponent\n1,0010,0010,1E01\n2,1E02,0020,1E02\n")).isZero();
+    assertThat(Stream.of("word", "padded", "exponent").map(name -> points(name).get(2L)))
+        .containsExactly(FakeServer.binary("1E02"), 20L, 100.0);
+  }
+
+  @Test
+  void datesHaveTheFormOfTheTimeColumn() throws Exception {
+    assertThat(
+            runInto(
+                "time,Until (date),Iso (date),Due (timestamp)\n23/09/2025 08:00,03/10/2025,2025-10-03,03/10/2025 09:00\n"))
+        .as(console.err())
+        .isZero();
+    assertThat(points("Until")).isEqualTo(points("Iso"));
+    assertThat(points("Due").values()).containsExactly(ms("2025-10-03T09:00:00Z"));
+
+    assertThat(runInto("time,Until (date)\n2025-09-23,03/10/2025\n")).isEqualTo(1);
+    assertThat(console.err()).contains("the day or the month first");
+  }
+
+  @Test
+  void invisibleCharactersSplitNoSeries() throws Exception {
+    assertThat(runInto("time,flow\u00a0\n1,1\n\ufefftime,flow\n2,2\n")).isZero();
+    assertThat(runInto("Tag,Time,Value\n\u200bflow,3,3\n")).isZero();
+    assertThat(points("flow")).hasSize(3);
+  }
+}
