@@ -30,7 +30,7 @@ public record LocalReading(Instant first, Instant second, boolean skipped) {
 
   /** Returns whether a reading that arrives now is too early to be of the second occurrence. */
   public boolean isFirstAt(Instant now) {
-    return now.isBefore(first.plus(Duration.between(first, second).dividedBy(2)));
+    return now.isBefore(second.minus(CURRENT));
   }
 
   /** Returns whether the clock shows this time for the second time about now. */

@@ -78,13 +78,23 @@ final class FieldSet {
     in.skipValue();
     int to = in.position();
     if (to > from
-        && !Character.isDigit(in.byteAt(to - 1))
+        && !isDecimal(from, to)
         && FailedReadings.WORD.matcher(in.ascii(from, to)).matches()) {
       onFailedReading.run();
       return true;
     }
     in.moveTo(from);
     return false;
+  }
+
+  /** Spares ordinary numbers the regular expression. */
+  private boolean isDecimal(int from, int to) {
+    for (int i = from; i < to; i++) {
+      if (in.byteAt(i) > '9') {
+        return false;
+      }
+    }
+    return true;
   }
 
   private void makeRoom() throws MalformedLineException {

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
+import java.time.zone.ZoneOffsetTransition;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -18,8 +19,11 @@ import java.util.function.Supplier;
 final class DeviceClocks {
   private static final int DEVICES_MAX = 20_000;
 
-  /** A smaller step back is a reading that was overtaken. */
-  private static final Duration STEP_BACK_MIN = Duration.ofMinutes(1);
+  /** Smaller steps back come from delayed readings that were overtaken or sent again. */
+  private static final Duration STEP_BACK_MIN = Duration.ofMinutes(25);
+
+  /** How much too early a device may set its clock back. */
+  private static final Duration LEAD_MAX = Duration.ofMinutes(5);
 
   private final Cache<Night, Clock> clocks =
       Caffeine.newBuilder().executor(Runnable::run).maximumSize(DEVICES_MAX).build();
@@ -52,7 +56,7 @@ final class DeviceClocks {
     }
   }
 
-  /** Begins a message. Its arrival is asked for only if a time is ambiguous. */
+  /** Begins a message. Its arrival is asked for only around a repeated hour. */
   Readings ofMessage(Supplier<Instant> arrival, Consumer<String> notices) {
     return new Readings(arrival, notices);
   }
@@ -81,11 +85,14 @@ final class DeviceClocks {
                 .formatted(zone));
       }
       if (!time.isRepeated()) {
+        noteApproach(device, time.first(), zone);
         return time.first();
       }
       var position = new Position(arrival.get(), index++);
       var night = new Night(device, zone.getRules().nextTransition(time.first()).getInstant());
-      boolean live = time.isSecondAt(position.arrival());
+      boolean live =
+          time.isSecondAt(position.arrival())
+              && position.arrival().isAfter(night.change().minus(LEAD_MAX));
       Clock clock =
           clocks.asMap().merge(night, new Clock(time, position, live && newest), Clock::followedBy);
       if (time.isFirstAt(position.arrival())) {
@@ -98,6 +105,25 @@ final class DeviceClocks {
                 .formatted(zone));
       }
       return second ? time.second() : time.first();
+    }
+
+    /** The readings just before the repeated hour show whether the device is sending a backlog. */
+    private void noteApproach(String device, Instant time, ZoneId zone) {
+      ZoneOffsetTransition change = zone.getRules().nextTransition(time);
+      if (change == null || change.isGap()) {
+        return;
+      }
+      Duration repeated = change.getDuration().abs();
+      if (!time.plus(repeated.multipliedBy(2)).isBefore(change.getInstant())) {
+        var reading = new LocalReading(time, time.plus(repeated), /* skipped= */ false);
+        clocks
+            .asMap()
+            .merge(
+                new Night(device, change.getInstant()),
+                new Clock(reading, new Position(arrival.get(), index++), /* setBack= */ false),
+                (known, earlier) ->
+                    known.setBack() || known.time().first().isAfter(time) ? known : earlier);
+      }
     }
   }
 }

@@ -98,7 +98,7 @@ final class MappedJson {
       remove(reading, timeKey);
     }
     List<JsonKey> keys = mapping.valueKeys();
-    if (keys.isEmpty() || (keys.size() == 1 && message.isValueNode())) {
+    if (keys.isEmpty() || (keys.size() == 1 && message.isValueNode() && mapping.type() != null)) {
       values.readAt(reading, path, time);
     } else if (keys.stream().allMatch(key -> find(reading, key).isMissingNode())) {
       throw new MalformedPayloadException(

@@ -7,7 +7,9 @@ import io.sluice.datanode.mqtt.sparkplug.core.Metric;
 import io.sluice.datanode.mqtt.sparkplug.core.SparkplugPayload;
 import io.sluice.datanode.mqtt.sparkplug.core.SparkplugTopic;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -19,6 +21,7 @@ final class MetricTimes {
       "a value has changed while its timestamp stood still, so it has the timestamp of its message. Set timestamps = message in a rule";
 
   private static final int ENTRY_BYTES = 400;
+  private static final long TICK_MS = 1_000;
 
   private final Cache<Key, First> firsts;
 
@@ -30,15 +33,28 @@ final class MetricTimes {
    *
    * @param changedMs the timestamp of the first message that had another value; {@link
    *     Long#MAX_VALUE} if none had
+   * @param ticks whether the metric has had another timestamp before
    */
-  private record First(long timeMs, long valueHash, long sentMs, long changedMs) {
+  private record First(long timeMs, long valueHash, long sentMs, long changedMs, boolean ticks) {
     First followedBy(First next) {
       if (next.timeMs != timeMs) {
-        return next;
+        return new First(
+            next.timeMs, next.valueHash, next.sentMs, Long.MAX_VALUE, /* ticks= */ true);
       }
       return next.valueHash != valueHash && next.sentMs > sentMs
-          ? new First(timeMs, valueHash, sentMs, Math.min(changedMs, next.sentMs))
+          ? new First(timeMs, valueHash, sentMs, Math.min(changedMs, next.sentMs), ticks)
           : this;
+    }
+
+    /**
+     * Returns the timestamp for a value of a later message. A clock that is only coarse keeps its
+     * offset.
+     */
+    long timeOf(long messageMs) {
+      if (messageMs < changedMs) {
+        return timeMs;
+      }
+      return ticks && messageMs - sentMs < TICK_MS ? timeMs + (messageMs - sentMs) : messageMs;
     }
   }
 
@@ -50,52 +66,77 @@ final class MetricTimes {
             .build();
   }
 
-  /** Returns a payload with the timestamps under which its values are stored. */
-  SparkplugPayload apply(
-      SparkplugTopic topic,
-      SparkplugPayload payload,
-      Rule.Timestamps source,
-      Consumer<String> notices) {
-    String edgeNode = topic.edgeNode();
-    List<Metric> metrics = new ArrayList<>(payload.metrics().size());
-    for (Metric metric : payload.metrics()) {
-      boolean live = metric.stored() && !metric.historical();
-      boolean stuck =
-          live
-              && source == Rule.Timestamps.AUTO
-              && standsStill(edgeNode, topic.device(), metric, payload.timeMs());
-      if (stuck) {
-        notices.accept(NOTICE);
-      }
-      metrics.add(
-          stuck || (live && source == Rule.Timestamps.MESSAGE)
-              ? metric.at(payload.timeMs())
-              : metric);
-    }
-    return new SparkplugPayload(payload.timeMs(), payload.seq(), metrics, payload.problem());
+  Draft draft() {
+    return new Draft();
   }
 
-  private boolean standsStill(String edgeNode, String device, Metric metric, long sentMs) {
-    if (metric.value() == null || sentMs == Metric.NO_TIME) {
-      return false;
+  /** Reads consecutive messages, which are read again if their write fails. Not thread-safe. */
+  final class Draft {
+    private final Map<Key, First> pending = new HashMap<>();
+    private final List<Map.Entry<Key, First>> changes = new ArrayList<>();
+
+    /** Returns a payload with the timestamps under which its values are stored. */
+    SparkplugPayload apply(
+        SparkplugTopic topic,
+        SparkplugPayload payload,
+        Rule.Timestamps source,
+        Consumer<String> notices) {
+      String edgeNode = topic.edgeNode();
+      List<Metric> metrics = new ArrayList<>(payload.metrics().size());
+      for (Metric metric : payload.metrics()) {
+        long time =
+            switch (metric.stored() && !metric.historical() ? source : Rule.Timestamps.METRIC) {
+              case METRIC -> metric.time();
+              case MESSAGE -> payload.timeMs();
+              case AUTO -> choose(edgeNode, topic.device(), metric, payload.timeMs());
+            };
+        if (source == Rule.Timestamps.AUTO && time != metric.time()) {
+          notices.accept(NOTICE);
+        }
+        metrics.add(metric.at(time));
+      }
+      return new SparkplugPayload(payload.timeMs(), payload.seq(), metrics, payload.problem());
     }
-    var key =
-        new Key(
-            edgeNode,
-            device,
-            metric.name() == null ? metric.alias() : metric.name(),
-            metric.member());
-    long hash =
-        metric.value() instanceof Double number
-            ? Double.doubleToLongBits(number)
-            : metric.value().toString().hashCode();
-    First first =
-        firsts
-            .asMap()
-            .merge(key, new First(metric.time(), hash, sentMs, Long.MAX_VALUE), First::followedBy);
-    if (metric.name() != null && metric.alias() != null) {
-      firsts.put(new Key(edgeNode, device, metric.alias(), metric.member()), first);
+
+    private long choose(String edgeNode, String device, Metric metric, long sentMs) {
+      if (sentMs == Metric.NO_TIME) {
+        return metric.time();
+      }
+      var key =
+          new Key(
+              edgeNode,
+              device,
+              metric.name() == null ? metric.alias() : metric.name(),
+              metric.member());
+      long hash =
+          metric.value() instanceof Double number
+              ? Double.doubleToLongBits(number)
+              : String.valueOf(metric.value()).hashCode();
+      var own = new First(metric.time(), hash, sentMs, Long.MAX_VALUE, /* ticks= */ false);
+      First known = pending.getOrDefault(key, firsts.getIfPresent(key));
+      First first = known == null ? own : known.followedBy(own);
+      put(key, first);
+      if (metric.name() != null && metric.alias() != null) {
+        put(new Key(edgeNode, device, metric.alias(), metric.member()), first);
+      }
+      return sentMs == metric.time() ? sentMs : first.timeOf(sentMs);
     }
-    return sentMs >= first.changedMs() && sentMs != metric.time();
+
+    private void put(Key key, First first) {
+      pending.put(key, first);
+      changes.add(Map.entry(key, first));
+    }
+
+    /** Returns the position after the messages so far. */
+    int position() {
+      return changes.size();
+    }
+
+    /** Lets later drafts continue from a position. */
+    void commit(int position) {
+      changes
+          .subList(0, position)
+          .forEach(change -> firsts.put(change.getKey(), change.getValue()));
+    }
   }
 }

@@ -133,12 +133,19 @@ public final class SparkplugHost {
    * @param next null if no state changes
    * @param packetId 0 for QoS 0
    */
-  private record Step(String id, EdgeNode next, int packetId, long fingerprint, long growthBytes) {}
+  private record Step(
+      String id,
+      EdgeNode next,
+      int packetId,
+      long fingerprint,
+      long growthBytes,
+      int timesPosition) {}
 
   /** Consecutive messages, each of which is read in the state that the earlier ones lead to. */
   public final class Batch {
     private final List<Step> steps = new ArrayList<>();
     private final Map<String, EdgeNode> pending = new HashMap<>();
+    private final MetricTimes.Draft draft = times.draft();
     private long growthBytes;
 
     private Batch() {}
@@ -164,15 +171,15 @@ public final class SparkplugHost {
                 : reader.read(
                     delivery,
                     rules.get(),
-                    new SparkplugReader.Known(this::node, times, full, clock.nowMs()),
+                    new SparkplugReader.Known(this::node, draft, full, clock.nowMs()),
                     memory);
         String id = effect.edgeNode();
         boolean known = id != null && (pending.containsKey(id) || journal.nodes().containsKey(id));
         if (id == null || (full && !known)) {
-          steps.add(new Step(id, null, 0, 0, 0));
+          steps.add(new Step(id, null, 0, 0, 0, draft.position()));
         } else {
           long growth = known ? growth(node(id), effect.next()) : effect.next().heapBytes();
-          steps.add(new Step(id, effect.next(), packetId, fingerprint, growth));
+          steps.add(new Step(id, effect.next(), packetId, fingerprint, growth, draft.position()));
           pending.put(id, effect.next());
           growthBytes += growth;
         }
@@ -196,6 +203,7 @@ public final class SparkplugHost {
       }
       if (!changed.isEmpty()) {
         save(changed, received, growth);
+        draft.commit(steps.get(count - 1).timesPosition());
       }
     }
 
@@ -223,9 +231,12 @@ public final class SparkplugHost {
   }
 
   private static long growth(EdgeNode before, EdgeNode after) {
-    return hasSameContent(before, after) && before.gap().isEmpty() && after.gap().isEmpty()
+    if (!before.births().equals(after.births())) {
+      return after.heapBytes() - before.heapBytes();
+    }
+    return before.held().equals(after.held()) && before.gap().equals(after.gap())
         ? 0
-        : after.heapBytes() - before.heapBytes();
+        : after.waitingHeapBytes() - before.waitingHeapBytes();
   }
 
   private static boolean hasSameContent(EdgeNode before, EdgeNode after) {

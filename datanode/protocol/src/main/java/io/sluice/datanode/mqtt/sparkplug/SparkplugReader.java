@@ -80,7 +80,8 @@ public final class SparkplugReader {
   }
 
   /** The state in which a message is read. */
-  record Known(Function<String, EdgeNode> nodes, MetricTimes times, boolean full, long nowMs) {}
+  record Known(
+      Function<String, EdgeNode> nodes, MetricTimes.Draft times, boolean full, long nowMs) {}
 
   /**
    * Creates a reader that takes the prefix of its paths and the unit of timestamps from a parser.
@@ -103,7 +104,7 @@ public final class SparkplugReader {
       return read(
               delivery,
               rules,
-              new Known(id -> EdgeNode.UNKNOWN, new MetricTimes(0), holdNothing, 0),
+              new Known(id -> EdgeNode.UNKNOWN, new MetricTimes(0).draft(), holdNothing, 0),
               bytes -> null)
           .payload();
     } catch (StatusException e) {

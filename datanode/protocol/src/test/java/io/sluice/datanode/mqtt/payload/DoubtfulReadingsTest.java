@@ -75,6 +75,28 @@ class DoubtfulReadingsTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "65, -10 0 10 20 30 40 50 60",
+    "46, 0 15 30 15 30 45",
+    "200, 10 20 30 20 30 40 50 60 70"
+  })
+  void aBacklogOrARepetitionIsNotTakenForTheSecondOccurrence(int arrival, String minutes) {
+    long arrivalMs = ms(arrival);
+    for (String text : minutes.split(" ", -1)) {
+      int minute = Integer.parseInt(text);
+      assertThat(parse("a", reading(minute), arrivalMs++).typed().get(0).time())
+          .as(text)
+          .isEqualTo(ms(minute));
+    }
+  }
+
+  @Test
+  void aBareWordDoesNotDecideTheTypeOfAKey() throws SettingsException {
+    rules = Rules.parse("[a/b]\nvalue_keys = temp");
+    assertThat(parse("a/b", "offline", 1).problem()).contains("none of the keys");
+  }
+
   @Test
   void hourlyArraysFillBothOccurrences() {
     for (int hour : new int[] {0, 60}) {
@@ -106,7 +128,7 @@ class DoubtfulReadingsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"nan", "-nan", "NAN", "inf", "-inf", "-nan(ind)", "ovf"})
+  @ValueSource(strings = {"nan", "-nan", "NAN", "inf", "-inf", "-nan(ind)", "ovf", "1.#INF00"})
   void aFailedReadingLosesNoOther(String word) {
     Payload json = parse("a", "{'t':%s,'nan':' \\' nan ','p':1}".formatted(word), 1);
     assertThat(series(json)).containsExactly("root.a.nan", "root.a.p");

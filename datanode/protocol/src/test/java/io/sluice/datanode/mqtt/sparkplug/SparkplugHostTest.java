@@ -201,6 +201,21 @@ class SparkplugHostTest {
   }
 
   @Test
+  void aRetryChoosesTheSameTimesAndACoarseClockKeepsItsOffset() throws Exception {
+    List<Packet> packets = new ArrayList<>();
+    for (long time : new long[] {5, 5, 7, 7}) {
+      Metric metric = historical(time, metric("t", 1L, MetricDataType.Int32, packets.size()));
+      metric.setHistorical(false);
+      packets.add(packet(packets.isEmpty() ? "NBIRTH" : "NDATA", packets.size(), metric));
+      timeMs += 100;
+    }
+    receive(1, packets);
+    points.clear();
+    receive(3, packets.subList(1, 4));
+    assertThat(points).containsExactly("t 1100 INT32 1", "t 7 INT32 2", "t 107 INT32 3");
+  }
+
+  @Test
   void storesTheMembersOfTemplateInstances() throws Exception {
     receive("NBIRTH", 0, metric("Motor", null, MetricDataType.Template, motor(true, (short) 0)));
     receive("DBIRTH/d", 1, metric("m", 1L, MetricDataType.Template, motor(false, (short) 1)));

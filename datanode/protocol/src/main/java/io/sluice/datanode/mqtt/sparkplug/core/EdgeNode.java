@@ -35,7 +35,7 @@ public record EdgeNode(
         confirmed,
         births,
         held,
-        new Recent(Presence.UNKNOWN, confirmed, -1),
+        new Recent(Presence.UNKNOWN, confirmed, -1, Optional.empty()),
         Optional.empty());
   }
 
@@ -46,7 +46,24 @@ public record EdgeNode(
    *     has ended
    * @param formerBdSeq of the connection before the present one; -1 if it is unknown
    */
-  public record Recent(Presence presence, Set<String> unbroken, long formerBdSeq) {}
+  public record Recent(
+      Presence presence, Set<String> unbroken, long formerBdSeq, Optional<Death> death) {
+    Recent with(Presence other, Set<String> stillUnbroken) {
+      return new Recent(other, stillUnbroken, formerBdSeq, death);
+    }
+  }
+
+  /**
+   * The latest death of the node or of a device.
+   *
+   * @param seq of the last message that was sent before it; -1 if it is unknown
+   */
+  public record Death(long atMs, int seq) {
+    /** Returns whether a message that arrives now may have been sent earlier. */
+    boolean mayHaveOvertaken(long nowMs) {
+      return nowMs - atMs < Reordering.WAIT_MS;
+    }
+  }
 
   /** Whether the host needs a birth. */
   public enum Status {
@@ -70,6 +87,13 @@ public record EdgeNode(
       return seq >= 0
           && received >= 0
           && Math.floorMod(received - seq - 1, Transition.SEQ_COUNT) <= unreadable;
+    }
+
+    /** Returns whether the message with this number seems to be older than the last one. */
+    boolean follows(int received) {
+      return seq >= 0
+          && received >= 0
+          && Math.floorMod(seq - received - 1, Transition.SEQ_COUNT) < Reordering.DISTANCE_MAX;
     }
   }
 
@@ -104,7 +128,7 @@ public record EdgeNode(
         node.confirmed,
         births,
         held,
-        new Recent(presence, node.recent.unbroken(), recent.formerBdSeq()),
+        recent.with(presence, node.recent.unbroken()),
         Optional.empty());
   }
 
@@ -145,17 +169,22 @@ public record EdgeNode(
         Set.of(),
         births,
         held,
-        new Recent(recent.presence(), Set.of(), recent.formerBdSeq()),
+        recent.with(recent.presence(), Set.of()),
         Optional.empty());
   }
 
   /** Returns an estimate of the heap that the state occupies. */
   public long heapBytes() {
     return OVERHEAD_BYTES
-        + gap.map(Reordering.Gap::heapBytes).orElse(0L)
+        + waitingHeapBytes()
         + births.entrySet().stream()
             .mapToLong(birth -> birth.getKey().length() + birth.getValue().heapBytes())
-            .sum()
+            .sum();
+  }
+
+  /** Returns the part of it that is not for births. */
+  public long waitingHeapBytes() {
+    return gap.map(Reordering.Gap::heapBytes).orElse(0L)
         + held.stream().mapToLong(value -> value.metric().heapBytes()).sum();
   }
 }

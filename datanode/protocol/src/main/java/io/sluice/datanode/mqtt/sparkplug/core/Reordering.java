@@ -21,7 +21,7 @@ public final class Reordering {
   static final long WAIT_MS = 2_000;
 
   /** Far below the 256 numbers, so that those of another session rarely fit. */
-  private static final int DISTANCE_MAX = 64;
+  static final int DISTANCE_MAX = 64;
 
   private Reordering() {}
 
@@ -57,6 +57,10 @@ public final class Reordering {
     }
 
     private boolean isShortenedBy(Received message) {
+      // The numbers do not tell on which side of such a birth a value was sent.
+      if (movesAliases(message) || early.stream().anyMatch(this::movesAliases)) {
+        return false;
+      }
       if (message.isOfNode(SparkplugTopic.Kind.BIRTH)) {
         // The timestamps tell a birth that was overtaken from the one after a lost birth.
         long sentMs = message.payload().timeMs();
@@ -72,6 +76,12 @@ public final class Reordering {
       return !message.isOfNode(SparkplugTopic.Kind.DEATH)
           && before.position().precedes(message.payload().seq())
           && allFollow(message);
+    }
+
+    private boolean movesAliases(Received message) {
+      return message.topic().kind() == SparkplugTopic.Kind.BIRTH
+          && Birth.of(message.payload().metrics(), problem -> {})
+              .contradicts(before.births().getOrDefault(message.topic().device(), Birth.UNKNOWN));
     }
 
     private boolean allFollow(Received message) {
@@ -92,21 +102,25 @@ public final class Reordering {
     if (open.isPresent() && open.get().isShortenedBy(message)) {
       return replay(open.get(), message);
     }
-    Transition.Result result =
-        Transition.of(node, message.topic(), message.payload(), message.circumstances());
+
     boolean overtakes =
         node.position().seq() < 0
             ? message.topic().kind() == SparkplugTopic.Kind.BIRTH
             : node.position().status() == EdgeNode.Status.SYNCHRONIZED
                 && !node.position().precedes(message.payload().seq());
+    boolean early =
+        canWait(message)
+            && open.map(gap -> gap.early().size() < DISTANCE_MAX)
+                .orElse(overtakes && node.gap().isEmpty());
+    Transition.Result result =
+        Transition.of(node, message.topic(), message.payload(), message.circumstances(), early);
+    if (!early) {
+      return result;
+    }
     Gap gap =
         open.orElseGet(
             () -> new Gap(node.with(Optional.empty()), List.of(), List.of(), result.notice()));
-    if (!(open.isPresent() || overtakes)
-        || !canWait(message)
-        || gap.early().size() == DISTANCE_MAX) {
-      return result;
-    }
+
     var longer =
         new Gap(
             gap.before(),

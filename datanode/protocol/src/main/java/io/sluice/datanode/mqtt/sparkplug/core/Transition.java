@@ -31,6 +31,10 @@ public final class Transition {
   private final String device;
   private final Circumstances circumstances;
   private final Position before;
+
+  /** Whether the missing messages may still arrive. */
+  private final boolean early;
+
   private final Points points = new Points();
   private Status status;
   private int seq;
@@ -43,6 +47,7 @@ public final class Transition {
   private Presence presence;
   private Set<String> unbroken;
   private long formerBdSeq;
+  private Optional<EdgeNode.Death> death;
 
   /**
    * How a message has arrived.
@@ -66,7 +71,8 @@ public final class Transition {
   public record Result(
       EdgeNode node, List<Point> points, int unresolved, String problem, String notice) {}
 
-  private Transition(EdgeNode node, String device, Circumstances circumstances) {
+  private Transition(EdgeNode node, String device, Circumstances circumstances, boolean early) {
+    this.early = early;
     this.device = device;
     this.circumstances = circumstances;
     status = node.position().status();
@@ -81,13 +87,29 @@ public final class Transition {
     presence = node.recent().presence();
     unbroken = node.recent().unbroken();
     formerBdSeq = node.recent().formerBdSeq();
-    node.gap().map(Reordering.Gap::notice).ifPresent(points::note);
+    death = node.recent().death().filter(last -> last.mayHaveOvertaken(circumstances.nowMs()));
+    node.gap().filter(gap -> !early).ifPresent(this::giveUp);
+  }
+
+  /** A missing message may have been the death of any device that has not spoken since. */
+  private void giveUp(Reordering.Gap gap) {
+    points.note(gap.notice());
+    Set<String> silent = devices();
+    silent.remove("");
+    gap.early().forEach(message -> silent.remove(message.topic().device()));
+    presence =
+        presence.doubting(
+            silent, gap.early().get(0).circumstances().nowMs() + Presence.ANSWER_WAIT_MS);
   }
 
   /** Returns the effect of a message, if those that are missing before it are lost. */
   static Result of(
-      EdgeNode node, SparkplugTopic topic, SparkplugPayload payload, Circumstances circumstances) {
-    Transition transition = new Transition(node, topic.device(), circumstances);
+      EdgeNode node,
+      SparkplugTopic topic,
+      SparkplugPayload payload,
+      Circumstances circumstances,
+      boolean early) {
+    Transition transition = new Transition(node, topic.device(), circumstances, early);
     transition.points.reject(payload.problem());
     switch (topic.kind()) {
       case BIRTH -> transition.birth(payload);
@@ -100,7 +122,7 @@ public final class Transition {
   /** Returns the effect of a message whose payload cannot be read. */
   public static Result ofUnreadable(
       EdgeNode node, SparkplugTopic topic, String problem, Circumstances circumstances) {
-    Transition transition = new Transition(node, topic.device(), circumstances);
+    Transition transition = new Transition(node, topic.device(), circumstances, /* early= */ false);
     transition.points.reject(problem);
     if (topic.kind() == SparkplugTopic.Kind.DATA) {
       transition.unreadable = Math.min(UNREADABLE_MAX, transition.unreadable + 1);
@@ -115,7 +137,7 @@ public final class Transition {
     if (!node.isOverdue(circumstances.nowMs())) {
       return new Points().result(node);
     }
-    Transition transition = new Transition(node, "", circumstances);
+    Transition transition = new Transition(node, "", circumstances, /* early= */ false);
     List<String> overdue = transition.presence.overdue(circumstances.nowMs());
     if (!overdue.isEmpty()) {
       transition.points.note(
@@ -137,7 +159,7 @@ public final class Transition {
             confirmed,
             births,
             held,
-            new EdgeNode.Recent(presence, unbroken, formerBdSeq),
+            new EdgeNode.Recent(presence, unbroken, formerBdSeq, death),
             Optional.empty()));
   }
 
@@ -145,7 +167,9 @@ public final class Transition {
     status = Status.NEEDS_BIRTH;
     confirmed = Set.of();
     unbroken = Set.of();
-    doubt(devices(), Presence.ANSWER_WAIT_MS);
+    if (!early) {
+      doubt(devices(), Presence.ANSWER_WAIT_MS);
+    }
   }
 
   /** Returns the node and its devices. */
@@ -160,14 +184,21 @@ public final class Transition {
     presence = presence.doubting(devices, circumstances.nowMs() + waitMs);
   }
 
-  /** With fixed aliases, no birth will follow to say that a device is back. */
-  private void hear(String sender) {
+  /** Takes a message as a sign of life, unless a death may have overtaken it. */
+  private void hear(String sender, int received) {
     Presence.State state = presence.states().get(sender);
     presence = presence.heard(sender);
-    if (state == Presence.State.SILENT
-        || (circumstances.fixedAliases()
-            && state != Presence.State.ONLINE
-            && births.containsKey(sender))) {
+    // With fixed aliases, no birth will follow to say that a device is back.
+    boolean wasAway =
+        state == Presence.State.DEAD
+            || (state == null && circumstances.fixedAliases() && births.containsKey(sender));
+    if (state == Presence.State.SILENT && sender.isEmpty()) {
+      // No death of a confirmed device is missing.
+      setOnline(
+          devices().stream().filter(one -> one.isEmpty() || confirmed.contains(one)).toList(),
+          Presence.State.ONLINE);
+    } else if (state == Presence.State.SILENT
+        || (wasAway && death.isEmpty() && !before.follows(received))) {
       setOnline(List.of(sender), Presence.State.ONLINE);
     }
   }
@@ -181,7 +212,7 @@ public final class Transition {
       }
       distrust();
     }
-    hear("");
+    hear("", received);
     seq = received;
     unreadable = 0;
     queued &= circumstances.queued();
@@ -216,7 +247,8 @@ public final class Transition {
         births = Collections.unmodifiableMap(all);
       }
     }
-    setOnline(List.of(device), Presence.State.ONLINE);
+    boolean orphan = !device.isEmpty() && presence.states().get("") == Presence.State.DEAD;
+    setOnline(List.of(device), orphan ? Presence.State.DEAD : Presence.State.ONLINE);
     for (Metric metric : payload.metrics()) {
       if (metric.stored() && birth.nameOf(metric) == null) {
         points.addUnresolved(device, timed(metric));
@@ -278,14 +310,24 @@ public final class Transition {
   }
 
   private void data(SparkplugPayload payload) {
-    advance(payload.seq());
-    hear(device);
+    boolean beforeWill =
+        status == Status.DEAD
+            && unbroken.contains(device)
+            && death
+                .filter(will -> will.seq() >= 0 && (will.seq() + 1) % SEQ_COUNT == payload.seq())
+                .isPresent();
+    if (beforeWill) {
+      death = death.map(will -> new EdgeNode.Death(will.atMs(), payload.seq()));
+    } else {
+      advance(payload.seq());
+      hear(device, payload.seq());
+    }
     if (!held.isEmpty() && circumstances.nowMs() - held.get(0).sinceMs() > HOLD_MS_MAX) {
       held.forEach(value -> points.addUnresolved(value.device(), value.metric()));
       held = List.of();
     }
     Birth birth = births.getOrDefault(device, Birth.UNKNOWN);
-    boolean trusted = confirmed.contains(device) || circumstances.fixedAliases();
+    boolean trusted = beforeWill || confirmed.contains(device) || circumstances.fixedAliases();
     List<Held> waiting = new ArrayList<>();
     for (Metric received : payload.metrics()) {
       if (!received.stored()) {
@@ -330,6 +372,7 @@ public final class Transition {
       confirmed = Set.of();
       setOnline(devices(), Presence.State.DEAD);
     }
+    death = Optional.of(new EdgeNode.Death(circumstances.nowMs(), before.seq()));
     if (!held.isEmpty()) {
       held = held.stream().map(this::afterDeath).toList();
     }

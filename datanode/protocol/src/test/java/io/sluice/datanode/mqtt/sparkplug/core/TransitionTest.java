@@ -248,7 +248,7 @@ class TransitionTest {
             () -> receive("DDEATH/d", 5));
     for (int seed = 0; seed < 300; seed++) {
       node = EdgeNode.UNKNOWN;
-      receive("NBIRTH", 100, aliases("former"));
+      receive("NBIRTH", 100, aliases("a"));
       stored.clear();
       List<Integer> order = new ArrayList<>(List.of(0, 1, 2, 3, 4, 5));
       Collections.shuffle(order, new Random(seed));
@@ -257,10 +257,7 @@ class TransitionTest {
         session.get(next).run();
         assertThat(node.needsBirth(nowMs, fixed)).as("%s", order).isFalse();
       }
-      assertThat(stored)
-          .as("%s", order)
-          .contains("d/b=2.0", "a=3.0", "d/b=4.0")
-          .noneMatch(value -> value.contains("former"));
+      assertThat(stored).as("%s", order).contains("d/b=2.0", "a=3.0", "d/b=4.0");
       assertThat(online)
           .filteredOn(state -> state.startsWith("d/"))
           .last()
@@ -322,6 +319,55 @@ class TransitionTest {
     assertThat(node.needsBirth(nowMs, /* fixedAliases= */ true)).isFalse();
     receive("NBIRTH", 0, value(1, 1));
     assertThat(stored).containsExactly(expected);
+  }
+
+  @Test
+  void noValueIsReorderedAcrossABirthThatMovesItsAlias() {
+    receive("NBIRTH", 0);
+    receive("DBIRTH/d", 1, aliases("v"));
+    receive("NBIRTH", 0);
+    receive("DDATA/d", 2, value(1, 2));
+    receive("DBIRTH/d", 1, aliases("w", "v"));
+    assertThat(stored).containsExactly("d/@unresolved/1=2.0");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void messagesThatAWillHasOvertakenAreStoredButReviveNothing(boolean fixedAliases) {
+    fixed = fixedAliases;
+    receive("NBIRTH", 0);
+    receive("DBIRTH/d", 1, aliases("v"));
+    online.clear();
+    receive("NDEATH", -1);
+    receive("DDATA/d", 2, value(1, 2));
+    receive("DBIRTH/e", 3);
+    pass(Presence.ANSWER_WAIT_MS);
+    assertThat(stored).containsExactly("d/v=2.0");
+    assertThat(online).noneMatch(state -> state.endsWith("true"));
+
+    receive("DDATA/d", 4);
+    assertThat(online).endsWith("@online=true", "d/@online=true");
+  }
+
+  @Test
+  void aLateMessageOfADeadDeviceDoesNotReviveIt() {
+    receive("NBIRTH", 0);
+    receive("DBIRTH/d", 1);
+    receive("DDEATH/d", 3);
+    pass(Reordering.WAIT_MS);
+    receive("DDATA/d", 2);
+    assertThat(online).endsWith("d/@online=false");
+  }
+
+  @Test
+  void afterALostMessageOnlyTheSilentDevicesGoOffline() {
+    receive("NBIRTH", 0);
+    receive("DBIRTH/gone", 1);
+    receive("DBIRTH/stays", 2);
+    online.clear();
+    receive("DDATA/stays", 4);
+    pass(Presence.ANSWER_WAIT_MS);
+    assertThat(online).containsExactly("gone/@online=false");
   }
 
   @Test
