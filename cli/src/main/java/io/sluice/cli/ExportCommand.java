@@ -105,6 +105,11 @@ final class ExportCommand implements Callable<Integer> {
       format = ExportFormat.ofFile(targetName());
     }
     checkOptions();
+    if (targetName().matches("(?is).*\\.(gz|gzip|zip|zst|bz2|xz|xlsx?|json)")) {
+      cli.console()
+          .err()
+          .println("WARN: the file is plain " + format + " despite its extension. See --format.");
+    }
     try (ServerConnection connection = ServerConnection.open(address)) {
       Answer answer = connection.execute(statement, address.zone());
       if (!(answer instanceof Answer.Rows withRows)) {

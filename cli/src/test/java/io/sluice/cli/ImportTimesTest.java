@@ -3,6 +3,7 @@ package io.sluice.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.cli.server.FakeServer;
+import io.sluice.cli.server.FakeTable;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -73,6 +74,63 @@ class ImportTimesTest extends ImportFixture {
     assertThat(runInto("time,v\n" + time + ",1\n")).isZero();
     assertThat(points("v")).containsOnlyKeys(ms("2025-01-15T08:00:00.123Z"));
     assertThat(console.err()).contains("the first in line 2, are finer");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+"""
+time,v~2025-10-26 01:50,1~2025-10-26 02:10,1~2025-10-26 02:08,1~2025-10-26 02:30,1
+time,u,v~2025-10-26 01:10,1,~2025-10-26 01:10,,1~2025-10-26 02:30,1,~2025-10-26 02:30,,1
+""")
+  void aLateOrSharedTimeIsNoChangeOfTheClock(String csv) throws Exception {
+    runInto(csv.replace('~', '\n'), "--zone", "Europe/Berlin");
+    assertThat(points("v").lastKey()).isEqualTo(ms("2025-10-26T00:30:00Z"));
+    assertThat(console.err()).contains("occur twice");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Time zone: Etc/GMT+5~time,v~2025-07-15 08:30,1",
+        "Time zone: Etc/GMT-5~time,v~2025-07-15 18:30,1",
+        "Time zone: Greenwich Standard Time (UTC)~time,v~2025-07-15 13:30,1",
+        "timestamp_pdt,v~2025-07-15 06:30,1",
+        "Date,Time,AM/PM,v~07/15/2025,01:30:00,PM,1",
+        "time,v~14/07/25 10:00,1~15/07/25 13:30,1"
+      })
+  void allOfTheseEndAtTheSameInstant(String csv) throws Exception {
+    assertThat(runInto(csv.replace('~', '\n'))).as(console.err()).isZero();
+    assertThat(points("v").lastKey()).isEqualTo(ms("2025-07-15T13:30:00Z"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+"""
+time,v~25-07-15 23:59:00,1~25-07-16 00:00:00,2 | 1 | 'yy-MM-dd HH:mm:ss'
+Time zone: CET~time,v~2025-03-15 12:00,1~2025-03-15 13:00,1~# Time zone: CEST~2025-07-15 12:00,1 | 1 | line 5 names another
+time,v~638881776000000000,1 | 0 | ticks of .NET
+time,tz_cd,v~2025-07-15 12:00,EDT,1 | 0 | tz_cd is not applied
+time,v~1899-12-30 00:00,1~2025-07-15 12:00,1 | 0 | clock that is not set
+""")
+  void aTimeThatCannotBeResolvedIsReported(String csv, int status, String text) throws Exception {
+    assertThat(runInto(csv.replace('~', '\n'))).isEqualTo(status);
+    assertThat(console.out() + console.err()).contains(text);
+  }
+
+  @Test
+  void aHeatExchangerAndAnErrorCodeAreNotHexadecimal() throws Exception {
+    runInto("time,v(HEX)\n1,45.5\n");
+    String series = server.types().keySet().iterator().next();
+    server.answer(
+        "SHOW TIMESERIES root.a.b.*",
+        FakeTable.ofTexts(List.of("Timeseries", "DataType"), List.of(List.of(series, "DOUBLE"))));
+    runInto("time,v(HEX),code,word\n2,45,08,10\n3,46,09,1E02\n4,47,E1,FF\n");
+    assertThat(server.points().values().stream().map(points -> points.get(3L)))
+        .containsExactlyInAnyOrder(46.0, 9L, FakeServer.binary("1E02"));
   }
 
   @Test

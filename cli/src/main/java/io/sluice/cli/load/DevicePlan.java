@@ -67,7 +67,7 @@ record DevicePlan(String device, boolean aligned, List<Value> values) {
                   measurement,
                   type,
                   look.mark(i),
-                  look.radix(i, place),
+                  look.radix(i, place, type),
                   column.guarded(),
                   look.isInferred(i) && !existingTypes.containsKey(SeriesPath.nodeNames(path))));
         }

@@ -15,8 +15,13 @@ import java.util.TreeMap;
  * the file must {@link #see} all lines. Not thread-safe.
  */
 final class RepeatedHours {
-  /** A jump by less than this share of the hour is more likely a line that was written late. */
-  private static final int JUMP_SHARE_MIN = 60;
+  /**
+   * A jump by a smaller part of the hour is more likely a late line, unless it fits the interval of
+   * the lines.
+   */
+  private static final double JUMP_PART_MIN = 0.4;
+
+  private static final double INTERVAL_TOLERANCE = 1.1;
 
   private final Map<LinePaths.Place, Source> sources = new HashMap<>();
 
@@ -25,14 +30,13 @@ final class RepeatedHours {
     /** By the first time that was seen of each. */
     final NavigableMap<Long, Hour> hours = new TreeMap<>();
 
-    long last;
+    TimeReading.Moment last;
+
+    /** The shortest step that is not within a repeated hour. */
+    long interval = Long.MAX_VALUE;
 
     /** Negative if the newest line is first. */
     long direction;
-
-    Source(long first) {
-      last = first;
-    }
 
     Hour hourOf(TimeReading.Moment time) {
       long length = time.second() - time.first();
@@ -43,7 +47,15 @@ final class RepeatedHours {
   }
 
   /** Steps of one kind from a line to the next, and the line and size of the latest. */
-  private record Steps(int count, long line, boolean large) {}
+  private record Steps(int count, long line, long size) {
+    boolean isChangeOfClock(long length, long interval) {
+      boolean regular =
+          interval == Long.MAX_VALUE
+              ? size == 0
+              : (double) (length - size) <= INTERVAL_TOLERANCE * (double) interval;
+      return count == 1 && (regular || (double) size >= JUMP_PART_MIN * (double) length);
+    }
+  }
 
   /** The lines of one source in one repeated hour. */
   private static final class Hour {
@@ -55,24 +67,19 @@ final class RepeatedHours {
     void see(long line, TimeReading.Moment time) {
       if (last != null) {
         long step = time.first() - last;
-        boolean large = Math.abs(step) * JUMP_SHARE_MIN >= time.second() - time.first();
+
         steps.merge(
             Long.signum(step),
-            new Steps(1, line, large),
-            (before, next) -> new Steps(before.count() + 1, line, large));
+            new Steps(1, line, Math.abs(step)),
+            (before, next) -> new Steps(before.count() + 1, line, Math.abs(step)));
       }
       last = time.first();
     }
 
-    /**
-     * Returns the line at which the other occurrence begins. An hourly log has just one time twice.
-     */
-    Optional<Long> turn(boolean ascending) {
-      Optional<Steps> turn =
-          steps.keySet().equals(Set.of(0))
-              ? Optional.of(steps.get(0))
-              : Optional.ofNullable(steps.get(ascending ? -1 : 1)).filter(Steps::large);
-      return turn.filter(found -> found.count() == 1).map(Steps::line);
+    /** Returns the steps against the direction. An hourly log has just one time twice. */
+    Optional<Steps> turn(boolean ascending) {
+      int against = ascending ? -1 : 1;
+      return Optional.ofNullable(steps.get(steps.keySet().equals(Set.of(0)) ? 0 : against));
     }
   }
 
@@ -80,9 +87,15 @@ final class RepeatedHours {
     if (sources.size() >= RowReader.TARGETS_MAX && !sources.containsKey(place)) {
       return;
     }
-    Source source = sources.computeIfAbsent(place, absent -> new Source(time.first()));
-    source.direction += Long.compare(time.first(), source.last);
-    source.last = time.first();
+    Source source = sources.computeIfAbsent(place, absent -> new Source());
+    if (source.last != null) {
+      long step = time.first() - source.last.first();
+      source.direction += Long.signum(step);
+      if (time.first() == time.second() || source.last.first() == source.last.second()) {
+        source.interval = Math.min(source.interval, Math.abs(step));
+      }
+    }
+    source.last = time;
     if (time.first() != time.second()) {
       source.hourOf(time).see(line, time);
     }
@@ -93,11 +106,12 @@ final class RepeatedHours {
     if (time.first() == time.second()) {
       return Optional.of(time.first());
     }
-    Source source = sources.getOrDefault(place, new Source(time.first()));
+    Source source = sources.getOrDefault(place, new Source());
     boolean ascending = source.direction >= 0;
     return source
         .hourOf(time)
         .turn(ascending)
-        .map(turn -> (line >= turn) == ascending ? time.second() : time.first());
+        .filter(turn -> turn.isChangeOfClock(time.second() - time.first(), source.interval))
+        .map(turn -> (line >= turn.line()) == ascending ? time.second() : time.first());
   }
 }

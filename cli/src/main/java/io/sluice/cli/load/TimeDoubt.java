@@ -5,7 +5,7 @@ import java.util.LongSummaryStatistics;
 /** Why the stored time of a line can differ from the one that its writer meant. */
 enum TimeDoubt {
   ROUNDED(
-      "are finer than the server's precision, and were rounded. To keep all digits, use a server with a finer timestamp_precision"),
+      "are finer than the server's precision, and were rounded or cut off. To keep all digits, use a server with a finer timestamp_precision"),
   AMBIGUOUS(
       "occur twice because daylight saving time ends, and were read as the first occurrence. If that is wrong, add their offset"),
   SKIPPED(

@@ -16,9 +16,13 @@ public final class ImplausibleTimes {
 
   private static final long DAY_MS = 86_400_000;
 
-  /** The year 1970, and the first days of 1980 and 2000, at which clocks start in any zone. */
+  /**
+   * A spreadsheet's day zero, the year 1970, and the first days of 1980 and 2000, at which clocks
+   * start in any zone.
+   */
   private static final TimeSet UNSET_MS =
       TimeSet.of(
+          new TimeRange(-25_570 * DAY_MS, -25_565 * DAY_MS),
           new TimeRange(-DAY_MS, 365 * DAY_MS),
           new TimeRange(3_651 * DAY_MS, 3_682 * DAY_MS),
           new TimeRange(10_956 * DAY_MS, 10_987 * DAY_MS));

@@ -145,8 +145,8 @@ final class ColumnTypes {
     return decimalMarks;
   }
 
-  boolean looksHexadecimal() {
-    return hexadecimal.found();
+  HexadecimalSigns hexadecimal() {
+    return hexadecimal;
   }
 
   boolean hasFractions(DecimalMark mark) {

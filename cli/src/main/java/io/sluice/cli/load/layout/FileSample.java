@@ -111,6 +111,9 @@ public final class FileSample {
    */
   public void decide() throws BadLayoutException {
     interpretation = new TimeInterpretation(start.head(), layout, times, options);
+    if (interpretation.zoneOfFile() != null) {
+      skipped.requireZone(interpretation.zoneOfFile());
+    }
     decideMarks();
   }
 
@@ -202,7 +205,7 @@ public final class FileSample {
     }
     ColumnTypes all = columns.get(column);
     TSDataType type = seen(column, place).type(mark(column));
-    if (type != null && radix(column, place) != Radix.DECIMAL) {
+    if (type != null && radix(column, place, TSDataType.TEXT) != Radix.DECIMAL) {
       return TSDataType.TEXT;
     }
     // Series of one column are alike: a flow of 101 will be 101.5 in the next file.
@@ -214,20 +217,25 @@ public final class FileSample {
   }
 
   /** Returns the base of a column's numbers at one place, or in the whole file if that is null. */
-  public Radix radix(int column, LinePaths.Place place) {
+  public Radix radix(int column, LinePaths.Place place, TSDataType stored) {
     ColumnTypes seen = seen(column, place);
-    if (!seen.hasDecimalMarks()
-        && start.head().isHexadecimal(layout.columns().get(column).field())) {
+    // HEX also abbreviates heat exchanger.
+    boolean measured =
+        seen.hasDecimalMarks()
+            || (given(column) == null
+                && seen.hexadecimal().absent()
+                && (stored == TSDataType.DOUBLE || stored == TSDataType.FLOAT));
+    if (!measured && start.head().isHexadecimal(layout.columns().get(column).field())) {
       return Radix.HEXADECIMAL;
     }
-    return given(column) == null && seen.looksHexadecimal() ? Radix.DOUBTFUL : Radix.DECIMAL;
+    return given(column) == null && seen.hexadecimal().found() ? Radix.DOUBTFUL : Radix.DECIMAL;
   }
 
   /** How many values of each column are texts by their looks. */
   public Map<String, Long> texts() {
     Map<String, Long> texts = new LinkedHashMap<>();
     for (int i = 0; i < columns.size(); i++) {
-      if (given(i) == null && type(i, null) == TSDataType.TEXT) {
+      if (given(i) == null && type(i, null) == TSDataType.TEXT && !isHexadecimal(i)) {
         texts.put(layout.columns().get(i).title(), columns.get(i).values());
       }
     }
@@ -251,8 +259,24 @@ public final class FileSample {
             layout.remarks(),
             skipped.remarks(),
             interpretation.remarks(),
-            markRemarks())
+            markRemarks(),
+            radixRemarks())
         .flatMap(List::stream)
+        .toList();
+  }
+
+  private boolean isHexadecimal(int column) {
+    return radix(column, null, TSDataType.TEXT) == Radix.HEXADECIMAL;
+  }
+
+  private List<String> radixRemarks() {
+    return IntStream.range(0, columns.size())
+        .filter(i -> isInferred(i) && isHexadecimal(i))
+        .mapToObj(
+            i ->
+                "Column "
+                    + layout.columns().get(i).title()
+                    + " is declared hexadecimal. A new series stores its text, and an integer series its value.")
         .toList();
   }
 

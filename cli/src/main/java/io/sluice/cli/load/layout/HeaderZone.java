@@ -3,6 +3,7 @@ package io.sluice.cli.load.layout;
 import io.sluice.cli.csv.CsvRecord;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,9 +24,13 @@ record HeaderZone(String text, ZoneId zone) {
   private static final String OFFSET = "([+\\-\u2212]) ?(\\d{1,2})(?::?(\\d{2}))?(?![\\d.,])";
   private static final Pattern NAMED_OFFSET = Pattern.compile("(?i)(?:utc|gmt) ?" + OFFSET);
   private static final Pattern BARE_OFFSET = Pattern.compile("(?:^|[ (\\[])" + OFFSET);
-  private static final Pattern REGION = Pattern.compile("[A-Z][A-Za-z]+(?:/[A-Za-z_-]+)+");
+  private static final Pattern REGION =
+      Pattern.compile("Etc/GMT[+-]\\d+|[A-Z][A-Za-z]+(?:/[A-Za-z_-]+)+");
   private static final Pattern UTC = Pattern.compile("(?i)(?<![a-z])(?:utc|gmt)(?! ?[+-]| \\d+:)");
   private static final Pattern ABBREVIATION = Pattern.compile("(?<![A-Z])[A-Z]{3,4}(?![A-Z])");
+
+  /** Abbreviations in lower case that are not also words. */
+  private static final Pattern SUFFIX = Pattern.compile("_([ecmp]dt|[jmp]st|ces?t)\\b");
 
   /** Windows names a zone by its winter offset and its cities, also in summer. */
   private static final Pattern WINDOWS_NAME =
@@ -69,17 +74,26 @@ record HeaderZone(String text, ZoneId zone) {
    * @param timeTitle the title and the unit of the time column, which take precedence over notes
    */
   static Optional<HeaderZone> find(String timeTitle, TableHead head) {
-    Optional<HeaderZone> found = in(timeTitle);
-    for (CsvRecord.Fields line : head.notes()) {
-      Matcher note = NOTE.matcher(String.join(" ", TableHead.texts(line)).strip());
-      if (found.isEmpty() && note.find()) {
-        String value = note.group(1);
-        boolean unknown = Titles.startsWithDigit(value) || value.matches("[+-]\\d.*");
-        found =
-            in(value).or(() -> Optional.of(new HeaderZone(value, null)).filter(zone -> unknown));
-      }
+    return in(SUFFIX
+            .matcher(timeTitle)
+            .replaceAll(suffix -> suffix.group().toUpperCase(Locale.ROOT)))
+        .or(() -> head.notes().stream().flatMap(line -> ofNote(line).stream()).findFirst());
+  }
+
+  /** Finds the zone in a line that is not data. */
+  static Optional<HeaderZone> ofNote(CsvRecord.Fields line) {
+    Matcher note = NOTE.matcher(String.join(" ", TableHead.texts(line)).strip());
+    if (!note.find()) {
+      return Optional.empty();
     }
-    return found;
+    String value = note.group(1);
+    boolean unknown = Titles.startsWithDigit(value) || value.matches("[+-]\\d.*");
+    return in(value).or(() -> Optional.of(new HeaderZone(value, null)).filter(zone -> unknown));
+  }
+
+  /** Returns whether a title announces a zone for each line. */
+  static boolean isColumn(String title) {
+    return title.matches("(?i)time[ _-]?zone|zeitzone|tz(_cd)?|(utc|gmt|tz)[ _]?offset");
   }
 
   /** Returns whether a field consists of the name of a zone. */
@@ -116,6 +130,7 @@ record HeaderZone(String text, ZoneId zone) {
                     .matcher(text)
                     .results()
                     .findFirst()
+                    .filter(name -> !text.contains("(UTC)"))
                     .map(name -> new HeaderZone(name.group(), null)))
         .or(() -> utc(text));
   }

@@ -10,17 +10,23 @@ import java.util.regex.Pattern;
  * 0010 and 1E02.
  */
 final class HexadecimalSigns {
+  private static final Pattern PLAIN = Pattern.compile("0|-?[1-9]\\d*");
   private static final Pattern EXPONENT = Pattern.compile("\\d+[eE]\\d+");
 
+  private static final Pattern ERROR_CODE = Pattern.compile("[eE]\\d+");
+
   private boolean possible = true;
+  private boolean oneWidth = true;
   private int width;
   private boolean padded;
   private boolean integers;
   private boolean exponents;
   private boolean letters;
+  private boolean plain = true;
 
   /** Looks at one value that is not blank. */
   void see(String text) {
+    plain = plain && (PLAIN.matcher(text).matches() || ValueText.isPlaceholder(text));
     if (!possible) {
       return;
     }
@@ -28,20 +34,26 @@ final class HexadecimalSigns {
       possible = ValueText.isPlaceholder(text);
       return;
     }
-    possible = text.length() % 2 == 0 && (width == 0 || width == text.length());
+    oneWidth &= text.length() % 2 == 0 && (width == 0 || width == text.length());
     width = text.length();
-    padded |= text.startsWith("0");
+    padded |= width > 1 && text.startsWith("0");
     if (Conversions.isInteger(text)) {
       integers = true;
     } else if (EXPONENT.matcher(text).matches()) {
       exponents = true;
     } else {
-      letters = true;
+      letters |= !ERROR_CODE.matcher(text).matches();
     }
   }
 
   /** No decimal format pads its numbers to one width and uses an exponent only for some. */
   boolean found() {
-    return possible && (exponents ? integers || letters : letters && padded);
+    return possible
+        && (exponents ? letters || (integers && oneWidth) : letters && padded && oneWidth);
+  }
+
+  /** Returns whether all values look like ordinary integers. */
+  boolean absent() {
+    return plain;
   }
 }

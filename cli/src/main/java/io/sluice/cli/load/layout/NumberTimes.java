@@ -53,6 +53,11 @@ final class NumberTimes {
     }
   }
 
+  /** Returns whether the numbers would be recent if they counted 100 ns from the year 1 or 1601. */
+  boolean mayBeTicks() {
+    return (sizedMin > 6.3e17 && sizedMax < 6.5e17) || (sizedMin > 1.25e17 && sizedMax < 1.45e17);
+  }
+
   long count() {
     return count;
   }

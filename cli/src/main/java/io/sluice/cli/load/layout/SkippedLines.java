@@ -2,8 +2,11 @@ package io.sluice.cli.load.layout;
 
 import io.sluice.cli.csv.CsvRecord;
 import io.sluice.cli.value.ValueText;
+import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -27,6 +30,10 @@ public final class SkippedLines {
 
   private final CsvLayout layout;
   private final Set<List<String>> headLines;
+
+  /** The first line below the header that names each zone. */
+  private final Map<ZoneId, Long> zones = new LinkedHashMap<>();
+
   private long repeated;
   private long firstRepeated;
   private boolean dataSeen;
@@ -57,6 +64,11 @@ public final class SkippedLines {
       trailer = null;
       return true;
     }
+    if (!headLines.contains(TableHead.texts(line))) {
+      HeaderZone.ofNote(line)
+          .map(HeaderZone::zone)
+          .ifPresent(zone -> zones.putIfAbsent(zone, line.line()));
+    }
     if (isCommentOrRepetition(line)) {
       firstRepeated = repeated++ == 0 ? line.line() : firstRepeated;
       return false;
@@ -69,6 +81,18 @@ public final class SkippedLines {
     }
     trailer = null;
     return true;
+  }
+
+  /** Rejects a file that was joined from logs with different zones. */
+  void requireZone(ZoneId zone) throws BadLayoutException {
+    for (Map.Entry<ZoneId, Long> named : zones.entrySet()) {
+      if (!named.getKey().getRules().equals(zone.getRules())) {
+        throw new BadLayoutException(
+            "line "
+                + named.getValue()
+                + " names another time zone: split the file above that line, or choose one with --zone");
+      }
+    }
   }
 
   /** Returns whether a line is skipped. Valid after the first pass. */

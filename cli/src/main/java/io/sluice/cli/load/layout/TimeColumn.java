@@ -24,6 +24,7 @@ final class TimeColumn {
 
   private final Map<DateForm, Integer> forms = new EnumMap<>(DateForm.class);
   private final NumberTimes numbers = new NumberTimes();
+  private final ShortYears shortYears = new ShortYears();
   private long usual;
   private long clockTimes;
   private boolean zoneMissing;
@@ -54,6 +55,7 @@ final class TimeColumn {
       clockTimes++;
     } else {
       seeForms(line, trimmed);
+      shortYears.see(trimmed);
     }
   }
 
@@ -145,6 +147,9 @@ final class TimeColumn {
   }
 
   private DateForm mostFrequentForm() throws BadLayoutException {
+    if (expectedOrder == null) {
+      shortYears.requireYearLast();
+    }
     DateForm best = null;
     for (DateForm form : forms.keySet()) {
       best = best == null || forms.get(form) > forms.get(best) ? form : best;
@@ -168,6 +173,10 @@ final class TimeColumn {
               + DateForm.MONTH_FIRST.pattern());
     }
     return best;
+  }
+
+  boolean mayBeTicks() {
+    return numbers.mayBeTicks();
   }
 
   /** Whether a date names no zone. */

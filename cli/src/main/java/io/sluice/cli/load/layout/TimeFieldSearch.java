@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Finds the columns of a table that contain the time. */
 final class TimeFieldSearch {
@@ -54,7 +55,7 @@ final class TimeFieldSearch {
    * @param wanted the column that the user names, or null
    */
   TimeFields find(String wanted) throws BadLayoutException {
-    TimeFields time = withMillis(withoutMillis(wanted));
+    TimeFields time = withMillis(withHalfOfDay(withoutMillis(wanted)));
     List<Integer> otherDates =
         IntStream.range(0, columns.titles().size())
             .filter(i -> !time.fields().contains(i) && columns.mostAre(i, FieldKind.DATE))
@@ -177,6 +178,24 @@ final class TimeFieldSearch {
     return columns
         .first(isClock.or(isNumericClock).and(this::isTime))
         .or(() -> !hasHeader || repeats ? columns.first(isClock) : Optional.empty());
+  }
+
+  /** Beside a 24-hour clock, a column with AM and PM names a shift. */
+  private TimeFields withHalfOfDay(TimeFields time) {
+    int clock = time.fields().get(time.fields().size() - 1);
+    int next = Collections.max(time.fields()) + 1;
+    boolean found =
+        time.form() != Form.CALENDAR
+            && next < columns.titles().size()
+            && !typed.contains(columns.titles().get(next))
+            && !title(next).contains("shift")
+            && columns.most(next, text -> text.matches("(?i)[ap]m"))
+            && columns.values(clock).stream()
+                .allMatch(text -> text.matches("(.* )?(0?[1-9]|1[0-2]):[\\d:.]+"));
+    return found
+        ? new TimeFields(
+            Form.HALF_OF_DAY, Stream.concat(time.fields().stream(), Stream.of(next)).toList())
+        : time;
   }
 
   /** A column named "ms" may be a duration. It counts only if several lines share a second. */

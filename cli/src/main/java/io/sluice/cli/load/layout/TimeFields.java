@@ -8,6 +8,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -26,7 +28,8 @@ public record TimeFields(Form form, List<Integer> fields, boolean withMillis) {
   public enum Form {
     SINGLE,
     DAY_AND_TIME,
-
+    /** One of the above, followed by AM or PM. */
+    HALF_OF_DAY,
     /** Year, month and day, and optionally hour, minute and second. */
     CALENDAR
   }
@@ -64,6 +67,10 @@ public record TimeFields(Form form, List<Integer> fields, boolean withMillis) {
       case SINGLE -> line.get(fields.get(0)).text();
       case DAY_AND_TIME -> dayAndTime(part(line, 0), part(line, 1));
 
+      case HALF_OF_DAY ->
+          IntStream.range(0, fields.size() - (withMillis ? 1 : 0))
+              .mapToObj(i -> part(line, i))
+              .collect(Collectors.joining(" "));
       case CALENDAR -> calendar(line);
     };
   }

@@ -44,6 +44,15 @@ public final class TimeInterpretation {
             .map(head::description)
             .collect(Collectors.joining(" "));
     this.reading = decide();
+    if (zoneMissing && zoneOfFile == null && !this.options.zoneGiven()) {
+      layout.columns().stream()
+          .map(CsvLayout.Column::title)
+          .filter(HeaderZone::isColumn)
+          .forEach(
+              name ->
+                  remarks.add(
+                      "Column " + name + " is not applied to the times; --zone sets their zone."));
+    }
   }
 
   private TimeReading decide() throws BadLayoutException {
@@ -63,6 +72,10 @@ public final class TimeInterpretation {
     }
     column.expect(Titles.dateOrder(title), Titles.namesDate(title));
     numberUnit = column.numberUnit(times);
+    if (numberUnit == TimeUnit.NS && column.mayBeTicks()) {
+      remarks.add(
+          "The times look like ticks of .NET or Windows, which are not supported. They are read as Unix nanoseconds.");
+    }
     adoptZone(column.zoneMissing() || numberUnit == TimeUnit.DAYS);
     column
         .dateForm()
