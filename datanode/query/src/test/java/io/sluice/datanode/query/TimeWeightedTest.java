@@ -176,14 +176,17 @@ class TimeWeightedTest {
       time_weighted_avg(s) from root.a.d where time < 0 | null
       time_integral(s) from root.a.d group by count(s, 2) | 2.0 / 4.0
       time_integral(s) from root.a.d where time >= 0 and time < 1500 or time >= 2500 and time < 4000 | 8.0
-          time_integral(s,'method'='step') from root.a.d where time not between 500 and 2499 group by ([0,4000),2s) | 1.0 / 5.0
-          time_integral(s) from root.a.d where time not between 1500 and 2499 group by ([0,4000),3s,2s) | 5.0 / 4.5
-          time_integral(s) from root.a.d where ok and (time < 1500 or time >= 2500) | 7.0
-          time_integral(s) from root.a.d where time != 2000 | 9.0
-          time_weighted_avg(s) from root.a.d where time >= 100 and time < 200 or time >= 1450 and time < 1550 | 3.0
-          counter_increase(s,'tolerance'='9') from root.a.d where time < 1500 or time >= 2500 | -2.0
-          time_integral(s) from root.a.d where time % 2000 < 1000 | 701: time_integral cannot tell which periods
-          time_integral(s) from root.a.d align by device | root.a.d,13.0
+      time_integral(s,'method'='step') from root.a.d where time not between 500 and 2499 group by ([0,4000),2s) | 1.0 / 3.0
+      time_integral(s) from root.a.d where time not between 1500 and 2499 group by ([0,4000),3s,2s) | 4.0 / 4.0
+      time_integral(s) from root.a.d where s < 5 or time < 500 | 9.0
+      time_integral(s) from root.a.d where not (time > 500 and s > 5) | 9.0
+      time_integral(s) from root.a.d where time < 1500 and ok or time >= 2500 and ok | 7.0
+      time_integral(s) from root.a.d where ok and (time < 1500 or time >= 2500) | 7.0
+      time_integral(s) from root.a.d where time != 2000 | 9.0
+      time_weighted_avg(s) from root.a.d where time >= 100 and time < 200 or time >= 1450 and time < 1550 | 3.0
+      counter_increase(s,'tolerance'='9') from root.a.d where time < 1500 or time >= 2500 | -2.0
+      time_integral(s) from root.a.d where time % 2000 < 1000 | 701: time_integral cannot tell which periods
+      time_integral(s) from root.a.d align by device | root.a.d,13.0
       time_integral(s,'method'='step','unit'='1h') from root.a.d group by ([2026-03-28T23:00:00,2026-03-30T22:00:00),day,'Europe/Berlin') | 92.0 / 96.0
       time_integral(diff(s),'edges'='extend') from root.a.d | 1.0
       time_integral(diff(s)) from root.a.d | 701: time_integral requires 'edges'='extend'
