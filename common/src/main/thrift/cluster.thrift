@@ -1562,6 +1562,7 @@ struct RemovalHistoryResp {
   5: optional i64 expiredBefore
   6: optional list<DeletionEffectInfo> drops
   7: optional list<SeriesDeletions> deletions
+  8: optional map<i32, i64> expiredByDevice
 }
 
 service DataNodeService {

@@ -6,6 +6,7 @@ import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.PartsView;
 import io.sluice.storage.read.RegionReader;
+import io.sluice.storage.region.DeletionEffect;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.entry.LogEntry;
@@ -55,11 +56,22 @@ public record DeletedRows(LocalRegion region, RegionReader reader) {
                     deletion.range().intersect(TimeRange.after(rows.last())),
                     /* descending= */ true));
       }
-      return deletion.with(deletion.effect().within(rows));
+      return deletion.with(deletion.effect().within(rows.span(unsentRows(deletion))));
     } catch (StatusException e) {
       LOG.debug("Cannot read the rows of a deletion in region {}", region.id(), e);
       return deletion;
     }
+  }
+
+  /**
+   * A sender omits the rows that it has cleaned up while they waited. They can reach up to the
+   * limit.
+   */
+  private static TimeRange unsentRows(LogEntry.Deleting deletion) {
+    return deletion instanceof LogEntry.LoadDeletion
+            && deletion.effect().kind() == DeletionEffect.Kind.CLEANUP
+        ? new TimeRange(deletion.range().last(), deletion.range().last())
+        : TimeRange.NONE;
   }
 
   private static List<SeriesInfo> seriesOf(LogEntry.Deleting deletion, RegionView view) {

@@ -3,6 +3,7 @@ package io.sluice.storage.change;
 import io.sluice.common.continuous.LogPosition;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.path.PatternSet;
+import io.sluice.common.ttl.ExpiredPoints;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.DeletionEffect;
 import io.sluice.storage.region.RegionView;
@@ -17,14 +18,14 @@ import java.util.Optional;
  *
  * @param position up to which deletions are included
  * @param lastDeletion the index of the region's newest deletion, or 0
- * @param expiredBefore a TTL may have removed points before this time
+ * @param expired what TTLs have removed
  * @param drops the files that {@code drop_oldest} has removed, which concern all series
  * @param deletions oldest first, also of series that no longer exist
  */
 public record RemovalHistory(
     LogPosition position,
     long lastDeletion,
-    long expiredBefore,
+    ExpiredPoints expired,
     List<DeletionEffect> drops,
     Map<SeriesKey, List<Entry>> deletions) {
   /**
@@ -44,7 +45,7 @@ public record RemovalHistory(
   public record Entry(long index, boolean isNew, boolean series, DeletionEffect effect) {}
 
   /** Answers a query. */
-  public static RemovalHistory of(RegionImage image, long expiredBefore, Query query) {
+  public static RemovalHistory of(RegionImage image, ExpiredPoints expired, Query query) {
     long newAfter =
         query.after().isIn(image.epochs(), image.index()) ? query.after().index() : Long.MAX_VALUE;
     Map<SeriesKey, List<Entry>> deletions = new HashMap<>();
@@ -67,7 +68,7 @@ public record RemovalHistory(
     return new RemovalHistory(
         new LogPosition(image.index(), image.epochs().numberAt(image.index())),
         image.lastDeletion(),
-        expiredBefore,
+        expired,
         image.unsentDrops().stream()
             .map(drop -> DeletionEffect.Kind.CLEANUP.over(drop.times()).at(drop.atMs()))
             .toList(),
@@ -100,7 +101,7 @@ public record RemovalHistory(
   /** Completes an answer that has omitted the deletions of an earlier one. */
   public RemovalHistory since(RemovalHistory known) {
     return lastDeletion == known.lastDeletion
-        ? new RemovalHistory(position, lastDeletion, expiredBefore, drops, known.deletions)
+        ? new RemovalHistory(position, lastDeletion, expired, drops, known.deletions)
         : this;
   }
 }

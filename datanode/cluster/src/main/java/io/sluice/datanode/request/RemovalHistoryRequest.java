@@ -12,6 +12,7 @@ import io.sluice.common.rpc.SeriesDeletions;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.ttl.ExpiredPoints;
 import io.sluice.storage.change.RemovalHistory;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.DeletionEffect;
@@ -37,7 +38,7 @@ public record RemovalHistoryRequest(RemovalHistory.Query query)
       leader.region().recentWrites().beginPeriod(image.index());
     }
     try {
-      return RemovalHistory.of(image, leader.region().expiredBefore(), query);
+      return RemovalHistory.of(image, leader.region().expiredPoints(), query);
     } catch (IOException e) {
       throw new StatusException(StatusCode.INTERNAL_ERROR, FileTrouble.textOf(e), e);
     }
@@ -81,7 +82,8 @@ public record RemovalHistoryRequest(RemovalHistory.Query query)
         .setIndex(history.position().index())
         .setEpoch(history.position().epoch())
         .setLastDeletion(history.lastDeletion())
-        .setExpiredBefore(history.expiredBefore())
+        .setExpiredBefore(history.expired().ofAll())
+        .setExpiredByDevice(history.expired().byDevice())
         .setDrops(history.drops().stream().map(RemovalHistoryRequest::info).toList())
         .setDeletions(List.copyOf(groups.values()));
   }
@@ -121,7 +123,7 @@ public record RemovalHistoryRequest(RemovalHistory.Query query)
     return new RemovalHistory(
         new LogPosition(wire.getIndex(), wire.getEpoch()),
         wire.getLastDeletion(),
-        wire.getExpiredBefore(),
+        new ExpiredPoints(wire.getExpiredBefore(), wire.getExpiredByDevice()),
         wire.getDrops().stream().map(RemovalHistoryRequest::effect).toList(),
         deletions);
   }

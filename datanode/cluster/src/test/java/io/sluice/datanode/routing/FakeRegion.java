@@ -3,6 +3,7 @@ package io.sluice.datanode.routing;
 import io.sluice.common.file.DurableFiles;
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.status.StatusCode;
+import io.sluice.common.ttl.ExpiredPoints;
 import io.sluice.storage.point.ListingMeter;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesKey;
@@ -242,8 +243,8 @@ public final class FakeRegion implements LocalRegion {
   }
 
   @Override
-  public long expiredBefore() {
-    return Long.MIN_VALUE;
+  public ExpiredPoints expiredPoints() {
+    return ExpiredPoints.NONE;
   }
 
   @Override

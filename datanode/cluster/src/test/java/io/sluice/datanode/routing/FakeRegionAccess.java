@@ -7,6 +7,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.AppliedPosition;
 import io.sluice.common.sync.Source;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.ttl.ExpiredPoints;
 import io.sluice.datanode.request.QuarantineRequest;
 import io.sluice.datanode.request.QuarantinedRange;
 import io.sluice.datanode.request.RegionRequest;
@@ -260,7 +261,7 @@ public final class FakeRegionAccess implements RegionAccess {
       summarized.add(wanted.summaries().scan());
       return (T) summaries(wanted.summaries());
     } else if (request instanceof RemovalHistoryRequest) {
-      return (T) new RemovalHistory(LogPosition.START, 0, Long.MIN_VALUE, List.of(), Map.of());
+      return (T) new RemovalHistory(LogPosition.START, 0, ExpiredPoints.NONE, List.of(), Map.of());
     } else if (request instanceof QuarantineRequest) {
       return (T) held;
     } else if (request instanceof SyncStateRequest state && state.source().equals(Source.LOAD)) {

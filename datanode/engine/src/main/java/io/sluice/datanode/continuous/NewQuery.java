@@ -42,7 +42,16 @@ record NewQuery(
               + QueryTable.joined(sources.excluded())
               + ", because these series can contain its own results.");
     }
-    checkCycle().ifPresent(notes::add);
+    QueryGraph graph = definitions.current().with(create.name(), Footprint.of(create.query()));
+    checkCycle(graph).ifPresent(notes::add);
+    graph.rivalsOf(create.name()).stream()
+        .findFirst()
+        .ifPresent(
+            other ->
+                notes.add(
+                    "The query "
+                        + other
+                        + " can have the same targets, in which case each replaces the other's results."));
     var base = new TimeBase(context.zone(), sources.series().regions().precision());
     Optional<WindowGrid> grid = QueryWindows.of(create, 0, base);
     checkColumns(sources.series(), grid.isPresent()).ifPresent(notes::add);
@@ -57,8 +66,7 @@ record NewQuery(
     return String.join(" ", notes);
   }
 
-  private Optional<String> checkCycle() throws StatusException {
-    QueryGraph graph = definitions.current().with(create.name(), Footprint.of(create.query()));
+  private Optional<String> checkCycle(QueryGraph graph) throws StatusException {
     List<String> others =
         graph.cycleOf(create.name()).stream().filter(name -> !name.equals(create.name())).toList();
     for (String name : others) {

@@ -28,6 +28,10 @@ final class RunnableUnits {
 
   private final List<Unit> units = new ArrayList<>();
   private final Set<String> targets = new HashSet<>();
+
+  /** Targets of several units. None of them may replace the results of another. */
+  private final Set<String> contested = new HashSet<>();
+
   private int leftOut;
 
   /** Null while no series is left out. */
@@ -59,6 +63,7 @@ final class RunnableUnits {
         add(similar.subList(from, Math.min(similar.size(), from + size)));
       }
     }
+    units.forEach(unit -> unit.targets().keySet().removeIf(contested::contains));
     if (targets.isEmpty() && firstProblem != null) {
       throw firstProblem;
     }
@@ -136,10 +141,13 @@ final class RunnableUnits {
   }
 
   private void claim(Set<String> wanted) throws StatusException {
-    Optional<String> taken = wanted.stream().filter(targets::contains).findAny();
-    if (taken.isPresent()) {
+    List<String> taken = wanted.stream().filter(targets::contains).toList();
+    if (!taken.isEmpty()) {
+      contested.addAll(taken);
       throw new StatusException(
-          StatusCode.SEMANTIC_ERROR, taken.get() + " is the target of another series.");
+          StatusCode.SEMANTIC_ERROR,
+          taken.get(0)
+              + " is the target of another series. It gets no results until only one remains.");
     }
     targets.addAll(wanted);
   }

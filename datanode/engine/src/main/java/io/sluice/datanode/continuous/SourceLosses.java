@@ -9,8 +9,7 @@ import io.sluice.common.time.ImplausibleTimes;
 import io.sluice.common.time.TimeRange;
 import io.sluice.common.time.TimeScale;
 import io.sluice.common.time.TimeSet;
-import io.sluice.common.ttl.DatabaseTtl;
-import io.sluice.common.ttl.ExpiryCutoffs;
+import io.sluice.common.ttl.ExpiredPoints;
 import io.sluice.datanode.continuous.core.Loss;
 import io.sluice.datanode.continuous.core.SourceFacts;
 import io.sluice.datanode.query.plan.SelectedSeries;
@@ -107,7 +106,8 @@ final class SourceLosses implements SourceFacts {
     List<Loss> losses = new ArrayList<>(restores);
     losses.add(
         expiry(
-            found, histories.of(region).map(RemovalHistory::expiredBefore).orElse(Long.MIN_VALUE)));
+            key.device(),
+            histories.of(region).map(RemovalHistory::expired).orElse(ExpiredPoints.NONE)));
     histories
         .of(region)
         .ifPresent(
@@ -132,18 +132,15 @@ final class SourceLosses implements SourceFacts {
     return losses;
   }
 
-  private Loss expiry(SelectedSeries.Found found, long removedBefore) {
-    TimeRange hidden = TimeRange.before(regions.firstShownTime(found.series().device()));
+  private Loss expiry(String device, ExpiredPoints expired) {
+    TimeRange hidden = TimeRange.before(regions.firstShownTime(device));
+    long removedBefore = expired.ofDevice(device);
     if (removedBefore == Long.MIN_VALUE) {
       return new Loss.Hidden(hidden);
     }
-    ExpiryCutoffs cutoffs = regions.cutoffs(found.database());
-    boolean ttlWasRaised =
-        removedBefore != Long.MAX_VALUE
-            && removedBefore
-                > DatabaseTtl.firstTime(
-                    cutoffs.ttl().shortestMs(), cutoffs.nowMs(), regions.precision());
-    return new Loss.Removed(Cause.EXPIRED, ttlWasRaised ? TimeRange.before(removedBefore) : hidden);
+    return new Loss.Removed(
+        Cause.EXPIRED,
+        removedBefore == Long.MAX_VALUE ? hidden : hidden.span(TimeRange.before(removedBefore)));
   }
 
   /** Rows that were in the future when they were deleted are in no result. */

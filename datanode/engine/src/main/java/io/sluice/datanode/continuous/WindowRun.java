@@ -129,9 +129,9 @@ final class WindowRun {
     } else if (pass.purpose() == Pass.Purpose.FOLLOW) {
       // The changes of a series that was left out have not been read.
       boolean readmitted =
-          units.leftOut() < before.leftOut()
-              || (units.leftOut() == before.leftOut()
-                  && !units.leftOutCause().startsWith(before.leftOutCause()));
+          before.leftOut() > 0
+              && (units.leftOut() != before.leftOut()
+                  || !units.leftOutCause().startsWith(before.leftOutCause()));
       sweep(
           pass.then(Pass.Purpose.BACKFILL, TimeRange.ALL),
           path -> readmitted || targets.wasDeleted(path));

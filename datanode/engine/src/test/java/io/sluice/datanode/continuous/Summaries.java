@@ -16,6 +16,7 @@ import io.sluice.datanode.loopback.InProcessCluster;
 import io.sluice.datanode.loopback.RegionNode;
 import io.sluice.datanode.result.ResultColumn;
 import io.sluice.datanode.result.StatementResult;
+import io.sluice.datanode.routing.RegionAccess;
 import io.sluice.datanode.statement.FakeCluster;
 import io.sluice.datanode.statement.StatementContext;
 import io.sluice.datanode.statement.StatementExecutor;
@@ -33,6 +34,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.apache.tsfile.block.column.Column;
 import org.apache.tsfile.read.common.block.TsBlock;
@@ -97,6 +99,25 @@ final class Summaries implements AutoCloseable {
         }
       }
     }
+  }
+
+  /** Removes the rows of a device before a second from the files, as its own TTL does. */
+  void removeExpired(String database, String device, long second) throws Exception {
+    merge(database);
+    RegionAccess region = cluster.node(1).clusterRegions.regionForWriting(device);
+    long end =
+        cluster.nodes.stream()
+            .flatMap(node -> node.host.all().stream())
+            .filter(one -> one.id().equals(region.id()))
+            .flatMap(one -> one.image().files().stream())
+            .findAny()
+            .orElseThrow()
+            .end();
+    region
+        .propose(new LogEntry.ExpireDevices(ms(second), end, new TreeSet<>(List.of(device))))
+        .join();
+    region.flush().join();
+    await().until(() -> rows("SELECT * FROM " + device + " WHERE time < @" + second).isEmpty());
   }
 
   void deleteDatabase(String name) throws StatusException {

@@ -5,8 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.continuous.QueryProgress;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.AppliedPosition;
+import io.sluice.common.sync.Source;
+import io.sluice.common.time.TimeRange;
+import io.sluice.storage.region.Deletion;
+import io.sluice.storage.region.entry.LogEntry;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -231,6 +237,84 @@ class SummaryRulesTest {
     assertThat(db.rows("SELECT d.a, d.b, d.e.a FROM root.s")).containsExactly("0=1.0,2.0,3.0");
     assertThat(db.rows("SELECT d.a, d.b, d.e.a FROM root.t")).containsExactly("0=true,2.0,3.0");
     assertThat(byDevice.progress.leftOut()).isEqualTo(2);
+  }
+
+  @Test
+  void noSeriesOrQueryTakesOverATargetSilently() throws Exception {
+    insert("root.r.old.d", "(@1, 1)");
+    Summaries.Query query =
+        db.register("sums", "SELECT sum(v) INTO root.s.${3}(::) FROM root.r.*.* GROUP BY (10s)");
+    query.runAt(10);
+    insert("root.r.new.d", "(@1, 100)");
+    insert("root.r.old.d", "(@11, 2)");
+    query.runAt(20);
+    assertThat(results()).containsExactly("0=1.0");
+
+    db.run("DELETE TIMESERIES root.r.new.d.v");
+    insert("root.r.text.e", "(@1, 'a')");
+    insert("root.r.text.f", "(@1, 'a')");
+    query.runAt(30);
+    assertThat(results()).containsExactly("0=1.0", "10=2.0");
+    assertThat(db.note("CREATE CQ other BEGIN " + SUM + " END"))
+        .contains("sums can have the same targets");
+  }
+
+  @Test
+  void aRecomputationKeepsTheResultsOfAPredecessor() throws Exception {
+    insert("root.s.d", "(@0, 24), (@20, 7)");
+    insert("root.r.a", "(@11, 1)");
+    Summaries.Query query = db.create("", SUM);
+    query.runAt(30);
+    query.recompute(0, 40, /* force= */ false);
+    assertThat(results()).containsExactly("0=24.0", "10=1.0");
+    assertThat(query.skipped()).containsExactly("DELETED 0-10");
+  }
+
+  @Test
+  void expiredRowsStayLostForTheirOwnDeviceAfterItsTtlIsGone() throws Exception {
+    Summaries.Query query =
+        db.create("", "SELECT sum(v) INTO root.s.d(${2}) FROM root.r.* GROUP BY (10s)");
+    for (char name = 'a'; name <= 'f'; name++) {
+      insert("root.r." + name, "(@1, 1), (@11, 1)");
+    }
+    query.runAt(10);
+    db.removeExpired("root.r", "root.r.a", 10);
+    for (char name = 'a'; name <= 'f'; name++) {
+      insert("root.r." + name, "(@2, 5)");
+    }
+    query.runAt(15);
+    assertThat(db.rows("SELECT a, b, c, d, e, f FROM root.s.d"))
+        .containsExactly("0=1.0,6.0,6.0,6.0,6.0,6.0");
+    assertThat(query.skipped()).containsExactly("EXPIRED 0-10");
+  }
+
+  @Test
+  void aCleanupOfASenderIncludesRowsThatNeverArrived() throws Exception {
+    Summaries.Query query = db.create("", SUM);
+    insert("root.r.a", "(@6, 1), (@11, 1)");
+    var cleanup =
+        new Deletion(
+            TimeRange.before(Summaries.ms(5)),
+            /* series= */ false,
+            List.of(new Deletion.Device("root.r.a", List.of("v"))));
+    var sender = new Source(new UUID(1, 1), new UUID(2, 2));
+    db.cluster
+        .node(1)
+        .clusterRegions
+        .regionForWriting("root.r.a")
+        .propose(new LogEntry.LoadDeletion(sender, null, new AppliedPosition(1, 1, 5), cleanup))
+        .join();
+    query.runAt(20);
+    assertThat(results()).containsExactly("10=1.0");
+    assertThat(query.skipped()).containsExactly("CLEANED_UP 0-10");
+  }
+
+  @Test
+  void aSiteIncludesTheSeriesDirectlyBelowIt() throws Exception {
+    insert("root.r", "(@1, 1)");
+    insert("root.r.d", "(@1, 2)");
+    db.register("site", "SELECT avg(**) INTO root.s.::(::) FROM root.r GROUP BY (10s)").runAt(10);
+    assertThat(db.rows("SELECT v, d.v FROM root.s")).containsExactly("0=1.0,2.0");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.sluice.storage.region.replica;
 
+import io.sluice.common.ttl.ExpiredPoints;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.DurableImage;
 import io.sluice.storage.region.MemoryRows;
@@ -103,11 +104,8 @@ public interface LocalRegion extends AutoCloseable {
     return false;
   }
 
-  /**
-   * Returns a timestamp above all points whose files this replica has removed because of a TTL, or
-   * {@code Long.MIN_VALUE} if it has removed none.
-   */
-  long expiredBefore() throws IOException;
+  /** Returns which points this replica has removed because of a TTL. */
+  ExpiredPoints expiredPoints() throws IOException;
 
   /** Returns the record of written timestamps. A region without a store records none. */
   default RecentWrites recentWrites() {

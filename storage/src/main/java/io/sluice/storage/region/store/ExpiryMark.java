@@ -4,13 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.sluice.common.file.ChecksummedText;
 import io.sluice.common.file.DurableFiles;
+import io.sluice.common.ttl.ExpiredPoints;
 import io.sluice.storage.region.DurableImage;
 import io.sluice.storage.region.SealedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
 
 /**
  * Remembers up to which timestamp a replica has removed files because of a TTL. The current TTL
@@ -25,15 +30,34 @@ final class ExpiryMark {
     this.file = folder.root().resolve(NAME);
   }
 
-  private record Mark(long beforeMs, long lastIndex) {
+  private record Mark(ExpiredPoints points, long lastIndex) {
+    static Mark parse(String text) {
+      long[] numbers = text.lines().mapToLong(Long::parseLong).toArray();
+      Map<Integer, Long> byDevice = new HashMap<>();
+      for (int i = 3; i < numbers.length; i += 2) {
+        byDevice.put((int) numbers[i], numbers[i + 1]);
+      }
+      return new Mark(new ExpiredPoints(numbers[byDevice.isEmpty() ? 0 : 2], byDevice), numbers[1]);
+    }
+
+    /** Versions before 0.5.0 read only the first two lines. */
+    String text() {
+      var text = new StringBuilder(points.ofAny() + "\n" + lastIndex + "\n");
+      if (!points.byDevice().isEmpty()) {
+        text.append(points.ofAll()).append('\n');
+        new TreeMap<>(points.byDevice())
+            .forEach((device, time) -> text.append(device + "\n" + time + "\n"));
+      }
+      return text.toString();
+    }
+
     Mark max(Mark other) {
-      return new Mark(Math.max(beforeMs, other.beforeMs), Math.max(lastIndex, other.lastIndex));
+      return new Mark(points.union(other.points), Math.max(lastIndex, other.lastIndex));
     }
   }
 
-  /** Returns a timestamp above all removed points, or {@code Long.MIN_VALUE} if there are none. */
-  long beforeMs() throws IOException {
-    return read().beforeMs();
+  ExpiredPoints points() throws IOException {
+    return read().points();
   }
 
   /** Returns the log index at which the newest removed file ends, or 0 if it is unknown. */
@@ -43,28 +67,30 @@ final class ExpiryMark {
 
   private Mark read() throws IOException {
     if (!Files.exists(file)) {
-      return new Mark(Long.MIN_VALUE, 0);
+      return new Mark(ExpiredPoints.NONE, 0);
     }
     // Without a readable mark, any point may have been removed.
     return ChecksummedText.open(new String(Files.readAllBytes(file), UTF_8))
-        .map(text -> text.lines().mapToLong(Long::parseLong).toArray())
-        .map(numbers -> new Mark(numbers[0], numbers[1]))
-        .orElse(new Mark(Long.MAX_VALUE, 0));
+        .map(Mark::parse)
+        .orElse(new Mark(ExpiredPoints.before(Long.MAX_VALUE), 0));
   }
 
   /** Raises the mark durably above the expired points of these files, before they are removed. */
-  void cover(List<SealedFile> files, long expiredBefore) throws IOException {
+  void cover(List<SealedFile> files, long expiredBefore, LongFunction<ExpiredPoints> scope)
+      throws IOException {
     Mark mark = read();
     for (SealedFile one : files) {
-      mark = mark.max(new Mark(Math.min(one.times().last(), expiredBefore - 1) + 1, one.end()));
+      mark =
+          mark.max(
+              new Mark(
+                  scope.apply(Math.min(one.times().last(), expiredBefore - 1) + 1), one.end()));
     }
     raiseTo(mark);
   }
 
   private void raiseTo(Mark mark) throws IOException {
     if (!mark.equals(read())) {
-      DurableFiles.replace(
-          file, ChecksummedText.seal(mark.beforeMs() + "\n" + mark.lastIndex() + "\n"));
+      DurableFiles.replace(file, ChecksummedText.seal(mark.text()));
     }
   }
 

@@ -2,6 +2,7 @@ package io.sluice.storage.region.store;
 
 import io.sluice.common.file.FileTrouble;
 import io.sluice.common.sync.Route;
+import io.sluice.common.ttl.ExpiredPoints;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
@@ -125,10 +126,13 @@ final class FileMerges {
       disk.finished(next.order());
       return;
     }
-    if (next.order().what() instanceof LogEntry.ExpiryOfPoints expiry) {
-      new ExpiryMark(folder).cover(inputs, expiry.beforeMs());
+    if (next.order().what() instanceof LogEntry.ExpireDevices some) {
+      new ExpiryMark(folder)
+          .cover(inputs, some.beforeMs(), time -> ExpiredPoints.before(time, some.devices()));
+    } else if (next.order().what() instanceof LogEntry.ExpirePoints all) {
+      new ExpiryMark(folder).cover(inputs, all.beforeMs(), ExpiredPoints::before);
     } else if (next.order().what() instanceof LogEntry.Expire expire) {
-      new ExpiryMark(folder).cover(inputs, expire.beforeMs());
+      new ExpiryMark(folder).cover(inputs, expire.beforeMs(), ExpiredPoints::before);
     }
     step.run();
     List<SealedFile> made =

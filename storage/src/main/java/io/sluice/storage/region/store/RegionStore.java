@@ -1,6 +1,7 @@
 package io.sluice.storage.region.store;
 
 import io.sluice.common.sync.Route;
+import io.sluice.common.ttl.ExpiredPoints;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.DurableImage;
 import io.sluice.storage.region.MemoryRows;
@@ -239,9 +240,9 @@ public final class RegionStore implements AutoCloseable {
     disk.storeOrdersIf(supported);
   }
 
-  /** Returns a timestamp above all points whose files this replica has removed as expired. */
-  public long expiredBefore() throws IOException {
-    return new ExpiryMark(folder).beforeMs();
+  /** Returns which points this replica has removed because of a TTL. */
+  public ExpiredPoints expiredPoints() throws IOException {
+    return new ExpiryMark(folder).points();
   }
 
   /** Returns the end of the newest file that this replica has removed as expired, or 0. */

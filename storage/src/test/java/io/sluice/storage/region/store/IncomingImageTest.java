@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.sluice.common.file.DurableFiles;
+import io.sluice.common.ttl.ExpiredPoints;
 import io.sluice.storage.region.DurableImage;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.region.entry.LogEntry.Seal;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -186,14 +188,18 @@ class IncomingImageTest {
     long expiredBefore;
     try (RegionStore store = open(there)) {
       List<SealedFile> oldest = store.durable().files().subList(0, 2);
-      new ExpiryMark(new RegionFolder(there)).cover(oldest, Long.MAX_VALUE);
+      var mark = new ExpiryMark(new RegionFolder(there));
+      mark.cover(oldest, Long.MAX_VALUE, time -> ExpiredPoints.before(time, Set.of("root.debug")));
+      mark.cover(oldest, -7, ExpiredPoints::before);
       expiredBefore = oldest.get(1).times().last() + 1;
     }
     copyTo(incoming().begin());
     incoming().publish();
 
     try (RegionStore store = open(here)) {
-      assertThat(store.expiredBefore()).isEqualTo(expiredBefore);
+      assertThat(store.expiredPoints().ofAny()).isEqualTo(expiredBefore);
+      assertThat(store.expiredPoints().ofDevice("root.debug")).isEqualTo(expiredBefore);
+      assertThat(store.expiredPoints().ofDevice("root.other")).isEqualTo(-7);
     }
   }
 }

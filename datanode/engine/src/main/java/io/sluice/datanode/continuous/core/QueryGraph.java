@@ -75,6 +75,16 @@ public final class QueryGraph {
         .toList();
   }
 
+  /** Returns the other queries that can write a target of one. */
+  public List<String> rivalsOf(String name) {
+    return queries.keySet().stream()
+        .filter(
+            other ->
+                !other.equals(name)
+                    && overlap(queries.get(other).targets(), queries.get(name).targets()))
+        .toList();
+  }
+
   /** Returns the patterns of all results that depend on some series. */
   public List<PathPattern> derivedFrom(List<PathPattern> series) {
     List<String> readers =

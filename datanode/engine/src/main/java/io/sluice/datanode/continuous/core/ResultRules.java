@@ -59,9 +59,10 @@ public record ResultRules(Pass pass, SourceFacts facts, Target target, StaleWind
       }
       var window = new TimeRange(start, pass.grid().next(start) - 1);
       boolean isStored = stored.containsKey(start);
-      Optional<Cause> obstacle =
-          lost.cause(start)
-              .or(() -> isStored ? protection(start, lost, inherited) : Optional.empty());
+      Optional<Cause> obstacle = lost.cause(start);
+      if (obstacle.isEmpty() && isStored) {
+        obstacle = protection(start, lost, inherited);
+      }
       if (pass.purpose() == Pass.Purpose.FORCE) {
         written.add(window);
 
@@ -84,11 +85,17 @@ public record ResultRules(Pass pass, SourceFacts facts, Target target, StaleWind
   }
 
   /** Returns why a stored result must stay although its window can be computed. */
-  private static Optional<Cause> protection(long start, IncompleteWindows lost, TimeSet inherited) {
+  private Optional<Cause> protection(long start, IncompleteWindows lost, TimeSet inherited)
+      throws StatusException {
     if (lost.hasDeletedSeries(start)) {
       return Optional.of(Cause.DELETED);
+    } else if (inherited.contains(start)) {
+      return Optional.of(Cause.INHERITED);
     }
-    return inherited.contains(start) ? Optional.of(Cause.INHERITED) : Optional.empty();
+    // Unless a correction explains it, a result before the first row is that of a replaced source.
+    return stale.changed().contains(start) || hasRowBefore(pass.grid().end(start))
+        ? Optional.empty()
+        : Optional.of(Cause.DELETED);
   }
 
   /**

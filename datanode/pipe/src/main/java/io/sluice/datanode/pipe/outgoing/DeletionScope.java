@@ -59,7 +59,7 @@ final class DeletionScope {
         // The timestamps of their points are unknown, so no range is safe to delete.
         return new Deletion(TimeRange.NONE, false, deletion.devices());
       }
-      long firstMs = Math.max(baseline.firstUnexpiredTime(), region.expiredBefore());
+      long firstMs = Math.max(baseline.firstUnexpiredTime(), region.expiredPoints().ofAny());
       times = times.intersect(new TimeRange(firstMs, Long.MAX_VALUE));
     }
     // An earlier pipe or selection may have sent the points in these files and memtables.

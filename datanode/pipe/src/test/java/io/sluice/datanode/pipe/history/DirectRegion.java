@@ -7,6 +7,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.time.TimeRange;
+import io.sluice.common.ttl.ExpiredPoints;
 import io.sluice.datanode.pipe.outgoing.PipeBaselines;
 import io.sluice.datanode.pipe.outgoing.RegionSource;
 import io.sluice.datanode.pipe.outgoing.ReleasedChangeset;
@@ -259,8 +260,8 @@ final class DirectRegion implements LocalRegion {
   }
 
   @Override
-  public long expiredBefore() throws IOException {
-    return store.expiredBefore();
+  public ExpiredPoints expiredPoints() throws IOException {
+    return store.expiredPoints();
   }
 
   @Override

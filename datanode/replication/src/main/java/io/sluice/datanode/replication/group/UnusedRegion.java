@@ -1,5 +1,6 @@
 package io.sluice.datanode.replication.group;
 
+import io.sluice.common.ttl.ExpiredPoints;
 import io.sluice.datanode.replication.log.LogWriter;
 import io.sluice.storage.region.ApplyResult;
 import io.sluice.storage.region.DurableImage;
@@ -93,8 +94,8 @@ public final class UnusedRegion implements LocalRegion {
   }
 
   @Override
-  public long expiredBefore() {
-    return Long.MIN_VALUE;
+  public ExpiredPoints expiredPoints() {
+    return ExpiredPoints.NONE;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.sluice.datanode.replication.replica;
 
 import io.sluice.common.feature.Feature;
+import io.sluice.common.ttl.ExpiredPoints;
 import io.sluice.datanode.replication.catchup.PeerFiles;
 import io.sluice.datanode.replication.log.LogWriter;
 import io.sluice.datanode.replication.log.NewLeaderEntry;
@@ -423,8 +424,8 @@ public final class RegionReplica implements LocalRegion {
   }
 
   @Override
-  public long expiredBefore() throws IOException {
-    return store.expiredBefore();
+  public ExpiredPoints expiredPoints() throws IOException {
+    return store.expiredPoints();
   }
 
   @Override

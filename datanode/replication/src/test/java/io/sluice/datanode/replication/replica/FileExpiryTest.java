@@ -169,7 +169,7 @@ class FileExpiryTest {
     host.expireBy(database -> Optional.of(new DeviceExpiry(ttl, 1_000, TimePrecision.MILLISECOND)));
     await().atMost(PATIENCE).until(() -> !points().contains("root.x.d.s 100"));
     assertThat(points()).as("not delivered yet").contains("root.x.d.s 200");
-    assertThat(region.expiredBefore()).isEqualTo(101);
+    assertThat(region.expiredPoints().ofAny()).isEqualTo(101);
 
     host.mergeAsAllowedBy(any -> Optional.of(List.of()));
     await().atMost(PATIENCE).until(() -> !points().contains("root.x.d.s 200"));
