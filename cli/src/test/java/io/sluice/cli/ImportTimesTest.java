@@ -179,7 +179,10 @@ time,v~1899-12-30 00:00,1~2025-07-15 12:00,1 | 0 | clock that is not set
 
   @Test
   void wordsThatLookHexadecimalStayTexts() throws Exception {
-    assertThat(runInto("time,word,padded,exponent\n1,0010,0010,1E01\n2,1E02,0020,1E02\n")).isZero();
+    assertThat(
+            runInto(
+                "time,word,padded,exponent\n1,0010,0010,1E01\n2,1E02,0020,1E02\n3,timeout,0030,1E03\n"))
+        .isZero();
     assertThat(Stream.of("word", "padded", "exponent").map(name -> points(name).get(2L)))
         .containsExactly(FakeServer.binary("1E02"), 20L, 100.0);
   }

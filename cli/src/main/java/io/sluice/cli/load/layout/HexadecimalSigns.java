@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
  */
 final class HexadecimalSigns {
   private static final Pattern PLAIN = Pattern.compile("0|-?[1-9]\\d*");
+  private static final Pattern DECIMAL = Pattern.compile("[-+.,\\deE ]+");
   private static final Pattern EXPONENT = Pattern.compile("\\d+[eE]\\d+");
 
   private static final Pattern ERROR_CODE = Pattern.compile("[eE]\\d+");
@@ -31,7 +32,7 @@ final class HexadecimalSigns {
       return;
     }
     if (!text.chars().allMatch(HexFormat::isHexDigit)) {
-      possible = ValueText.isPlaceholder(text);
+      possible = ValueText.isPlaceholder(text) || !DECIMAL.matcher(text).matches();
       return;
     }
     oneWidth &= text.length() % 2 == 0 && (width == 0 || width == text.length());
