@@ -10,9 +10,10 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Tells the two occurrences of an hour apart when daylight saving time ends. The lines of a device
- * or series reveal them if their time jumps against its direction exactly once. A first pass over
- * the file must {@link #see} all lines. Not thread-safe.
+ * Tells the two occurrences of an hour apart when daylight saving time ends. The order of the lines
+ * of a device or series decides if their time steps back exactly once, or forward in a file that
+ * has the newest line first. A first pass over the file must {@link #see} all lines. Not
+ * thread-safe.
  */
 final class RepeatedHours {
   /**
