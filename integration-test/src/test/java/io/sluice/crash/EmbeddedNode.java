@@ -8,6 +8,8 @@ import io.sluice.common.node.Reconfiguration;
 import io.sluice.confignode.ConfigNodeRole;
 import io.sluice.datanode.DataNodeRole;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -25,16 +27,17 @@ final class EmbeddedNode implements AutoCloseable {
           "dn_internal_port",
           "dn_data_region_consensus_port",
           "cn_internal_port",
-          "cn_consensus_port");
+          "cn_consensus_port",
+          "mqtt_port");
 
   static final int PORT_COUNT = PORTS.size();
 
   private final Deque<AutoCloseable> roles = new ArrayDeque<>();
   private final AtomicReference<String> fault = new AtomicReference<>();
-  private final int clientPort;
+  private final List<Integer> ports;
 
-  private EmbeddedNode(int clientPort) {
-    this.clientPort = clientPort;
+  private EmbeddedNode(List<Integer> ports) {
+    this.ports = ports;
   }
 
   /**
@@ -44,9 +47,15 @@ final class EmbeddedNode implements AutoCloseable {
    * @param ports {@link #PORT_COUNT} free ports
    */
   static EmbeddedNode start(Path home, List<Integer> ports) throws Exception {
-    Settings settings = settings(home, ports);
+    return start(home, ports, Map.of());
+  }
+
+  /** Starts the node with further environment variables. */
+  static EmbeddedNode start(Path home, List<Integer> ports, Map<String, String> environment)
+      throws Exception {
+    Settings settings = settings(home, ports, environment);
     Reconfiguration reconfiguration = new Reconfiguration(() -> settings, settings);
-    EmbeddedNode node = new EmbeddedNode(ports.get(0));
+    EmbeddedNode node = new EmbeddedNode(ports);
     try {
       for (NodeRole role : List.of(new ConfigNodeRole(), new DataNodeRole())) {
         node.roles.push(role.start(settings, reconfiguration, node.fault::set));
@@ -58,9 +67,9 @@ final class EmbeddedNode implements AutoCloseable {
     }
   }
 
-  private static Settings settings(Path home, List<Integer> ports)
+  private static Settings settings(Path home, List<Integer> ports, Map<String, String> environment)
       throws IOException, SettingsException {
-    Map<String, String> values = new HashMap<>();
+    Map<String, String> values = new HashMap<>(environment);
     for (int i = 0; i < PORTS.size(); i++) {
       values.put("SLUICE_" + PORTS.get(i), Integer.toString(ports.get(i)));
     }
@@ -76,7 +85,12 @@ final class EmbeddedNode implements AutoCloseable {
   }
 
   int clientPort() {
-    return clientPort;
+    return ports.get(0);
+  }
+
+  InetSocketAddress mqtt() {
+    return new InetSocketAddress(
+        InetAddress.getLoopbackAddress(), ports.get(PORTS.indexOf("mqtt_port")));
   }
 
   /** The fatal error that would have ended the node's process; null if there is none. */

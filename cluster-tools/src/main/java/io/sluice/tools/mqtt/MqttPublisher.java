@@ -12,7 +12,8 @@ import java.net.Socket;
 
 /**
  * A blocking MQTT 3.1.1 client that publishes with QoS 1. It never reconnects or sends a message
- * again, so its caller knows exactly which messages were acknowledged. Not thread-safe.
+ * again, so its caller knows exactly which messages were acknowledged. One thread may send while
+ * another calls {@link #awaitAcknowledgement}.
  */
 public final class MqttPublisher implements AutoCloseable {
   private static final int CONNECT = 0x10;

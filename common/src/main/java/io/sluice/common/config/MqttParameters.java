@@ -30,6 +30,13 @@ public final class MqttParameters {
           "64",
           "The number of MQTT connections whose messages are written at the same time. These"
               + " writes share a disk sync, so a small value limits the throughput.");
+  public static final Parameter<Integer> SYNC_WINDOW_MS =
+      of(
+          "mqtt_sync_window_in_ms",
+          Parameter.integer(0, 2_000),
+          "250",
+          "The longest time for which an MQTT message waits to share a disk sync with others. A longer"
+              + " window spares flash storage. With 0, no message waits and no wear is reported.");
   public static final Parameter<String> FORMAT =
       of(
           "mqtt_payload_formatter",
@@ -65,6 +72,12 @@ public final class MqttParameters {
           "",
           "An MQTT broker to which the DataNode subscribes. If empty, it subscribes to none."
               + " This does not need enable_mqtt_service.");
+  public static final Parameter<String> BROKER_VERSION =
+      of(
+          "mqtt_broker_protocol_version",
+          Parameter.oneOf("auto", "5", "3.1.1"),
+          "auto",
+          "The version of MQTT for the subscription. auto uses 5, or 3.1.1 if the broker does not accept that.");
   public static final Parameter<String> BROKER_TOPICS =
       of(
           "mqtt_broker_topics",
@@ -105,11 +118,13 @@ public final class MqttParameters {
           HOST,
           PORT,
           HANDLERS,
+          SYNC_WINDOW_MS,
           FORMAT,
           MESSAGE_BYTES_MAX,
           PATH_PREFIX,
           CONFINED,
           BROKER_URL,
+          BROKER_VERSION,
           BROKER_TOPICS,
           BROKER_CLIENT_ID,
           BROKER_USER,

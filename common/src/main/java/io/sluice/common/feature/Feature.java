@@ -47,6 +47,8 @@ public enum Feature {
   DELIVERY_RECORDS(5, "the records by which a receiver recognizes repeated points"),
   DIVISIBLE_BACKLOGS(5, "history in slices, and priorities for an existing backlog"),
   DELETION_EFFECTS(5, "the record of what a deletion has removed"),
+  COMPRESSED_BATCHES(5, "compressed batches of log entries"),
+  PRIORITY_LINGER(5, "the sink attribute priority_linger_ms"),
   RESULT_STATES(5, "RECOMPUTE CONTINUOUS QUERY");
 
   private final int level;

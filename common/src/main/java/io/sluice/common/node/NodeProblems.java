@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * The standing problems of a DataNode that keep data from reaching its pipes. Components report
- * them here, and metrics and the pipes' heartbeats publish them. Thread-safe.
+ * The standing problems of a DataNode that endanger its data or keep it from its pipes. Components
+ * report them here, and metrics and the pipes' heartbeats publish them. Thread-safe.
  */
 public final class NodeProblems {
   private final Map<Kind, String> problems = new ConcurrentSkipListMap<>();
@@ -15,6 +15,7 @@ public final class NodeProblems {
   public enum Kind {
     MQTT_BROKER,
     MQTT_RULES,
+    MQTT_WEAR,
     CONTINUOUS_QUERY
   }
 

@@ -53,6 +53,7 @@ final class MqttStartup {
                 parser(settings, lines),
                 rules,
                 node.metrics.registry(),
+                problems,
                 node.clock,
                 WallClock.SYSTEM));
     if (settings.get(MqttParameters.ENABLED)) {
@@ -75,7 +76,6 @@ final class MqttStartup {
       service.subscribe(
           broker.get(),
           () -> node.certificates.identity().connecting(),
-          problems,
           settings.folder(Parameters.DN_SYSTEM_DIR));
     }
   }

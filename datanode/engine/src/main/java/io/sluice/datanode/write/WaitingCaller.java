@@ -1,5 +1,6 @@
 package io.sluice.datanode.write;
 
+import io.sluice.common.thread.WriteGroup;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -23,6 +24,9 @@ final class WaitingCaller implements Executor {
     CompletableFuture<?> noticed = done.whenComplete((result, failure) -> tasks.add(() -> {}));
     boolean interrupted = false;
     while (!done.isDone()) {
+      if (tasks.isEmpty()) {
+        WriteGroup.leave();
+      }
       try {
         tasks.take().run();
       } catch (InterruptedException e) {

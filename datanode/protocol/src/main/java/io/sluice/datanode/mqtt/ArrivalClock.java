@@ -18,6 +18,9 @@ final class ArrivalClock {
   /** Limits the delay of a message if the clock is set back while it is being written. */
   private static final long DELAY_MS_MAX = 5_000;
 
+  /** A message that has its own timestamp wastes its reservation, so these stay near the clock. */
+  private static final long RESERVED_LEAD_MS_MAX = 10;
+
   /** Topics that share a slot can shift each other's timestamps, but lose no point. */
   private static final int SLOTS = 1 << 14;
 
@@ -40,7 +43,8 @@ final class ArrivalClock {
     return precision.nearestTimestamp(clock.now());
   }
 
-  private synchronized long next(String topic, long received) {
+  /** Returns 0 if the timestamp would be too far ahead of the clock. */
+  private synchronized long next(String topic, long received, long leadMsMax) {
     long now = now();
     if (precision.toMs(latestReading - now) > LEAD_MS_MAX) {
       Arrays.fill(last, 0); // The clock was set back.
@@ -48,9 +52,15 @@ final class ArrivalClock {
     }
     latestReading = Math.max(latestReading, now);
     int slot = Math.floorMod(topic.hashCode(), SLOTS);
-    last[slot] = Math.max(Math.min(received, now), last[slot] + 1);
-    return last[slot];
+    long next = Math.max(Math.min(received, now), last[slot] + 1);
+    if (precision.toMs(next - now) > leadMsMax) {
+      return 0;
+    }
+    last[slot] = next;
+    return next;
   }
+
+  private record Reservation(String topic, long time) {}
 
   /** The arrival of one message. Retries and redeliveries share it, which makes them idempotent. */
   final class Arrival {
@@ -59,14 +69,31 @@ final class ArrivalClock {
     /** Zero until it is needed. */
     private volatile long assigned;
 
+    private volatile Reservation reserved;
+
     private Arrival(long received) {
       this.received = received;
+    }
+
+    /**
+     * Sets a timestamp aside for a message that is parsed later. Returns false if none is free yet.
+     */
+    boolean reserve(String topic) {
+      if (assigned != 0 || reserved != null) {
+        return true;
+      }
+      long time = next(topic, received, RESERVED_LEAD_MS_MAX);
+      reserved = time == 0 ? null : new Reservation(topic, time);
+      return time != 0;
     }
 
     /** Returns the message's timestamp. The first call assigns it. */
     long time(String topic) {
       if (assigned == 0) {
-        assigned = next(topic, received);
+        assigned =
+            reserved != null && reserved.topic().equals(topic)
+                ? reserved.time()
+                : next(topic, received, Long.MAX_VALUE);
       }
       return assigned;
     }

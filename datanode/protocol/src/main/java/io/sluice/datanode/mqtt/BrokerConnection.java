@@ -7,7 +7,9 @@ import io.netty.handler.codec.mqtt.MqttMessage;
 import io.netty.handler.codec.mqtt.MqttMessageBuilders;
 import io.netty.handler.codec.mqtt.MqttMessageType;
 import io.netty.handler.codec.mqtt.MqttProperties;
+import io.netty.handler.codec.mqtt.MqttProperties.IntegerProperty;
 import io.netty.handler.codec.mqtt.MqttQoS;
+import io.netty.handler.codec.mqtt.MqttReasonCodeAndPropertiesVariableHeader;
 import io.netty.handler.codec.mqtt.MqttSubAckMessage;
 import io.netty.handler.codec.mqtt.MqttVersion;
 import io.sluice.common.tls.TlsFailure;
@@ -18,17 +20,23 @@ import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** One connection to the broker, in MQTT 3.1.1 with a persistent session. Event loop only. */
+/** One connection to the broker, in a persistent session. Event loop only. */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the channel.
 final class BrokerConnection extends MqttConnection {
   private static final int KEEP_ALIVE_SECONDS = 60;
-  private static final int PING_SECONDS = 20;
+  private static final int PINGS_PER_KEEP_ALIVE = 3;
+  private static final int SESSION_NEVER_EXPIRES = 0xFFFF_FFFF;
+
+  /** Fills a sync window. Mosquitto discards packets if more than this wait for one socket. */
+  private static final int MESSAGES_IN_FLIGHT = 1_000;
+
   private static final long BIRTH_CHECK_MS = 1_000;
 
   private final BrokerSubscription subscription;
   private final BrokerOptions options;
   private final Session session;
-  private Future<?> pings;
+  private final MqttVersion version;
+  private boolean accepted;
   private boolean reported;
   private boolean birthCheckScheduled;
 
@@ -37,8 +45,10 @@ final class BrokerConnection extends MqttConnection {
       MqttContext context,
       BrokerSubscription subscription,
       BrokerOptions options,
+      MqttVersion version,
       Session session) {
     super(context);
+    this.version = version;
     this.subscription = subscription;
     this.options = options;
     this.session = session;
@@ -46,9 +56,14 @@ final class BrokerConnection extends MqttConnection {
 
   @Override
   public void channelActive(ChannelHandlerContext active) {
+    MqttProperties properties = new MqttProperties();
+    properties.add(
+        new IntegerProperty(MqttProperties.SESSION_EXPIRY_INTERVAL, SESSION_NEVER_EXPIRES));
+    properties.add(new IntegerProperty(MqttProperties.RECEIVE_MAXIMUM, MESSAGES_IN_FLIGHT));
     MqttMessageBuilders.ConnectBuilder connect =
         MqttMessageBuilders.connect()
-            .protocolVersion(MqttVersion.MQTT_3_1_1)
+            .protocolVersion(version)
+            .properties(properties)
             .clientId(options.clientId())
             .cleanSession(false)
             .keepAlive(KEEP_ALIVE_SECONDS);
@@ -59,13 +74,23 @@ final class BrokerConnection extends MqttConnection {
     }
     ctx.writeAndFlush(connect.build());
     expectTrafficWithin(TimeUnit.SECONDS.toMillis(KEEP_ALIVE_SECONDS));
-    pings =
+  }
+
+  private void startPings(MqttProperties granted) {
+    int seconds =
+        granted.getProperty(MqttProperties.SERVER_KEEP_ALIVE) instanceof IntegerProperty limit
+                && limit.value() > 0
+            ? Math.min(limit.value(), KEEP_ALIVE_SECONDS)
+            : KEEP_ALIVE_SECONDS;
+    long intervalMs = 1_000L * seconds / PINGS_PER_KEEP_ALIVE;
+    Future<?> pings =
         ctx.executor()
             .scheduleWithFixedDelay(
                 () -> ctx.writeAndFlush(MqttMessage.PINGREQ),
-                PING_SECONDS,
-                PING_SECONDS,
-                TimeUnit.SECONDS);
+                intervalMs,
+                intervalMs,
+                TimeUnit.MILLISECONDS);
+    ctx.channel().closeFuture().addListener(closed -> pings.cancel(false));
   }
 
   @Override
@@ -74,6 +99,13 @@ final class BrokerConnection extends MqttConnection {
       connected(connAck);
     } else if (packet instanceof MqttSubAckMessage subAck) {
       subscribed(subAck.payload().reasonCodes());
+    } else if (packet.variableHeader()
+        instanceof MqttReasonCodeAndPropertiesVariableHeader reason) {
+      framer.stop();
+      fail(
+          Fault.UNAVAILABLE,
+          "it closed the connection with reason code 0x%02X. %s"
+              .formatted(reason.reasonCode(), closeAdvice()));
     } else if (packet.fixedHeader().messageType() != MqttMessageType.PINGRESP) {
       framer.stop();
       fail(
@@ -92,6 +124,8 @@ final class BrokerConnection extends MqttConnection {
               .formatted(code));
       return;
     }
+    accepted = true;
+    startPings(connAck.variableHeader().properties());
     boolean sessionPresent = connAck.variableHeader().isSessionPresent();
     framer.pause(true);
     context
@@ -166,7 +200,11 @@ final class BrokerConnection extends MqttConnection {
   @Override
   void onFault(Fault fault, String cause) {
     reported = true;
-    subscription.failed(cause);
+    if (accepted) {
+      subscription.failed(cause);
+    } else {
+      subscription.notAccepted(cause);
+    }
   }
 
   @Override
@@ -176,16 +214,27 @@ final class BrokerConnection extends MqttConnection {
 
   @Override
   public void channelInactive(ChannelHandlerContext inactive) {
-    pings.cancel(false);
     if (!reported) {
-      subscription.failed(
-          "it closed the connection. If it is running, check that no other client uses the ID "
-              + options.clientId());
+      onFault(Fault.UNAVAILABLE, "it closed the connection. " + closeAdvice());
     }
     super.channelInactive(inactive);
     if (!isReceiving()) {
       session.close();
       finished.complete(null);
     }
+  }
+
+  private String closeAdvice() {
+    return "If it is running, check that no other client uses the ID " + options.clientId();
+  }
+
+  @Override
+  public WearWatch.Publisher publisher() {
+    return new WearWatch.Publisher(
+        options.url().toString(),
+        "the MQTT broker " + options.url(),
+        "Raise its limit of messages in flight (max_inflight_messages in Mosquitto) to "
+            + MESSAGES_IN_FLIGHT
+            + ".");
   }
 }

@@ -1,5 +1,6 @@
 package io.sluice.datanode.mqtt;
 
+import io.netty.handler.codec.mqtt.MqttVersion;
 import io.sluice.common.config.BrokerUrl;
 import io.sluice.common.config.MqttParameters;
 import io.sluice.common.config.Settings;
@@ -11,12 +12,18 @@ import java.util.Optional;
 /**
  * The settings of the subscription to a broker.
  *
+ * @param versions of the protocol, the preferred one first
  * @param topics MQTT topic filters
  * @param atBroker has an empty user name for an anonymous connection
  * @param writeUser the user who writes the messages
  */
 public record BrokerOptions(
-    BrokerUrl url, List<String> topics, String clientId, Account atBroker, String writeUser) {
+    BrokerUrl url,
+    List<MqttVersion> versions,
+    List<String> topics,
+    String clientId,
+    Account atBroker,
+    String writeUser) {
   /** A user name and its password. */
   public record Account(String user, String password) {
     @Override
@@ -39,12 +46,21 @@ public record BrokerOptions(
             url ->
                 new BrokerOptions(
                     url,
+                    versions(settings.get(MqttParameters.BROKER_VERSION)),
                     filters(settings.get(MqttParameters.BROKER_TOPICS)),
                     clientId.isEmpty() ? defaultClientId : clientId,
                     new Account(
                         settings.get(MqttParameters.BROKER_USER),
                         settings.get(MqttParameters.BROKER_PASSWORD)),
                     settings.get(MqttParameters.WRITE_USER)));
+  }
+
+  private static List<MqttVersion> versions(String text) {
+    return switch (text) {
+      case "5" -> List.of(MqttVersion.MQTT_5);
+      case "3.1.1" -> List.of(MqttVersion.MQTT_3_1_1);
+      default -> List.of(MqttVersion.MQTT_5, MqttVersion.MQTT_3_1_1);
+    };
   }
 
   private static List<String> filters(String text) {

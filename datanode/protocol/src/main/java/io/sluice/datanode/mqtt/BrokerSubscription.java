@@ -51,6 +51,9 @@ final class BrokerSubscription {
   private long reconnectMs = RECONNECT_MS_FIRST;
   private volatile boolean subscribed;
 
+  /** The index of the protocol version for the next attempt. */
+  private int version;
+
   /**
    * The results of the blocking steps before a connection.
    *
@@ -103,7 +106,8 @@ final class BrokerSubscription {
       retry("its host name cannot be resolved");
       return;
     }
-    BrokerConnection connection = new BrokerConnection(context, this, options, session);
+    BrokerConnection connection =
+        new BrokerConnection(context, this, options, options.versions().get(version), session);
     connection.finished.thenRun(this::reconnectLater);
     ChannelFuture connecting = bootstrap(connection, prepared.tls()).connect(prepared.address());
     connecting.addListener(
@@ -163,6 +167,7 @@ final class BrokerSubscription {
 
   /** Returns the state of the session that the broker has resumed or created. */
   Redeliveries.Scope connected(boolean sessionPresent) {
+    version = 0;
     if (scope != null && !sessionPresent) {
       LOG.warn(
           "The MQTT broker {} has lost the session of client {}. Messages published since the"
@@ -206,6 +211,17 @@ final class BrokerSubscription {
     logged.forgetAll();
   }
 
+  /**
+   * Records that the broker has not accepted a CONNECT packet. An older broker may answer an
+   * unknown version in any way, so the failure counts only when every version has been tried.
+   */
+  void notAccepted(String cause) {
+    version = (version + 1) % options.versions().size();
+    if (version == 0) {
+      failed(cause);
+    }
+  }
+
   /** Records that the connection has ended or could not be made. */
   void failed(String cause) {
     subscribed = false;
@@ -217,12 +233,15 @@ final class BrokerSubscription {
   }
 
   private void retry(String cause) {
+    version = 0;
     failed(cause);
     reconnectLater();
   }
 
   private void reconnectLater() {
-    if (!context.threads().loop().isShuttingDown()) {
+    if (version > 0 && !context.threads().loop().isShuttingDown()) {
+      start();
+    } else if (!context.threads().loop().isShuttingDown()) {
       context.threads().loop().schedule(this::start, reconnectMs, TimeUnit.MILLISECONDS);
       reconnectMs = Math.min(RECONNECT_MS_MAX, 2 * reconnectMs);
     }

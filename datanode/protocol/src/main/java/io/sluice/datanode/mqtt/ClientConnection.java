@@ -201,6 +201,14 @@ final class ClientConnection extends MqttConnection {
     }
   }
 
+  @Override
+  public WearWatch.Publisher publisher() {
+    return new WearWatch.Publisher(
+        address,
+        describe(),
+        "Let it stay connected and have more messages in flight, or put more values into each message.");
+  }
+
   private String describe() {
     return id == null
         ? "an MQTT client at " + address

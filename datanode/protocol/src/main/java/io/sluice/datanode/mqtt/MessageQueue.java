@@ -1,22 +1,25 @@
 package io.sluice.datanode.mqtt;
 
 import io.micrometer.core.instrument.Counter;
+import io.netty.handler.codec.mqtt.MqttQoS;
 import io.netty.util.concurrent.EventExecutor;
 import io.sluice.common.status.StatusCode;
+import io.sluice.common.thread.WriteGroup;
 import io.sluice.datanode.write.WriteOutcome;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
  * Writes the messages of one connection in order. One batch is with a worker at a time, and the
- * messages that arrive meanwhile form the next batch. After a temporary failure, the queue retries
- * from the first message that failed. Event loop only.
+ * messages that arrive meanwhile, or during the {@link SyncWindow}, form the next batch. After a
+ * temporary failure, the queue retries from the first message that failed. Event loop only.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Timers that are never cancelled.
-final class MessageQueue {
+final class MessageQueue implements SyncWindow.Writer {
   /** The size of a batch, and of the waiting messages at which the connection is no longer read. */
   private static final int BATCH_BYTES = 32 << 10;
 
@@ -29,6 +32,12 @@ final class MessageQueue {
   private final MqttMetrics.Messages counters;
   private final Owner owner;
   private final Deque<Message> waiting = new ArrayDeque<>();
+  private final SyncWindow.Member window;
+  private final WearWatch.Publisher publisher;
+
+  /** The last of the waiting messages, from the first that has not reserved a timestamp. */
+  private final Deque<Message> unreserved = new ArrayDeque<>();
+
   private int waitingBytes;
   private boolean busy;
   private boolean abandoned;
@@ -43,6 +52,8 @@ final class MessageQueue {
 
   /** The connection that the messages came from. */
   interface Owner {
+    WearWatch.Publisher publisher();
+
     /**
      * Reports, in the order of arrival, that a message is durable or can never be stored.
      *
@@ -67,10 +78,16 @@ final class MessageQueue {
     this.writer = writer;
     this.counters = counters;
     this.owner = owner;
+    this.publisher = owner.publisher();
+    this.window = context.window().join(this);
   }
 
   void add(Message message) {
+    if (message.qos != MqttQoS.AT_MOST_ONCE) {
+      window.arrived();
+    }
     waiting.add(message);
+    unreserved.add(message);
     waitingBytes += message.sizeBytes();
     proceed();
   }
@@ -94,7 +111,7 @@ final class MessageQueue {
       counters.abandoned().increment();
     }
     if (!waiting.isEmpty()) {
-      writeBatch();
+      scheduleWrite();
     } else if (whenDrained != null) {
       Runnable action = whenDrained;
       whenDrained = null;
@@ -102,13 +119,40 @@ final class MessageQueue {
     }
   }
 
+  long readPauseMs() {
+    return window.readPauseMs();
+  }
+
+  private void scheduleWrite() {
+    if (isFull() || retryMs > 0 || whenDrained != null) {
+      window.writeNow();
+    } else {
+      window.writeSoon();
+    }
+    // Otherwise a later message of another connection could get an earlier timestamp.
+    while (!busy
+        && !unreserved.isEmpty()
+        && unreserved.peek().arrival.reserve(unreserved.peek().topic)) {
+      unreserved.remove();
+    }
+  }
+
   private Message take() {
     Message message = waiting.remove();
+    if (message.equals(unreserved.peek())) {
+      unreserved.remove();
+    }
     waitingBytes -= message.sizeBytes();
     return message;
   }
 
-  private void writeBatch() {
+  @Override
+  public void forcedSync() {
+    context.wear().forcedSync(publisher);
+  }
+
+  @Override
+  public void write(Optional<WriteGroup> group) {
     List<Message> batch = new ArrayList<>();
     int bytes = 0;
     do {
@@ -119,7 +163,7 @@ final class MessageQueue {
     MqttThreads threads = context.threads();
     threads.call(
         bytes > BATCH_BYTES ? threads.largeWrites() : threads.writes(),
-        () -> writer.write(batch),
+        () -> group.isEmpty() ? writer.write(batch) : group.get().run(() -> writer.write(batch)),
         outcomes -> written(batch, outcomes));
   }
 
@@ -141,6 +185,9 @@ final class MessageQueue {
       Message message = batch.get(done);
       MessageOutcome outcome = outcomes.get(done++);
       message.frame.release().run();
+      if (message.qos != MqttQoS.AT_MOST_ONCE) {
+        window.acknowledged();
+      }
       if (!message.silence) {
         counterOf(outcome).increment();
       }

@@ -21,10 +21,9 @@ import io.sluice.datanode.write.WriteOutcome;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -141,9 +140,13 @@ final class MessageWriter {
             || written.code() == StatusCode.NO_PERMISSION
             || (!written.done() && payload.valueCount() == 1);
     String replaced = storedNothing ? null : context.replaced().count(payload);
-    Stream.of(payload.problem(), written.done() ? null : written.text(), replaced, notice)
-        .filter(Objects::nonNull)
-        .forEach(cause -> context.log().warn(message.topic, cause));
+    for (String cause :
+        Arrays.asList(
+            payload.problem(), written.done() ? null : written.text(), replaced, notice)) {
+      if (cause != null) {
+        context.log().warn(message.topic, cause);
+      }
+    }
     List<String> doubts =
         payload.noticesAt(context.wallClock().nowMs(), context.parser().precision());
     if (!doubts.isEmpty()) {
@@ -265,7 +268,9 @@ final class MessageWriter {
         return Collections.nCopies(payloads.size(), WriteOutcome.refused(e));
       }
       // A forbidden row or too many rows fail the whole call, but must not fail every message.
-      payloads.forEach(payload -> outcomes.addAll(writeTogether(List.of(payload))));
+      int half = payloads.size() / 2;
+      outcomes.addAll(writeTogether(payloads.subList(0, half)));
+      outcomes.addAll(writeTogether(payloads.subList(half, payloads.size())));
     }
     return outcomes;
   }

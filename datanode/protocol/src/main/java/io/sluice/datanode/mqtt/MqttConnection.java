@@ -1,8 +1,10 @@
 package io.sluice.datanode.mqtt;
 
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.handler.codec.mqtt.MqttDecoder;
 import io.netty.handler.codec.mqtt.MqttEncoder;
 import io.netty.handler.codec.mqtt.MqttFixedHeader;
@@ -23,6 +25,7 @@ import io.sluice.datanode.session.SessionWriter;
 import io.sluice.datanode.write.WriteOutcome;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import jdk.net.ExtendedSocketOptions;
 
 /**
  * The receiving end of an MQTT connection, with a client or with a broker. It queues messages,
@@ -33,6 +36,9 @@ import java.util.concurrent.TimeUnit;
 abstract class MqttConnection extends SimpleChannelInboundHandler<MqttMessage>
     implements MessageQueue.Owner {
   static final byte SUCCESS = 0;
+
+  private static final ChannelOption<Boolean> QUICK_ACK =
+      NioChannelOption.of(ExtendedSocketOptions.TCP_QUICKACK);
 
   final MqttContext context;
   final PacketFramer framer;
@@ -130,6 +136,7 @@ abstract class MqttConnection extends SimpleChannelInboundHandler<MqttMessage>
       arrival = redeliveries.arrival(packet, arrival);
     }
     queue.add(new Message(packet, arrival, frame));
+    framer.restAfterRead(queue.readPauseMs());
     applyBackPressure();
   }
 
@@ -174,6 +181,10 @@ abstract class MqttConnection extends SimpleChannelInboundHandler<MqttMessage>
   @Override
   public final void progressed() {
     ctx.flush();
+    if (isOpen()) {
+      // A publisher with Nagle's algorithm would otherwise send its next messages 40 ms late.
+      ctx.channel().config().setOption(QUICK_ACK, true);
+    }
     applyBackPressure();
   }
 

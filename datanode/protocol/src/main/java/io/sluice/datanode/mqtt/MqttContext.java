@@ -21,6 +21,8 @@ record MqttContext(
     Supplier<Rules> rules,
     RetainedMessages retained,
     MqttThreads threads,
+    SyncWindow window,
+    WearWatch wear,
     InFlightBytes budget,
     ArrivalClock arrivals,
     Redeliveries redeliveries,

@@ -44,6 +44,12 @@ record MqttMetrics(MeterRegistry registry) {
         .register(registry);
   }
 
+  Counter forcedSyncs() {
+    return Counter.builder("sluice.mqtt.forced.syncs")
+        .description("Writes of MQTT messages whose publisher could not wait for a shared sync")
+        .register(registry);
+  }
+
   Counter rebirthRequests() {
     return Counter.builder("sluice.mqtt.sparkplug.rebirth.requests")
         .description("Requests to Sparkplug edge nodes to publish their births again")

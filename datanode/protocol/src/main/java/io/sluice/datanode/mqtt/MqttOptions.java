@@ -12,7 +12,8 @@ import io.sluice.common.config.Settings;
  * @param timeoutMs the limit for a CONNECT packet, for a stalled packet, and for the retries of a
  *     client's message
  */
-public record MqttOptions(int handlers, int messageBytesMax, long budgetBytes, long timeoutMs) {
+public record MqttOptions(
+    int handlers, int messageBytesMax, long budgetBytes, long timeoutMs, int syncWindowMs) {
   private static final long TIMEOUT_MS = 30_000;
   private static final int HEAP_PARTS = 16;
 
@@ -23,6 +24,7 @@ public record MqttOptions(int handlers, int messageBytesMax, long budgetBytes, l
         settings.get(MqttParameters.HANDLERS),
         messageBytesMax,
         Math.max(messageBytesMax, Runtime.getRuntime().maxMemory() / HEAP_PARTS),
-        TIMEOUT_MS);
+        TIMEOUT_MS,
+        settings.get(MqttParameters.SYNC_WINDOW_MS));
   }
 }

@@ -16,11 +16,13 @@ import io.sluice.datanode.session.Sessions;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Stores the messages of MQTT clients and of a broker. */
 public final class MqttService implements AutoCloseable {
   private final MqttContext context;
+  private final NodeProblems problems;
 
   /** Creates the service, which receives nothing before {@link #listen} or {@link #subscribe}. */
   public MqttService(
@@ -29,9 +31,21 @@ public final class MqttService implements AutoCloseable {
       PayloadParser parser,
       Supplier<Rules> rules,
       MeterRegistry registry,
+      NodeProblems problems,
       MonotonicClock clock,
       WallClock wallClock) {
     MqttMetrics metrics = new MqttMetrics(registry);
+    this.problems = problems;
+    var threads = new MqttThreads(options.handlers());
+    var wear = new WearWatch(problems, metrics.forcedSyncs());
+    var unused =
+        threads
+            .loop()
+            .scheduleWithFixedDelay(
+                wear::endPeriod,
+                WearWatch.PERIOD_SECONDS,
+                WearWatch.PERIOD_SECONDS,
+                TimeUnit.SECONDS);
     context =
         new MqttContext(
             options,
@@ -39,7 +53,9 @@ public final class MqttService implements AutoCloseable {
             parser,
             rules,
             new RetainedMessages(),
-            new MqttThreads(options.handlers()),
+            threads,
+            new SyncWindow(options.syncWindowMs(), options.handlers(), threads.loop(), clock),
+            wear,
             new InFlightBytes(options.budgetBytes()),
             new ArrivalClock(wallClock, parser.precision()),
             new Redeliveries(),
@@ -73,8 +89,7 @@ public final class MqttService implements AutoCloseable {
    * @param directory holds the state of Sparkplug's edge nodes
    * @throws IOException if that state cannot be read
    */
-  public void subscribe(
-      BrokerOptions broker, Supplier<SslContext> tls, NodeProblems problems, Path directory)
+  public void subscribe(BrokerOptions broker, Supplier<SslContext> tls, Path directory)
       throws IOException {
     SparkplugHost sparkplug =
         new SparkplugHost(

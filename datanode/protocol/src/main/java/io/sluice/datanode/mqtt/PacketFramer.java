@@ -44,6 +44,8 @@ final class PacketFramer extends ChannelInboundHandlerAdapter {
   private boolean paused;
   private boolean stopped;
   private boolean draining;
+  private long restMs;
+  private boolean resting;
   private long consumedBytes;
   private Future<?> stallCheck;
 
@@ -96,6 +98,11 @@ final class PacketFramer extends ChannelInboundHandlerAdapter {
     }
   }
 
+  /** Sets for how long the socket stays unread after the input that is available now. */
+  void restAfterRead(long ms) {
+    restMs = ms;
+  }
+
   /** Ignores all further input. */
   void stop() {
     stopped = true;
@@ -120,6 +127,16 @@ final class PacketFramer extends ChannelInboundHandlerAdapter {
   @Override
   public void channelReadComplete(ChannelHandlerContext context) {
     // Not passed on, because the decoder would request more input while the framer is paused.
+    if (restMs > 0 && !resting) {
+      rest(true);
+      var unused = ctx.executor().schedule(() -> rest(false), restMs, TimeUnit.MILLISECONDS);
+      restMs = 0;
+    }
+  }
+
+  private void rest(boolean begins) {
+    resting = begins;
+    drain();
   }
 
   @Override
@@ -162,7 +179,7 @@ final class PacketFramer extends ChannelInboundHandlerAdapter {
     } finally {
       draining = false;
     }
-    ctx.channel().config().setAutoRead(mayRead());
+    ctx.channel().config().setAutoRead(mayRead() && !resting);
     watchForStall();
   }
 

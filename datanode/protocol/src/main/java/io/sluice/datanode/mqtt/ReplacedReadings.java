@@ -13,7 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 
 /**
  * Finds readings that replace another reading of their series, because both have one timestamp. It
@@ -42,20 +42,26 @@ final class ReplacedReadings {
   }
 
   private static int bytes(String device, Moment moment) {
-    return 2 * BYTES_PER_NAME
-        + device.length()
-        + moment.values().keySet().stream().mapToInt(name -> BYTES_PER_NAME + name.length()).sum();
+    int bytes = 2 * BYTES_PER_NAME + device.length();
+    for (String name : moment.values().keySet()) {
+      bytes += BYTES_PER_NAME + name.length();
+    }
+    return bytes;
   }
 
   /** Counts the replacements by a message that was written, and describes them; null for none. */
   String count(Payload payload) {
     Map<String, List<Row>> devices = new LinkedHashMap<>();
-    Stream.concat(
-            payload.typed().stream()
-                .map(row -> new Row(row.device(), row.time(), row.measurements(), row.values())),
-            payload.texts().stream()
-                .map(row -> new Row(row.device(), row.time(), row.measurements(), row.values())))
-        .forEach(row -> devices.computeIfAbsent(row.device(), first -> new ArrayList<>()).add(row));
+    Consumer<Row> add =
+        row -> devices.computeIfAbsent(row.device(), first -> new ArrayList<>(1)).add(row);
+    payload
+        .typed()
+        .forEach(
+            row -> add.accept(new Row(row.device(), row.time(), row.measurements(), row.values())));
+    payload
+        .texts()
+        .forEach(
+            row -> add.accept(new Row(row.device(), row.time(), row.measurements(), row.values())));
     List<SeriesKey> replaced = new ArrayList<>(0);
     devices.forEach(
         (device, rows) ->

@@ -53,4 +53,22 @@ class ArrivalClockTest {
     nowMs -= 500;
     assertThat(fine.arrive().time("a")).isEqualTo(START_MS * 1_000 + 10_000);
   }
+
+  @Test
+  void aDeferredMessageKeepsItsPlaceBeforeALaterOne() {
+    ArrivalClock.Arrival deferred = clock.arrive();
+    assertThat(deferred.reserve("a")).isTrue();
+    assertThat(deferred.isAssigned()).isFalse();
+    nowMs += 100;
+    assertThat(clock.arrive().time("a")).isEqualTo(nowMs);
+    assertThat(deferred.time("a")).isEqualTo(START_MS);
+  }
+
+  @Test
+  void unusedReservationsHardlyShiftATopic() {
+    for (int i = 0; i < 5_000; i++) {
+      assertThat(clock.arrive().reserve("a")).isEqualTo(i <= 10);
+    }
+    assertThat(clock.arrive().time("a")).isEqualTo(START_MS + 11);
+  }
 }

@@ -12,7 +12,9 @@ import io.netty.handler.codec.mqtt.MqttConnectMessage;
 import io.netty.handler.codec.mqtt.MqttConnectReturnCode;
 import io.netty.handler.codec.mqtt.MqttMessage;
 import io.netty.handler.codec.mqtt.MqttMessageBuilders;
+import io.netty.handler.codec.mqtt.MqttProperties;
 import io.netty.handler.codec.mqtt.MqttQoS;
+import io.netty.handler.codec.mqtt.MqttVersion;
 import io.sluice.common.config.BrokerUrl;
 import io.sluice.common.node.NodeProblems;
 import io.sluice.common.status.StatusCode;
@@ -39,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("essential")
 @Timeout(120)
 class BrokerSubscriptionTest extends MqttFixture {
-  private final NodeProblems problems = new NodeProblems();
+
   private ServerSocket listener;
   @TempDir Path directory;
 
@@ -51,12 +53,12 @@ class BrokerSubscriptionTest extends MqttFixture {
         .subscribe(
             new BrokerOptions(
                 new BrokerUrl(false, "127.0.0.1", listener.getLocalPort()),
+                List.of(MqttVersion.MQTT_5, MqttVersion.MQTT_3_1_1),
                 List.of("plant/#"),
                 "edge",
                 new BrokerOptions.Account("reader", "secret"),
                 "root"),
             () -> null,
-            problems,
             directory);
   }
 
@@ -215,5 +217,22 @@ class BrokerSubscriptionTest extends MqttFixture {
     broker.expect(PUBACK, 1);
     assertThat(count("sluice.mqtt.retries")).isPositive();
     assertThat(points("root.plant", "t")).containsExactly("0=1.0");
+  }
+
+  @Test
+  void asksForALargeWindowAndFallsBackForAnOlderBroker() throws Exception {
+    MqttPeer first = opened(new MqttPeer(listener.accept()));
+    MqttProperties asked =
+        ((MqttConnectMessage) first.expect(CONNECT)).variableHeader().properties();
+    assertThat(asked.getProperty(MqttProperties.RECEIVE_MAXIMUM).value()).isEqualTo(1_000);
+    assertThat(asked.getProperty(MqttProperties.SESSION_EXPIRY_INTERVAL).value()).isEqualTo(-1);
+    first.sendBytes(new byte[] {0x20, 2, 0, 1});
+
+    MqttPeer second = opened(new MqttPeer(listener.accept()));
+    assertThat(((MqttConnectMessage) second.expect(CONNECT)).variableHeader().version())
+        .isEqualTo(4);
+    assertThat(problems.messages()).isEmpty();
+    second.close();
+    eventually(() -> problems.has(NodeProblems.Kind.MQTT_BROKER));
   }
 }

@@ -3,6 +3,7 @@ package io.sluice.datanode.mqtt;
 import static org.awaitility.Awaitility.await;
 
 import io.micrometer.core.instrument.Counter;
+import io.sluice.common.node.NodeProblems;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.datanode.access.Credentials;
@@ -37,6 +38,8 @@ abstract class MqttFixture {
   final AtomicLong elapsedMs = new AtomicLong();
   final Sessions sessions = cluster.sessions(new NameIsPassword());
   final List<AutoCloseable> opened = new ArrayList<>();
+  final NodeProblems problems = new NodeProblems();
+  int syncWindowMs;
   volatile Rules rules = Rules.NONE;
 
   private final class NameIsPassword implements Credentials {
@@ -59,11 +62,12 @@ abstract class MqttFixture {
         new LineWriter(sessions.precision(), cluster.meters, nowMs::get, elapsedMs::get);
     return opened(
         new MqttService(
-            new MqttOptions(4, MESSAGE_BYTES_MAX, 2L * MESSAGE_BYTES_MAX, timeoutMs),
+            new MqttOptions(4, MESSAGE_BYTES_MAX, 2L * MESSAGE_BYTES_MAX, timeoutMs, syncWindowMs),
             sessions,
             new PayloadParser(PayloadParser.Format.AUTO, "root", false, ZoneOffset.UTC, lines),
             () -> rules,
             cluster.meters,
+            problems,
             elapsedMs::get,
             nowMs::get));
   }

@@ -479,4 +479,35 @@ class MqttListenerTest extends MqttFixture {
     client.send(message(1, 1, "other/t", "1" + " ".repeat(MESSAGE_BYTES_MAX - 100)));
     client.expect(PUBACK, 1);
   }
+
+  @Test
+  void deferredMessagesAreAcknowledgedWhenTheyAreDurableAndKeepTheirTimes() throws Exception {
+    syncWindowMs = (int) LONG_TIMEOUT_MS;
+    MqttPeer steady = client(MQTT_3_1_1);
+    elapsedMs.addAndGet(LONG_TIMEOUT_MS);
+    steady.send(message(1, 1, "plant/t", "1"));
+    steady.expect(PUBACK, 1);
+    elapsedMs.addAndGet(LONG_TIMEOUT_MS / 2);
+    nowMs.addAndGet(10);
+    steady.send(message(1, 2, "plant/t", "2"));
+    steady.ping();
+
+    nowMs.addAndGet(10);
+    MqttPeer other = client(MQTT_3_1_1);
+    other.send(message(1, 1, "plant/t", "3"));
+    other.expect(PUBACK, 1);
+    assertThat(points("root.plant", "t")).containsExactly("0=1.0", "20=3.0");
+
+    FakeRegionAccess region = region("root.plant");
+    CompletableFuture<Void> disk = new CompletableFuture<>();
+    region.onDisk = disk;
+    elapsedMs.addAndGet(1_000);
+    nowMs.addAndGet(10);
+    other.send(message(0, 0, "plant/t", "4"), MqttMessage.DISCONNECT);
+    eventually(() -> region.pointsOf("root.plant", "t") == 4);
+    steady.ping();
+    disk.complete(null);
+    steady.expect(PUBACK, 2);
+    assertThat(points("root.plant", "t")).containsExactly("0=1.0", "10=2.0", "20=3.0", "30=4.0");
+  }
 }

@@ -3,9 +3,11 @@ package io.sluice.storage.region.entry;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.zip.CRC32C;
+import java.util.zip.DataFormatException;
 
 /**
  * The content of one entry of a shared log: entries of several regions, each with its region and
@@ -16,6 +18,9 @@ public final class EntryBatch {
   private static final short MAGIC = 0x5342;
 
   private static final short VERSION = 1;
+
+  /** The same header, followed by the deflated items. */
+  private static final short COMPRESSED_VERSION = 2;
 
   /** Magic, version (int16), CRC32C of what follows, count (int32). */
   private static final int HEADER_BYTES = 12;
@@ -97,12 +102,28 @@ public final class EntryBatch {
     return out.array();
   }
 
+  /**
+   * Returns an encoded batch in compressed form, unless that is longer. Requires feature level 5.
+   */
+  public static byte[] compress(byte[] batch) {
+    byte[] items = Deflation.deflate(Arrays.copyOfRange(batch, HEADER_BYTES, batch.length));
+    if (HEADER_BYTES + items.length >= batch.length) {
+      return batch;
+    }
+    ByteBuffer out =
+        ByteBuffer.allocate(HEADER_BYTES + items.length)
+            .put(batch, 0, HEADER_BYTES)
+            .put(items)
+            .flip();
+    return out.putShort(2, COMPRESSED_VERSION).putInt(4, checksum(out.duplicate())).array();
+  }
+
   public static boolean isBatch(ByteBuffer bytes) {
     return bytes.remaining() >= HEADER_BYTES && bytes.getShort(bytes.position()) == MAGIC;
   }
 
   /**
-   * The items; their bytes are views of {@code batch}.
+   * Returns the items, whose bytes may be views of {@code batch}.
    *
    * @throws CorruptLogEntryException for anything {@link #encode} did not make
    */
@@ -111,11 +132,20 @@ public final class EntryBatch {
     in.getShort();
     short version = in.getShort();
     int crc32c = in.getInt();
-    if (version != VERSION || checksum(in.duplicate().position(0)) != crc32c) {
+    if ((version != VERSION && version != COMPRESSED_VERSION)
+        || checksum(in.duplicate().position(0)) != crc32c) {
       throw new CorruptLogEntryException(
           "a batch of log entries of version " + version + " does not match its checksum");
     }
     int count = in.getInt();
+    try {
+      return items(version == VERSION ? in : Deflation.inflate(in), count);
+    } catch (DataFormatException e) {
+      throw new CorruptLogEntryException("a compressed batch of log entries cannot be read", e);
+    }
+  }
+
+  private static List<Item> items(ByteBuffer in, int count) throws CorruptLogEntryException {
     List<Item> items = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       UUID region = id(in);

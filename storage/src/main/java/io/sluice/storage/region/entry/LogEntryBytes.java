@@ -32,8 +32,6 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import java.util.zip.DataFormatException;
-import java.util.zip.Deflater;
-import java.util.zip.Inflater;
 
 /**
  * A log entry as bytes, in the log and between nodes: {@code docs/formats/log-entry.md}.
@@ -62,9 +60,6 @@ public final class LogEntryBytes {
   private static final int DEFLATED_ROWS_BYTES_MIN = 1 << 10;
 
   private static final int DEFLATED_ROWS_BYTES_MAX = 4 << 10;
-
-  /** Largest body a deflated one may become. */
-  static final int INFLATED_BYTES_MAX = 256 << 20;
 
   private LogEntryBytes() {}
 
@@ -101,7 +96,7 @@ public final class LogEntryBytes {
     }
     byte[] body = head.toByteArray();
     if (deflates(kind, body.length, alone)) {
-      body = deflate(body);
+      body = Deflation.deflate(body);
       kind |= DEFLATED;
     }
     return finish(begin(kind, body.length).put(body));
@@ -144,7 +139,7 @@ public final class LogEntryBytes {
     int kind = in.get(3) & 0xFF;
     ByteBuffer body = in.slice(HEADER_BYTES, length);
     try {
-      ByteBuffer plain = (kind & DEFLATED) == 0 ? body : inflate(body);
+      ByteBuffer plain = (kind & DEFLATED) == 0 ? body : Deflation.inflate(body);
       LogEntry entry = EntryBodyReader.read(kind & ~DEFLATED, plain);
       if (plain.hasRemaining()) {
         throw new CorruptLogEntryException(plain.remaining() + " bytes after the log entry's end");
@@ -185,47 +180,6 @@ public final class LogEntryBytes {
     crc.update(all.slice(0, 8));
     crc.update(all.slice(HEADER_BYTES, all.limit() - HEADER_BYTES));
     return (int) crc.getValue();
-  }
-
-  private static byte[] deflate(byte[] body) {
-    Deflater deflater = new Deflater(Deflater.BEST_SPEED);
-    try {
-      deflater.setInput(body);
-      deflater.finish();
-      ByteArrayOutputStream out = new ByteArrayOutputStream(body.length / 4 + 64);
-      out.writeBytes(ByteBuffer.allocate(4).putInt(body.length).array());
-      byte[] buffer = new byte[Math.min(body.length, 1 << 16)];
-      while (!deflater.finished()) {
-        out.write(buffer, 0, deflater.deflate(buffer));
-      }
-      return out.toByteArray();
-    } finally {
-      deflater.end();
-    }
-  }
-
-  private static ByteBuffer inflate(ByteBuffer body)
-      throws DataFormatException, CorruptLogEntryException {
-    int length = body.getInt();
-    if (length < 0 || length > INFLATED_BYTES_MAX) {
-      throw new CorruptLogEntryException("log entry of " + length + " bytes when inflated");
-    }
-    Inflater inflater = new Inflater();
-    try {
-      inflater.setInput(body);
-      byte[] plain = new byte[length];
-      int done = 0;
-      while (done < length) {
-        int count = inflater.inflate(plain, done, length - done);
-        if (count == 0) {
-          throw new CorruptLogEntryException("deflated log entry ends early");
-        }
-        done += count;
-      }
-      return ByteBuffer.wrap(plain);
-    } finally {
-      inflater.end();
-    }
   }
 
   private static int kind(LogEntry entry) {

@@ -8,6 +8,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EntryBatchTest {
   private static final UUID REGION = new UUID(1, 2);
@@ -37,6 +39,13 @@ class EntryBatchTest {
           + "00".repeat(24)
           + "00000000";
 
+  /** Version 2. */
+  private static final String COMPRESSED =
+      "53420002"
+          + "1f57130d"
+          + "000000030000008f"
+          + "7801636000034608c5c0c4046560a3d88af2f34bf42aa052cc509a05a697152ac006a5d98134130727940753c504d3071547a500f71802a9";
+
   private static final List<EntryBatch.Item> ITEMS =
       List.of(
           EntryBatch.Item.begin(REGION, "root.x"),
@@ -59,8 +68,18 @@ class EntryBatchTest {
   }
 
   @Test
-  void aChangedByteIsNoticed() {
-    byte[] bytes = HexFormat.of().parseHex(GOLDEN);
+  void aCompressedBatchHasTheSameItems() throws Exception {
+    byte[] plain = EntryBatch.encode(ITEMS);
+    assertThat(EntryBatch.compress(plain)).hasSizeLessThan(plain.length / 2);
+    assertThat(EntryBatch.decode(ByteBuffer.wrap(EntryBatch.compress(plain)))).isEqualTo(ITEMS);
+    assertThat(EntryBatch.decode(ByteBuffer.wrap(HexFormat.of().parseHex(COMPRESSED))))
+        .isEqualTo(ITEMS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aChangedByteIsNoticed(boolean compressed) {
+    byte[] bytes = HexFormat.of().parseHex(compressed ? COMPRESSED : GOLDEN);
     for (int i = 2; i < bytes.length; i++) {
       byte[] changed = bytes.clone();
       changed[i] ^= 1;

@@ -5,6 +5,7 @@ import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.session.TextRow;
 import io.sluice.datanode.session.TypedRow;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -48,10 +49,14 @@ public record Payload(
 
   /** Returns the notices, and one about the first timestamp that is implausible. */
   public List<String> noticesAt(long nowMs, TimePrecision precision) {
-    Stream<String> implausible =
-        Stream.concat(typed.stream().map(TypedRow::time), texts.stream().map(TextRow::time))
-            .flatMap(time -> ImplausibleTimes.check(precision.toMs(time), nowMs).stream());
-    return Stream.concat(notices.stream(), implausible.findFirst().stream()).toList();
+    for (int row = 0; row < rowCount(); row++) {
+      long time = isTyped() ? typed.get(row).time() : texts.get(row).time();
+      Optional<String> implausible = ImplausibleTimes.check(precision.toMs(time), nowMs);
+      if (implausible.isPresent()) {
+        return Stream.concat(notices.stream(), implausible.stream()).toList();
+      }
+    }
+    return notices;
   }
 
   /** Returns the same rows with notices. */

@@ -1,5 +1,6 @@
 package io.sluice.datanode.replication.group;
 
+import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusCode;
 import io.sluice.datanode.replication.catchup.LogRetention;
 import io.sluice.datanode.replication.core.RegionLives;
@@ -75,7 +76,10 @@ public final class SharedRegions implements LogRegions {
     this.log = log;
     this.folders = new SharedFolders(folder);
     this.batches =
-        new BatchWriter(message -> log.submit(message, null), shared.runtime().answers());
+        new BatchWriter(
+            message -> log.submit(message, null),
+            shared.runtime().answers(),
+            () -> shared.features().get().supports(Feature.COMPRESSED_BATCHES));
     this.rounds = new RegionRounds(members, shared.ticks());
     this.lives = new RegionLives(folders.ended());
     this.opener =

@@ -1,6 +1,7 @@
 package io.sluice.datanode.replication.log;
 
 import io.sluice.common.sync.Route;
+import io.sluice.common.thread.WriteGroup;
 import io.sluice.datanode.replication.raft.EncodedEntry;
 import io.sluice.datanode.replication.raft.EntryEncoder;
 import io.sluice.storage.region.ApplyResult;
@@ -13,12 +14,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.apache.ratis.protocol.Message;
 import org.slf4j.Logger;
@@ -45,6 +48,7 @@ public final class BatchWriter {
 
   private final Function<Message, CompletableFuture<Message>> log;
   private final Executor answers;
+  private final BooleanSupplier mayCompress;
 
   /** Guards the queue and the count, for moments. */
   private final Object lock = new Object();
@@ -63,7 +67,12 @@ public final class BatchWriter {
   /** Held while a batch is handed over, so that they stay in order. */
   private final ReentrantLock turn = new ReentrantLock();
 
-  private record Waiting(SharedBatch.Entry entry, CompletableFuture<ApplyResult> result) {
+  private record Waiting(
+      SharedBatch.Entry entry, CompletableFuture<ApplyResult> result, Optional<WriteGroup> group) {
+    Waiting(SharedBatch.Entry entry) {
+      this(entry, new CompletableFuture<>(), WriteGroup.current());
+    }
+
     /**
      * Only entries that bring points may stand at one index of the log: a region's ranges end
      * between two.
@@ -84,15 +93,20 @@ public final class BatchWriter {
   /**
    * @param log appends a message; its result always completes
    * @param answers runs what depends on an entry's outcome
+   * @param mayCompress whether all nodes can read a compressed batch
    */
-  public BatchWriter(Function<Message, CompletableFuture<Message>> log, Executor answers) {
+  public BatchWriter(
+      Function<Message, CompletableFuture<Message>> log,
+      Executor answers,
+      BooleanSupplier mayCompress) {
+    this.mayCompress = mayCompress;
     this.log = log;
     this.answers = answers;
   }
 
   /** An entry without content: once it is applied, all before its term is. */
   public CompletableFuture<ApplyResult> appendNothing() {
-    return log.apply(new SharedBatch(List.of()))
+    return log.apply(new SharedBatch(List.of(), /* compressed= */ false))
         .handle(
             (reply, failure) ->
                 reply instanceof SharedBatch.Results
@@ -114,7 +128,7 @@ public final class BatchWriter {
               named ? part.writer() : null,
               named ? part.callId() : 0,
               bytes);
-      parts.add(new Waiting(new SharedBatch.Entry(item, message), new CompletableFuture<>()));
+      parts.add(new Waiting(new SharedBatch.Entry(item, message)));
     }
     append(parts);
     CompletableFuture<ApplyResult> all = parts.get(0).result();
@@ -126,7 +140,7 @@ public final class BatchWriter {
 
   /** An item that is no region's entry. */
   public CompletableFuture<ApplyResult> append(EntryBatch.Item item) {
-    Waiting alone = new Waiting(new SharedBatch.Entry(item, null), new CompletableFuture<>());
+    Waiting alone = new Waiting(new SharedBatch.Entry(item, null));
     append(List.of(alone));
     return alone.result();
   }
@@ -135,7 +149,12 @@ public final class BatchWriter {
     synchronized (lock) {
       queue.addAll(entries);
     }
-    handOver();
+    Waiting first = entries.get(0);
+    if (first.group().isEmpty() || first.alone()) {
+      handOver();
+    } else {
+      first.group().get().whenDue(this::handOver);
+    }
   }
 
   /** The thread that has the turn also hands over what comes meanwhile. */
@@ -209,7 +228,10 @@ public final class BatchWriter {
   }
 
   private void write(List<Waiting> batch) {
-    log.apply(new SharedBatch(batch.stream().map(Waiting::entry).toList()))
+    // Only the members of a group have time for the compression.
+    boolean compressed =
+        batch.stream().allMatch(entry -> entry.group().isPresent()) && mayCompress.getAsBoolean();
+    log.apply(new SharedBatch(batch.stream().map(Waiting::entry).toList(), compressed))
         .whenComplete(
             (reply, failure) -> {
               synchronized (lock) {

@@ -26,11 +26,10 @@ public final class SharedBatch implements Message {
     }
   }
 
-  SharedBatch(List<Entry> entries) {
+  SharedBatch(List<Entry> entries, boolean compressed) {
     this.entries = entries;
-    this.bytes =
-        UnsafeByteOperations.unsafeWrap(
-            EntryBatch.encode(entries.stream().map(Entry::item).toList()));
+    byte[] plain = EntryBatch.encode(entries.stream().map(Entry::item).toList());
+    this.bytes = UnsafeByteOperations.unsafeWrap(compressed ? EntryBatch.compress(plain) : plain);
   }
 
   public List<Entry> entries() {

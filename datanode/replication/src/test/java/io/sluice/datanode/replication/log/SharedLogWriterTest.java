@@ -63,7 +63,7 @@ class SharedLogWriterTest {
       gate.open(gate.begin());
       var writer =
           new SharedLogWriter(
-              new BatchWriter(this::offer, Runnable::run),
+              new BatchWriter(this::offer, Runnable::run, () -> true),
               gate,
               store,
               () -> 0,
