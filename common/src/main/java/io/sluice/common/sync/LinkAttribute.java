@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 public enum LinkAttribute {
   BACKLOG_ORDER(Feature.DEFERRED_BACKLOGS),
   PRIORITY(Feature.DEFERRED_BACKLOGS),
+  PRIORITY_LINGER_MS(Feature.PRIORITY_LINGER),
   BYTE_BUDGET(Feature.LINK_POLICIES),
   RATE_SCHEDULE(Feature.LINK_POLICIES),
   TIME_ZONE(Feature.LINK_POLICIES),

@@ -13,10 +13,12 @@ import java.util.function.Function;
 /**
  * How a sink's pipes use their network link: the meaning of its {@link LinkAttributes}.
  *
+ * @param priorityLinger empty if priority series wait as long as the others
  * @param zone the time zone of the budget's periods and of the schedule
  */
 public record LinkPolicy(
     BacklogOrder backlogOrder,
+    Optional<Linger> priorityLinger,
     Optional<ByteBudget> budget,
     RateSchedule schedule,
     ZoneId zone,
@@ -46,6 +48,7 @@ public record LinkPolicy(
                     LinkAttribute.PRIORITY,
                     text -> parsePatterns(text, BacklogOrder.PRIORITIES_MAX))
                 .orElse(List.of())),
+        parse(attributes, LinkAttribute.PRIORITY_LINGER_MS, LinkPolicy::parseLinger),
         parse(attributes, LinkAttribute.BYTE_BUDGET, ByteBudget::parse),
         parse(attributes, LinkAttribute.RATE_SCHEDULE, RateSchedule::parse)
             .orElse(RateSchedule.NONE),
@@ -84,6 +87,14 @@ public record LinkPolicy(
           "'" + text + "' is not an order. Use 'in_order' or 'live_first'");
     }
     return true;
+  }
+
+  private static Linger parseLinger(String text) {
+    try {
+      return new Linger(Integer.parseInt(text));
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException("it must be a whole number from 0 to " + Linger.MS_MAX, e);
+    }
   }
 
   static List<PathPattern> parsePatterns(String text, int patternsMax) {

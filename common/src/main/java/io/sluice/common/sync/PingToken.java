@@ -8,6 +8,7 @@ package io.sluice.common.sync;
 public final class PingToken {
   private static final int SECONDS_SHIFT = Long.SIZE - Byte.SIZE;
   private static final long SECONDS_MAX = 10;
+  private static final long SILENCE = 0xFF;
 
   private PingToken() {}
 
@@ -18,6 +19,21 @@ public final class PingToken {
 
   /** Returns for how long the receiver may stay silent, which is at least one second. */
   public static long silenceMs(long token) {
-    return 1_000 * Math.max(1, Math.min(SECONDS_MAX, token >>> SECONDS_SHIFT));
+    return asksForSilence(token)
+        ? 1_000
+        : 1_000 * Math.max(1, Math.min(SECONDS_MAX, token >>> SECONDS_SHIFT));
+  }
+
+  /**
+   * Returns the token that asks a receiver of version 6 to send only what it owes, until the next
+   * PING.
+   */
+  public static long forSilence(long sequence) {
+    return (SILENCE << SECONDS_SHIFT) | sequence;
+  }
+
+  /** Returns whether a token is from {@link #forSilence}. */
+  public static boolean asksForSilence(long token) {
+    return token >>> SECONDS_SHIFT == SILENCE;
   }
 }

@@ -18,6 +18,7 @@ import io.sluice.sync.sender.config.SyncSenderOptions;
 import io.sluice.sync.sender.core.FeedCore;
 import io.sluice.sync.sender.core.FeedEffect;
 import io.sluice.sync.sender.core.FeedEvent;
+import io.sluice.sync.sender.core.FeedTerms;
 import io.sluice.sync.sender.net.RowStream;
 import io.sluice.sync.sender.net.SessionNotes;
 import io.sluice.sync.sender.port.ReadyRange;
@@ -66,6 +67,8 @@ final class SimFeed {
         new SyncSenderOptions(
             5, 200, 5_000, 2_000, 3_000, 5_000, 10_000, window, 1, 1, IDLE_MS_MAX);
     this.core = new FeedCore(options, edge.source.regionId(), SINK);
+    boolean metered = world.random.nextBoolean();
+    core.follow(new FeedTerms(false, metered, Optional.of(Linger.NONE).filter(any -> metered)));
     tick();
   }
 
@@ -129,6 +132,8 @@ final class SimFeed {
       send(edge.hello(this));
     } else if (effect instanceof FeedEffect.Linger linger) {
       world.after(linger.delayMs(), () -> step(new FeedEvent.Lingered(linger.token())));
+    } else if (effect instanceof FeedEffect.LookForPriorities && world.random.nextBoolean()) {
+      world.after(world.between(0, 50), () -> step(new FeedEvent.PrioritiesFound()));
     } else if (effect instanceof FeedEffect.SendNotice notice) {
       send(new Frame.Notice(edge.source, pipeNumber, SendingCluster.DATABASE, notice.what()));
     } else if (effect instanceof FeedEffect.Claim claim) {

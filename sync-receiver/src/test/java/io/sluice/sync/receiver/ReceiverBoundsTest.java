@@ -7,6 +7,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.EpochHistory;
+import io.sluice.common.sync.PingToken;
 import io.sluice.common.sync.Source;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.FrameEncoder;
@@ -212,5 +213,12 @@ class ReceiverBoundsTest {
     assertRefused(sender, Refusal.CHECKSUM, "chunk of 5");
     RawSender again = welcomed(server).say(new Frame.FileBegin(0, 5, 77, 60_000, 0));
     assertThat(again.hear()).isEqualTo(new Frame.FileAccept(5, 0));
+  }
+
+  @Test
+  void aSenderThatAsksForSilenceHearsNothingUntilItIsGivenUp() throws Exception {
+    RawSender sender = welcomed(receiver(10, 500)).say(new Frame.Ping(PingToken.forSilence(1)));
+    assertThat(sender.hear()).isEqualTo(new Frame.Pong(PingToken.forSilence(1)));
+    assertThat(sender.hearAny()).isNull();
   }
 }

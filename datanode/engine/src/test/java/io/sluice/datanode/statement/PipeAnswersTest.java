@@ -34,7 +34,7 @@ class PipeAnswersTest extends ExecutedStatements {
   private static final String SINK =
       " Valid attributes: host, ip, port, user, password, ssl, trust_store_path,"
           + " compression, rate_limit_bytes_per_second, heartbeat_interval_seconds, linger_ms,"
-          + " keep_password, backlog_order, priority, byte_budget, rate_schedule, time_zone, proxy,"
+          + " keep_password, backlog_order, priority, priority_linger_ms, byte_budget, rate_schedule, time_zone, proxy,"
           + " proxy_user, proxy_password, managed_selection.";
 
   @Test

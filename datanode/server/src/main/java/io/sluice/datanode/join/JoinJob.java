@@ -52,6 +52,14 @@ record JoinJob(OwnCluster cluster, ManagedCertificates managed) implements Reque
 
   static final String SENSOR_USER = "sensors";
   private static final String SINK = "cloud";
+
+  /** Together with the sync window of MQTT, the linger keeps the lag below two seconds. */
+  private static final List<Attribute> METERED_LINK =
+      List.of(
+          new Attribute("compression", "zstd"),
+          new Attribute("linger_ms", "1400"),
+          new Attribute(LinkAttribute.PRIORITY_LINGER_MS.key(), "0"));
+
   private static final String PIPE = BoxName.PIPE;
   private static final String START_OVER =
       " To start over, run DROP PIPE to_cloud and DROP PIPESINK cloud at this box.";
@@ -165,7 +173,7 @@ record JoinJob(OwnCluster cluster, ManagedCertificates managed) implements Reque
     if (sinkExists) {
       cluster.execute(new PipeSinkStatement.Alter(SINK, attributes));
     } else {
-      attributes.add(new Attribute("compression", "zstd"));
+      attributes.addAll(METERED_LINK);
       cluster.execute(new PipeSinkStatement.Create(SINK, "IoTDB", attributes));
     }
     if (cluster.pipe(PIPE).isEmpty()) {

@@ -48,6 +48,9 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
    */
   private static final int OUTAGE_SILENCES = 3;
 
+  /** The same for a sender that has asked for silence. */
+  private static final int AGREED_SILENCES = 6;
+
   /** What a frame counts for, at least. */
   private static final long FRAME_BYTES = 1 << 10;
 
@@ -87,6 +90,9 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
 
   /** A sender that hears nothing for longer may think that we are gone; in the loop. */
   private long speakMs = PingToken.silenceMs(0);
+
+  /** Whether the sender wants no keep-alive frames while it is owed nothing; in the loop. */
+  private boolean silent;
 
   /** Tasks that the workers had ended when last looked at; in the loop. */
   private long tasksEnded;
@@ -152,6 +158,7 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
       LOG.debug("{} goes on after a refusal", channel.remoteAddress());
     } else if (message instanceof Frame.Ping ping) {
       speakMs = PingToken.silenceMs(version >= Opening.VERSION_4 ? ping.token() : 0);
+      silent = trusted && version >= Opening.VERSION_6 && PingToken.asksForSilence(ping.token());
       send(new Frame.Pong(ping.token()));
     } else if (message instanceof Frame.Introduction
         || message instanceof Frame.Heartbeat
@@ -274,6 +281,9 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
     closeDeaf();
     // Bytes that arrive slowly are progress, of which the sender cannot know.
     boolean waits = waitsForItsTurn() || wire.unanswered();
+    if (silent && !waits) {
+      saidAtMs = host.clock().nowMs();
+    }
     if (!leaving && channel.isWritable() && host.clock().nowMs() - saidAtMs >= speakMs) {
       // Also while pings wait behind a file's bytes, or nothing is read.
       // A WAIT would answer a question: it would be asked again, and answered twice.
@@ -365,6 +375,9 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
   }
 
   private int silencesMax() {
+    if (silent) {
+      return AGREED_SILENCES;
+    }
     return trusted && version >= Opening.VERSION_4 ? OUTAGE_SILENCES : 1;
   }
 

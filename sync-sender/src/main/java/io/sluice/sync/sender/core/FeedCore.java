@@ -18,12 +18,15 @@ import java.util.UUID;
  */
 public final class FeedCore {
 
-  private final SyncSenderOptions options;
+  /** The least time between two looks for priority series during a linger. */
+  private static final long LOOK_MS = 25;
+
   private final Receivers receivers;
   private final RangeFlow ranges;
   private final PropertyFlow properties;
   private final FeedHealth health;
   private final Watchdog watchdog;
+  private final KeepAlive keepAlive;
   private final ConnectTurns.Caller caller;
 
   private final FeedLink link;
@@ -43,9 +46,11 @@ public final class FeedCore {
    */
   private Allowance allowance = Allowance.EVERYTHING;
 
-  /** Whether the region has grown since a quiet feed last looked for priority series. */
+  /** Whether the region has grown since the feed last looked for priority series. */
   private boolean unexamined;
 
+  private long nextLookAtMs = Long.MIN_VALUE;
+  private FeedTerms terms = FeedTerms.DEFAULT;
   private long sessionStart;
 
   private Health restrictionNotice = Health.NORMAL;
@@ -78,9 +83,10 @@ public final class FeedCore {
       HostPort sink,
       boolean syncProperties,
       LinkScheduler scheduler) {
-    this.options = options;
+
     this.health = new FeedHealth(options);
     this.watchdog = new Watchdog(options, scheduler.roundTrip());
+    this.keepAlive = new KeepAlive(options, watchdog);
     this.receivers = new Receivers(region, sink, effects);
 
     this.ranges = new RangeFlow(options.windowChangesets(), scheduler.sends(), effects);
@@ -102,6 +108,9 @@ public final class FeedCore {
   public List<FeedEffect> step(FeedEvent event, long now) {
     nowMs = now;
     effects.clear();
+    if (feeding() && keepAlive.isSilent() && !awaitsAnswer()) {
+      watchdog.heard(nowMs);
+    }
     if (event instanceof FeedEvent.Received || event instanceof FeedEvent.Heard) {
       link.heard(nowMs);
     }
@@ -165,6 +174,8 @@ public final class FeedCore {
     } else if (event instanceof FeedEvent.PrioritiesFound) {
       if (quiet() && allowance == Allowance.PRIORITY_ONLY) {
         link.connect(nowMs);
+      } else if (feeding()) {
+        ranges.endLinger(nowMs);
       }
     } else if (event instanceof FeedEvent.Restricted restricted) {
       restricted(restricted);
@@ -205,7 +216,7 @@ public final class FeedCore {
       return;
     }
     if (feeding() && paused() && ranges.nothingLeft() && !properties.pending()) {
-      link.closeWhileIdle(nowMs);
+      link.closeWhileIdle(nowMs + keepAlive.quietMs());
     } else if (feeding() && paused()) {
       pause();
     } else if (feeding()) {
@@ -261,11 +272,14 @@ public final class FeedCore {
       link.refused(refused, dropped(), nowMs);
     } else if (frame instanceof Frame.Greeting greeting) {
       properties.greeted(greeting.version());
+      keepAlive.greeted(greeting.version());
       greeted(greeting.clusterId());
     } else if (frame instanceof Frame.Welcome welcome) {
       welcome(welcome);
     } else if (frame instanceof Frame.NoticeDone) {
       noticeDone();
+    } else if (frame instanceof Frame.Pong pong) {
+      keepAlive.answered(pong);
     } else if (frame instanceof Frame.Wait) {
       watchdog.moved(nowMs);
     } else {
@@ -406,7 +420,26 @@ public final class FeedCore {
         : "has accepted nothing of the range up to " + ranges.oldestEnd();
   }
 
+  private boolean awaitsAnswer() {
+    return !ranges.isEmpty() || properties.awaitsAnswer();
+  }
+
+  /** A priority series ends a linger as soon as its own, shorter linger has passed. */
+  private void lookDuringLinger() {
+    if (unexamined
+        && nowMs >= nextLookAtMs
+        && terms
+            .priorityLinger()
+            .filter(linger -> ranges.hasLingered(Math.max(LOOK_MS, linger.ms()), nowMs))
+            .isPresent()) {
+      unexamined = false;
+      nextLookAtMs = nowMs + LOOK_MS;
+      effects.add(new FeedEffect.LookForPriorities(ranges.announcedTo()));
+    }
+  }
+
   private void keepFeeding() {
+    lookDuringLinger();
     properties.tick(nowMs);
     ranges.tick(nowMs);
     // After a priority row, the pings of an idle connection cost about as much as a handshake.
@@ -415,14 +448,16 @@ public final class FeedCore {
     if (ranges.nothingLeft()
         && !properties.pending()
         && !properties.reading()
-        && (needless || watchdog.unmovedMs(nowMs) >= options.idleMsMax())) {
+        && (needless
+            || watchdog.unmovedMs(nowMs)
+                >= keepAlive.idleMsMax(ranges.position() > sessionStart))) {
       // A receiver of a thousand feeds need not keep connections of those with nothing to send.
-      link.closeWhileIdle(nowMs);
+      link.closeWhileIdle(nowMs + keepAlive.quietMs());
       unexamined = allowance == Allowance.PRIORITY_ONLY;
       return;
     }
-    if (watchdog.heartbeatDue(nowMs)) {
-      effects.add(new FeedEffect.Send(new Frame.Ping(nowMs)));
+    keepAlive.poll(awaitsAnswer(), nowMs).map(FeedEffect.Send::new).ifPresent(effects::add);
+    if (watchdog.takeLull(nowMs)) {
       // If an Advanced event was lost, rows wait for one heartbeat at most.
       ranges.lookAgain(nowMs);
     }
@@ -449,6 +484,8 @@ public final class FeedCore {
       link.connect(nowMs);
     } else if (event instanceof FeedEvent.Advanced) {
       ranges.advanced(nowMs);
+      unexamined = true;
+      lookDuringLinger();
     } else if (event instanceof FeedEvent.OpenedRows opened) {
       announcing();
       ranges.openedRows(opened, nowMs);
@@ -522,9 +559,11 @@ public final class FeedCore {
     health.retriesMax(max);
   }
 
-  /** Sets whether the feed must notice the return of its link within seconds. */
-  public void liveFirst(boolean wanted) {
-    link.liveFirst(wanted);
+  /** Follows the present attributes of the sink. */
+  public void follow(FeedTerms present) {
+    terms = present;
+    link.liveFirst(present.liveFirst());
+    keepAlive.metered(present.metered());
   }
 
   /** Always normal for a pipe that does not run. */

@@ -18,12 +18,6 @@ final class FeedLink {
   /** Handshakes in a row that may end with SHAKE_AGAIN before that counts as a failure. */
   private static final int SHAKES_QUIET_MAX = 2;
 
-  /**
-   * A quiet feed shakes hands again after this many times {@link SyncSenderOptions#idleMsMax}: the
-   * receiver may have lost something, or refuse the feed by now.
-   */
-  private static final int QUIET_IDLE_TIMES = 10;
-
   /** For this long after bytes last arrived, a link is expected to return at any moment. */
   private static final long INTERMITTENT_MS = 120_000;
 
@@ -153,10 +147,10 @@ final class FeedLink {
     phase = next;
   }
 
-  /** Closes the connection until there is something to send, or for a long time. */
-  void closeWhileIdle(long nowMs) {
+  /** Closes the connection until there is something to send, or until the given time. */
+  void closeWhileIdle(long untilMs) {
     close(FeedPhase.QUIET);
-    retryAtMs = nowMs + QUIET_IDLE_TIMES * options.idleMsMax();
+    retryAtMs = untilMs;
   }
 
   /** Closes the connection and tries again soon, without counting a failure. */

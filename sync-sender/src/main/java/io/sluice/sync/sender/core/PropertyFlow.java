@@ -124,6 +124,11 @@ final class PropertyFlow {
     return enabled && !delivered && warning().isEmpty();
   }
 
+  /** Returns whether the receiver has yet to answer an offer or a batch. */
+  boolean awaitsAnswer() {
+    return pending() && requested == null;
+  }
+
   /** Returns whether a batch is being read, or waits for its turn under the rate limit. */
   boolean reading() {
     return reading != 0;

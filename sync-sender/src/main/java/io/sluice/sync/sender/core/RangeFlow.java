@@ -29,6 +29,8 @@ final class RangeFlow {
   /** Token of the range after which the feed lingers, 0 for none. */
   private long lingering;
 
+  private long lingeringSinceMs;
+
   /**
    * Rows that wait until the files before them are sent; null for none. They cannot be applied
    * sooner, and would use up a brief connection before the files make any progress.
@@ -205,6 +207,7 @@ final class RangeFlow {
     opened.frames().forEach(frame -> effects.add(new FeedEffect.Send(frame)));
     if (last) {
       lingering = opened.token();
+      lingeringSinceMs = nowMs;
       long lingerMsMax = share.waits() ? WAITING_LINGER_MS_MAX : Long.MAX_VALUE;
       effects.add(new FeedEffect.Linger(lingering, Math.min(lingerMsMax, opened.lingerMs())));
     }
@@ -213,9 +216,18 @@ final class RangeFlow {
 
   void lingered(long token, long nowMs) {
     if (token == lingering) {
-      lingering = 0;
-      openNext(nowMs);
+      endLinger(nowMs);
     }
+  }
+
+  void endLinger(long nowMs) {
+    lingering = 0;
+    openNext(nowMs);
+  }
+
+  /** Returns whether the feed is lingering, and has been for at least this time. */
+  boolean hasLingered(long ms, long nowMs) {
+    return lingering != 0 && nowMs - lingeringSinceMs >= ms;
   }
 
   /** The region has grown. */

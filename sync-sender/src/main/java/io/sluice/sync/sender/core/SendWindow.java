@@ -82,6 +82,13 @@ public final class SendWindow {
     return token;
   }
 
+  /** Returns the token of a PING that asks for silence. */
+  public long sentForSilence(long nowMs) {
+    long token = PingToken.forSilence(++tokens);
+    marks.add(new Mark(token, Optional.empty(), 0, inFlightBytes, nowMs));
+    return token;
+  }
+
   /** Handles a PONG, and returns the mark that it acknowledges. A PONG of 0 acknowledges none. */
   public Optional<Mark> acknowledged(long token, long nowMs) {
     if (marks.isEmpty() || marks.peek().token() != token) {

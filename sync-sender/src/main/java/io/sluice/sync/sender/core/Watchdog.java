@@ -26,6 +26,7 @@ final class Watchdog {
 
   private long heardAtMs;
   private long saidAtMs;
+  private long lullAtMs = Long.MIN_VALUE;
 
   /** When an announced range last made progress of any kind. */
   private long movedAtMs;
@@ -100,8 +101,15 @@ final class Watchdog {
     eagerTimeouts = 0;
   }
 
-  boolean heartbeatDue(long nowMs) {
-    return nowMs - saidAtMs >= options.heartbeatMs();
+  /** Returns true once for each heartbeat interval in which nothing was sent. */
+  boolean takeLull(long nowMs) {
+    boolean lull = nowMs - Math.max(saidAtMs, lullAtMs) >= options.heartbeatMs();
+    lullAtMs = lull ? nowMs : lullAtMs;
+    return lull;
+  }
+
+  long unsaidMs(long nowMs) {
+    return nowMs - saidAtMs;
   }
 
   /**

@@ -13,8 +13,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tells a feed that its region has grown, and times the feed's linger. A busy region costs one
- * event at a time, and only one during a linger. Used on the feed's event loop, except {@link
- * #raise}.
+ * event at a time, and only one during a linger that no priority series can end. Used on the feed's
+ * event loop, except {@link #raise}.
  */
 final class AdvanceSignal {
   private static final Logger LOG = LoggerFactory.getLogger("sync.sender");
@@ -31,6 +31,9 @@ final class AdvanceSignal {
   private long token;
   private long delayMs;
 
+  /** Whether an advance can end the linger. */
+  private boolean watchful;
+
   AdvanceSignal(EventLoop loop, Consumer<FeedEvent> step) {
     this.loop = loop;
     this.step = step;
@@ -42,7 +45,7 @@ final class AdvanceSignal {
       try {
         loop.execute(
             () -> {
-              raised.set(lingers());
+              raised.set(lingers() && !watchful);
               step.accept(new FeedEvent.Advanced());
             });
       } catch (RejectedExecutionException e) {
@@ -51,7 +54,9 @@ final class AdvanceSignal {
     }
   }
 
-  void linger(FeedEffect.Linger linger) {
+  void linger(FeedEffect.Linger linger, boolean watchesPriorities) {
+    cancelLinger();
+    watchful = watchesPriorities;
     token = linger.token();
     delayMs = linger.delayMs();
     timer = loop.schedule(this::endLinger, delayMs, TimeUnit.MILLISECONDS);

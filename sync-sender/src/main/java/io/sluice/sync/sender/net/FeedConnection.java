@@ -11,6 +11,7 @@ import io.netty.channel.EventLoop;
 import io.netty.handler.codec.DecoderException;
 import io.netty.util.ReferenceCountUtil;
 import io.sluice.common.config.HostPort;
+import io.sluice.common.sync.PingToken;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.FrameDecoder;
 import io.sluice.common.sync.frame.FrameEncoder;
@@ -200,8 +201,13 @@ final class FeedConnection {
       prefix(frame);
       return;
     }
-    if (frame instanceof Frame.Ping) {
-      keepAlive();
+    if (frame instanceof Frame.Ping ping) {
+      if (PingToken.asksForSilence(ping.token())) {
+        channel.writeAndFlush(
+            new Frame.Ping(window.sentForSilence(clock.nowMs())), channel.voidPromise());
+      } else {
+        keepAlive();
+      }
       return;
     }
     if (frame instanceof Frame.Hello hello) {

@@ -14,6 +14,7 @@ import io.sluice.sync.sender.core.FeedCore;
 import io.sluice.sync.sender.core.FeedEffect;
 import io.sluice.sync.sender.core.FeedEvent;
 import io.sluice.sync.sender.core.FeedState;
+import io.sluice.sync.sender.core.FeedTerms;
 import io.sluice.sync.sender.core.Health;
 import io.sluice.sync.sender.core.link.Allowance;
 import io.sluice.sync.sender.port.Backlog;
@@ -158,7 +159,7 @@ public final class RegionFeed implements Feed {
     }
     lag.observe(core.position());
     terms.scheduler().sends().limit(2 * terms.burstBytes());
-    core.liveFirst(terms.now().backlogOrder().liveFirst());
+    core.follow(feedTerms());
     newReceivers().ifPresent(this::step);
     step(new FeedEvent.Tick());
   }
@@ -168,6 +169,10 @@ public final class RegionFeed implements Feed {
     FeedEvent.Learned before = known;
     known = receivers.behind(sink);
     return Optional.ofNullable(known).filter(now -> !now.equals(before));
+  }
+
+  private FeedTerms feedTerms() {
+    return FeedTerms.of(terms.now().linger(), terms.now().link());
   }
 
   private void countQuarantine() {
@@ -389,7 +394,7 @@ public final class RegionFeed implements Feed {
       UUID receivedBy = receiver;
       onOpener(() -> changesets.lookForPriorities(look.position(), receivedBy));
     } else if (effect instanceof FeedEffect.Linger linger) {
-      advances.linger(linger);
+      advances.linger(linger, feedTerms().priorityLinger().isPresent());
     } else if (effect instanceof FeedEffect.ReadProperties read) {
       UUID receivedBy = receiver;
       onOpener(() -> properties.read(read, receivedBy));

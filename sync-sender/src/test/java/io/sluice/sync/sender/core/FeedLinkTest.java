@@ -110,7 +110,7 @@ class FeedLinkTest extends FeedFixture {
     on(new FeedEvent.NoRange(1, 0));
     for (int i = 0; i < 30; i++) {
       nowMs += 500;
-      assertThat(on(new FeedEvent.Tick())).contains(new Send(new Frame.Ping(nowMs)));
+      assertThat(on(new FeedEvent.Tick())).contains(new Send(new Frame.Ping(1)));
       hear(new Frame.Pong(nowMs));
     }
     nowMs += 5_000;

@@ -11,6 +11,7 @@ import io.sluice.sync.sender.core.FeedEffect.OpenNext;
 import io.sluice.sync.sender.core.FeedEffect.Probe;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A feed on links that are slow, long or intermittent. */
@@ -163,7 +164,7 @@ class FeedOnPoorLinkTest extends FeedFixture {
 
   @Test
   void withLiveFirstNoAttemptToConnectIsFarFromTheNext() {
-    core.liveFirst(true);
+    core.follow(new FeedTerms(true, false, Optional.empty()));
     on(new FeedEvent.Run());
     for (int attempt = 0; attempt < 100; attempt++) {
       assertThat(msUntil(Disconnect.class)).isLessThanOrEqualTo(3_000);
@@ -173,7 +174,7 @@ class FeedOnPoorLinkTest extends FeedFixture {
 
   @Test
   void withLiveFirstATlsHandshakeHasAsMuchTimeAsInOrder() {
-    core.liveFirst(true);
+    core.follow(new FeedTerms(true, false, Optional.empty()));
     on(new FeedEvent.Run());
     on(new FeedEvent.Heard());
     assertThat(msUntil(Disconnect.class)).isGreaterThanOrEqualTo(12_000);
@@ -182,7 +183,7 @@ class FeedOnPoorLinkTest extends FeedFixture {
   @Test
   void withLiveFirstTcpHasAtLeastTheKnownRoundTrip() {
     roundTrip.addFirstExchange(5_000, nowMs);
-    core.liveFirst(true);
+    core.follow(new FeedTerms(true, false, Optional.empty()));
     on(new FeedEvent.Run());
     for (int attempt = 0; attempt < 4; attempt++) {
       assertThat(msUntil(Disconnect.class)).isGreaterThan(5_000);

@@ -6,6 +6,7 @@ import io.sluice.common.config.HostPort;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.sync.sender.core.link.Allowance;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A feed whose sink's budget or schedule holds data back. */
@@ -103,7 +104,7 @@ class FeedPauseTest extends FeedFixture {
 
   @Test
   void withAUsedUpBudgetAFailingHandshakeIsRepeatedRarely() {
-    core.liveFirst(true);
+    core.follow(new FeedTerms(true, false, Optional.empty()));
     on(PRIORITY_ONLY);
     int attempts = 0;
     for (List<FeedEffect> next = on(new FeedEvent.Run()); nowMs < 3_600_000; next = after(100)) {

@@ -25,6 +25,7 @@ public final class ManagedSettings {
       List.of(
           LinkAttribute.BACKLOG_ORDER,
           LinkAttribute.PRIORITY,
+          LinkAttribute.PRIORITY_LINGER_MS,
           LinkAttribute.BYTE_BUDGET,
           LinkAttribute.RATE_SCHEDULE,
           LinkAttribute.TIME_ZONE);

@@ -34,6 +34,7 @@ const ATTRIBUTES = [
   { name: "rate_schedule", label: "Rate schedule", example: "mon-fri 08-18 8000", fallback: "" },
   { name: "time_zone", label: "Time zone", example: "Europe/Berlin", fallback: "UTC" },
   { name: "linger_ms", label: "Linger (ms)", example: "1000", fallback: "0" },
+  { name: "priority_linger_ms", label: "Priority linger (ms)", example: "0", fallback: "" },
   { name: "heartbeat_interval_seconds", label: "Heartbeat (s)", example: "120", fallback: "30" },
   { name: "host", label: "Receiver's host", example: "cloud.example.com" },
   { name: "port", label: "Receiver's port", example: "6667" },
