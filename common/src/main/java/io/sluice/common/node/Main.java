@@ -91,6 +91,10 @@ public final class Main {
       new UnfinishedCommand(home).requireNone();
       Settings fromFiles = source.read();
       StartCheck.run(fromFiles, roles);
+      var libraries = new NativeLibraries(home.resolve("run/native-" + String.join("-", roles)));
+      if (roles.contains("datanode")) {
+        libraries.loadCompressors();
+      }
       reconfiguration = new Reconfiguration(source, fromFiles, StoredSettings.of(fromFiles, roles));
       settings = reconfiguration.running();
       for (String name : roles) {
