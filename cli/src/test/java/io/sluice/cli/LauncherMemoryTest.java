@@ -92,4 +92,15 @@ class LauncherMemoryTest {
     assertThat(process.waitFor()).as(output).isZero();
     return output.lines().toList();
   }
+
+  @Test
+  void aJoinedBoxIsSmallOnAnyMachineUnlessTheOperatorObjects() throws Exception {
+    String small = "-Dsluice.smallBox=true";
+    assertThat(options("standalone", "64G", 16, Map.of())).doesNotContain(small);
+    Files.createFile(folder.resolve("run/small-box"));
+    assertThat(options("standalone", "64G", 16, Map.of())).contains(small, SERIAL);
+    assertThat(options("standalone", "64G", 16, Map.of("SLUICE_SMALL_BOX", "false")))
+        .doesNotContain(small);
+    assertThat(options("datanode", "64G", 16, Map.of())).doesNotContain(small);
+  }
 }

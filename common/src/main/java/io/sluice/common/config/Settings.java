@@ -174,6 +174,11 @@ public final class Settings {
     return parameter.shown(text(parameter));
   }
 
+  /** Returns the home directory of the node. */
+  public Path home() {
+    return home;
+  }
+
   /** A folder parameter's value, below the home folder when it is relative. */
   public Path folder(Parameter<String> parameter) {
     return belowHome(get(parameter));

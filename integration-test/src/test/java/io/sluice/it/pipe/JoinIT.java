@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.sluice.common.config.SmallBox;
 import io.sluice.datanode.authority.Issuer;
 import io.sluice.datanode.authority.Token;
 import io.sluice.it.Sql;
@@ -52,6 +53,7 @@ class JoinIT {
     String otherCloud = new Token(token.id(), token.secret(), "0".repeat(40)).text();
     assertThatThrownBy(() -> box.maintain("join", address, otherCloud, "--name", "site17"))
         .hasMessageContaining("not the cloud that made this token");
+    assertThat(box.home().resolve(SmallBox.MARKER)).doesNotExist();
     String sensors = password(box.maintain("join", address, token.text(), "--name", "site17"));
     query(box, "sensors", sensors, "INSERT INTO root.line.oven(time, t) VALUES (1, 1)", null);
     assertThatThrownBy(() -> query(box, "sensors", sensors, "SELECT t FROM root.line.oven", "Time"))
@@ -62,6 +64,10 @@ class JoinIT {
             assertThat(atCloud("SHOW SENDERS WHERE State = 'ONLINE'", "Name"))
                 .containsExactly("site17"));
 
+    assertThat(column(box, "SHOW PIPESINKS", "attributes").get(0))
+        .containsPattern("linger_ms='?1400")
+        .contains("priority_linger_ms");
+    assertThat(box.home().resolve(SmallBox.MARKER)).exists();
     // The certificates of the handshakes alone are larger.
     assertThat(Long.parseLong(column(box, "SHOW USAGE", "LinkBytes").get(0))).isGreaterThan(4_000);
 

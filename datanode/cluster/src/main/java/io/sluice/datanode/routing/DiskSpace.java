@@ -2,6 +2,7 @@ package io.sluice.datanode.routing;
 
 import io.sluice.common.time.MonotonicClock;
 import java.io.IOException;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -94,7 +95,22 @@ public final class DiskSpace {
    * @param freeBytesMin with less than this left, the node is read-only
    */
   public DiskSpace(Path folder, long freeBytesMin, MonotonicClock clock) {
-    this(() -> Files.getFileStore(folder).getUsableSpace(), freeBytesMin, clock);
+    this(freeBytesOf(folder), freeBytesMin, clock);
+  }
+
+  /** Finds the file store only once, because that parses the table of all mounts. */
+  private static FreeBytes freeBytesOf(Path folder) {
+    return new FreeBytes() {
+      private FileStore store;
+
+      @Override
+      public long now() throws IOException {
+        if (store == null) {
+          store = Files.getFileStore(folder);
+        }
+        return store.getUsableSpace();
+      }
+    };
   }
 
   public DiskSpace(FreeBytes source, long freeBytesMin, MonotonicClock clock) {

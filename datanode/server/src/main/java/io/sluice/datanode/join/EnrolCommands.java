@@ -4,6 +4,7 @@ import io.sluice.common.config.AdoptedSettings;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
+import io.sluice.common.config.SmallBox;
 import io.sluice.common.file.FileTrouble;
 import io.sluice.common.thread.Backoff;
 import io.sluice.common.time.MonotonicClock;
@@ -12,6 +13,7 @@ import io.sluice.datanode.join.RequestFile.State;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,7 +90,11 @@ public record EnrolCommands(
     return 0;
   }
 
-  /** Checks the arguments, and gives a new node the name of the box. */
+  private Path smallBoxMarker() {
+    return settings.home().resolve(SmallBox.MARKER);
+  }
+
+  /** Checks the arguments, and stores the name and the mode with which a new box starts. */
   private Map<String, String> joinRequest(List<String> words)
       throws IOException, RejectedException {
     Map<String, String> request =
@@ -96,6 +102,11 @@ public record EnrolCommands(
             words, settings.get(Parameters.CLUSTER_NAME), variable("SLUICE_SENSOR_PASSWORD"));
     if (AdoptedSettings.isNewNode(settings)) {
       AdoptedSettings.adopt(settings, Parameters.CLUSTER_NAME, request.get(JoinJob.NAME));
+    }
+    if (!ManagedCertificates.boxKey(settings).exists()
+        && !Files.exists(ManagedCertificates.ownAuthority(settings))) {
+      Files.createDirectories(smallBoxMarker().getParent());
+      Files.write(smallBoxMarker(), new byte[0]);
     }
     return request;
   }
@@ -114,6 +125,9 @@ public record EnrolCommands(
             : " with this password, which is not shown again: "
                 + request.get(JoinJob.SENSOR_PASSWORD);
     if (result.state() == State.FAILED) {
+      if (!ManagedCertificates.boxKey(settings).exists()) {
+        Files.deleteIfExists(smallBoxMarker());
+      }
       throw new RejectedException("The join has failed. " + result.message());
     }
     if (result.state() == State.WAITING) {
@@ -134,6 +148,7 @@ public record EnrolCommands(
   private int authority(List<String> words, boolean running)
       throws IOException, RejectedException, InterruptedException {
     Map<String, String> request = CommandWords.authority(words, variable("SLUICE_ROOT_PASSWORD"));
+    Files.deleteIfExists(smallBoxMarker());
     if (!running) {
       return EXIT_START;
     }

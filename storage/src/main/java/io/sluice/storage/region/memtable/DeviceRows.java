@@ -102,7 +102,10 @@ final class DeviceRows {
 
   int series() {
     Map<String, RowBlock> map = newestBySeries;
-    return map == null ? newest.columns.size() : map.size();
+    if (map != null) {
+      return map.size();
+    }
+    return newest == null ? 0 : newest.columns.size();
   }
 
   List<String> sortedMeasurements() {

@@ -31,6 +31,7 @@ public final class MemTable {
   private volatile long bytes;
   private volatile long points;
   private volatile long rows;
+  private long series;
   private long lastMs = Long.MIN_VALUE;
 
   /**
@@ -67,7 +68,9 @@ public final class MemTable {
     }
     long blockBytes = block == null ? 0 : block.heapBytes();
     if (block == null || DeviceRows.isLarge(write) || !block.tryAppend(write, index)) {
+      series -= device.series();
       block = device.addBlock(columns, write, index);
+      series += device.series();
       blockBytes = 0;
     }
     block.noteTimes(first.run().count());
@@ -129,7 +132,7 @@ public final class MemTable {
 
   /** Counts the series that have points. Nothing may be appended meanwhile. */
   public long series() {
-    return devices.values().stream().mapToLong(DeviceRows::series).sum();
+    return series;
   }
 
   public boolean empty() {

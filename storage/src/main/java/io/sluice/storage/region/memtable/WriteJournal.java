@@ -9,40 +9,55 @@ import java.util.Set;
  * more than their points. One thread appends, and any thread reads.
  */
 final class WriteJournal {
-  private static final int WRITE_BYTES = 20;
+  private static final int ENTRY_BYTES = 20;
+  private static final int WRITE_BYTES = 4;
 
-  // Full arrays are replaced by longer copies. All are written before the count.
+  // Full arrays are replaced by longer copies. All are written before the counts.
   private volatile long[] indexes = {};
   private volatile RowBlock[] blocks = {};
 
-  /** The points of the memtable after each write. */
+  /** The number of blocks after each entry. */
+  private volatile int[] ends = {};
+
+  /** The points of the memtable after each entry. */
   private volatile long[] totals = {};
 
+  private volatile int writes;
   private volatile int count;
 
   long heapBytes() {
-    return (long) WRITE_BYTES * indexes.length;
+    return (long) ENTRY_BYTES * indexes.length + (long) WRITE_BYTES * blocks.length;
   }
 
   void add(long index, RowBlock block, long totalPoints) {
-    int at = count;
+    int write = writes;
+    if (write == blocks.length) {
+      blocks = Arrays.copyOf(blocks, write + write / 2 + 2);
+    }
+    blocks[write] = block;
+    int at = count > 0 && indexes[count - 1] == index ? count - 1 : count;
     if (at == indexes.length) {
       int length = at + at / 2 + 2;
       indexes = Arrays.copyOf(indexes, length);
-      blocks = Arrays.copyOf(blocks, length);
+      ends = Arrays.copyOf(ends, length);
       totals = Arrays.copyOf(totals, length);
     }
     indexes[at] = index;
-    blocks[at] = block;
+    ends[at] = write + 1;
     totals[at] = totalPoints;
+    writes = write + 1;
     count = at + 1;
+  }
+
+  private int writesBefore(int entry) {
+    return entry == 0 ? 0 : Math.min(writes, ends[entry - 1]);
   }
 
   /** Returns the blocks that the entries in (afterIndex, upToIndex] wrote to, oldest first. */
   Set<RowBlock> blocks(long afterIndex, long upToIndex) {
     int seen = count;
-    int from = firstAbove(indexes, seen, afterIndex);
-    int to = Math.max(from, firstAbove(indexes, seen, upToIndex));
+    int from = writesBefore(firstAbove(indexes, seen, afterIndex));
+    int to = Math.max(from, writesBefore(firstAbove(indexes, seen, upToIndex)));
     return new LinkedHashSet<>(Arrays.asList(blocks).subList(from, to));
   }
 

@@ -41,6 +41,7 @@ final class RangeRows {
   private volatile long bytes;
   private volatile long largestBytes;
   private volatile long points;
+  private volatile long series;
   private long lastMs = Long.MIN_VALUE;
 
   /** The memtable of one route. */
@@ -85,11 +86,13 @@ final class RangeRows {
     owner.lastIndex = index;
     long bytesBefore = table.bytes();
     long pointsBefore = table.points();
+    long seriesBefore = table.series();
     table.append(written, index);
     table.countRows(rows);
     cost += table.bytes() - bytesBefore + recordWrite(index, owner, rows);
     bytes += cost;
     points += table.points() - pointsBefore;
+    series += table.series() - seriesBefore;
     largestBytes = Math.max(largestBytes, table.bytes());
     lastMs = Math.max(lastMs, table.lastMs());
   }
@@ -220,6 +223,10 @@ final class RangeRows {
 
   long points() {
     return points;
+  }
+
+  long pointsPerSeries() {
+    return points / Math.max(1, series);
   }
 
   /** Returns the estimated heap. */

@@ -501,6 +501,7 @@ final class RegionMemory {
       return new RegionStore.Unsealed(
           open.bytes(),
           open.largestBytes(),
+          open.pointsPerSeries(),
           streamed.held(),
           data,
           data || openFirst != NONE,

@@ -385,6 +385,7 @@ public final class RegionStore implements AutoCloseable {
   public record Unsealed(
       long memtableBytes,
       long largestBytes,
+      long pointsPerSeries,
       boolean streamed,
       boolean data,
       boolean anything,
@@ -393,7 +394,7 @@ public final class RegionStore implements AutoCloseable {
     /** Describes a range with one memtable that no pipe holds. */
     public Unsealed(
         long memtableBytes, boolean data, boolean anything, int loadedFiles, long after) {
-      this(memtableBytes, memtableBytes, false, data, anything, loadedFiles, after);
+      this(memtableBytes, memtableBytes, 0, false, data, anything, loadedFiles, after);
     }
   }
 

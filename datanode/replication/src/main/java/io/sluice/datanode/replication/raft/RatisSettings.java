@@ -1,5 +1,6 @@
 package io.sluice.datanode.replication.raft;
 
+import io.sluice.common.config.SmallBox;
 import io.sluice.common.raft.log.LogRecovery;
 import java.io.File;
 import java.nio.file.Path;
@@ -19,9 +20,11 @@ final class RatisSettings {
   /** Largest encoded entry; writes are cut by rows to fit, what else is larger into parts. */
   static final int ENTRY_BYTES_MAX = LogBuffers.SMALL_ENTRY_BYTES_MAX - ENTRY_WRAPPING_BYTES;
 
-  private static final int SEGMENT_BYTES = 8 << 20;
+  /** Ratis keeps the open segment and the cached ones in the heap. */
+  private static final int SEGMENT_BYTES = SmallBox.ENABLED ? 1 << 20 : 8 << 20;
+
   private static final int PREALLOCATED_BYTES = 64 << 10;
-  private static final int CACHED_SEGMENTS_MAX = 2;
+  private static final int CACHED_SEGMENTS_MAX = SmallBox.ENABLED ? 1 : 2;
   private static final int CLIENT_THREADS_MAX = 4;
   private static final int OUTSTANDING_APPENDS_MAX = 8;
 

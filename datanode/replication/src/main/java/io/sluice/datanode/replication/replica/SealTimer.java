@@ -19,6 +19,9 @@ final class SealTimer {
   /** While memory is short, even small memtables of this age are sealed. */
   static final long PRESSED_AGE_MS = 60_000;
 
+  /** With fewer points in each series, a file would consist mostly of its index. */
+  static final int SPARED_POINTS_PER_SERIES_MIN = 120;
+
   private final RegionOptions options;
   private final SealPace pace;
   private final UUID region;
@@ -34,6 +37,8 @@ final class SealTimer {
   /** How short the node is of memory for memtables. */
   enum Pressure {
     NONE(Long.MAX_VALUE),
+    /** Memory suffices, but a small box is to use less. */
+    MILD(Long.MAX_VALUE),
     TIGHT(1 << 20),
     NEARLY_FULL(1 << 20),
     FULL(1);
@@ -97,10 +102,12 @@ final class SealTimer {
         Math.min(options.sealAgeMs(), unsealed.streamed() ? STREAMED_AGE_MS_MAX : Long.MAX_VALUE);
     long heldLogBytes = unsealed.anything() ? logBytes : -1;
     long logBytesMax = pace.logs().bytes(log, options);
+    // A range that is not streamed is sent as its file, and small files need more bytes per point.
+    boolean cheap =
+        unsealed.streamed() && unsealed.pointsPerSeries() >= SPARED_POINTS_PER_SERIES_MIN;
+    boolean pressed = pressure == Pressure.NEARLY_FULL || (pressure == Pressure.MILD && cheap);
     boolean wanted =
-        ageMs >= ageMsMax
-            || heldLogBytes >= logBytesMax
-            || pressure == Pressure.NEARLY_FULL && ageMs >= PRESSED_AGE_MS;
+        ageMs >= ageMsMax || heldLogBytes >= logBytesMax || pressed && ageMs >= PRESSED_AGE_MS;
     boolean urgent =
         unsealed.largestBytes() >= options.sealBytes()
             || unsealed.memtableBytes() >= pressure.bytes

@@ -1,5 +1,6 @@
 package io.sluice.datanode.replication.replica;
 
+import io.sluice.common.config.SmallBox;
 import io.sluice.common.file.FileTrouble;
 import io.sluice.datanode.replication.log.LogWriter;
 import io.sluice.storage.region.ApplyResult;
@@ -22,6 +23,9 @@ import org.slf4j.LoggerFactory;
  * every replica writes the ranges that have been closed. Thread-safe.
  */
 final class Sealing {
+  /** The size of all memtables from which a small box seals early. */
+  private static final long SMALL_BOX_BYTES = 5 << 20;
+
   private static final Logger LOG = LoggerFactory.getLogger(Sealing.class);
 
   private final UUID id;
@@ -133,7 +137,12 @@ final class Sealing {
     if (memtables.nearlyFull()) {
       return SealTimer.Pressure.NEARLY_FULL;
     }
-    return memtables.tight() ? SealTimer.Pressure.TIGHT : SealTimer.Pressure.NONE;
+    if (memtables.tight()) {
+      return SealTimer.Pressure.TIGHT;
+    }
+    return SmallBox.ENABLED && memtables.usedBytes() >= SMALL_BOX_BYTES
+        ? SealTimer.Pressure.MILD
+        : SealTimer.Pressure.NONE;
   }
 
   /** After an entry that may have closed a range. */

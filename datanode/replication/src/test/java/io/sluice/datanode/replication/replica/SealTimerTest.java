@@ -65,7 +65,7 @@ class SealTimerTest {
   @Test
   void streamedRangeIsSealedEarlierAndEachRouteHasItsOwnSizeLimit() {
     var hourly = timer("log", new RegionOptions(100, 3_600_000, 1, 1_000, 1_000, 1, 1_000, 1_000));
-    var streamed = new Unsealed(500, 99, true, true, true, 0, 0);
+    var streamed = new Unsealed(500, 99, 0, true, true, true, 0, 0);
     assertThat(hourly.due(0, streamed, 0, Pressure.NONE)).isFalse();
     assertThat(hourly.due(SealTimer.STREAMED_AGE_MS_MAX, streamed, 0, Pressure.NONE)).isTrue();
   }
@@ -145,5 +145,19 @@ class SealTimerTest {
     led.subList(0, 10).forEach(one -> one.observe(LogAllowance.WRITING_MS, ROWS));
     assertThat(pace.logs().bytes("led", options)).isEqualTo(10 * LogAllowance.SHARE_BYTES);
     assertThat(pace.logs().bytes("followed", options)).isEqualTo(options.retiredLogBytes());
+  }
+
+  @Test
+  void aSmallBoxSealsEarlyOnlyIfThatCostsNeitherTrafficNorMuchWear() {
+    int enough = SealTimer.SPARED_POINTS_PER_SERIES_MIN;
+    long oldMs = SealTimer.PRESSED_AGE_MS;
+    var streamed = new Unsealed(99, 99, enough, true, true, true, 0, 0);
+    var offline = new Unsealed(99, 99, enough, false, true, true, 0, 0);
+    var sparse = new Unsealed(99, 99, enough - 1, true, true, true, 0, 0);
+    assertThat(timer.due(0, streamed, 0, Pressure.MILD)).as("a bulk load").isFalse();
+    assertThat(timer.due(oldMs, offline, 0, Pressure.MILD)).isFalse();
+    assertThat(timer.due(oldMs, sparse, 0, Pressure.MILD)).isFalse();
+    assertThat(timer.due(oldMs, streamed, 0, Pressure.NONE)).isFalse();
+    assertThat(timer.due(oldMs, streamed, 0, Pressure.MILD)).isTrue();
   }
 }
