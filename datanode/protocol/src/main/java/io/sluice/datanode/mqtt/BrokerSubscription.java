@@ -167,6 +167,11 @@ final class BrokerSubscription {
 
   /** Returns the state of the session that the broker has resumed or created. */
   Redeliveries.Scope connected(boolean sessionPresent) {
+    if (version > 0) {
+      LOG.info(
+          "The MQTT broker {} has not accepted MQTT 5, so this connection uses 3.1.1",
+          options.url());
+    }
     version = 0;
     if (scope != null && !sessionPresent) {
       LOG.warn(

@@ -79,7 +79,7 @@ final class MessageQueue implements SyncWindow.Writer {
     this.counters = counters;
     this.owner = owner;
     this.publisher = owner.publisher();
-    this.window = context.window().join(this);
+    this.window = context.window().join(this, publisher.address());
   }
 
   void add(Message message) {
@@ -115,6 +115,7 @@ final class MessageQueue implements SyncWindow.Writer {
     } else if (whenDrained != null) {
       Runnable action = whenDrained;
       whenDrained = null;
+      window.leaveHost();
       action.run();
     }
   }

@@ -103,6 +103,7 @@ public final class MqttService implements AutoCloseable {
 
   @Override
   public void close() {
-    context.threads().close();
+    // Unless they are acknowledged, the waiting messages would be delivered and stored again.
+    context.threads().closeAfter(context.window()::close);
   }
 }

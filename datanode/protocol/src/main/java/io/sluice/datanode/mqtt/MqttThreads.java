@@ -4,8 +4,10 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
+import io.sluice.common.thread.Backoff;
 import io.sluice.common.thread.DaemonThreads;
 import io.sluice.common.thread.Lane;
+import io.sluice.common.time.MonotonicClock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -20,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * runs in three lanes, so that neither logins nor large messages delay ordinary messages.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // The last stage logs a failure.
-final class MqttThreads implements AutoCloseable {
+final class MqttThreads {
   private static final Logger LOG = LoggerFactory.getLogger(MqttThreads.class);
   private static final int LOGIN_THREADS = 8;
 
@@ -28,6 +30,7 @@ final class MqttThreads implements AutoCloseable {
   private static final int LARGE_WRITE_THREADS = 2;
 
   private static final long QUIET_MS = 100;
+  private static final long IDLE_WAIT_MS = 1_000;
   private static final long STOP_WAIT_MS = 5_000;
 
   private final EventLoopGroup group =
@@ -74,12 +77,31 @@ final class MqttThreads implements AutoCloseable {
             });
   }
 
-  /** Closes all connections and waits briefly for the writes in progress. */
-  @Override
-  public void close() {
+  /**
+   * Runs a last task on the event loop, waits briefly for the writes in progress, and closes all
+   * connections.
+   */
+  void closeAfter(Runnable last) {
+    if (!group.isShuttingDown()) {
+      loop().submit(last).awaitUninterruptibly(STOP_WAIT_MS);
+      awaitIdleWrites();
+      // The event loop then sends the acknowledgements.
+      loop().submit(() -> {}).awaitUninterruptibly(STOP_WAIT_MS);
+    }
     group.shutdownGracefully(QUIET_MS, STOP_WAIT_MS, TimeUnit.MILLISECONDS).awaitUninterruptibly();
     List<Lane> lanes = List.of(logins, writes, largeWrites);
     lanes.forEach(Lane::shutdown);
     lanes.forEach(lane -> lane.stop(STOP_WAIT_MS));
+  }
+
+  private void awaitIdleWrites() {
+    Backoff backoff = Backoff.within(MonotonicClock.SYSTEM, IDLE_WAIT_MS, 5);
+    try {
+      while (writes.tasks() > 0 && !backoff.expired()) {
+        backoff.pause();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 }

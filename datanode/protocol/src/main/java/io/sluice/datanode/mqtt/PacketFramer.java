@@ -22,9 +22,10 @@ final class PacketFramer extends ChannelInboundHandlerAdapter {
   static final int SMALL_PACKET_BYTES = 16 << 10;
 
   private static final int LENGTH_BYTES_MAX = 4;
+  private static final int QOS_BITS = 0x06;
 
-  /** Holds the longest topic and the packet identifier of a PUBLISH packet. */
-  private static final int TRUNCATED_BYTES = 2 + 65_535 + 2;
+  /** Holds the longest topic, the identifier and an empty list of properties. */
+  private static final int TRUNCATED_BYTES = 2 + 65_535 + 2 + 1;
 
   /** An incomplete packet must grow by this much in each stall interval. */
   private static final int PROGRESS_BYTES_MIN = 1_024;
@@ -260,6 +261,9 @@ final class PacketFramer extends ChannelInboundHandlerAdapter {
     boolean oversized = is(MqttMessageType.PUBLISH) && length > messageBytesMax;
     unclaimed =
         new Frame(oversized ? length : 0, reservation == null ? () -> {} : reservation::release);
+    if (skippedBytes > 0) {
+      dropProperties(complete);
+    }
     bytesToSkip = skippedBytes;
     packet = null;
     reservation = null;
@@ -272,6 +276,13 @@ final class PacketFramer extends ChannelInboundHandlerAdapter {
       claim().release().run();
       fail(Fault.PROTOCOL, "it sent a packet whose fields exceed its length");
     }
+  }
+
+  /** They may have been cut off too. Before MQTT 5, this changes only the unused payload. */
+  private void dropProperties(ByteBuf publish) {
+    int topicAt = 1 + LENGTH_BYTES_MAX;
+    int identifierBytes = (firstByte & QOS_BITS) == 0 ? 0 : Short.BYTES;
+    publish.setByte(topicAt + Short.BYTES + publish.getUnsignedShort(topicAt) + identifierBytes, 0);
   }
 
   private void watchForStall() {

@@ -14,6 +14,7 @@ import static io.sluice.datanode.mqtt.MqttPeer.release;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.mqtt.MqttConnAckVariableHeader;
 import io.netty.handler.codec.mqtt.MqttMessage;
 import io.netty.handler.codec.mqtt.MqttMessageBuilders;
@@ -45,10 +46,12 @@ class MqttListenerTest extends MqttFixture {
   private static final ApplyResult NO_LEADER =
       new ApplyResult.Unavailable(StatusCode.DISPATCH_ERROR, "no leader");
 
+  private MqttService service;
   private int port;
 
   private void listen(long timeoutMs) throws Exception {
-    port = service(timeoutMs).listen("127.0.0.1", 0, 100, () -> PortSecurity.NONE);
+    service = service(timeoutMs);
+    port = service.listen("127.0.0.1", 0, 100, () -> PortSecurity.NONE);
   }
 
   private MqttPeer open() throws Exception {
@@ -480,8 +483,7 @@ class MqttListenerTest extends MqttFixture {
     client.expect(PUBACK, 1);
   }
 
-  @Test
-  void deferredMessagesAreAcknowledgedWhenTheyAreDurableAndKeepTheirTimes() throws Exception {
+  private MqttPeer clientWithDeferredMessage() throws Exception {
     syncWindowMs = (int) LONG_TIMEOUT_MS;
     MqttPeer steady = client(MQTT_3_1_1);
     elapsedMs.addAndGet(LONG_TIMEOUT_MS);
@@ -491,6 +493,20 @@ class MqttListenerTest extends MqttFixture {
     nowMs.addAndGet(10);
     steady.send(message(1, 2, "plant/t", "2"));
     steady.ping();
+    return steady;
+  }
+
+  @Test
+  void aStopAcknowledgesTheDeferredMessagesThatItStores() throws Exception {
+    MqttPeer steady = clientWithDeferredMessage();
+    service.close();
+    steady.expect(PUBACK, 2);
+    assertThat(points("root.plant", "t")).hasSize(2);
+  }
+
+  @Test
+  void deferredMessagesAreAcknowledgedWhenTheyAreDurableAndKeepTheirTimes() throws Exception {
+    MqttPeer steady = clientWithDeferredMessage();
 
     nowMs.addAndGet(10);
     MqttPeer other = client(MQTT_3_1_1);
@@ -509,5 +525,23 @@ class MqttListenerTest extends MqttFixture {
     disk.complete(null);
     steady.expect(PUBACK, 2);
     assertThat(points("root.plant", "t")).containsExactly("0=1.0", "10=2.0", "20=3.0", "30=4.0");
+  }
+
+  @Test
+  void anOversizedMessageWithLongPropertiesBlocksNoOther() throws Exception {
+    var properties = new MqttProperties();
+    properties.add(new MqttProperties.UserProperty("k".repeat(60_000), "v".repeat(60_000)));
+    MqttPeer client = client(MQTT_5);
+    client.send(
+        MqttMessageBuilders.publish()
+            .topicName("plant/t")
+            .qos(MqttQoS.AT_LEAST_ONCE)
+            .messageId(1)
+            .properties(properties)
+            .payload(Unpooled.EMPTY_BUFFER)
+            .build(),
+        message(1, 2, "plant/t", "1"));
+    assertThat(reason(client.expect(PUBACK, 1).properties())).contains("mqtt_max_message_size");
+    assertThat(client.expect(PUBACK, 2).reasonCode()).isZero();
   }
 }

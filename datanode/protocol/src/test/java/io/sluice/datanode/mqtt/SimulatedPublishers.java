@@ -61,7 +61,7 @@ final class SimulatedPublishers {
 
   /** A client and its connection at the node. */
   final class Publisher implements SyncWindow.Writer {
-    private final SyncWindow.Member member = window.join(this);
+    private final SyncWindow.Member member = window.join(this, "one host");
     private final Deque<Long> arrivals = new ArrayDeque<>();
     private final int inFlightMax;
     private final int roundTripMs;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Random;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,9 @@ class SyncWindowTest {
     "1, 10, 1, 10, 1, 24",
     "10, 20, 1, 100, 3, 7",
     "25, 1, 1, 250, 3, 12",
+    "20, 20, 1, 200, 3, 12",
+    "15, 20, 1, 150, 3, 12",
+    "50, 20, 1, 500, 3, 7",
     "100, 1, 1, 1000, 10, 5",
     "100, 20, 10, 1000, 10, 5"
   })
@@ -97,5 +101,45 @@ class SyncWindowTest {
     var shell = new SimulatedPublishers(WINDOW_MS);
     shell.every(10, () -> shell.connect(1, 0).publish(1));
     assertThat(shell.run(10).longestWaitMs).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3,1,0,0",
+    "30,1,0,0",
+    "30,1,20,0",
+    "30,10,5,0",
+    "300,1,1,0",
+    "30,1,0,10",
+    "30,10,20,100",
+    "30,1,5,200",
+    "30,1,5,1000"
+  })
+  void aGatewayThatWaitsAtEachOfItsConnectionsKeepsItsRate(
+      int connections, int burst, int sleepMs, int otherIntervalMs) {
+    assertKeepsUp(
+        site -> {
+          if (otherIntervalMs > 0) {
+            var stream = site.connect(1_000, 0);
+            site.every(otherIntervalMs, () -> stream.publish(1));
+          }
+          var devices = Stream.generate(() -> site.connect(20, 0)).limit(connections).toList();
+          for (int i = 0; i < connections; i++) {
+            var next = devices.get((i + 1) % connections);
+            devices.get(i).whenAcknowledged = () -> site.after(sleepMs, () -> next.publish(burst));
+          }
+          site.after(3_000, () -> devices.get(0).publish(burst));
+        });
+  }
+
+  @Test
+  void unrelatedClientsOfOneHostStillShareSyncs() {
+    var site = new SimulatedPublishers(WINDOW_MS);
+    var random = new Random(1);
+    for (int i = 0; i < 100; i++) {
+      var client = site.connect(1, 0);
+      site.after(random.nextInt(1_000), () -> site.every(1_000, () -> client.publish(1)));
+    }
+    assertThat(site.run(5).run(60).syncs).isLessThan(60 * 10);
   }
 }
