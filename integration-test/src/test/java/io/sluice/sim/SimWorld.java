@@ -14,6 +14,7 @@ import java.util.function.Supplier;
  * @param <F> the faults, which are counted
  */
 public final class SimWorld<F extends Enum<F>> {
+  public final long seed;
   public final Random random;
   public final Map<F, Long> faults;
 
@@ -36,6 +37,7 @@ public final class SimWorld<F extends Enum<F>> {
   public SimWorld(Class<F> kinds, long seed, boolean traced) {
     this.faults = new EnumMap<>(kinds);
     this.random = new Random(seed);
+    this.seed = seed;
     this.traced = traced;
     this.intensity = 0.1 + random.nextDouble();
   }

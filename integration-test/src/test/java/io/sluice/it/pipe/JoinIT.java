@@ -64,7 +64,7 @@ class JoinIT {
             assertThat(atCloud("SHOW SENDERS WHERE State = 'ONLINE'", "Name"))
                 .containsExactly("site17"));
 
-    assertThat(column(box, "SHOW PIPESINKS", "attributes").get(0))
+    assertThat(column(box, "SHOW PIPESINKS", "Attributes").get(0))
         .containsPattern("linger_ms='?1400")
         .contains("priority_linger_ms");
     assertThat(box.home().resolve(SmallBox.MARKER)).exists();

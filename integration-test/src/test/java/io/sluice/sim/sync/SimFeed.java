@@ -67,7 +67,8 @@ final class SimFeed {
         new SyncSenderOptions(
             5, 200, 5_000, 2_000, 3_000, 5_000, 10_000, window, 1, 1, IDLE_MS_MAX);
     this.core = new FeedCore(options, edge.source.regionId(), SINK);
-    boolean metered = world.random.nextBoolean();
+    // A random choice would change the histories of the seeds that have exposed a bug.
+    boolean metered = world.seed % 8 == 0;
     core.follow(new FeedTerms(false, metered, Optional.of(Linger.NONE).filter(any -> metered)));
     tick();
   }

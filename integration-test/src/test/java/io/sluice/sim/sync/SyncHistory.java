@@ -135,7 +135,8 @@ final class SyncHistory {
   static void settle(SimWorld<SyncFault> world, SendingCluster edge) {
     long endMs = world.nowMs() + QUIET_MS_MAX;
     while (!edge.caughtUp() && world.nowMs() < endMs) {
-      world.runUntil(world.nowMs() + 2_000);
+      // A metered feed without data stays connected for only a moment.
+      world.runUntil(world.nowMs() + 100);
     }
     assertThat(edge.caughtUp()).as("everything sent once all was well").isTrue();
   }
