@@ -45,7 +45,7 @@ public final class PathPattern {
   /** The nodes of {@code text}, back-quotes kept. See {@link #parse} for errors. */
   public static List<String> split(String text) {
     List<String> nodes = new ArrayList<>();
-    StringBuilder node = new StringBuilder();
+    int start = 0;
     boolean quoted = false;
     for (int i = 0; i < text.length(); i++) {
       char c = text.charAt(i);
@@ -53,13 +53,11 @@ public final class PathPattern {
         quoted = !quoted;
       }
       if (c == '.' && !quoted) {
-        nodes.add(node.toString());
-        node.setLength(0);
-      } else {
-        node.append(c);
+        nodes.add(text.substring(start, i));
+        start = i + 1;
       }
     }
-    nodes.add(node.toString());
+    nodes.add(text.substring(start));
     if (quoted || nodes.contains("")) {
       throw new IllegalArgumentException(text + " is not a legal path");
     }
@@ -120,6 +118,11 @@ public final class PathPattern {
 
   public String lastNode() {
     return nodes.get(nodes.size() - 1);
+  }
+
+  /** Returns whether the node at this position contains a wildcard. */
+  public boolean isWildcard(int position) {
+    return wild(nodes.get(position));
   }
 
   public boolean hasWildcard() {

@@ -7,11 +7,10 @@ import io.sluice.storage.point.ListingMeter;
 import io.sluice.storage.point.SeriesInfo;
 import io.sluice.storage.point.SeriesSpec;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
@@ -39,12 +38,13 @@ final class SeriesSearch {
   /** Series whose path matches any pattern, ordered by key. */
   static List<SeriesInfo> matching(
       PersistentMap<String, DeviceSchema> schema, List<PathPattern> patterns) {
+    var matcher = new SeriesMatcher(patterns);
     List<SeriesInfo> found = new ArrayList<>();
     forEachPossible(
         schema,
         patterns,
         (name, device) ->
-            matchesIn(name, device, patterns).forEach(spec -> found.add(device.info(spec))));
+            matcher.matchesIn(name, device).forEach(spec -> found.add(device.info(spec))));
     return found;
   }
 
@@ -54,11 +54,14 @@ final class SeriesSearch {
       throws StatusException {
     List<Map.Entry<String, DeviceSchema>> devices = new ArrayList<>();
     forEachPossible(schema, patterns, (name, device) -> devices.add(Map.entry(name, device)));
+    var matcher = new SeriesMatcher(patterns);
     List<SeriesInfo> found = new ArrayList<>();
     for (Map.Entry<String, DeviceSchema> device : devices) {
-      List<SeriesSpec> specs = matchesIn(device.getKey(), device.getValue(), patterns);
+      Collection<SeriesSpec> specs = matcher.matchesIn(device.getKey(), device.getValue());
       meter.reserve(device.getKey(), specs.size());
-      specs.forEach(spec -> found.add(device.getValue().info(spec)));
+      for (SeriesSpec spec : specs) {
+        found.add(device.getValue().info(spec));
+      }
     }
     return found;
   }
@@ -90,46 +93,5 @@ final class SeriesSearch {
     List<String> fixed = pattern.fixedNodes();
     int nodes = Math.min(fixed.size(), pattern.nodes().size() - 1);
     return String.join(".", fixed.subList(0, nodes));
-  }
-
-  /** Measurements whose aliases the patterns name. */
-  private static Set<String> named(
-      DeviceSchema device, List<String> path, List<PathPattern> patterns) {
-    Map<String, String> aliases = device.properties().aliases();
-    if (aliases.isEmpty()) {
-      return Set.of();
-    }
-    Set<String> named = new HashSet<>();
-    for (PathPattern pattern : patterns) {
-      String measurement = aliases.get(pattern.lastNode());
-      path.set(path.size() - 1, pattern.lastNode());
-      if (measurement != null && pattern.matches(path)) {
-        named.add(measurement);
-      }
-    }
-    return named;
-  }
-
-  private static List<SeriesSpec> matchesIn(
-      String name, DeviceSchema device, List<PathPattern> patterns) {
-    List<String> nodes = PathPattern.split(name);
-    List<PathPattern> possible =
-        patterns.stream().filter(pattern -> pattern.couldMatchBelow(nodes)).toList();
-    if (possible.isEmpty()) {
-      return List.of();
-    }
-    List<String> path = new ArrayList<>(nodes);
-    path.add("");
-    Set<String> named = named(device, path, possible);
-    List<SeriesSpec> found = new ArrayList<>();
-    for (SeriesSpec spec : device.specs().values()) {
-      path.set(nodes.size(), spec.measurement());
-      if (possible.stream().anyMatch(pattern -> pattern.matches(path))
-          || named.contains(spec.measurement())) {
-        found.add(spec);
-      }
-    }
-    found.sort(Comparator.comparing(SeriesSpec::measurement));
-    return found;
   }
 }
