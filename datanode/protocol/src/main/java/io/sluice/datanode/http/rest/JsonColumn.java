@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.core.io.NumberOutput;
+import com.fasterxml.jackson.core.util.ByteArrayBuilder;
 import io.sluice.datanode.http.HttpException;
 import io.sluice.datanode.http.Request;
 import java.util.ArrayList;
@@ -37,12 +38,55 @@ final class JsonColumn {
       }
       text.append(element.apply(i));
       if (text.length() >= PART_CHARS || i == count - 1) {
-        byte[] part = text.toString().getBytes(UTF_8);
-        request.reserveForResponse((long) part.length + PART_OVERHEAD_BYTES);
-        parts.add(part);
+        addPart(text.toString().getBytes(UTF_8));
         text.setLength(0);
       }
     }
+  }
+
+  /** Appends the first {@code count} values of a column. */
+  void append(int count, TSDataType type, Column column) throws HttpException {
+    if (type == TSDataType.TEXT || type == TSDataType.STRING) {
+      appendTexts(count, column);
+    } else {
+      append(count, row -> json(type, column, row));
+    }
+  }
+
+  /** Copies the bytes of ordinary texts, such as paths, without decoding them. */
+  private void appendTexts(int count, Column column) throws HttpException {
+    var part = new ByteArrayBuilder();
+    for (int row = 0; row < count; row++) {
+      if (row > 0 || !parts.isEmpty()) {
+        part.append(',');
+      }
+      if (!column.isNull(row) && isPlain(column.getBinary(row).getValues())) {
+        part.append('"');
+        part.write(column.getBinary(row).getValues());
+        part.append('"');
+      } else {
+        part.write(json(TSDataType.TEXT, column, row).getBytes(UTF_8));
+      }
+      if (part.size() >= PART_CHARS || row == count - 1) {
+        addPart(part.toByteArray());
+        part.reset();
+      }
+    }
+  }
+
+  /** Returns whether a text is ASCII that needs no escapes. Other bytes of UTF-8 are negative. */
+  private static boolean isPlain(byte[] text) {
+    for (byte b : text) {
+      if (b < ' ' || b == '"' || b == '\\') {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private void addPart(byte[] part) throws HttpException {
+    request.reserveForResponse((long) part.length + PART_OVERHEAD_BYTES);
+    parts.add(part);
   }
 
   /** Adds the array, with its brackets, to a response. */

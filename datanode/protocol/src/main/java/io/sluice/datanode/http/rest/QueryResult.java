@@ -88,7 +88,7 @@ final class QueryResult {
     for (int i = 0; i < values.size(); i++) {
       ResultColumn described = cursor.columns().get(i);
       Column column = block.getColumn(described.block());
-      values.get(i).append(count, row -> JsonColumn.json(described.type(), column, row));
+      values.get(i).append(count, described.type(), column);
     }
   }
 

@@ -227,4 +227,13 @@ class RestApiTest extends HttpFixture {
         .as(offered)
         .contains("\"timestamps\":[5],\"values\":[[1.0]]");
   }
+
+  @Test
+  void textsAreReturnedAsValidJson() throws Exception {
+    String texts =
+        "[\"\",\"a\\\"b\",\"c\\\\d\",\"" + "x".repeat(40_000) + "\",\"e\\nf\",\"20 °C\"]";
+    assertThat(insert("TEXT", "[1,2,3,4,5,6]", texts)).isEqualTo(SUCCESS);
+
+    assertThat(query("select s from root.db.d")).contains(texts);
+  }
 }
