@@ -1239,6 +1239,8 @@ struct SummaryReq {
   3: required i64 stepMs
   /** Columns for each series, in the order of the enum Statistic. */
   4: required list<i32> statistics
+  /** The number of series in all requests of the query. It decides whether pages are cached. */
+  5: optional i32 querySeries
 }
 
 struct StageChunkReq {

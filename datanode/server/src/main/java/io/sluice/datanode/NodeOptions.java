@@ -192,9 +192,10 @@ record NodeOptions(Settings settings) {
 
   ReadCacheOptions caches() {
     ReadCacheOptions usual = ReadCacheOptions.DEFAULT;
+    long heapBytes = Runtime.getRuntime().maxMemory();
     return new ReadCacheOptions(
-        usual.indexBytesMax(),
-        usual.layoutBytesMax(),
+        Math.max(usual.indexBytesMax(), heapBytes / 32),
+        Math.max(usual.layoutBytesMax(), heapBytes / 64),
         settings.get(Parameters.DN_CHUNK_CACHE_BYTES),
         OPEN_FILES_MAX,
         usual.verify());

@@ -4,7 +4,6 @@ import io.sluice.common.status.StatusException;
 import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.read.series.ScanOrder;
 import io.sluice.storage.read.series.ScanSources;
-import io.sluice.storage.read.series.SummarizedSeries;
 import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.tsfile.read.ChunkSpan;
@@ -68,24 +67,7 @@ public final class MergingRegionReader implements RegionReader {
 
   @Override
   public TsBlock summarize(RegionView view, SummaryScan request) throws StatusException {
-    ScanRequest scan = request.scan();
-    ScanSources sources = new ScanSources(view, files, scan.times());
-    ScanOrder firstIn = request.firstIn();
-    return new SummaryRows(
-            request,
-            place -> {
-              SeriesKey series = scan.columns().get(place);
-              TSDataType type = scan.types().get(place);
-              return new SummarizedSeries(
-                  sources,
-                  series,
-                  type,
-                  scan.times(),
-                  firstIn,
-                  request.panes(),
-                  request.statistics());
-            })
-        .read();
+    return new SummaryRows(request, new ScanSources(view, files, request.scan().times())).read();
   }
 
   @Override

@@ -1,15 +1,15 @@
 package io.sluice.storage.read;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.storage.read.series.FirstPoints;
 import io.sluice.storage.read.series.KeyedPoints;
+import io.sluice.storage.read.series.PaneColumns;
 import io.sluice.storage.read.series.ScanOrder;
+import io.sluice.storage.read.series.ScanSources;
 import io.sluice.storage.read.series.Statistic;
 import io.sluice.storage.read.series.SummarizedSeries;
-import io.sluice.storage.read.series.Summary;
-import org.apache.tsfile.block.column.ColumnBuilder;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.read.common.block.TsBlock;
-import org.apache.tsfile.read.common.block.TsBlockBuilder;
 
 /**
  * Joins the summaries of several series into rows. The series are summarized one after another, so
@@ -17,34 +17,59 @@ import org.apache.tsfile.read.common.block.TsBlockBuilder;
  */
 final class SummaryRows {
   private final SummaryScan request;
-  private final Series series;
+  private final ScanSources sources;
   private final int rowsMax;
 
   /** Start times of the first panes in which any series has a point. */
   private final KeyUnion panes = new KeyUnion();
 
-  /** Begins to summarize a series. */
-  interface Series {
-    /**
-     * @param place in the request
-     */
-    SummarizedSeries open(int place) throws StatusException;
-  }
-
-  SummaryRows(SummaryScan request, Series series) {
+  SummaryRows(SummaryScan request, ScanSources sources) {
     this.request = request;
-    this.series = series;
+    this.sources = sources;
     long limit = request.scan().limitRows();
     this.rowsMax = limit == 0 ? Integer.MAX_VALUE : (int) Math.min(limit, Integer.MAX_VALUE);
   }
 
   /** As many rows as were asked for; null when there is none. */
   TsBlock read() throws StatusException {
-    TsBlock[] columns = new TsBlock[request.scan().columns().size()];
+    ScanOrder firstIn = request.firstIn();
+    return firstIn == null ? readPanes() : readFirstPoints(firstIn);
+  }
+
+  private TsBlock readFirstPoints(ScanOrder order) throws StatusException {
+    ScanRequest scan = request.scan();
+    var points = new FirstPoints(sources, scan.times(), order);
+    var row = new BlockColumns(ScanOrder.ASCENDING, request.types(), 1);
+    row.addRows(new long[] {Long.MIN_VALUE}, 1);
+    boolean found = false;
+    for (int place = 0; place < scan.columns().size(); place++) {
+      KeyedPoints point = points.find(scan.columns().get(place), scan.types().get(place));
+      if (point != null) {
+        found = true;
+        putPoint(place, order.key(point.firstKey()), point, row);
+      }
+    }
+    return found ? row.build() : null;
+  }
+
+  private void putPoint(int place, long time, KeyedPoints point, BlockColumns row) {
+    int width = request.statistics().size();
+    for (int i = 0; i < width; i++) {
+      Statistic statistic = request.statistics().get(i);
+      if (statistic.ofTimes()) {
+        row.set(place * width + i, 0, new long[] {time}, 0, 1);
+      } else if (statistic.known(request.scan().types().get(place))) {
+        row.set(place * width + i, 0, point.values(), point.from(), 1);
+      }
+    }
+  }
+
+  private TsBlock readPanes() throws StatusException {
+    PaneColumns[] columns = new PaneColumns[request.scan().columns().size()];
     for (int i = 0; i < columns.length; i++) {
-      columns[i] = summaries(i);
-      if (!columns[i].isEmpty()) {
-        panes.add(keys(columns[i]), rowsMax);
+      columns[i] = summarize(i);
+      if (columns[i].rows() > 0) {
+        panes.add(columns[i].starts(), rowsMax);
       }
     }
     if (panes.count() == 0) {
@@ -53,7 +78,7 @@ final class SummaryRows {
     BlockColumns rows = new BlockColumns(ScanOrder.ASCENDING, request.types(), panes.count());
     rows.addRows(panes.keys(), panes.count());
     for (int i = 0; i < columns.length; i++) {
-      if (!columns[i].isEmpty()) {
+      if (columns[i].rows() > 0) {
         put(i, columns[i], rows);
         columns[i] = null; // the rows hold them now
       }
@@ -61,51 +86,21 @@ final class SummaryRows {
     return rows.build();
   }
 
-  /** The summaries of one series that may belong to the next rows. */
-  private TsBlock summaries(int place) throws StatusException {
-    TSDataType type = request.scan().types().get(place);
-    TsBlockBuilder own = new TsBlockBuilder(1, request.types(type));
-    SummarizedSeries summaries = series.open(place);
-    while (summaries.hasNext() && own.getPositionCount() < rowsMax) {
-      long firstMs = summaries.nextMs();
-      if (panes.count() == rowsMax && firstMs > panes.last()) {
-        break;
-      }
-      own.getTimeColumnBuilder().writeLong(firstMs);
-      write(summaries.next(), type, own);
-      own.declarePosition();
-    }
-    return own.build();
+  /** Returns the summaries of one series that may belong to the next rows. */
+  private PaneColumns summarize(int place) throws StatusException {
+    ScanRequest scan = request.scan();
+    TSDataType type = scan.types().get(place);
+    long lastStart = panes.count() == rowsMax ? panes.last() : Long.MAX_VALUE;
+    return new SummarizedSeries(type, request.panes(), request.statistics(), rowsMax, lastStart)
+        .read(
+            sources.indexed(scan.columns().get(place), type, scan.times(), request.querySeries()));
   }
 
-  private void write(Summary summary, TSDataType type, TsBlockBuilder own) {
-    int column = 0;
-    for (Statistic statistic : request.statistics()) {
-      ColumnBuilder builder = own.getColumnBuilder(column++);
-      if (statistic.known(type)) {
-        summary.write(statistic, builder);
-      } else {
-        builder.appendNull();
-      }
-    }
-  }
-
-  private static KeyedPoints keys(TsBlock own) {
-    long[] firstMs = own.getTimeColumn().getLongs();
-    return new KeyedPoints(firstMs, firstMs, 0, own.getPositionCount());
-  }
-
-  private void put(int place, TsBlock own, BlockColumns rows) {
-    int[] rowOf = new int[RowMerge.endAt(keys(own), panes.last())];
-    for (int i = 0, row = 0; i < rowOf.length; i++, row++) {
-      while (panes.keys()[row] != own.getTimeByIndex(i)) {
-        row++;
-      }
-      rowOf[i] = row;
-    }
+  private void put(int place, PaneColumns own, BlockColumns rows) {
+    int count = RowMerge.endAt(own.starts(), panes.last());
     int width = request.statistics().size();
     for (int i = 0; i < width; i++) {
-      rows.copy(place * width + i, rowOf, own.getColumn(i), 0);
+      rows.spread(place * width + i, 0, panes.keys(), own.column(i, count));
     }
   }
 }

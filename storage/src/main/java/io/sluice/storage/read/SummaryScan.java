@@ -3,7 +3,6 @@ package io.sluice.storage.read;
 import io.sluice.storage.read.series.Panes;
 import io.sluice.storage.read.series.ScanOrder;
 import io.sluice.storage.read.series.Statistic;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import org.apache.tsfile.enums.TSDataType;
@@ -14,18 +13,22 @@ import org.apache.tsfile.enums.TSDataType;
  *
  * @param scan which series and times, ascending; its limit is of rows
  * @param statistics of each series; null for one that has no such, see {@link Statistic#known}
+ * @param querySeries the number of series in all requests of the query
  */
-public record SummaryScan(ScanRequest scan, Panes panes, List<Statistic> statistics) {
-  /** Types of the columns. */
-  public List<TSDataType> types() {
-    List<TSDataType> types = new ArrayList<>();
-    scan.types().forEach(series -> types.addAll(types(series)));
-    return types;
+public record SummaryScan(
+    ScanRequest scan, Panes panes, List<Statistic> statistics, int querySeries) {
+  /** Creates the only request of a query. */
+  public SummaryScan(ScanRequest scan, Panes panes, List<Statistic> statistics) {
+    this(scan, panes, statistics, scan.columns().size());
   }
 
-  /** Types of the columns of one series. */
-  List<TSDataType> types(TSDataType series) {
-    return statistics.stream().map(statistic -> statistic.type(series)).toList();
+  public SummaryScan with(ScanRequest other) {
+    return new SummaryScan(other, panes, statistics, querySeries);
+  }
+
+  /** Types of the columns. */
+  public List<TSDataType> types() {
+    return Statistic.types(scan.types(), statistics);
   }
 
   /**
@@ -45,8 +48,6 @@ public record SummaryScan(ScanRequest scan, Panes panes, List<Statistic> statist
   /** The request for the panes behind a row; null when that was the last pane. */
   public SummaryScan after(long rowMs) {
     long lastMs = panes.lastMs(rowMs);
-    return lastMs >= scan.times().last()
-        ? null
-        : new SummaryScan(scan.from(lastMs + 1), panes, statistics);
+    return lastMs >= scan.times().last() ? null : with(scan.from(lastMs + 1));
   }
 }

@@ -133,6 +133,11 @@ public interface RegionView extends AutoCloseable {
     /** Sorted points of one series without duplicates, null when it has none here. */
     PointBatch points(SeriesKey key);
 
+    /** Like {@link #points}, but may omit all points except the latest. */
+    default PointBatch lastPoints(SeriesKey key) {
+      return points(key);
+    }
+
     /** Like {@link #points}, but may omit the points of the entries up to a log index. */
     default PointBatch pointsAfter(SeriesKey key, long index) {
       return points(key);

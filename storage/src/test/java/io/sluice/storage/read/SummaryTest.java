@@ -76,7 +76,8 @@ class SummaryTest {
             series.stream().map(SeriesInfo::key).toList(), types, times, false, random.nextInt(4));
     Panes panes =
         random.nextInt(3) == 0 ? Panes.ONE : new Panes(random.nextInt(50), 1 + random.nextInt(90));
-    return new SummaryScan(scan, panes, statistics);
+    // The pages of a query with very many series overwrite each other instead of being cached.
+    return new SummaryScan(scan, panes, statistics, random.nextBoolean() ? 1 : Integer.MAX_VALUE);
   }
 
   /** Of as many requests as it takes. */

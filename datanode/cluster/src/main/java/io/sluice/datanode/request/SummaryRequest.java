@@ -40,9 +40,7 @@ public record SummaryRequest(SummaryScan summaries) implements RegionRequest<TsB
 
   @Override
   public SummaryRequest unexpired(UnaryOperator<ScanRequest> unexpired) {
-    return new SummaryRequest(
-        new SummaryScan(
-            unexpired.apply(summaries.scan()), summaries.panes(), summaries.statistics()));
+    return new SummaryRequest(summaries.with(unexpired.apply(summaries.scan())));
   }
 
   @Override
@@ -67,10 +65,11 @@ public record SummaryRequest(SummaryScan summaries) implements RegionRequest<TsB
 
   private SummaryReq toWire(String region) {
     return new SummaryReq(
-        ScanMessages.toWire(region, summaries.scan()),
-        summaries.panes().originMs(),
-        summaries.panes().stepMs(),
-        summaries.statistics().stream().map(Statistic::ordinal).toList());
+            ScanMessages.toWire(region, summaries.scan()),
+            summaries.panes().originMs(),
+            summaries.panes().stepMs(),
+            summaries.statistics().stream().map(Statistic::ordinal).toList())
+        .setQuerySeries(summaries.querySeries());
   }
 
   /**
@@ -80,7 +79,11 @@ public record SummaryRequest(SummaryScan summaries) implements RegionRequest<TsB
     List<Statistic> statistics = req.getStatistics().stream().map(SummaryRequest::known).toList();
     Panes panes = new Panes(req.getOriginMs(), req.getStepMs());
     return new SummaryRequest(
-        new SummaryScan(ScanMessages.fromWire(req.getScan()), panes, statistics));
+        new SummaryScan(
+            ScanMessages.fromWire(req.getScan()),
+            panes,
+            statistics,
+            Math.max(1, req.getQuerySeries())));
   }
 
   private static Statistic known(int number) {

@@ -9,9 +9,9 @@ import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.tsfile.read.ChunkPages;
 import io.sluice.storage.tsfile.read.ChunkSpan;
 import io.sluice.storage.tsfile.read.FileKey;
+import io.sluice.storage.tsfile.read.PageArrays;
 import io.sluice.storage.tsfile.read.SealedFileReader;
 import io.sluice.storage.tsfile.read.ToldPoints;
-import java.lang.reflect.Array;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -40,6 +40,9 @@ final class FileSource extends SeriesSource {
   /** Index of the next page in {@link #pages}. */
   private int takenPages;
 
+  /** Null unless pages may overwrite each other. */
+  private PageArrays arrays;
+
   FileSource(
       int rank,
       long bound,
@@ -61,6 +64,20 @@ final class FileSource extends SeriesSource {
   }
 
   @Override
+  long storedPoints() {
+    long points = 0;
+    for (ChunkSpan chunk : chunks) {
+      points += chunk.values().points();
+    }
+    return points;
+  }
+
+  @Override
+  void reuseArrays() {
+    arrays = new PageArrays();
+  }
+
+  @Override
   boolean refine() throws StatusException {
     if (chunks == null) {
       chunks = visibleChunks();
@@ -73,7 +90,9 @@ final class FileSource extends SeriesSource {
       pages = reader.pages(chunk);
       takenPages = 0;
     } else {
-      PointBatch left = hidden.leaveOut(pages.read(page(takenPages++)));
+      int page = page(takenPages++);
+      PointBatch left =
+          hidden.leaveOut(arrays == null ? pages.read(page) : pages.readInto(arrays, page));
       if (left.count() > 0) {
         provide(order.keyed(ExactConversion.widen(left, type)));
         return true;
@@ -84,7 +103,7 @@ final class FileSource extends SeriesSource {
 
   /** The first point of a chunk, from its statistics. */
   @Override
-  KeyedPoints told() {
+  KeyedPoints peek() {
     if (chunks == null || pages != null || nextChunk == chunks.size()) {
       return null;
     }
@@ -98,9 +117,17 @@ final class FileSource extends SeriesSource {
         order == ScanOrder.ASCENDING
             ? chunk.statistics().getFirstValue()
             : chunk.statistics().getLastValue();
-    Object values = PointBatch.newValues(type, 1);
-    Array.set(values, 0, value);
-    return new KeyedPoints(new long[] {key}, values, 0, 1);
+    return new KeyedPoints(new long[] {key}, arrayOf(value), 0, 1);
+  }
+
+  private Object arrayOf(Object value) {
+    return switch (type) {
+      case BOOLEAN -> new boolean[] {(Boolean) value};
+      case INT32, DATE -> new int[] {(Integer) value};
+      case FLOAT -> new float[] {(Float) value};
+      case DOUBLE -> new double[] {(Double) value};
+      default -> new long[] {(Long) value};
+    };
   }
 
   @Override

@@ -57,4 +57,12 @@ final class MemorySource extends SeriesSource {
   boolean hasMore() {
     return false;
   }
+
+  @Override
+  KeyedPoints peek() {
+    PointBatch last = order == ScanOrder.DESCENDING ? memory.lastPoints(key) : null;
+    boolean usable =
+        last != null && last.count() > 0 && last.type() == type && !hidden.touch(last.range());
+    return usable ? order.keyed(last) : null;
+  }
 }

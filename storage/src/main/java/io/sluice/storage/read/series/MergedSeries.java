@@ -86,28 +86,6 @@ public final class MergedSeries {
   }
 
   /**
-   * The first point of all, from statistics if possible; null when there is none. To be called
-   * once, before any other method.
-   */
-  KeyedPoints first() throws StatusException {
-    KeyedPoints first = null;
-    int rank = -1;
-    while (!queue.isEmpty() && (first == null || queue.peek().bound() == first.firstKey())) {
-      SeriesSource source = queue.poll();
-      KeyedPoints told = source.ready() ? source.points() : source.told();
-      if (told == null) {
-        if (source.refine()) {
-          queue.add(source);
-        }
-      } else if (source.rank() > rank) {
-        first = told.upTo(told.from() + 1);
-        rank = source.rank();
-      }
-    }
-    return first;
-  }
-
-  /**
    * Skips the next chunk or page and returns its statistics, if no other source can have a point
    * within its times. A page that spans others is decoded, and then overlaps only those chunks and
    * pages that its points fall into. For ascending scans, and not to be mixed with {@link #next}.

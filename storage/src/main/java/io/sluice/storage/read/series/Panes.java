@@ -14,8 +14,7 @@ public record Panes(long originMs, long stepMs) {
     if (stepMs == 0) {
       return Long.MIN_VALUE;
     }
-    long into =
-        Math.floorMod(Math.floorMod(timeMs, stepMs) - Math.floorMod(originMs, stepMs), stepMs);
+    long into = offsetOf(timeMs);
     return timeMs < Long.MIN_VALUE + into ? Long.MIN_VALUE : timeMs - into;
   }
 
@@ -24,9 +23,17 @@ public record Panes(long originMs, long stepMs) {
     if (stepMs == 0) {
       return Long.MAX_VALUE;
     }
-    long into =
-        Math.floorMod(Math.floorMod(timeMs, stepMs) - Math.floorMod(originMs, stepMs), stepMs);
+    long into = offsetOf(timeMs);
     long left = stepMs - 1 - into;
     return timeMs > Long.MAX_VALUE - left ? Long.MAX_VALUE : timeMs + left;
+  }
+
+  private long offsetOf(long timeMs) {
+    // Operands of the same sign cannot overflow, which saves two divisions.
+    long distance =
+        (timeMs ^ originMs) >= 0
+            ? timeMs - originMs
+            : Math.floorMod(timeMs, stepMs) - Math.floorMod(originMs, stepMs);
+    return Math.floorMod(distance, stepMs);
   }
 }

@@ -1,6 +1,7 @@
 package io.sluice.storage.read.series;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.Route;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.DeletedRanges;
 import io.sluice.storage.point.SeriesKey;
@@ -12,6 +13,7 @@ import io.sluice.storage.tsfile.read.SealedFileReader;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.tsfile.enums.TSDataType;
 
@@ -36,32 +38,31 @@ public final class ScanSources {
    * A memtable or a file.
    *
    * @param end of its range: deletions after it hide its points
+   * @param times a range that contains all its points
    * @param memory null for a file
    * @param file null for a memtable
    */
-  private record Part(long end, RegionView.Memory memory, SealedFile file) {
-    boolean hiddenBy(RegionView.Hidden deletion) {
-      return deletion.hides(end, file == null ? memory.route() : file.route());
-    }
-
-    FileKey fileKey() {
-      return new FileKey(file.path(), file.lengthBytes(), file.crc32c());
-    }
-  }
+  record Part(long end, Route route, TimeRange times, RegionView.Memory memory, FileKey file) {}
 
   public ScanSources(RegionView view, SealedFileReader reader, TimeRange times) {
     this.view = view;
     this.reader = reader;
     for (SealedFile file : view.files()) {
       if (file.path() != null && file.times().overlaps(times)) {
-        all.add(new Part(file.end(), null, file));
+        var key = new FileKey(file.path(), file.lengthBytes(), file.crc32c());
+        all.add(new Part(file.end(), file.route(), file.times(), null, key));
       }
     }
     for (RegionView.Memory memory : view.memory()) {
-      all.add(new Part(memory.end(), memory, null));
+      all.add(new Part(memory.end(), memory.route(), TimeRange.ALL, memory, null));
     }
     // A stable sort: of two parts with the same end, the memtable stays behind the file.
     all.sort(Comparator.comparingLong(Part::end));
+  }
+
+  /** Returns all parts, by ascending rank. */
+  List<Part> parts() {
+    return all;
   }
 
   /** Returns the parts that may have the device, by ascending rank. */
@@ -70,38 +71,18 @@ public final class ScanSources {
       return all;
     }
     if (last == null || !last.device().equals(device)) {
-      Predicate<FileKey> inFile = reader.mayHold(device);
-      Predicate<Part> mayHold =
-          part -> part.file() == null ? part.memory().holds(device) : inFile.test(part.fileKey());
-      last = new DeviceParts(device, all.stream().filter(mayHold).toList());
+      last = new DeviceParts(device, all.stream().filter(mayHold(device)).toList());
     }
     return last.parts();
   }
 
-  /** For each of the parts, the times to leave out: deleted ones, and those outside the request. */
-  private List<DeletedRanges> hidden(List<Part> parts, SeriesKey series, TimeRange times) {
-    List<RegionView.Hidden> deletions = view.hidden(series);
-    List<DeletedRanges> hidden = new ArrayList<>(parts.size());
-    DeletedRanges none = DeletedRanges.NONE.butOnly(times);
-    for (Part part : parts) {
-      if (deletions.stream().noneMatch(part::hiddenBy)) {
-        hidden.add(none);
-        continue;
-      }
-      List<TimeRange> ranges =
-          deletions.stream().filter(part::hiddenBy).map(RegionView.Hidden::range).toList();
-      hidden.add(DeletedRanges.of(ranges).butOnly(times));
+  /** Returns a test that fails only for parts that lack the device. It reads nothing. */
+  Predicate<Part> mayHold(String device) {
+    if (all.size() <= FEW_PARTS) {
+      return part -> true;
     }
-    return hidden;
-  }
-
-  /**
-   * Accepts the chunks that can belong to the series as it is now. A deletion that an old version
-   * stored with a limited range can leave chunks of an earlier series with another type.
-   */
-  private Predicate<ChunkSpan> current(SeriesKey series, TSDataType type) {
-    boolean remnants = RegionView.Hidden.leaveRemnants(view.hidden(series));
-    return chunk -> !remnants || chunk.type() == type;
+    Predicate<FileKey> inFile = reader.mayHold(device);
+    return part -> part.file() == null ? part.memory().holds(device) : inFile.test(part.file());
   }
 
   /** A series' points of all parts within {@code times}, merged. */
@@ -117,14 +98,23 @@ public final class ScanSources {
 
   /**
    * Merges in ascending order for {@link MergedSeries#nextStatistics}. All indexes are read first,
-   * because the time range of a file can begin before that of the series.
+   * because the time range of a file can begin before that of the series. The points of a run are
+   * valid until the next call.
+   *
+   * @param querySeries the number of series that share the cache of pages in this query
    */
-  MergedSeries indexed(SeriesKey series, TSDataType type, TimeRange times) throws StatusException {
+  public MergedSeries indexed(SeriesKey series, TSDataType type, TimeRange times, int querySeries)
+      throws StatusException {
     List<SeriesSource> withPoints = new ArrayList<>();
+    long storedPoints = 0;
     for (SeriesSource source : sources(series, type, times, ScanOrder.ASCENDING)) {
       if (source.refine()) {
+        storedPoints += source.storedPoints();
         withPoints.add(source);
       }
+    }
+    if (storedPoints > reader.cacheablePoints() / querySeries) {
+      withPoints.forEach(SeriesSource::reuseArrays);
     }
     return new MergedSeries(type, withPoints, Integer.MAX_VALUE);
   }
@@ -132,21 +122,69 @@ public final class ScanSources {
   private List<SeriesSource> sources(
       SeriesKey series, TSDataType type, TimeRange times, ScanOrder order) {
     List<Part> parts = parts(series.device());
-    List<DeletedRanges> hidden = hidden(parts, series, times);
-    Predicate<ChunkSpan> current = current(series, type);
-    List<SeriesSource> sources = new ArrayList<>();
+    var sources = new OfSeries(series, type, times, order, DeletedRanges.NONE.butOnly(times));
+    List<SeriesSource> visible = new ArrayList<>();
     for (int rank = 0; rank < parts.size(); rank++) {
-      Part part = parts.get(rank);
-      DeletedRanges out = hidden.get(rank);
-      if (part.memory() != null) {
-        sources.add(
-            new MemorySource(rank, order.firstKey(times), part.memory(), series, type, out, order));
-      } else if (!out.cover(part.file().times())) {
-        long bound = order.firstKey(part.file().times().intersect(times));
-        sources.add(
-            new FileSource(rank, bound, reader, part.fileKey(), series, type, out, current, order));
-      }
+      sources.in(parts.get(rank), rank).ifPresent(visible::add);
     }
-    return sources;
+    return visible;
+  }
+
+  /** Creates the sources of one series. */
+  final class OfSeries {
+    private final SeriesKey series;
+    private final TSDataType type;
+    private final TimeRange times;
+    private final ScanOrder order;
+    private final DeletedRanges outside;
+    private final List<RegionView.Hidden> deletions;
+
+    /**
+     * Accepts the chunks that can belong to the series as it is now. A deletion that an old version
+     * stored with a limited range can leave chunks of an earlier series with another type.
+     */
+    private final Predicate<ChunkSpan> current;
+
+    /**
+     * @param outside all times except {@code times}
+     */
+    OfSeries(
+        SeriesKey series,
+        TSDataType type,
+        TimeRange times,
+        ScanOrder order,
+        DeletedRanges outside) {
+      this.series = series;
+      this.type = type;
+      this.times = times;
+      this.order = order;
+      this.outside = outside;
+      this.deletions = view.hidden(series);
+      boolean remnants = !deletions.isEmpty() && RegionView.Hidden.leaveRemnants(deletions);
+      this.current = chunk -> !remnants || chunk.type() == type;
+    }
+
+    /** Returns the source for a part, or nothing if all its times are hidden. */
+    Optional<SeriesSource> in(Part part, int rank) {
+      DeletedRanges hidden = deletions.isEmpty() ? outside : hiddenIn(part);
+      if (hidden.cover(part.times())) {
+        return Optional.empty();
+      }
+      long bound = order.firstKey(part.times().intersect(times));
+      return Optional.of(
+          part.file() == null
+              ? new MemorySource(rank, bound, part.memory(), series, type, hidden, order)
+              : new FileSource(
+                  rank, bound, reader, part.file(), series, type, hidden, current, order));
+    }
+
+    private DeletedRanges hiddenIn(Part part) {
+      List<TimeRange> ranges =
+          deletions.stream()
+              .filter(deletion -> deletion.hides(part.end(), part.route()))
+              .map(RegionView.Hidden::range)
+              .toList();
+      return ranges.isEmpty() ? outside : DeletedRanges.of(ranges).butOnly(times);
+    }
   }
 }

@@ -55,10 +55,28 @@ abstract class SeriesSource {
   /** Reads just enough for a better bound, or for points; returns false when none is left. */
   abstract boolean refine() throws StatusException;
 
+  /** Returns the number of points in visible chunks of a file. Only after a {@link #refine}. */
+  long storedPoints() {
+    return 0;
+  }
+
+  /** Lets each {@link #refine} overwrite the points that this source has provided before. */
+  void reuseArrays() {}
+
+  /** Returns the first point if it is known without loading points, else null. */
+  abstract KeyedPoints peek();
+
   /**
-   * The point at {@link #bound} if statistics give it, else null. Only while not {@link #ready}.
+   * Returns points that begin with the first one, or null if its key is above {@code lastKey}. The
+   * source cannot be used afterwards.
    */
-  KeyedPoints told() {
+  final KeyedPoints first(long lastKey) throws StatusException {
+    do {
+      KeyedPoints first = ready() ? loaded : peek();
+      if (first != null) {
+        return first.firstKey() <= lastKey ? first : null;
+      }
+    } while (refine() && bound <= lastKey);
     return null;
   }
 

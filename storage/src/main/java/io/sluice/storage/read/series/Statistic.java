@@ -1,5 +1,7 @@
 package io.sluice.storage.read.series;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.tsfile.enums.TSDataType;
 
 /** Statistics of consecutive points of a series. */
@@ -43,5 +45,16 @@ public enum Statistic {
       case SUM -> TSDataType.DOUBLE;
       default -> series;
     };
+  }
+
+  /** Returns the types of the statistics of the first series, then of the second, and so on. */
+  public static List<TSDataType> types(List<TSDataType> series, List<Statistic> statistics) {
+    List<TSDataType> types = new ArrayList<>(series.size() * statistics.size());
+    for (TSDataType type : series) {
+      for (Statistic statistic : statistics) {
+        types.add(statistic.type(type));
+      }
+    }
+    return types;
   }
 }

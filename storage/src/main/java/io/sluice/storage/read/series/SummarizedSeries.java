@@ -1,9 +1,6 @@
 package io.sluice.storage.read.series;
 
 import io.sluice.common.status.StatusException;
-import io.sluice.common.time.TimeRange;
-import io.sluice.storage.point.PointBatch;
-import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.tsfile.read.ToldPoints;
 import java.util.List;
 import org.apache.tsfile.enums.TSDataType;
@@ -13,100 +10,87 @@ import org.apache.tsfile.enums.TSDataType;
  * are used instead of its points. Not thread-safe.
  */
 public final class SummarizedSeries {
-  /** Null if only one point is needed. */
-  private final MergedSeries merged;
 
   private final TSDataType type;
   private final Panes panes;
-  private final boolean withValues;
-  private final boolean withExtremes;
-  private final boolean withSum;
 
-  /**
-   * What comes next: the statistics of points that need not be read, or else {@link #points}; both
-   * null at the end.
-   */
-  private ToldPoints told;
+  private final Summary.Needs needs;
+  private final PaneColumns columns;
+  private final int panesMax;
+  private final long lastStart;
 
-  private KeyedPoints points;
+  /** The open pane, which is null before the first point, and its bounds. */
+  private Summary pane;
 
-  /**
-   * @param firstIn the order in which only the first point is needed; null for all points
-   * @param statistics that are asked for
-   */
+  private long paneFirst;
+  private long paneLast;
+
+  /** Prepares to summarize at most so many panes, none of which starts after {@code lastStart}. */
   public SummarizedSeries(
-      ScanSources sources,
-      SeriesKey series,
-      TSDataType type,
-      TimeRange times,
-      ScanOrder firstIn,
-      Panes panes,
-      List<Statistic> statistics)
-      throws StatusException {
+      TSDataType type, Panes panes, List<Statistic> statistics, int panesMax, long lastStart) {
     this.type = type;
     this.panes = panes;
-    this.withValues = !statistics.stream().allMatch(Statistic::ofTimes);
-    this.withSum = statistics.contains(Statistic.SUM);
-    this.withExtremes =
-        statistics.contains(Statistic.LEAST) || statistics.contains(Statistic.GREATEST);
-    if (firstIn == null) {
-      merged = sources.indexed(series, type, times);
-      advance();
-    } else {
-      merged = null;
-      KeyedPoints first = sources.merged(series, type, times, firstIn, 1).first();
-      points = first == null ? null : ascending(first, firstIn);
+    this.needs = Summary.Needs.of(statistics);
+    this.columns = new PaneColumns(type, statistics);
+    this.panesMax = panesMax;
+    this.lastStart = lastStart;
+  }
+
+  /** Summarizes the result of {@link ScanSources#indexed}. To be called once. */
+  public PaneColumns read(MergedSeries series) throws StatusException {
+    boolean more = true;
+    while (more) {
+      ToldPoints told = series.nextStatistics(this::known);
+      KeyedPoints run = told == null ? series.nextRun() : null;
+      more = told == null ? run != null && add(run) : add(told);
     }
+    closePane();
+    return columns;
   }
 
-  private KeyedPoints ascending(KeyedPoints point, ScanOrder order) {
-    Object values = PointBatch.newValues(type, 1);
-    System.arraycopy(point.values(), point.from(), values, 0, 1);
-    return new KeyedPoints(new long[] {order.key(point.firstKey())}, values, 0, 1);
-  }
-
-  /** Whether there is another pane with points. */
-  public boolean hasNext() {
-    return told != null || points != null;
-  }
-
-  /** The first moment of the next pane; only when there is one. */
-  public long nextMs() {
-    return panes.firstMs(firstMs());
-  }
-
-  private long firstMs() {
-    return told != null ? told.times().first() : points.firstKey();
-  }
-
-  /** All points of the next pane. */
-  public Summary next() throws StatusException {
-    Summary summary = new Summary(type, withValues, withExtremes);
-    long lastMs = panes.lastMs(firstMs());
-    while (hasNext() && firstMs() <= lastMs) {
-      if (told != null) {
-        summary.add(told);
-        advance();
-      } else if (points.lastKey() <= lastMs) {
-        summary.add(points);
-        advance();
-      } else {
-        int end = points.position(lastMs + 1);
-        summary.add(points.upTo(end));
-        points = points.startingAt(end);
-      }
+  private boolean add(ToldPoints told) {
+    if (!enterPaneOf(told.times().first())) {
+      return false;
     }
-    return summary;
+    pane.add(told);
+    return true;
   }
 
-  private void advance() throws StatusException {
-    told = merged == null ? null : merged.nextStatistics(this::known);
-    points = merged == null || told != null ? null : merged.nextRun();
+  private boolean add(KeyedPoints run) {
+    KeyedPoints rest = run;
+    while (!rest.empty() && enterPaneOf(rest.firstKey())) {
+      int end = rest.lastKey() <= paneLast ? rest.to() : rest.position(paneLast + 1);
+      pane.add(rest.upTo(end));
+      rest = rest.startingAt(end);
+    }
+    return rest.empty();
+  }
+
+  /** Returns false if the pane of this time is beyond the limits. */
+  private boolean enterPaneOf(long time) {
+    if (pane != null && time <= paneLast) {
+      return true;
+    }
+    closePane();
+    paneFirst = panes.firstMs(time);
+    if (columns.rows() == panesMax || paneFirst > lastStart) {
+      return false;
+    }
+    paneLast = panes.lastMs(time);
+    pane = new Summary(type, needs);
+    return true;
+  }
+
+  private void closePane() {
+    if (pane != null) {
+      columns.add(paneFirst, pane);
+      pane = null;
+    }
   }
 
   private boolean known(ToldPoints next) {
     return next.times().last() <= panes.lastMs(next.times().first())
-        && (!withValues || Summary.complete(type, next))
-        && (!withSum || Summary.exactSum(type, next));
+        && (!needs.values() || Summary.complete(type, next))
+        && (!needs.sum() || Summary.exactSum(type, next));
   }
 }

@@ -1,7 +1,7 @@
 package io.sluice.storage.read.series;
 
 import io.sluice.storage.tsfile.read.ToldPoints;
-import org.apache.tsfile.block.column.ColumnBuilder;
+import java.util.List;
 import org.apache.tsfile.enums.TSDataType;
 import org.apache.tsfile.file.metadata.statistics.Statistics;
 
@@ -9,10 +9,9 @@ import org.apache.tsfile.file.metadata.statistics.Statistics;
  * Computes {@link Statistic}s of points that are added by ascending time. Values are kept as longs
  * with the same order, so that one comparison serves all types. Not thread-safe.
  */
-public final class Summary {
+final class Summary {
   private final TSDataType type;
-  private final boolean withValues;
-  private final boolean withExtremes;
+  private final Needs needs;
   private long count;
   private long firstMs;
   private long lastMs;
@@ -26,14 +25,20 @@ public final class Summary {
 
   private long greatest = Long.MIN_VALUE;
 
-  /**
-   * @param withValues false when only numbers and times of points are asked for
-   * @param withExtremes false when nobody asks for the smallest or greatest value
-   */
-  Summary(TSDataType type, boolean withValues, boolean withExtremes) {
+  /** The work that the requested statistics need, besides counting the points. */
+  record Needs(boolean values, boolean sum, boolean least, boolean greatest) {
+    static Needs of(List<Statistic> statistics) {
+      return new Needs(
+          !statistics.stream().allMatch(Statistic::ofTimes),
+          statistics.contains(Statistic.SUM),
+          statistics.contains(Statistic.LEAST),
+          statistics.contains(Statistic.GREATEST));
+    }
+  }
+
+  Summary(TSDataType type, Needs needs) {
     this.type = type;
-    this.withValues = withValues;
-    this.withExtremes = withExtremes;
+    this.needs = needs;
   }
 
   /**
@@ -60,7 +65,7 @@ public final class Summary {
 
   /** Takes in points whose statistics are {@link #complete}, if values count. */
   void add(ToldPoints told) {
-    if (withValues) {
+    if (needs.values()) {
       addValues(told.statistics());
     }
     span(told.times().first(), told.times().last(), told.count());
@@ -110,53 +115,59 @@ public final class Summary {
 
   /** Takes in at least one point. */
   void add(KeyedPoints points) {
-    if (withValues) {
+    if (needs.values()) {
       addValues(points);
     }
     span(points.firstKey(), points.lastKey(), points.count());
   }
 
   private void addValues(KeyedPoints points) {
+    Object values = points.values();
     int from = points.from();
     int to = points.to();
-    if (points.values() instanceof double[] values) {
-      for (int i = from; i < to; i++) {
-        add(values[i]);
-      }
-      ends(ordered(values[from]), ordered(values[to - 1]));
-    } else if (points.values() instanceof float[] values) {
-      for (int i = from; i < to; i++) {
-        add(values[i]);
-      }
-      ends(ordered(values[from]), ordered(values[to - 1]));
-    } else if (points.values() instanceof long[] values) {
-      for (int i = from; i < to; i++) {
-        add(values[i]);
-      }
-      ends(values[from], values[to - 1]);
-    } else if (points.values() instanceof int[] values) {
-      for (int i = from; i < to; i++) {
-        add((long) values[i]);
-      }
-      ends(values[from], values[to - 1]);
-    } else if (points.values() instanceof boolean[] values) {
-      ends(number(values[from]), number(values[to - 1]));
+    if (needs.sum()) {
+      addSum(values, from, to);
+    }
+    if (needs.least()) {
+      include(values, ValueLoops.extreme(values, from, to, /* least= */ true));
+    }
+    if (needs.greatest()) {
+      include(values, ValueLoops.extreme(values, from, to, /* least= */ false));
+    }
+    ends(ordered(values, from), ordered(values, to - 1));
+  }
+
+  private void addSum(Object values, int from, int to) {
+    if (values instanceof double[] doubles) {
+      sum = ValueLoops.sum(sum, doubles, from, to);
+    } else if (values instanceof float[] floats) {
+      sum = ValueLoops.sum(sum, floats, from, to);
+    } else if (values instanceof long[] longs) {
+      ValueLoops.sum(integerSum, longs, from, to);
+    } else if (values instanceof int[] ints) {
+      integerSum.add(ValueLoops.sum(ints, from, to));
     }
   }
 
-  private void add(double value) {
-    sum += value;
-    if (withExtremes && !Double.isNaN(value)) {
-      long ordered = ordered(value);
-      least = Math.min(least, ordered);
-      greatest = Math.max(greatest, ordered);
+  private void include(Object values, int position) {
+    if (position >= 0) {
+      long value = ordered(values, position);
+      least = Math.min(least, value);
+      greatest = Math.max(greatest, value);
     }
   }
 
-  private void add(long value) {
-    integerSum.add(value);
-    least = Math.min(least, value);
-    greatest = Math.max(greatest, value);
+  private static long ordered(Object values, int position) {
+    if (values instanceof double[] doubles) {
+      return ordered(doubles[position]);
+    } else if (values instanceof float[] floats) {
+      return ordered(floats[position]);
+    } else if (values instanceof long[] longs) {
+      return longs[position];
+    } else if (values instanceof int[] ints) {
+      return ints[position];
+    }
+    return number(values instanceof boolean[] booleans && booleans[position]);
   }
 
   private void ends(long earliest, long latest) {
@@ -177,27 +188,29 @@ public final class Summary {
     return bits ^ ((bits >> (Long.SIZE - 1)) & Long.MAX_VALUE);
   }
 
-  public void write(Statistic statistic, ColumnBuilder column) {
-    switch (statistic) {
-      case COUNT -> column.writeLong(count);
-      case FIRST_MS -> column.writeLong(firstMs);
-      case LAST_MS -> column.writeLong(lastMs);
-      case SUM -> column.writeDouble(sum + integerSum.toDouble());
-      case FIRST -> writeValue(first, column);
-      case LAST -> writeValue(last, column);
-      case LEAST -> writeValue(least > greatest ? ordered(Double.NaN) : least, column);
-      case GREATEST -> writeValue(least > greatest ? ordered(Double.NaN) : greatest, column);
-    }
-  }
-
-  private void writeValue(long value, ColumnBuilder column) {
-    switch (type) {
-      case INT32, DATE -> column.writeInt((int) value);
-      case INT64, TIMESTAMP -> column.writeLong(value);
-      case FLOAT -> column.writeFloat((float) Double.longBitsToDouble(turned(value)));
-      case DOUBLE -> column.writeDouble(Double.longBitsToDouble(turned(value)));
-      case BOOLEAN -> column.writeBoolean(value != 0);
-      default -> throw new IllegalArgumentException("no value of " + type + " is summarized");
+  /** Stores a statistic in an array of its {@link Statistic#type}. */
+  void write(Statistic statistic, Object column, int row) {
+    long value =
+        switch (statistic) {
+          case COUNT -> count;
+          case FIRST_MS -> firstMs;
+          case LAST_MS -> lastMs;
+          case SUM -> ordered(sum + integerSum.toDouble());
+          case FIRST -> first;
+          case LAST -> last;
+          case LEAST -> least > greatest ? ordered(Double.NaN) : least;
+          case GREATEST -> least > greatest ? ordered(Double.NaN) : greatest;
+        };
+    if (column instanceof long[] longs) {
+      longs[row] = value;
+    } else if (column instanceof double[] doubles) {
+      doubles[row] = Double.longBitsToDouble(turned(value));
+    } else if (column instanceof float[] floats) {
+      floats[row] = (float) Double.longBitsToDouble(turned(value));
+    } else if (column instanceof int[] ints) {
+      ints[row] = (int) value;
+    } else {
+      ((boolean[]) column)[row] = value != 0;
     }
   }
 }

@@ -168,4 +168,26 @@ final class DeviceRows {
     Collections.reverse(parts);
     return parts.isEmpty() ? null : order.joined(parts);
   }
+
+  /** Returns the last of the {@link #points}. If writes were in time order, it reads one row. */
+  PointBatch lastPoint(String measurement, long afterIndex, long upToIndex) {
+    PointBatch last = null;
+    RowBlock block = newest(measurement);
+    while (block != null && (last == null || block.latestMs() > last.times()[0])) {
+      int column = block.columns.columnOf(measurement);
+      if (column < 0) {
+        return null;
+      }
+      int from = block.rowsUpTo(afterIndex);
+      int to = block.rowsUpTo(upToIndex);
+      if (to > from) {
+        int row = block.latestRow(from, to);
+        if (last == null || block.time(row) > last.times()[0]) {
+          last = block.read(column, row, row + 1);
+        }
+      }
+      block = block.previous(column);
+    }
+    return last;
+  }
 }

@@ -161,6 +161,12 @@ public final class MemTable {
         : device.points(key.measurement(), afterIndex, upToIndex, new TimeOrder());
   }
 
+  /** Returns the latest point of the entries in (afterIndex, upToIndex], or null for none. */
+  public PointBatch lastPoint(SeriesKey key, long afterIndex, long upToIndex) {
+    DeviceRows device = devices.get(key.device());
+    return device == null ? null : device.lastPoint(key.measurement(), afterIndex, upToIndex);
+  }
+
   /**
    * Returns the points of the entries in (afterIndex, upToIndex], sorted within each series. The
    * series are in the order of their first write in that range.

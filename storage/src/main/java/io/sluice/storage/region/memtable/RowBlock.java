@@ -17,17 +17,20 @@ abstract sealed class RowBlock permits TabletBlock, PackedBlock {
   /** Whether a newer block holds one of the series. For the applying thread only. */
   boolean superseded;
 
-  // Bounds for searching by time. For the applying thread only.
-  private boolean ascending = true;
-  private long latestMs = Long.MIN_VALUE;
+  // Bounds for searching by time. Appending only widens them, so they also hold for a reader of
+  // fewer rows.
+  private volatile boolean ascending = true;
+  private volatile long latestMs;
 
   RowBlock(DeviceRows device, ColumnSet columns, RowBlock[] previous) {
     this.device = device;
     this.columns = columns;
     this.previous = previous;
+    long latest = Long.MIN_VALUE;
     for (RowBlock older : previous) {
-      latestMs = older == null ? latestMs : Math.max(latestMs, older.latestMs);
+      latest = older == null ? latest : Math.max(latest, older.latestMs);
     }
+    this.latestMs = latest;
   }
 
   /** Returns the next older block with the series of this column, or null. */
@@ -37,10 +40,27 @@ abstract sealed class RowBlock permits TabletBlock, PackedBlock {
 
   /** Must be called after each write, with the number of its rows. */
   final void noteTimes(int appended) {
+    long latest = latestMs;
     for (int row = rows() - appended; row < rows(); row++) {
-      ascending &= row == 0 || time(row - 1) <= time(row);
-      latestMs = Math.max(latestMs, time(row));
+      if (row > 0 && time(row - 1) > time(row) && ascending) {
+        ascending = false;
+      }
+      latest = Math.max(latest, time(row));
     }
+    latestMs = latest;
+  }
+
+  /**
+   * Returns the last written row with the latest time in {@code [from, to)}, which is not empty.
+   */
+  final int latestRow(int from, int to) {
+    int latest = to - 1;
+    if (!ascending) {
+      for (int row = to - 2; row >= from; row--) {
+        latest = time(row) > time(latest) ? row : latest;
+      }
+    }
+    return latest;
   }
 
   /** Returns a time that no row of this block or of an older block in its chains exceeds. */

@@ -1,7 +1,9 @@
 package io.sluice.storage.region.memtable;
 
 import io.sluice.storage.point.PointBatch;
+import java.util.Arrays;
 import java.util.List;
+import org.apache.tsfile.enums.TSDataType;
 
 /** The rows of one large write, which stay in the arrays that they were decoded into. */
 final class TabletBlock extends RowBlock {
@@ -55,9 +57,15 @@ final class TabletBlock extends RowBlock {
     return index <= upToIndex ? rows : 0;
   }
 
-  /** All rows have one index, so a reader always asks for all of them. */
   @Override
   PointBatch read(int column, int fromRow, int toRow) {
-    return new PointBatch(columns.spec(column).type(), times, values[column], rows);
+    TSDataType type = columns.spec(column).type();
+    if (fromRow == 0) {
+      return new PointBatch(type, times, values[column], toRow);
+    }
+    int count = toRow - fromRow;
+    Object part = PointBatch.newValues(type, count);
+    System.arraycopy(values[column], fromRow, part, 0, count);
+    return new PointBatch(type, Arrays.copyOfRange(times, fromRow, toRow), part, count);
   }
 }

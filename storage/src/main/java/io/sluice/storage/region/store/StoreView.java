@@ -51,6 +51,11 @@ final class StoreView implements RegionView {
     }
 
     @Override
+    public PointBatch lastPoints(SeriesKey key) {
+      return table.lastPoint(key, start, appliedIndex);
+    }
+
+    @Override
     public PointBatch pointsAfter(SeriesKey key, long index) {
       return table.points(key, Math.max(start, index), appliedIndex);
     }

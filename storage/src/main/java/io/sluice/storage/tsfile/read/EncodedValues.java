@@ -1,6 +1,7 @@
 package io.sluice.storage.tsfile.read;
 
 import io.sluice.storage.point.PointBatch;
+import java.lang.reflect.Array;
 import java.nio.ByteBuffer;
 import org.apache.tsfile.encoding.decoder.Decoder;
 import org.apache.tsfile.enums.TSDataType;
@@ -21,7 +22,13 @@ public final class EncodedValues {
    * @throws RuntimeException if the bytes are not as many values
    */
   public static Object decode(ByteBuffer bytes, TSDataType type, TSEncoding encoding, int count) {
-    Object values = PointBatch.newValues(type, count);
+    return decode(bytes, type, encoding, PointBatch.newValues(type, count), new PageArrays());
+  }
+
+  /** Fills and returns {@code values}. Of {@code arrays}, it uses only the working space. */
+  static Object decode(
+      ByteBuffer bytes, TSDataType type, TSEncoding encoding, Object values, PageArrays arrays) {
+    int count = Array.getLength(values);
     if (count == 0) {
       return values;
     }
@@ -30,11 +37,11 @@ public final class EncodedValues {
       return values;
     }
     if (encoding == TSEncoding.TS_2DIFF && values instanceof int[] ints) {
-      TwoDiffPages.decode(bytes, ints);
+      TwoDiffPages.decode(bytes, ints, arrays);
       return values;
     }
     if (TwoDiffPages.holdsDecimals(type, encoding)
-        && TwoDiffPages.decodeDecimals(bytes, values, count)) {
+        && TwoDiffPages.decodeDecimals(bytes, values, arrays.scratch(count))) {
       return values;
     }
     if (encoding == TSEncoding.PLAIN && values instanceof Binary[] binaries) {
@@ -42,7 +49,7 @@ public final class EncodedValues {
       return values;
     }
     if (encoding == TSEncoding.GORILLA) {
-      readGorilla(bytes, values, count);
+      readGorilla(bytes, values, count, arrays);
       return values;
     }
     Decoder decoder = Decoder.getDecoderByType(encoding, type);
@@ -76,10 +83,11 @@ public final class EncodedValues {
     return values;
   }
 
-  private static void readGorilla(ByteBuffer bytes, Object values, int count) {
+  private static void readGorilla(ByteBuffer bytes, Object values, int count, PageArrays arrays) {
     boolean isShort = values instanceof float[] || values instanceof int[];
     // The encoder appends a value that marks the end.
-    long[] bits = GorillaPages.decode(bytes, count + 1, isShort ? Integer.SIZE : Long.SIZE);
+    long[] bits =
+        GorillaPages.decode(bytes, arrays.scratch(count + 1), isShort ? Integer.SIZE : Long.SIZE);
     if (values instanceof double[] doubles) {
       for (int i = 0; i < count; i++) {
         doubles[i] = Double.longBitsToDouble(bits[i]);

@@ -27,12 +27,14 @@ final class GorillaPages {
   private GorillaPages() {}
 
   /**
-   * The bits of {@code count} values, at least one. Other columns may follow in the buffer.
+   * Fills a non-empty array with the bits of values, and returns it. Other columns may follow in
+   * the buffer.
    *
    * @param size bits of a value, 64 or 32
    * @throws RuntimeException when the bytes are not as many values
    */
-  static long[] decode(ByteBuffer bytes, int count, int size) {
+  static long[] decode(ByteBuffer bytes, long[] values, int size) {
+    int count = values.length;
     int start = bytes.position();
     int length = (int) Math.min(bytes.remaining(), (long) count * VALUE_BYTES_MAX + 1);
     byte[] packed = new byte[length + SPARE_BYTES];
@@ -42,7 +44,7 @@ final class GorillaPages {
     int at = size;
     int width = 0;
     int equalBehind = 0;
-    long[] values = new long[count];
+
     values[0] = value;
     for (int i = 1; i < count; i++) {
       long next = (long) EIGHT_BYTES.get(packed, at >>> 3) << (at & 7);

@@ -26,7 +26,7 @@ import org.apache.tsfile.read.TsFileSequenceReader;
  * A TsFile that is open for reading: its index by the library, its chunks as bytes. Exceptions of
  * the library for malformed bytes are turned into {@link CorruptFileException}. Thread-safe.
  */
-public final class OpenTsFile implements AutoCloseable {
+public final class OpenTsFile implements FileBytes, AutoCloseable {
   /** Magic and version at the head, index size and magic at the tail. */
   private static final int SMALLEST_BYTES = 6 + 1 + 4 + 6;
 
@@ -63,6 +63,7 @@ public final class OpenTsFile implements AutoCloseable {
     }
   }
 
+  @Override
   public Path path() {
     return path;
   }
@@ -116,6 +117,7 @@ public final class OpenTsFile implements AutoCloseable {
    *
    * @throws CorruptFileException when they are not all inside the file
    */
+  @Override
   public ByteBuffer read(long offset, int length) throws IOException {
     if (offset < 0 || length < 0 || offset > lengthBytes - length) {
       throw new CorruptFileException(

@@ -24,26 +24,35 @@ public final class PageDecoder {
 
   private static final int TEXT_POINT_BYTES = 64;
 
+  private static final long PAGE_HEAP_BYTES_MAX = Runtime.getRuntime().maxMemory() / 2;
+
   private PageDecoder() {}
 
   /** Returns whether one page may take this much of the heap. */
   static boolean fits(long bytes) {
-    return bytes <= Runtime.getRuntime().maxMemory() / 2;
+    return bytes <= PAGE_HEAP_BYTES_MAX;
   }
 
   /** A page of a series that is not aligned. */
-  public static PointBatch points(OpenTsFile file, ChunkHeader header, ChunkLayout.Page page)
+  public static PointBatch points(FileBytes file, ChunkHeader header, ChunkLayout.Page page)
+      throws IOException {
+    return points(file, header, page, new PageArrays());
+  }
+
+  static PointBatch points(
+      FileBytes file, ChunkHeader header, ChunkLayout.Page page, PageArrays arrays)
       throws IOException {
     return decode(
         file,
         header,
         page,
+        arrays,
         body -> {
           int timeBytes = ReadWriteForEncodingUtils.readUnsignedVarInt(body);
           ByteBuffer times = body.slice(body.position(), timeBytes);
           body.position(body.position() + timeBytes);
-          long[] decoded = times(times, TSEncoding.TS_2DIFF, page.points());
-          Object values = values(body, header, page.points());
+          long[] decoded = times(times, TSEncoding.TS_2DIFF, page.points(), arrays);
+          Object values = values(body, header, page.points(), arrays);
           PointBatch points = new PointBatch(header.getDataType(), decoded, values, page.points());
           checkTimes(file, page, points);
           return points;
@@ -51,14 +60,20 @@ public final class PageDecoder {
   }
 
   /** A page of an aligned device's time column. */
-  public static long[] times(OpenTsFile file, ChunkHeader header, ChunkLayout.Page page)
+  public static long[] times(FileBytes file, ChunkHeader header, ChunkLayout.Page page)
+      throws IOException {
+    return times(file, header, page, new PageArrays());
+  }
+
+  static long[] times(FileBytes file, ChunkHeader header, ChunkLayout.Page page, PageArrays arrays)
       throws IOException {
     return decode(
         file,
         header,
         page,
+        arrays,
         body -> {
-          long[] times = times(body, header.getEncodingType(), page.points());
+          long[] times = times(body, header.getEncodingType(), page.points(), arrays);
           checkTimes(file, page, new PointBatch(TSDataType.INT64, times, times, times.length));
           return times;
         });
@@ -70,7 +85,13 @@ public final class PageDecoder {
    * @param times all rows of the page
    */
   public static PointBatch points(
-      OpenTsFile file, ChunkHeader header, ChunkLayout.Page page, long[] times) throws IOException {
+      FileBytes file, ChunkHeader header, ChunkLayout.Page page, long[] times) throws IOException {
+    return points(file, header, page, times, new PageArrays());
+  }
+
+  static PointBatch points(
+      FileBytes file, ChunkHeader header, ChunkLayout.Page page, long[] times, PageArrays arrays)
+      throws IOException {
     if (page.points() == 0) {
       Object none = PointBatch.newValues(header.getDataType(), 0);
       return new PointBatch(header.getDataType(), new long[0], none, 0);
@@ -79,6 +100,7 @@ public final class PageDecoder {
         file,
         header,
         page,
+        arrays,
         body -> {
           int rows = body.getInt();
           if (rows != times.length) {
@@ -87,7 +109,7 @@ public final class PageDecoder {
           byte[] present = new byte[(rows + 7) / 8];
           body.get(present);
           long[] own = timesOf(times, present, page.points());
-          Object values = values(body.slice(), header, page.points());
+          Object values = values(body.slice(), header, page.points(), arrays);
           PointBatch points = new PointBatch(header.getDataType(), own, values, page.points());
           checkTimes(file, page, points);
           return points;
@@ -102,7 +124,11 @@ public final class PageDecoder {
    * Passes on errors of reading, and turns errors of decoding into {@link CorruptFileException}.
    */
   private static <T> T decode(
-      OpenTsFile file, ChunkHeader header, ChunkLayout.Page page, Decode<T> decode)
+      FileBytes file,
+      ChunkHeader header,
+      ChunkLayout.Page page,
+      PageArrays arrays,
+      Decode<T> decode)
       throws IOException {
     if (page.plainBytes() > PLAIN_BYTES_MAX || page.points() < 1) {
       throw new CorruptFileException(
@@ -120,7 +146,7 @@ public final class PageDecoder {
     }
     ByteBuffer stored = file.read(page.offset(), page.storedBytes());
     try {
-      return decode.from(plain(header, page, stored));
+      return decode.from(plain(header, page, stored, arrays));
     } catch (CorruptFileException e) {
       throw e;
     } catch (IOException | RuntimeException e) {
@@ -152,40 +178,52 @@ public final class PageDecoder {
     return own;
   }
 
-  private static ByteBuffer plain(ChunkHeader header, ChunkLayout.Page page, ByteBuffer stored)
+  private static ByteBuffer plain(
+      ChunkHeader header, ChunkLayout.Page page, ByteBuffer stored, PageArrays arrays)
       throws IOException {
     CompressionType compression = header.getCompressionType();
     if (compression == CompressionType.UNCOMPRESSED) {
       return stored;
     }
-    byte[] plain = new byte[page.plainBytes()];
+    byte[] plain = arrays.bytes(page.plainBytes());
     int length = Decompression.into(plain, compression, stored.array());
-    if (length != plain.length) {
-      throw new IllegalStateException(length + " bytes of " + plain.length);
+    if (length != page.plainBytes()) {
+      throw new IllegalStateException(length + " bytes of " + page.plainBytes());
     }
-    return ByteBuffer.wrap(plain);
+    return ByteBuffer.wrap(plain, 0, length);
   }
 
-  private static long[] times(ByteBuffer bytes, TSEncoding encoding, int count) {
-    return (long[]) EncodedValues.decode(bytes, TSDataType.INT64, encoding, count);
+  private static long[] times(ByteBuffer bytes, TSEncoding encoding, int count, PageArrays arrays) {
+    return (long[])
+        EncodedValues.decode(bytes, TSDataType.INT64, encoding, arrays.times(count), arrays);
   }
 
-  private static Object values(ByteBuffer bytes, ChunkHeader header, int count) {
-    return EncodedValues.decode(bytes, header.getDataType(), header.getEncodingType(), count);
+  private static Object values(ByteBuffer bytes, ChunkHeader header, int count, PageArrays arrays) {
+    return EncodedValues.decode(
+        bytes,
+        header.getDataType(),
+        header.getEncodingType(),
+        arrays.values(header.getDataType(), count),
+        arrays);
   }
 
-  private static void checkTimes(OpenTsFile file, ChunkLayout.Page page, PointBatch points)
+  private static void checkTimes(FileBytes file, ChunkLayout.Page page, PointBatch points)
       throws CorruptFileException {
     long[] times = points.times();
     int count = points.count();
-    boolean ascending = true;
-    for (int i = 1; i < count; i++) {
-      ascending &= times[i - 1] < times[i];
-    }
-    if (!ascending || times[0] != page.firstTime() || times[count - 1] != page.lastTime()) {
+    if (!ascending(times) || times[0] != page.firstTime() || times[count - 1] != page.lastTime()) {
       throw new CorruptFileException(
           file.path(),
           "the times of the page at " + page.offset() + " are not those of its statistics");
     }
+  }
+
+  private static boolean ascending(long[] times) {
+    for (int i = 1; i < times.length; i++) {
+      if (times[i - 1] >= times[i]) {
+        return false;
+      }
+    }
+    return true;
   }
 }

@@ -45,6 +45,7 @@ public final class SealedFileReader implements AutoCloseable {
   private static final int SLICES_MAX = 32;
 
   private final OpenFiles files;
+  private final long pageBytesMax;
   private final KnownDevices devices = new KnownDevices();
   private volatile Consumer<Path> damage = path -> {};
   private final Cache<DeviceOfFile, DeviceChunks> indexes;
@@ -68,12 +69,26 @@ public final class SealedFileReader implements AutoCloseable {
   /**
    * @param slice the first measurement of a slice of a wide device; empty for the device
    */
-  private record DeviceOfFile(FileKey file, String device, String slice) {}
+  private record DeviceOfFile(FileKey file, String device, String slice) {
+    // The generated methods of a record are slow until they are fully compiled.
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof DeviceOfFile key
+          && file.equals(key.file)
+          && device.equals(key.device)
+          && slice.equals(key.slice);
+    }
+
+    @Override
+    public int hashCode() {
+      return 31 * (31 * file.hashCode() + slice.hashCode()) + device.hashCode();
+    }
+  }
 
   private record OffsetInFile(FileKey file, long offset) {}
 
-  private interface Load<T> {
-    T from(OpenTsFile file) throws IOException;
+  interface Attempt<T> {
+    T run() throws IOException;
   }
 
   public SealedFileReader(ReadCacheOptions options) {
@@ -96,7 +111,13 @@ public final class SealedFileReader implements AutoCloseable {
         cache(
             options.layoutBytesMax(),
             (key, value) -> 2 * ENTRY_BYTES + value.pages().size() * PAGE_ENTRY_BYTES);
-    pages = cache(options.pageBytesMax(), (key, value) -> bytesOf(value));
+    pageBytesMax = options.pageBytesMax();
+    pages = cache(pageBytesMax, (key, value) -> bytesOf(value));
+  }
+
+  /** Returns the number of points that fill half of the cache of pages. */
+  public long cacheablePoints() {
+    return pageBytesMax / 2 / (Long.BYTES + Double.BYTES);
   }
 
   private static <K, V> Cache<K, V> cache(long bytesMax, Weigher<K, V> weigher) {
@@ -181,7 +202,7 @@ public final class SealedFileReader implements AutoCloseable {
     return new ChunkPages(this, chunk, layout(chunk.file(), chunk.values()));
   }
 
-  ChunkLayout layout(FileKey file, ChunkFacts chunk) throws StatusException {
+  private ChunkLayout layout(FileKey file, ChunkFacts chunk) throws StatusException {
     OffsetInFile key = new OffsetInFile(file, chunk.offset());
     ChunkLayout layout = layouts.getIfPresent(key);
     if (layout == null) {
@@ -208,20 +229,30 @@ public final class SealedFileReader implements AutoCloseable {
     if (rowLayout == null) {
       points = load(file, open -> PageDecoder.points(open, layout.header(), page));
     } else {
-      PointBatch rows = rows(file, layout, rowLayout, number);
+      PointBatch rows = rows(file, rowLayout, number);
       points = load(file, open -> PageDecoder.points(open, layout.header(), page, rows.times()));
     }
     pages.put(key, points);
     return points;
   }
 
-  private PointBatch rows(FileKey file, ChunkLayout layout, ChunkLayout rowLayout, int number)
-      throws StatusException {
-    if (rowLayout.pages().size() != layout.pages().size()) {
+  FileBytes readAhead(FileKey file, ChunkLayout chunk) {
+    return new ReadAhead(files, file, chunk);
+  }
+
+  /** Returns the layout of the time chunk that belongs to a value chunk of an aligned device. */
+  ChunkLayout rowLayout(ChunkSpan chunk, ChunkLayout layout) throws StatusException {
+    ChunkLayout rows = layout(chunk.file(), chunk.rows());
+    if (rows.pages().size() != layout.pages().size()) {
       throw corrupt(
           new CorruptFileException(
-              file.path(), "values and times before " + layout.bodyOffset() + " do not match"));
+              chunk.file().path(),
+              "values and times before " + layout.bodyOffset() + " do not match"));
     }
+    return rows;
+  }
+
+  private PointBatch rows(FileKey file, ChunkLayout rowLayout, int number) throws StatusException {
     ChunkLayout.Page page = rowLayout.pages().get(number);
     OffsetInFile key = new OffsetInFile(file, page.offset());
     PointBatch rows = pages.getIfPresent(key);
@@ -233,10 +264,15 @@ public final class SealedFileReader implements AutoCloseable {
     return rows;
   }
 
-  private <T> T load(FileKey file, Load<T> load) throws StatusException {
+  private <T> T load(FileKey file, OpenFiles.Read<T> read) throws StatusException {
+    return reading(file, () -> files.read(file, read));
+  }
+
+  /** Runs a read of the file, and reports its failure. */
+  <T> T reading(FileKey file, Attempt<T> read) throws StatusException {
     for (int attempt = 1; ; attempt++) {
       try {
-        return files.read(file, load::from);
+        return read.run();
       } catch (CorruptFileException e) {
         throw corrupt(e);
       } catch (ClosedChannelException e) {

@@ -23,46 +23,68 @@ final class TwoDiffPages {
    * @throws RuntimeException when the bytes are not as many values
    */
   static void decode(ByteBuffer bytes, long[] values) {
-    int at = 0;
-    while (at < values.length) {
-      int differences = bytes.getInt();
-      int width = bytes.getInt();
-      long smallest = bytes.getLong();
-      long value = bytes.getLong();
-      checkBlock(differences, width, Long.SIZE, values.length - at, bytes.remaining());
-      values[at++] = value;
-      if (width == 0) {
-        for (int i = 0; i < differences; i++) {
-          value += smallest;
-          values[at++] = value;
-        }
-      } else {
-        int start = bytes.position() * Byte.SIZE;
-        for (int i = 0; i < differences; i++) {
-          value += smallest + bits(bytes, start + i * width, width);
-          values[at++] = value;
-        }
-      }
-      bytes.position(bytes.position() + packedBytes(differences, width));
-    }
+    decode(bytes, Long.SIZE, values);
   }
 
   /** As {@link #decode(ByteBuffer, long[])}. */
-  static void decode(ByteBuffer bytes, int[] values) {
-    int at = 0;
-    while (at < values.length) {
-      int differences = bytes.getInt();
-      int width = bytes.getInt();
-      int smallest = bytes.getInt();
-      int value = bytes.getInt();
-      checkBlock(differences, width, Integer.SIZE, values.length - at, bytes.remaining());
-      values[at++] = value;
-      int start = bytes.position() * Byte.SIZE;
-      for (int i = 0; i < differences; i++) {
-        value += smallest + (int) bits(bytes, start + i * width, width);
-        values[at++] = value;
-      }
+  static void decode(ByteBuffer bytes, int[] values, PageArrays arrays) {
+    long[] wide = arrays.scratch(values.length);
+    decode(bytes, Integer.SIZE, wide);
+    for (int i = 0; i < wide.length; i++) {
+      values[i] = (int) wide[i];
+    }
+  }
+
+  private static void decode(ByteBuffer bytes, int bits, long[] values) {
+    for (int at = 0; at < values.length; ) {
+      at = decodeBlock(bytes, bits, values, at);
+    }
+  }
+
+  /** Decodes a block of 32-bit or 64-bit values, and returns the position after its last value. */
+  private static int decodeBlock(ByteBuffer bytes, int bits, long[] values, int at) {
+    int differences = bytes.getInt();
+    int width = bytes.getInt();
+    long smallest = bits == Long.SIZE ? bytes.getLong() : bytes.getInt();
+    values[at] = bits == Long.SIZE ? bytes.getLong() : bytes.getInt();
+    checkBlock(differences, width, bits, values.length - at, bytes.remaining());
+    int end = at + 1 + differences;
+    if (width == 0) {
+      addConstant(smallest, values, at + 1, end);
+    } else {
+      addPacked(bytes, width, smallest, values, at + 1, end);
       bytes.position(bytes.position() + packedBytes(differences, width));
+    }
+    return end;
+  }
+
+  private static void addConstant(long difference, long[] values, int from, int to) {
+    long value = values[from - 1];
+    for (int i = from; i < to; i++) {
+      value += difference;
+      values[i] = value;
+    }
+  }
+
+  private static void addPacked(
+      ByteBuffer bytes, int width, long smallest, long[] values, int from, int to) {
+    long value = values[from - 1];
+    long mask = -1L >>> (Long.SIZE - width);
+    int index = bytes.position();
+    long word = 0;
+    int unreadBits = 0;
+    for (int i = from; i < to; i++) {
+      unreadBits -= width;
+      long high = 0;
+      if (unreadBits < 0) {
+        // Two shifts, because a shift by 64 bits would have no effect.
+        high = word << 1 << (-unreadBits - 1);
+        word = wordAt(bytes, index);
+        index += Long.BYTES;
+        unreadBits += Long.SIZE;
+      }
+      value += smallest + ((high | word >>> unreadBits) & mask);
+      values[i] = value;
     }
   }
 
@@ -75,9 +97,10 @@ final class TwoDiffPages {
    * Fills a {@code float[]} or {@code double[]} from a page that has the number of decimal places
    * and then the digits as integers.
    *
+   * @param digits working space, as long as {@code values}
    * @return false, with nothing read, for the library's variant with values that overflowed
    */
-  static boolean decodeDecimals(ByteBuffer bytes, Object values, int count) {
+  static boolean decodeDecimals(ByteBuffer bytes, Object values, long[] digits) {
     int places = bytes.get(bytes.position());
     if (places < 0) {
       return false;
@@ -85,20 +108,30 @@ final class TwoDiffPages {
     bytes.position(bytes.position() + 1);
     double factor = Math.pow(10, places);
     if (values instanceof double[] doubles) {
-      long[] digits = new long[count];
+
       decode(bytes, digits);
-      for (int i = 0; i < count; i++) {
-        doubles[i] = digits[i] / factor;
-      }
+      divide(digits, factor, doubles);
     } else {
-      float[] floats = (float[]) values;
-      int[] digits = new int[count];
-      decode(bytes, digits);
-      for (int i = 0; i < count; i++) {
-        floats[i] = (float) (digits[i] / factor);
-      }
+      decode(bytes, Integer.SIZE, digits);
+      divide(digits, factor, (float[]) values);
     }
     return true;
+  }
+
+  /** The division has a loop of its own, so that it is compiled to vector instructions. */
+  private static void divide(long[] digits, double factor, double[] values) {
+    for (int i = 0; i < digits.length; i++) {
+      values[i] = (double) digits[i];
+    }
+    for (int i = 0; i < digits.length; i++) {
+      values[i] /= factor;
+    }
+  }
+
+  private static void divide(long[] digits, double factor, float[] values) {
+    for (int i = 0; i < digits.length; i++) {
+      values[i] = (float) ((int) digits[i] / factor);
+    }
   }
 
   private static void checkBlock(int differences, int width, int bits, int room, int remaining) {
@@ -117,26 +150,15 @@ final class TwoDiffPages {
     return (int) (((long) differences * width + Byte.SIZE - 1) / Byte.SIZE);
   }
 
-  /** {@code width} bits from bit {@code position} on, 0 for no bits. */
-  private static long bits(ByteBuffer bytes, int position, int width) {
-    int index = position >>> 3;
-    int shift = position & 7;
-    if (width == 0) {
-      return 0;
+  /** Returns eight bytes, with zeros in place of those after the end of the buffer. */
+  private static long wordAt(ByteBuffer bytes, int index) {
+    if (index <= bytes.limit() - Long.BYTES) {
+      return bytes.getLong(index);
     }
-    if (width + shift <= Long.SIZE && index + Long.BYTES <= bytes.limit()) {
-      return bytes.getLong(index) << shift >>> (Long.SIZE - width);
+    long word = 0;
+    for (int i = index; i < index + Long.BYTES; i++) {
+      word = word << Byte.SIZE | (i < bytes.limit() ? bytes.get(i) & 0xFF : 0);
     }
-    long value = 0;
-    int left = width;
-    while (left > 0) {
-      int here = Math.min(left, Byte.SIZE - shift);
-      int octet = bytes.get(index++) & 0xFF;
-      int part = (octet >>> (Byte.SIZE - shift - here)) & ((1 << here) - 1);
-      value = value << here | part;
-      left -= here;
-      shift = 0;
-    }
-    return value;
+    return word;
   }
 }

@@ -38,6 +38,9 @@ class MemTableTest {
       assertThat(i == 0 || batch.times()[i] > batch.times()[i - 1]).isTrue();
       points.put(batch.times()[i], batch.longs()[i]);
     }
+    PointBatch last = table.lastPoint(SERIES.key(), 0, upTo);
+    assertThat(last == null ? null : Map.entry(last.times()[0], last.longs()[0]))
+        .isEqualTo(points.lastEntry());
     return points;
   }
 
@@ -88,6 +91,7 @@ class MemTableTest {
                 }
               }
             });
+    reader.setUncaughtExceptionHandler((thread, e) -> wrong.set(e.toString()));
     reader.start();
     for (long index = 1; index <= 20_000; index++) {
       long time = index * 3;
@@ -130,5 +134,18 @@ class MemTableTest {
     assertThat(table.points()).isEqualTo(6);
     assertThat(table.holds("root.a")).isTrue();
     assertThat(table.holds("root")).isFalse();
+  }
+
+  @Test
+  void lastWriteOfTheLatestTimeIsTheLastPoint() {
+    MemTable table = new MemTable();
+    table.append(write(SERIES, new long[] {9, 9, 3}, new long[] {1, 2, 3}), 1);
+    table.append(write(SERIES, new long[100], new long[100]), 2);
+    table.append(write(SERIES, new long[] {9}, new long[] {4}), 3);
+
+    assertThat(table.lastPoint(SERIES.key(), 0, 2).longs()).containsExactly(2);
+    assertThat(table.lastPoint(SERIES.key(), 0, 3).longs()).containsExactly(4);
+    assertThat(table.lastPoint(SERIES.key(), 1, 2).times()).containsExactly(0);
+    assertThat(table.lastPoint(SERIES.key(), 3, 3)).isNull();
   }
 }

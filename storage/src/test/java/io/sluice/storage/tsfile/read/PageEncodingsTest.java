@@ -54,7 +54,7 @@ class PageEncodingsTest {
     for (int page = 0; page < PAGES; page++) {
       long[] values = values(Long.SIZE);
       ByteBuffer bytes = encoded(new LongGorillaEncoder(), values, false);
-      assertThat(GorillaPages.decode(bytes, values.length, Long.SIZE)).isEqualTo(values);
+      assertThat(GorillaPages.decode(bytes, new long[values.length], Long.SIZE)).isEqualTo(values);
     }
   }
 
@@ -63,7 +63,7 @@ class PageEncodingsTest {
     for (int page = 0; page < PAGES; page++) {
       long[] values = values(Integer.SIZE);
       ByteBuffer bytes = encoded(new IntGorillaEncoder(), values, true);
-      long[] decoded = GorillaPages.decode(bytes, values.length, Integer.SIZE);
+      long[] decoded = GorillaPages.decode(bytes, new long[values.length], Integer.SIZE);
       assertThat(Arrays.stream(decoded).map(bits -> (int) bits)).containsExactly(boxed(values));
     }
   }
@@ -87,7 +87,7 @@ class PageEncodingsTest {
   void tooFewBytesAreNoValues() throws IOException {
     long[] values = values(Long.SIZE);
     ByteBuffer bytes = encoded(new LongGorillaEncoder(), values, false);
-    assertThatThrownBy(() -> GorillaPages.decode(bytes, 100_000, Long.SIZE))
+    assertThatThrownBy(() -> GorillaPages.decode(bytes, new long[100_000], Long.SIZE))
         .isInstanceOf(RuntimeException.class);
   }
 }

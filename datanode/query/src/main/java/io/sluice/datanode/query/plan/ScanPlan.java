@@ -14,13 +14,13 @@ import io.sluice.storage.read.SummaryScan;
 import io.sluice.storage.read.series.Panes;
 import io.sluice.storage.read.series.Statistic;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.stream.IntStream;
 import org.apache.tsfile.enums.TSDataType;
 
 /** The series a query reads, each once, over all regions. Not thread-safe. */
@@ -36,8 +36,10 @@ public final class ScanPlan {
 
   private static final int VALUE_BYTES = 9;
   private static final int PORTION_ROWS_MIN = 8;
+  private static final ReadOptions ONE_ROW =
+      new ReadOptions(1, ReadOptions.DEFAULT.blockBytesMax());
 
-  private final Map<SeriesKey, Integer> places = new LinkedHashMap<>();
+  private final Map<SeriesKey, Integer> places = new HashMap<>();
   private final List<TSDataType> types = new ArrayList<>();
   private final Map<PartKey, Part> parts = new LinkedHashMap<>();
   private final ClusterRegions regions;
@@ -52,18 +54,19 @@ public final class ScanPlan {
   /** The column for a series; adds the series if it is new. */
   public int place(SelectedSeries.Found found) {
     SeriesKey key = found.series().key();
-    Integer place = places.get(key);
-    if (place == null) {
-      place = places.size();
-      places.put(key, place);
-      types.add(found.series().spec().type());
-      parts
-          .computeIfAbsent(
-              new PartKey(found.region().id(), found.region().ttlMs(key.device())),
-              id -> new Part(found.region()))
-          .add(key, found.series().spec().type(), place);
+    Integer known = places.putIfAbsent(key, types.size());
+    if (known != null) {
+      return known;
     }
-    return place;
+    TSDataType type = found.series().spec().type();
+    partOf(found.region(), key.device()).add(key, type, types.size());
+    types.add(type);
+    return types.size() - 1;
+  }
+
+  private Part partOf(RegionAccess region, String device) {
+    return parts.computeIfAbsent(
+        new PartKey(region.id(), region.ttlMs(device)), id -> new Part(region));
   }
 
   /** Of the columns of the blocks. */
@@ -116,17 +119,18 @@ public final class ScanPlan {
   /** Merges the rows of regions, which read their next rows in parallel. */
   private RowBlocks merged(
       List<MergedRows.Input> inputs, List<TSDataType> columns, boolean descending) {
-    return merged(inputs, columns, descending, this::read);
+    return merged(inputs, columns, descending, ReadOptions.DEFAULT, this::read);
   }
 
   private static RowBlocks merged(
       List<MergedRows.Input> inputs,
       List<TSDataType> columns,
       boolean descending,
+      ReadOptions blocks,
       MergedRows.Together together) {
     return inputs.size() == 1
         ? inputs.get(0).rows()
-        : new MergedRows(inputs, columns, descending, ReadOptions.DEFAULT, together);
+        : new MergedRows(inputs, columns, descending, blocks, together);
   }
 
   private void read(List<MergedRows.Reader> readers) throws StatusException {
@@ -163,16 +167,15 @@ public final class ScanPlan {
       ScanRequest scan = part.scan(times, false, rows);
       List<Integer> targets = new ArrayList<>();
       for (int place : part.targets) {
-        IntStream.range(0, width).forEach(i -> targets.add(place * width + i));
+        for (int i = 0; i < width; i++) {
+          targets.add(place * width + i);
+        }
       }
-      SummaryScan summaries = new SummaryScan(scan, panes, statistics);
+      SummaryScan summaries = new SummaryScan(scan, panes, statistics, types.size());
       inputs.add(new MergedRows.Input(new RegionSummaries(part.region, summaries), targets));
     }
-    List<TSDataType> columns = new ArrayList<>();
-    for (TSDataType type : types) {
-      statistics.forEach(statistic -> columns.add(statistic.type(type)));
-    }
-    return merged(inputs, columns, false, this::readTogether);
+    ReadOptions blocks = panes.equals(Panes.ONE) ? ONE_ROW : ReadOptions.DEFAULT;
+    return merged(inputs, Statistic.types(types, statistics), false, blocks, this::readTogether);
   }
 
   /** Series with different TTLs are read separately, because their time ranges differ. */
@@ -199,6 +202,9 @@ public final class ScanPlan {
      */
     List<Part> slices(int most, int seriesMin) {
       int least = Math.max(seriesMin, (keys.size() + most - 1) / most);
+      if (keys.size() <= least) {
+        return List.of(this);
+      }
       Map<String, List<Integer>> byDevice = new LinkedHashMap<>();
       for (int i = 0; i < keys.size(); i++) {
         byDevice.computeIfAbsent(keys.get(i).device(), device -> new ArrayList<>()).add(i);
