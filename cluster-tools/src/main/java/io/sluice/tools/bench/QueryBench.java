@@ -6,7 +6,6 @@ import io.sluice.tools.local.ScratchFolder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.apache.iotdb.rpc.IoTDBConnectionException;
@@ -21,7 +20,8 @@ import picocli.CommandLine;
 @CommandLine.Command(
     name = "bench " + QueryBench.FLAG,
     mixinStandardHelpOptions = true,
-    description = "Measures queries of a cluster of one ConfigNode and one DataNode.")
+    description =
+        "Measures queries over Thrift, and then the charts of a fleet over HTTP, beside victoria-metrics if that is installed.")
 final class QueryBench implements Callable<Integer> {
   static final String FLAG = "--queries";
 
@@ -51,7 +51,7 @@ final class QueryBench implements Callable<Integer> {
 
   @CommandLine.Option(
       names = "--runs",
-      defaultValue = "5",
+      defaultValue = "7",
       description = "of each query; default ${DEFAULT-VALUE}")
   private int runs;
 
@@ -81,25 +81,62 @@ final class QueryBench implements Callable<Integer> {
       description = "another server; " + FILLED)
   private String beside;
 
+  @CommandLine.Option(
+      names = "--sites",
+      defaultValue = "50",
+      description =
+          "databases for the charts of a fleet, 0 for no charts; default ${DEFAULT-VALUE}")
+  private int sites;
+
+  @CommandLine.Option(
+      names = "--hours",
+      defaultValue = "72",
+      description = "the time range of these charts; default ${DEFAULT-VALUE}")
+  private int hours;
+
   @Override
   public Integer call() throws Exception {
+    Workload workload = new Workload(devices, measurements, rows, 1_000, 1);
     if (at != null) {
-      return measure(at);
+      measure(workload, at);
+      return 0;
     }
+    if (!chosen(workload).isEmpty()) {
+      measureNewCluster(workload);
+    }
+    if (sites > 0 && hours > 0) {
+      var fleet = new ChartFleet(sites, hours, System.currentTimeMillis());
+      new ChartBench(LocalNode.Launcher.withDefaultMemory(), fleet, this::isChosen, warmUps, runs)
+          .run()
+          .forEach(System.out::println);
+    }
+    return 0;
+  }
+
+  private boolean isChosen(String kind) {
+    return kinds.isEmpty() || kinds.contains(kind);
+  }
+
+  private Map<String, String> chosen(Workload workload) {
+    Map<String, String> chosen = QueryKinds.of(workload);
+    chosen.keySet().removeIf(kind -> !isChosen(kind));
+    return chosen;
+  }
+
+  private void measureNewCluster(Workload workload) throws Exception {
     try (ScratchFolder folder = new ScratchFolder("sluice-bench");
         LocalCluster cluster =
             new LocalCluster("node", folder.path(), LocalNode.Launcher.fromSystem(), Map.of())) {
       cluster.addConfigNode().start();
       cluster.addDataNode().start();
-      return measure("127.0.0.1:" + cluster.clientPort(0));
+      measure(workload, "127.0.0.1:" + cluster.clientPort(0));
     }
   }
 
   /**
    * @param sluice address of the server to measure
    */
-  private int measure(String sluice) throws Exception {
-    Workload workload = new Workload(devices, measurements, rows, 1_000, 1);
+  private void measure(Workload workload, String sluice) throws Exception {
     List<String> addresses = new ArrayList<>(List.of(sluice));
     if (beside != null) {
       addresses.add(beside);
@@ -111,7 +148,7 @@ final class QueryBench implements Callable<Integer> {
         int port = Integer.parseInt(address.substring(colon + 1));
         servers.add(filled(workload, address.substring(0, colon), port));
       }
-      return measure(workload, servers);
+      measure(workload, servers);
     } finally {
       for (BenchClient server : servers) {
         server.close();
@@ -138,18 +175,11 @@ final class QueryBench implements Callable<Integer> {
     return client;
   }
 
-  private int measure(Workload workload, List<BenchClient> servers) throws Exception {
+  private void measure(Workload workload, List<BenchClient> servers) throws Exception {
     System.out.printf(
-        "%,d points, medians of %d runs in ms%n%-26s%10s%s%n",
-        workload.points(),
-        runs,
-        "",
-        "rows",
-        servers.size() == 1 ? "" : "    Sluice    beside  ratio");
-    Map<String, String> chosen = QueryKinds.of(workload);
-    if (!kinds.isEmpty()) {
-      chosen.keySet().retainAll(kinds);
-    }
+        "%,d points, medians of %d runs in ms%n%s%n",
+        workload.points(), runs, QueryTable.heading("rows", servers.size()));
+    Map<String, String> chosen = chosen(workload);
     for (int round = 0; round < warmUps; round++) {
       for (String query : chosen.values()) {
         warmUp(query, servers);
@@ -165,7 +195,6 @@ final class QueryBench implements Callable<Integer> {
       }
       System.out.println(line);
     }
-    return 0;
   }
 
   private static void warmUp(String query, List<BenchClient> servers)
@@ -195,19 +224,6 @@ final class QueryBench implements Callable<Integer> {
     if (Arrays.stream(found).distinct().count() != 1) {
       throw new IllegalStateException(query + " finds " + Arrays.toString(found) + " rows");
     }
-    return line(name, found[0], ms);
-  }
-
-  private static String line(String name, long rows, double[][] ms) {
-    StringBuilder line = new StringBuilder(String.format(Locale.ROOT, "%-26s%10d", name, rows));
-    for (double[] one : ms) {
-      Arrays.sort(one);
-      line.append(String.format(Locale.ROOT, "%10.1f", one[one.length / 2]));
-    }
-    if (ms.length == 2) {
-      double ratio = ms[0][ms[0].length / 2] / ms[1][ms[1].length / 2];
-      line.append(String.format(Locale.ROOT, "%7.2f", ratio));
-    }
-    return line.toString();
+    return QueryTable.line(name, found[0], ms);
   }
 }
