@@ -1,6 +1,7 @@
 package io.sluice.storage.tsfile.write;
 
 import io.sluice.storage.point.PointBatch;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,9 +14,13 @@ import org.apache.tsfile.file.metadata.statistics.Statistics;
 import org.apache.tsfile.utils.PublicBAOS;
 import org.apache.tsfile.utils.ReadWriteForEncodingUtils;
 import org.apache.tsfile.write.writer.TsFileIOWriter;
+import org.tukaani.xz.LZMA2Options;
+import org.tukaani.xz.XZOutputStream;
 
 /** Compresses encoded pages and writes them as one chunk. Used once. */
 final class ChunkBuilder {
+  private static final int LZMA2_DICTIONARY_BYTES = 64 << 10;
+
   private final String measurement;
   private final TSDataType type;
   private final TSEncoding encoding;
@@ -55,12 +60,26 @@ final class ChunkBuilder {
   }
 
   private byte[] compress(PageBytes encoded) throws IOException {
+    if (compression == CompressionType.LZMA2) {
+      return lzma2(encoded);
+    }
     ICompressor compressor = ICompressor.getCompressor(compression);
     if (compression == CompressionType.GZIP) {
       return compressor.compress(encoded.array(), 0, encoded.length());
     }
     byte[] room = new byte[compressor.getMaxBytesForCompression(encoded.length())];
     return Arrays.copyOf(room, compressor.compress(encoded.array(), 0, encoded.length(), room));
+  }
+
+  /** The library's compressor needs 93 MB of heap for any page, because of its dictionary. */
+  private static byte[] lzma2(PageBytes encoded) throws IOException {
+    var options = new LZMA2Options();
+    options.setDictSize(LZMA2_DICTIONARY_BYTES);
+    var packed = new ByteArrayOutputStream();
+    try (var out = new XZOutputStream(packed, options)) {
+      out.write(encoded.array(), 0, encoded.length());
+    }
+    return packed.toByteArray();
   }
 
   private Statistics<?> statisticsOf(PointBatch points) {

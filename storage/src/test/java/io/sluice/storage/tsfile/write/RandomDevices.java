@@ -84,7 +84,7 @@ public final class RandomDevices {
       CompressionType.LZ4,
       CompressionType.ZSTD
     };
-    // LZMA2 makes a dictionary of megabytes for every page: seldom.
+    // LZMA2 is slow, so it is chosen seldom.
     CompressionType codec =
         random.nextInt(50) == 0 ? CompressionType.LZMA2 : codecs[random.nextInt(codecs.length)];
     return new SeriesSpec(
