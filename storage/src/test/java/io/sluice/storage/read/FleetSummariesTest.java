@@ -85,7 +85,7 @@ class FleetSummariesTest {
 
   @ParameterizedTest
   @CsvSource({"false, 100", "true, 100", "false, 7", "true, 7"})
-  void onlyAQueryThatFitsIntoTheCacheFillsIt(boolean aligned, double divisor) throws Exception {
+  void seriesFillsOnlyItsShareOfTheCache(boolean aligned, double divisor) throws Exception {
     double[] values =
         new Random(1)
             .ints(300L * PANE, -9_999, 9_999)
@@ -99,10 +99,11 @@ class FleetSummariesTest {
       sums[i / PANE] += values[i];
     }
 
+    long share = ReadCacheOptions.DEFAULT.pageBytesMax() / 2 / 50 * (aligned ? 2 : 1);
     assertThat(sums(50)).containsExactly(sums, within(1e-9));
-    assertThat(files.stats().pages().bytes()).isZero();
+    assertThat(files.stats().pages().bytes()).isBetween(1L, share + share / 10);
     assertThat(sums(1)).containsExactly(sums, within(1e-9));
-    assertThat(files.stats().pages().bytes()).isPositive();
+    assertThat(files.stats().pages().bytes()).isGreaterThan(2 * share);
   }
 
   private double[] sums(int querySeries) throws StatusException {
@@ -132,5 +133,24 @@ class FleetSummariesTest {
                   .map(column -> (int) column.getDouble(0)))
           .containsExactlyElementsOf(IntStream.range(0, 20).boxed().toList());
     }
+  }
+
+  @Test
+  void fewPagesOfALongSeriesAreCached() throws Exception {
+    seal(0, /* aligned= */ false, 0, new double[90_000]);
+    summarize(1, new Panes(0, 30_000), Statistic.SUM, 50);
+    summarize(1, new Panes(0, 30_000), Statistic.SUM, 50);
+
+    assertThat(files.stats().pages().hits()).isEqualTo(2);
+  }
+
+  @Test
+  void negativeZeroIsLessThanZero() throws Exception {
+    seal(0, /* aligned= */ false, 0, 0.0, -0.0, -0.0, 0.0);
+
+    assertThat(summarize(1, new Panes(0, 2), Statistic.GREATEST, 1).getColumn(0).getDoubles())
+        .containsExactly(0.0, 0.0);
+    assertThat(summarize(1, new Panes(0, 2), Statistic.LEAST, 1).getColumn(0).getDoubles())
+        .containsExactly(-0.0, -0.0);
   }
 }

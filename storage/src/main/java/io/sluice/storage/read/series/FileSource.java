@@ -9,7 +9,7 @@ import io.sluice.storage.point.SeriesKey;
 import io.sluice.storage.tsfile.read.ChunkPages;
 import io.sluice.storage.tsfile.read.ChunkSpan;
 import io.sluice.storage.tsfile.read.FileKey;
-import io.sluice.storage.tsfile.read.PageArrays;
+import io.sluice.storage.tsfile.read.PageScan;
 import io.sluice.storage.tsfile.read.SealedFileReader;
 import io.sluice.storage.tsfile.read.ToldPoints;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ final class FileSource extends SeriesSource {
   private int takenPages;
 
   /** Null unless pages may overwrite each other. */
-  private PageArrays arrays;
+  private PageScan scan;
 
   FileSource(
       int rank,
@@ -64,17 +64,8 @@ final class FileSource extends SeriesSource {
   }
 
   @Override
-  long storedPoints() {
-    long points = 0;
-    for (ChunkSpan chunk : chunks) {
-      points += chunk.values().points();
-    }
-    return points;
-  }
-
-  @Override
-  void reuseArrays() {
-    arrays = new PageArrays();
+  void readThrough(PageScan scan) {
+    this.scan = scan;
   }
 
   @Override
@@ -91,8 +82,7 @@ final class FileSource extends SeriesSource {
       takenPages = 0;
     } else {
       int page = page(takenPages++);
-      PointBatch left =
-          hidden.leaveOut(arrays == null ? pages.read(page) : pages.readInto(arrays, page));
+      PointBatch left = hidden.leaveOut(scan == null ? pages.read(page) : scan.read(pages, page));
       if (left.count() > 0) {
         provide(order.keyed(ExactConversion.widen(left, type)));
         return true;

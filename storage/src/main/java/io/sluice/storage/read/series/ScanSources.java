@@ -9,6 +9,7 @@ import io.sluice.storage.region.RegionView;
 import io.sluice.storage.region.SealedFile;
 import io.sluice.storage.tsfile.read.ChunkSpan;
 import io.sluice.storage.tsfile.read.FileKey;
+import io.sluice.storage.tsfile.read.PageScan;
 import io.sluice.storage.tsfile.read.SealedFileReader;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -106,16 +107,14 @@ public final class ScanSources {
   public MergedSeries indexed(SeriesKey series, TSDataType type, TimeRange times, int querySeries)
       throws StatusException {
     List<SeriesSource> withPoints = new ArrayList<>();
-    long storedPoints = 0;
+    PageScan scan = reader.scan(querySeries);
     for (SeriesSource source : sources(series, type, times, ScanOrder.ASCENDING)) {
       if (source.refine()) {
-        storedPoints += source.storedPoints();
+        source.readThrough(scan);
         withPoints.add(source);
       }
     }
-    if (storedPoints > reader.cacheablePoints() / querySeries) {
-      withPoints.forEach(SeriesSource::reuseArrays);
-    }
+
     return new MergedSeries(type, withPoints, Integer.MAX_VALUE);
   }
 

@@ -1,6 +1,7 @@
 package io.sluice.storage.read.series;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.storage.tsfile.read.PageScan;
 import io.sluice.storage.tsfile.read.ToldPoints;
 
 /**
@@ -55,13 +56,8 @@ abstract class SeriesSource {
   /** Reads just enough for a better bound, or for points; returns false when none is left. */
   abstract boolean refine() throws StatusException;
 
-  /** Returns the number of points in visible chunks of a file. Only after a {@link #refine}. */
-  long storedPoints() {
-    return 0;
-  }
-
   /** Lets each {@link #refine} overwrite the points that this source has provided before. */
-  void reuseArrays() {}
+  void readThrough(PageScan scan) {}
 
   /** Returns the first point if it is known without loading points, else null. */
   abstract KeyedPoints peek();

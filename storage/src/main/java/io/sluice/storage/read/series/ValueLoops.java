@@ -34,7 +34,10 @@ final class ValueLoops {
     }
   }
 
-  /** Returns the position of the least or the greatest number, or -1 if there is no number. */
+  /**
+   * Returns the position of the least or the greatest number, or -1 if there is no number. -0.0 is
+   * less than 0.0.
+   */
   static int extreme(Object values, int from, int to, boolean least) {
     if (values instanceof double[] doubles) {
       return greatest(doubles, from, to, least ? -1 : 1);
@@ -54,7 +57,7 @@ final class ValueLoops {
     double best = Double.NEGATIVE_INFINITY;
     for (int i = from; i < to; i++) {
       double value = values[i] * sign;
-      if (value >= best) {
+      if (value >= best && (value != 0 || Double.compare(value, best) >= 0)) {
         best = value;
         position = i;
       }
@@ -67,7 +70,7 @@ final class ValueLoops {
     float best = Float.NEGATIVE_INFINITY;
     for (int i = from; i < to; i++) {
       float value = values[i] * sign;
-      if (value >= best) {
+      if (value >= best && (value != 0 || Float.compare(value, best) >= 0)) {
         best = value;
         position = i;
       }

@@ -3,8 +3,6 @@ package io.sluice.storage.tsfile.read;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.storage.point.PointBatch;
-import java.io.IOException;
-import org.apache.tsfile.file.metadata.enums.TSEncoding;
 
 /** The pages of one chunk that hold points, by ascending time. Not thread-safe. */
 public final class ChunkPages {
@@ -13,8 +11,6 @@ public final class ChunkPages {
   private final ChunkLayout layout;
   private final int[] filled;
   private ChunkLayout rowLayout;
-  private FileBytes valueBytes;
-  private FileBytes rowBytes;
 
   ChunkPages(SealedFileReader reader, ChunkSpan chunk, ChunkLayout layout) {
     this.reader = reader;
@@ -65,34 +61,21 @@ public final class ChunkPages {
     return reader.page(chunk, layout, rowLayout(), filled[page]);
   }
 
-  /**
-   * Reads a page whose points are valid only until {@code arrays} is used again. The usual
-   * encodings of numbers bypass the cache, because a long scan would replace its whole content, at
-   * a higher cost than that of decoding.
-   */
-  public PointBatch readInto(PageArrays arrays, int page) throws StatusException {
-    TSEncoding encoding = layout.header().getEncodingType();
-    if (encoding != TSEncoding.TS_2DIFF && encoding != TSEncoding.GORILLA) {
-      return read(page);
-    }
-    if (valueBytes == null) {
-      rowBytes = rowLayout() == null ? null : reader.readAhead(chunk.file(), rowLayout);
-      valueBytes = reader.readAhead(chunk.file(), layout);
-    }
-    return reader.reading(chunk.file(), () -> decode(filled[page], arrays));
+  FileKey file() {
+    return chunk.file();
   }
 
-  private PointBatch decode(int number, PageArrays arrays) throws IOException {
-    ChunkLayout.Page page = layout.pages().get(number);
-    if (rowLayout == null) {
-      return PageDecoder.points(valueBytes, layout.header(), page, arrays);
-    }
-    long[] times =
-        PageDecoder.times(rowBytes, rowLayout.header(), rowLayout.pages().get(number), arrays);
-    return PageDecoder.points(valueBytes, layout.header(), page, times, arrays);
+  ChunkLayout layout() {
+    return layout;
   }
 
-  private ChunkLayout rowLayout() throws StatusException {
+  /** Returns the position of a page in the layout, which includes the empty pages. */
+  int number(int page) {
+    return filled[page];
+  }
+
+  /** Returns the layout of the time chunk, or null unless the device is aligned. */
+  ChunkLayout rowLayout() throws StatusException {
     if (chunk.rows() != null && rowLayout == null) {
       rowLayout = reader.rowLayout(chunk, layout);
     }

@@ -8,7 +8,7 @@ import org.apache.tsfile.enums.TSDataType;
  * The arrays that a page is decoded into. The next page of the same length overwrites them, so a
  * long scan allocates little and stays in the processor's cache. Not thread-safe.
  */
-public final class PageArrays {
+final class PageArrays {
   private static final long[] EMPTY = {};
 
   private byte[] bytes = {};

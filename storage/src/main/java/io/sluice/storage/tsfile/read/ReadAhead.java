@@ -14,6 +14,7 @@ final class ReadAhead implements FileBytes {
   private final long end;
   private byte[] window = {};
   private long windowOffset;
+  private boolean started;
 
   ReadAhead(OpenFiles files, FileKey file, ChunkLayout chunk) {
     this.files = files;
@@ -30,7 +31,9 @@ final class ReadAhead implements FileBytes {
   public ByteBuffer read(long offset, int length) throws IOException {
     if (offset < windowOffset || offset + length > windowOffset + window.length) {
       int ahead = (int) Math.min(WINDOW_BYTES, end - offset);
-      if (2L * length > ahead) {
+      // Many queries need only one page of a chunk.
+      if (!started || 2L * length > ahead) {
+        started = true;
         return files.read(file, open -> open.read(offset, length));
       }
       window = files.read(file, open -> open.read(offset, ahead)).array();

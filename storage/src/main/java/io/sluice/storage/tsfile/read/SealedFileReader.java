@@ -115,9 +115,9 @@ public final class SealedFileReader implements AutoCloseable {
     pages = cache(pageBytesMax, (key, value) -> bytesOf(value));
   }
 
-  /** Returns the number of points that fill half of the cache of pages. */
-  public long cacheablePoints() {
-    return pageBytesMax / 2 / (Long.BYTES + Double.BYTES);
+  /** Starts to read one of so many series, which share half of the cache of pages. */
+  public PageScan scan(int querySeries) {
+    return new PageScan(this, pageBytesMax / 2 / (Long.BYTES + Double.BYTES) / querySeries);
   }
 
   private static <K, V> Cache<K, V> cache(long bytesMax, Weigher<K, V> weigher) {
