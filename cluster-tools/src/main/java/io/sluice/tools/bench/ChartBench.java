@@ -120,7 +120,11 @@ public record ChartBench(
         }
       }
     }
-    List<String> lines = new ArrayList<>(List.of(QueryTable.heading("values", servers.size())));
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "Charts over HTTP%s, medians of %d runs in ms"
+            .formatted(servers.size() > 1 ? " beside " + PEER : "", runs));
+    lines.add(QueryTable.heading("values", servers.size()));
     for (ChartFleet.Chart chart : charts()) {
       double[][] ms = new double[servers.size()][runs];
       for (int run = 0; run < runs; run++) {

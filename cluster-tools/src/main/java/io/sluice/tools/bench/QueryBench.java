@@ -94,9 +94,12 @@ final class QueryBench implements Callable<Integer> {
       description = "the time range of these charts; default ${DEFAULT-VALUE}")
   private int hours;
 
+  @CommandLine.Spec private CommandLine.Model.CommandSpec command;
+
   @Override
   public Integer call() throws Exception {
     Workload workload = new Workload(devices, measurements, rows, 1_000, 1);
+    checkOptions(workload);
     if (at != null) {
       measure(workload, at);
       return 0;
@@ -104,13 +107,29 @@ final class QueryBench implements Callable<Integer> {
     if (!chosen(workload).isEmpty()) {
       measureNewCluster(workload);
     }
-    if (sites > 0 && hours > 0) {
+    if (sites > 0) {
       var fleet = new ChartFleet(sites, hours, System.currentTimeMillis());
       new ChartBench(LocalNode.Launcher.withDefaultMemory(), fleet, this::isChosen, warmUps, runs)
           .run()
           .forEach(System.out::println);
     }
     return 0;
+  }
+
+  private void checkOptions(Workload workload) {
+    if (runs < 1 || hours < 1 || sites < 0 || warmUps < 0) {
+      throw new CommandLine.ParameterException(
+          command.commandLine(),
+          "--runs and --hours must be at least 1, and --sites and --warm-ups at least 0.");
+    }
+    List<String> known = new ArrayList<>(QueryKinds.of(workload).keySet());
+    if (at == null && sites > 0) {
+      new ChartFleet(1, 1, 0).charts().forEach(chart -> known.add(chart.name()));
+    }
+    if (!known.containsAll(kinds)) {
+      throw new CommandLine.ParameterException(
+          command.commandLine(), "--kinds accepts " + String.join(", ", known));
+    }
   }
 
   private boolean isChosen(String kind) {
