@@ -9,6 +9,9 @@ public final class BoxName {
   /** The name of the pipe that a join creates. */
   public static final String PIPE = "to_cloud";
 
+  /** The name of that pipe's sink. */
+  public static final String SINK = "cloud";
+
   private static final Set<String> RESERVED = Set.of("root", "time", "timestamp", "defaultcluster");
   private static final String SUBJECT_SUFFIX = ",OU=Sluice box";
 
@@ -38,5 +41,12 @@ public final class BoxName {
   /** Returns whether a certificate's subject is that of a box. */
   public static boolean isSubject(String subject) {
     return subject.endsWith(SUBJECT_SUFFIX);
+  }
+
+  /** Returns the name in a certificate's subject, if it is that of a box. */
+  public static Optional<String> ofSubject(String subject) {
+    return isSubject(subject) && subject.startsWith("CN=")
+        ? Optional.of(subject.substring("CN=".length(), subject.length() - SUBJECT_SUFFIX.length()))
+        : Optional.empty();
   }
 }

@@ -57,7 +57,10 @@ public final class SendingUsers implements SenderUsers {
 
   @Override
   public Optional<String> lacks(String user, String database, Act act) {
-    Rights granted = rights.of(user);
+    Rights granted = rights.ofSender(user);
+    if (user.isEmpty() && granted.everywhere(Operation.WRITE_POINTS)) {
+      return Optional.empty();
+    }
     try {
       PathPattern all = PathPattern.parse(database + ".**");
       return operationsOf(act, database).stream()
@@ -71,7 +74,10 @@ public final class SendingUsers implements SenderUsers {
 
   @Override
   public Optional<String> lacks(String user, DeviceSeries series, Act act) {
-    Rights granted = rights.of(user);
+    Rights granted = rights.ofSender(user);
+    if (user.isEmpty() && granted.everywhere(Operation.WRITE_POINTS)) {
+      return Optional.empty();
+    }
     List<String> device;
     try {
       device = PathPattern.split(series.device());

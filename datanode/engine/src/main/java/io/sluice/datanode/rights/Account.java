@@ -16,6 +16,9 @@ import java.util.HexFormat;
  * @param id in hexadecimal; empty for whichever user has the name at the time
  */
 public record Account(String name, String id) {
+  /** A sender without a user. It acts as root, except on the series of boxes. */
+  public static final Account ANONYMOUS_SENDER = new Account("root", "anonymous");
+
   private static final int ID_BYTES = Verifier.SALT_BYTES / 2;
 
   /** Returns the account of a user in the catalog. */

@@ -45,13 +45,19 @@ public final class CatalogRights {
         : find(account).orElseThrow(account::dropped);
   }
 
+  /** Returns the rights of a sender's user, which is empty for a sender without one. */
+  public Rights ofSender(String user) {
+    return user.isEmpty() ? find(Account.ANONYMOUS_SENDER).orElseThrow() : of(user);
+  }
+
   /** Returns whether the account has not been dropped. */
   public boolean exists(Account account) {
     return find(account).isPresent();
   }
 
   private Optional<Rights> find(Account account) {
-    if (account.name().equals(ROOT)) {
+    boolean anonymous = account.equals(Account.ANONYMOUS_SENDER);
+    if (account.name().equals(ROOT) && !anonymous) {
       return Optional.of(Rights.OF_ROOT);
     }
     Catalog catalog = current.get();
@@ -59,6 +65,10 @@ public final class CatalogRights {
     if (now.catalog() != catalog) {
       now = new Known(catalog, new ConcurrentHashMap<>());
       known = now;
+    }
+    if (anonymous) {
+      return Optional.of(
+          now.rights().computeIfAbsent(account, absent -> Rights.allBut(BoxPaths.of(catalog))));
     }
     Rights rights = now.rights().get(account);
     if (rights != null) {

@@ -19,9 +19,9 @@ public final class Rights {
   private static final PathPattern EVERYWHERE = PathPattern.parse(Grants.EVERYWHERE);
 
   /** The rights of root, who may do everything. */
-  static final Rights OF_ROOT = new Rights(true, List.of(), Set.of());
+  static final Rights OF_ROOT = new Rights(true, List.of(), Set.of(), BoxPaths.NONE);
 
-  static final Rights NONE = new Rights(false, List.of(), Set.of());
+  static final Rights NONE = new Rights(false, List.of(), Set.of(), BoxPaths.NONE);
 
   private final boolean root;
   private final Set<String> roles;
@@ -29,7 +29,11 @@ public final class Rights {
   private final Map<Permission, List<PathPattern>> patterns = new HashMap<>();
   private final Map<Privilege, List<PathPattern>> grantable;
 
-  private Rights(boolean root, Collection<Grants> grants, Set<String> roles) {
+  /** The exceptions from the rights of root. */
+  private final BoxPaths excluded;
+
+  private Rights(boolean root, Collection<Grants> grants, Set<String> roles, BoxPaths excluded) {
+    this.excluded = excluded;
     this.root = root;
     this.roles = Set.copyOf(roles);
     this.grantable = byPrivilege(grants, Grants::grantable);
@@ -70,7 +74,12 @@ public final class Rights {
    * @param grants of the user and of its roles
    */
   static Rights of(Collection<Grants> grants, Set<String> roles) {
-    return new Rights(false, grants, roles);
+    return new Rights(false, grants, roles, BoxPaths.NONE);
+  }
+
+  /** Returns the rights of a sender without a user. */
+  static Rights allBut(BoxPaths excluded) {
+    return new Rights(true, List.of(), Set.of(), excluded);
   }
 
   boolean hasRole(String role) {
@@ -91,6 +100,12 @@ public final class Rights {
   /** Names the privilege that the user should ask for, from the set that its other ones are in. */
   public String remedy(Permission permission, PathPattern path) {
     Privilege privilege = suggested(permission);
+    if (root) {
+      return privilege
+          + " on "
+          + path
+          + ", which a sender without a user lacks for the series of boxes";
+    }
     return privilege.ofPaths() ? privilege + " on " + path : privilege.name();
   }
 
@@ -116,17 +131,21 @@ public final class Rights {
 
   /** Whether the user has the privilege for all paths. */
   public boolean everywhere(Permission privilege) {
-    return root || on(privilege).contains(EVERYWHERE);
+    return (root && excluded.isEmpty()) || on(privilege).contains(EVERYWHERE);
   }
 
   /** Whether the user has the privilege for all that {@code asked} matches. */
   public boolean cover(Permission privilege, PathPattern asked) {
     return everywhere(privilege)
+        || (root && !excluded.overlap(asked))
         || on(privilege).stream().anyMatch(pattern -> pattern.includes(asked));
   }
 
   /** Whether the user has the privilege for something that {@code asked} could match. */
   public boolean reach(Permission privilege, PathPattern asked) {
+    if (root) {
+      return asked.fixedNodes().size() < 2 || !excluded.overlap(asked);
+    }
     return everywhere(privilege)
         || on(privilege).stream().anyMatch(pattern -> pattern.overlaps(asked));
   }

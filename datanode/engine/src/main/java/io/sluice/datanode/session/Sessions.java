@@ -100,12 +100,12 @@ public final class Sessions {
   /**
    * Opens a session for an IoTDB sender whose connection the receiver has admitted and counted.
    *
-   * @param user null for none; like any sender without a user, it may change all data
+   * @param user null for none
    */
   public Session logInSender(String user, String password, String address) throws StatusException {
     Account account =
         user == null
-            ? Account.named("root")
+            ? Account.ANONYMOUS_SENDER
             : services.credentials().login(user, password, address);
     return open(account, address, ZoneOffset.UTC, () -> {});
   }

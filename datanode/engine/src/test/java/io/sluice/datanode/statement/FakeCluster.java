@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.sluice.common.node.DailyUsage;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.rpc.Catalog;
+import io.sluice.common.rpc.JoinCatalog;
 import io.sluice.common.rpc.PathGrant;
 import io.sluice.common.rpc.ReceivedPipe;
 import io.sluice.common.rpc.RoleInfo;
@@ -58,6 +59,7 @@ public final class FakeCluster extends FakeDatabases {
   public final MeterRegistry meters = new SimpleMeterRegistry();
   public final QueryMemory queryMemory = new QueryMemory(QueryMemory.Options.ofHeap());
 
+  public JoinCatalog joins;
   public int reloads;
   public List<String> takeRestart = List.of();
   private final BackgroundTasks tasks = new BackgroundTasks(1, clock());
@@ -167,7 +169,7 @@ public final class FakeCluster extends FakeDatabases {
 
   @Override
   public synchronized Catalog catalog() {
-    return templates.into(super.catalog()).setUsers(users).setRoles(roles);
+    return templates.into(super.catalog()).setUsers(users).setRoles(roles).setJoins(joins);
   }
 
   private final class Client implements ConfigNodeClient {

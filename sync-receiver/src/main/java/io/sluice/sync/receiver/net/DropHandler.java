@@ -51,8 +51,7 @@ record DropHandler(SessionHost host, SenderIdentity identity, String senderAddre
       SourceState state = read(new Source(list.clusterId(), id.region()), regions);
       var drop = new ListedDrop(list.pipeNumber(), id.index());
       if (regions.stream().anyMatch(target -> drop.isMissingIn(target.id(), state))) {
-        Frame.Refused refused =
-            identity.hasUser() ? identity.lacking(id.database(), Act.DELETE) : null;
+        Frame.Refused refused = identity.lacking(id.database(), Act.DELETE);
         if (refused != null) {
           return refused;
         }

@@ -106,7 +106,7 @@ final class SenderIdentity {
       deletes |= begin.content() == Frame.Content.DELETION;
     }
     Frame.Refused missing = missing();
-    if (missing != null || !proven) {
+    if (missing != null) {
       return missing;
     } else if (frame instanceof Frame.DigestsWanted wanted) {
       return lackingToCompare(wanted.asker(), wanted.parts().stream().map(DigestSpans::part));
@@ -134,7 +134,7 @@ final class SenderIdentity {
           : refused(challenge.user(), "the user was dropped or has another password by now");
     }
     if (challenge == null && !users.required()) {
-      return null;
+      return lackingToFeed();
     }
     return new Frame.Refused(
         Refusal.CREDENTIALS,
@@ -146,13 +146,11 @@ final class SenderIdentity {
 
   /** Returns the refusal if the sender's user lacks a privilege for one of the series, or null. */
   Frame.Refused lacking(Stream<DeviceSeries> series, Act act) {
-    if (!proven) {
-      return null;
-    }
+
     return series
-        .flatMap(device -> users.lacks(challenge.user(), device, act).stream())
+        .flatMap(device -> users.lacks(user(), device, act).stream())
         .findFirst()
-        .map(lack -> refused(challenge.user(), lack))
+        .map(this::unprivileged)
         .orElse(null);
   }
 
@@ -173,7 +171,21 @@ final class SenderIdentity {
 
   /** Returns the sender's claim to the sources of its user. */
   SourceOwner owner() {
-    return new SourceOwner(users, proven ? challenge.user() : "");
+    return new SourceOwner(users, user());
+  }
+
+  private String user() {
+    return proven ? challenge.user() : "";
+  }
+
+  private Frame.Refused unprivileged(String lack) {
+    return proven
+        ? refused(user(), lack)
+        : new Frame.Refused(
+            Refusal.CREDENTIALS,
+            "a sender without a user from "
+                + address
+                + " is refused: its series belong to a box that has joined the receiver. Give the pipe another prefix, or run ./sluice join.");
   }
 
   /** Returns whether the sender has proved that it knows a user's password. */
@@ -183,10 +195,7 @@ final class SenderIdentity {
 
   /** Returns the refusal if the user has the privilege for nothing below a path, or null. */
   Frame.Refused lacking(String database, Act act) {
-    return users
-        .lacks(challenge.user(), database, act)
-        .map(lack -> refused(challenge.user(), lack))
-        .orElse(null);
+    return users.lacks(user(), database, act).map(this::unprivileged).orElse(null);
   }
 
   private static SecretBytes madeUpSalt(String user) {

@@ -8,7 +8,7 @@ import io.sluice.sync.receiver.port.SenderUsers;
 
 /**
  * Keeps a sender from using the source of another user (ADR 56). A sender without a user is not
- * restricted, because it may change every database anyway.
+ * restricted, because it may change every database that it can reach anyway.
  *
  * @param user of the sender; empty for none
  */

@@ -71,7 +71,10 @@ public interface SenderUsers {
   /** Whether the user is still there with this password. Quick. */
   boolean holds(String user, Verifier verifier);
 
-  /** Names the missing privilege if the user has it for no series of the database. Quick. */
+  /**
+   * Names the missing privilege if the user has it for no series of the database. The user is empty
+   * for a sender without one. Quick.
+   */
   Optional<String> lacks(String user, String database, Act act);
 
   /** Names the missing privilege and the first of these series for which it is missing. Quick. */
