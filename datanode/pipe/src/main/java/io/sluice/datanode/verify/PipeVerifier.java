@@ -150,7 +150,7 @@ public final class PipeVerifier {
                   part.device(),
                   new TimeRange(Math.max(firstTimeMs, firstShownTime), times.last()));
           if (!left.empty()) {
-            comparison.compare(part, left);
+            comparison.compareOwn(part, left, pipe.inheritedBefore());
           }
           pipe.task()
               .report(

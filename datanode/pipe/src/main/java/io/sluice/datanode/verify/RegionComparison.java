@@ -61,6 +61,18 @@ final class RegionComparison {
     this.found = new DifferenceRuns(runsMax);
   }
 
+  /** Adds a part, without the rows that precede both a time and the first local row. */
+  void compareOwn(DigestPart part, TimeRange span, long inheritedBefore) throws StatusException {
+    long first = span.first();
+    if (inheritedBefore > first) {
+      RowDigest own = new RowCursor(span, times -> here.rows(part, times)).row();
+      first = own == null ? inheritedBefore : Math.min(inheritedBefore, own.time());
+    }
+    if (first <= span.last()) {
+      compare(part, new TimeRange(first, span.last()));
+    }
+  }
+
   /** Adds a part. Its cuts may be sent later, together with those of the next parts. */
   void compare(DigestPart part, TimeRange span) throws StatusException {
     int columns = Math.max(1, part.measurements().size());

@@ -218,4 +218,18 @@ class RegionComparisonTest {
     assertThat(confirmed.get(1).part()).isEqualTo(part("b"));
     assertThat(confirmed.get(1).exact()).isFalse();
   }
+
+  @Test
+  void theHistoryOfAPredecessorIsSkippedButNoOwnRow() throws Exception {
+    both("a", 50_000);
+    here.device("a").keySet().removeIf(time -> time < 400_000);
+    there.device("a").remove(400_000L);
+    there.device("b").putAll(Map.of(1L, 1L, 450_000L, 1L));
+    var comparison = new RegionComparison(here, there, 1_000, 100_000);
+    comparison.compareOwn(part("a"), SENT, 450_000);
+    comparison.compareOwn(part("b"), SENT, 450_000);
+    comparison.finish();
+    assertThat(comparison.found())
+        .containsExactly(one("a", 400_000, 1, 0, 0), one("b", 450_000, 0, 0, 1));
+  }
 }

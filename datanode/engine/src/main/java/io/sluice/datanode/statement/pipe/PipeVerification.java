@@ -113,7 +113,7 @@ public final class PipeVerification {
 
   /** Runs VERIFY PIPE, and returns the report of each region. */
   List<RegionReport> verifyAll(String name, TaskProgress task) throws StatusException {
-    return List.copyOf(reports(name, task, verifier::verify).values());
+    return List.copyOf(reports(name, task, ownRows(name, verifier::verify)).values());
   }
 
   /** Repairs the receiver's corrupt files if it has any, and otherwise sends what differs. */
@@ -121,7 +121,21 @@ public final class PipeVerification {
     boolean corrupt =
         reports(name, task, verifier.corruptFileRepair(false)::repair).values().stream()
             .anyMatch(outcomes -> !outcomes.isEmpty());
-    return corrupt ? List.of() : List.copyOf(reports(name, task, verifier::repair).values());
+    return corrupt
+        ? List.of()
+        : List.copyOf(reports(name, task, ownRows(name, verifier::repair)).values());
+  }
+
+  /**
+   * Omits the history of a replaced box. If the pipe sends deletions, an old extra row may be one
+   * that it has failed to delete.
+   */
+  private Work<RegionReport> ownRows(String name, Work<RegionReport> work) throws StatusException {
+    PipeInfo info = running(name).getPipe();
+    long created = regions.precision().fromMs(info.getCreatedAtMs());
+    return info.isSyncDeletions()
+        ? work
+        : (pipe, region, database) -> work.on(pipe.inheriting(created), region, database);
   }
 
   private static Object[] corruptRow(
