@@ -89,12 +89,16 @@ final class PropertiesFile {
   /** Replaces a file atomically and durably. */
   static void write(Path path, Map<Parameter<?>, String> values, String comment)
       throws IOException {
+    Files.createDirectories(path.getParent());
+    DurableFiles.replace(path, bytes(values, comment));
+  }
+
+  static byte[] bytes(Map<Parameter<?>, String> values, String comment) throws IOException {
     Properties lines = new Properties();
     values.forEach((parameter, value) -> lines.setProperty(parameter.key(), value));
     StringWriter text = new StringWriter();
     lines.store(text, comment);
-    Files.createDirectories(path.getParent());
-    DurableFiles.replace(path, text.toString().getBytes(StandardCharsets.UTF_8));
+    return text.toString().getBytes(StandardCharsets.UTF_8);
   }
 
   private static void load(Path path, BiConsumer<String, String> line) throws IOException {

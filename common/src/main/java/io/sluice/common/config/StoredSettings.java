@@ -50,7 +50,10 @@ public final class StoredSettings {
   public void write(Map<Parameter<?>, String> values) throws IOException {
     for (Path file : files) {
       if (!values.isEmpty()) {
-        PropertiesFile.write(file, values, "Values from SET CONFIGURATION");
+        Files.createDirectories(file.getParent());
+        // The values can include the password of a key store.
+        DurableFiles.replacePrivately(
+            file, PropertiesFile.bytes(values, "Values from SET CONFIGURATION"));
       } else if (Files.deleteIfExists(file)) {
         DurableFiles.syncFolder(file.getParent());
       }

@@ -45,6 +45,12 @@ public final class DurableFiles {
     syncFolder(target.toAbsolutePath().getParent());
   }
 
+  /** Creates a directory if it is missing, and closes it to all users but its owner. */
+  public static void makePrivate(Path directory) throws IOException {
+    Files.createDirectories(directory);
+    Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+  }
+
   /** Like {@link #replace}, for a file that only the owner of its directory may read. */
   public static void replacePrivately(Path target, byte[] bytes) throws IOException {
     Path fresh = target.resolveSibling(target.getFileName() + UNFINISHED_SUFFIX);

@@ -1,9 +1,11 @@
 package io.sluice.common.node;
 
+import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
 import io.sluice.common.config.StartCheck;
 import io.sluice.common.config.StoredSettings;
+import io.sluice.common.file.DurableFiles;
 import io.sluice.common.file.FileTrouble;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -101,6 +103,9 @@ public final class Main {
         role(name).check(settings);
       }
       for (String role : roles) {
+        protectSecrets(
+            settings.folder(
+                role.equals("confignode") ? Parameters.CN_SYSTEM_DIR : Parameters.DN_SYNC_DIR));
         settings.savePlacement(role);
       }
     } catch (IOException | SettingsException e) {
@@ -112,6 +117,17 @@ public final class Main {
     }
     for (String name : roles) {
       running.push(role(name).start(settings, reconfiguration, this::fault));
+    }
+  }
+
+  /** The metadata has the authority's key, and the pipe table has the credentials of sinks. */
+  private static void protectSecrets(Path directory) {
+    try {
+      DurableFiles.makePrivate(directory);
+    } catch (IOException e) {
+      // A volume may belong to another user, or have a file system without modes.
+      LOG.warn(
+          "Other users may be able to read the keys in {}: {}", directory, FileTrouble.textOf(e));
     }
   }
 
