@@ -23,9 +23,13 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Carries out a receiver's directives within the limits that this cluster has set. Thread-safe. */
 public final class DirectedPipes {
+  private static final Logger LOG = LoggerFactory.getLogger("sync.sender");
+
   private final PipeRegions regions;
   private final PipeStatements pipes;
   private final PipeSinkStatements sinks;
@@ -92,9 +96,11 @@ public final class DirectedPipes {
     } catch (IOException e) {
       problem = e.getMessage();
     }
+    // The cause would let the receiver explore the sender's network.
+    LOG.warn("Cannot move the sink {} to {}: {}", after.sinkName(), after.address(), problem);
     throw SinkAttributes.refused(
-        "Rolled back to %s, because %s does not answer as this cluster: %s"
-            .formatted(before.address(), after.address(), problem));
+        "Rolled back to %s, because %s does not answer as this cluster: check the address, the firewall and the hosts in the certificate."
+            .formatted(before.address(), after.address()));
   }
 
   /** Carries out a request, and returns its result. */
