@@ -854,6 +854,8 @@ struct EnrolReq {
   3: required UserInfo user
   4: required string clusterId
   5: required string key
+  /** The box has joined before, and asks on its own because the cloud does not know it. Since 0.5.0. */
+  6: optional bool returning
 }
 
 struct ContinuousQueriesResp {
@@ -1035,6 +1037,8 @@ service ConfigNodeService {
   Status dropJoinToken(1: string id)
   JoinTokensResp getJoinTokens()
   Status enrol(1: EnrolReq req)
+  /** The stored settings that concern the pipe of an enrolled box. Since 0.5.0. */
+  DirectivesResp getBoxSettings(1: string name)
 }
 
 // ---------------------------------------------------------------- DataNodeService

@@ -1,8 +1,11 @@
 package io.sluice.it;
 
 import io.sluice.tools.local.LocalNode;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** The checkout under test; its nodes are started from the jars built there. */
 public final class Build {
@@ -25,5 +28,16 @@ public final class Build {
         root().resolve("docker/target/dist/lib").toString(),
         "JAVA_HOME",
         System.getProperty("java.home"));
+  }
+
+  /** Returns the first code block of a page of the manual that contains a text. */
+  public static String codeBlock(String page, String text) throws IOException {
+    return Pattern.compile("(?s)```\\w+\\n(.*?)```")
+        .matcher(Files.readString(root().resolve("docs").resolve(page)))
+        .results()
+        .map(block -> block.group(1))
+        .filter(code -> code.contains(text))
+        .findFirst()
+        .orElseThrow();
   }
 }

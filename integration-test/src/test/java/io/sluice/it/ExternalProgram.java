@@ -15,6 +15,8 @@ public enum ExternalProgram {
   CHROMIUM("chromium"),
   CHROMEDRIVER("chromium-driver"),
   CURL("curl"),
+  DOCKER_COMPOSE("docker-compose"),
+  HAPROXY("haproxy"),
   MOSQUITTO("mosquitto"),
   MOSQUITTO_PUB("mosquitto-clients"),
   PROMETHEUS("prometheus"),
@@ -50,7 +52,11 @@ public enum ExternalProgram {
 
   private Optional<Path> find() {
     return Arrays.stream((System.getenv("PATH") + ":/usr/sbin").split(File.pathSeparator, -1))
-        .map(directory -> Path.of(directory, name().toLowerCase(Locale.ROOT)))
+        .map(
+            directory ->
+                Path.of(
+                    directory,
+                    this == DOCKER_COMPOSE ? debianPackage : name().toLowerCase(Locale.ROOT)))
         .filter(Files::isExecutable)
         .findFirst();
   }

@@ -23,6 +23,7 @@ public record ConfigurationChange(Map<String, String> values, Set<String> resets
               ClientTlsParameters.ALL.stream(),
               Stream.of(
                   Parameters.IP_WHITE_LIST,
+                  Parameters.PROXY_PROTOCOL_ADDRESSES,
                   Parameters.SYNC_REQUIRE_CREDENTIALS,
                   Parameters.NEW_USERS_HAVE_ALL_PRIVILEGES))
           .map(Parameter::key)

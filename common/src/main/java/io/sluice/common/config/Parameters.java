@@ -115,6 +115,16 @@ public final class Parameters {
           "At a receiver, the networks from which senders may connect, such as"
               + " 192.168.0.0/16. If the list is empty, no sender is accepted. It does not"
               + " apply to SQL clients.");
+  public static final Parameter<String> PROXY_PROTOCOL_ADDRESSES =
+      listed(
+          "proxy_protocol_addresses",
+          COMMON,
+          Parameter.text("IPv4 or IPv6 segments, separated by commas"),
+          "",
+          AT_LOAD_CONFIGURATION,
+          "The load balancers that may name the real peer of a connection with the PROXY"
+              + " protocol, on the client, HTTP and MQTT ports. Whoever can connect from such"
+              + " an address can claim any other one.");
   public static final Parameter<Boolean> SYNC_REQUIRE_CREDENTIALS =
       listed(
           "sync_require_credentials",

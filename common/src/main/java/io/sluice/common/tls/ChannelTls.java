@@ -1,5 +1,6 @@
 package io.sluice.common.tls;
 
+import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.OpenSslCertificateException;
@@ -35,6 +36,13 @@ final class ChannelTls {
 
   /** The JDK would take the one with 256 bits, which costs a third more. */
   private static final String LIGHTEST_CIPHER_SUITE = "TLS_AES_128_GCM_SHA256";
+
+  private static final ApplicationProtocolConfig AS_BOX =
+      new ApplicationProtocolConfig(
+          ApplicationProtocolConfig.Protocol.ALPN,
+          ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+          ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+          BoxHello.PROTOCOL);
 
   private final SslProvider provider;
   private final OwnKey own;
@@ -88,6 +96,7 @@ final class ChannelTls {
               SslContextBuilder.forClient()
                   .keyManager(new CurrentKeyManager(() -> own))
                   .trustManager(new NamingTrustManager(() -> authorities, forEngine))
+                  .applicationProtocolConfig(BoxHello.isSentBy(own, authorities) ? AS_BOX : null)
                   .endpointIdentificationAlgorithm("HTTPS"));
     }
     return connecting;

@@ -3,6 +3,7 @@ package io.sluice.common.tls;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslProvider;
 import io.sluice.common.config.SettingsException;
+import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
@@ -266,5 +267,26 @@ public final class TlsIdentity {
         .filter(each -> PeerCertificate.hasSigned(each, top))
         .findFirst()
         .or(() -> chain.length > 1 ? Optional.of(top) : Optional.empty());
+  }
+
+  /** Returns the certificate shown. There must be a key. */
+  public X509Certificate certificate() {
+    return current.own().certificate();
+  }
+
+  /** Returns whether connections with this identity carry the {@link BoxHello}. */
+  public boolean connectsAsBox() {
+    Loaded now = current;
+    return BoxHello.isSentBy(now.own(), now.trust());
+  }
+
+  /** Returns a manager like {@link #trustManager()} that trusts only this authority. */
+  public static X509ExtendedTrustManager trustManagerOf(X509Certificate authority)
+      throws GeneralSecurityException, IOException {
+    KeyStore store = KeyStore.getInstance("PKCS12");
+    store.load(null, null);
+    store.setCertificateEntry("authority", authority);
+    X509ExtendedTrustManager trust = authorities(store);
+    return new NamingTrustManager(() -> trust);
   }
 }

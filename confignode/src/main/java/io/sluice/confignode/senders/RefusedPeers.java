@@ -10,6 +10,8 @@ import io.sluice.confignode.core.metadata.Sender;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * The peers that were refused recently before they had authenticated. Their number is limited and
@@ -26,7 +28,12 @@ final class RefusedPeers {
 
   private final Map<List<?>, Attempt> attempts = new LastUsed<>(PEERS_MAX);
 
-  private record Attempt(RefusedPeer refused, ClockReading at) {}
+  private record Attempt(RefusedPeer refused, ClockReading at) {
+    Optional<SenderPipe> claim(String pipe) {
+      return Optional.ofNullable(refused.getClaimed())
+          .filter(claim -> pipe.isEmpty() || claim.getName().equals(pipe));
+    }
+  }
 
   /**
    * Records a refusal in the rows that it explains, or else lists the peer separately.
@@ -81,6 +88,29 @@ final class RefusedPeers {
   /** Forgets the refusals of a sender that has just been accepted. */
   void accepted(TrackedSender row) {
     attempts.values().removeIf(attempt -> matches(attempt.refused(), row));
+  }
+
+  /**
+   * Returns the cluster IDs that peers have claimed under a name; {@code pipe} is empty for all
+   * pipes.
+   */
+  Stream<UUID> clustersNamed(String name, String pipe) {
+    return attempts.values().stream()
+        .flatMap(attempt -> attempt.claim(pipe).stream())
+        .filter(claim -> claim.getClusterName().equals(name))
+        .map(claim -> UUID.fromString(claim.getClusterId()));
+  }
+
+  /** Forgets the peers that have claimed a cluster ID, and returns whether there were any. */
+  boolean forget(String clusterId, String pipe) {
+    return attempts
+        .values()
+        .removeIf(
+            attempt ->
+                attempt
+                    .claim(pipe)
+                    .filter(claim -> claim.getClusterId().equalsIgnoreCase(clusterId))
+                    .isPresent());
   }
 
   void advance(long nowMs) {

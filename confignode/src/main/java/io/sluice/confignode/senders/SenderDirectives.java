@@ -84,6 +84,10 @@ final class SenderDirectives {
         scope, directives.stream().map(directive -> directive.withId(lastId)).toList());
   }
 
+  List<Directive> settingsOf(Sender sender) {
+    return index().of(sender).stream().filter(Directive.Setting.class::isInstance).toList();
+  }
+
   /** Counts the senders in a scope. */
   DirectResp count(SenderScope scope) {
     List<Sender> rows = rows(scope).toList();

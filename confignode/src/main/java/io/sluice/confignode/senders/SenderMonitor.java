@@ -19,6 +19,7 @@ import io.sluice.confignode.core.command.ManagementCommand;
 import io.sluice.confignode.core.command.RevokeSender;
 import io.sluice.confignode.core.command.SaveSenders;
 import io.sluice.confignode.core.metadata.ClusterImage;
+import io.sluice.confignode.core.metadata.Enrolment;
 import io.sluice.confignode.core.metadata.Sender;
 import io.sluice.confignode.core.metadata.SenderScope;
 import java.security.SecureRandom;
@@ -109,6 +110,11 @@ public final class SenderMonitor implements AutoCloseable {
     return directives.command(scope, wanted, wallClock.nowMs());
   }
 
+  /** Returns the newest stored setting of each attribute of a box's pipe, oldest first. */
+  public synchronized List<Directive> settingsOf(Enrolment box) {
+    return directives.settingsOf(box.asSender(wallClock.nowMs()));
+  }
+
   /** Counts the senders in a scope. */
   public synchronized DirectResp count(SenderScope scope) {
     return directives.count(scope);
@@ -132,7 +138,7 @@ public final class SenderMonitor implements AutoCloseable {
   /** Returns the command for REVOKE SENDER. */
   public synchronized RevokeSender revocation(String sender) throws StatusException {
     expectBoxes();
-    return table.revocation(sender);
+    return table.revocation(sender, image.get().revocations().keySet());
   }
 
   private void expectBoxes() {
@@ -190,7 +196,10 @@ public final class SenderMonitor implements AutoCloseable {
   public void drop(String sender, String pipe) throws StatusException, InterruptedException {
     CompletableFuture<?> stored;
     synchronized (this) {
-      stored = decide.apply(new SaveSenders(table.drop(sender, pipe), List.of()));
+      stored =
+          decide.apply(
+              new SaveSenders(
+                  table.drop(sender, pipe, image.get().revocations().keySet()), List.of()));
     }
     try {
       stored.get(SAVE_MS_MAX, TimeUnit.MILLISECONDS);

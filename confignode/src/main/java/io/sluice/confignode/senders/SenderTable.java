@@ -19,13 +19,16 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -206,8 +209,12 @@ final class SenderTable {
    * @param sender its name or id
    * @param pipe the name of one pipe, or empty for all
    */
-  List<Sender> drop(String sender, String pipe) throws StatusException {
-    List<TrackedSender> found = find(sender, pipe, row -> !row.retired());
+  List<Sender> drop(String sender, String pipe, Set<UUID> revoked) throws StatusException {
+    if (refusedPeers.forget(sender, pipe)
+        && ofCluster(sender.toLowerCase(Locale.ROOT)).stream().allMatch(TrackedSender::retired)) {
+      return List.of();
+    }
+    List<TrackedSender> found = find(sender, pipe, row -> !row.retired(), revoked);
     found.forEach(TrackedSender::retire);
     return found.stream().map(TrackedSender::snapshot).toList();
   }
@@ -216,10 +223,11 @@ final class SenderTable {
    * Returns the command that revokes a sender. One that was replaced is found if no other has its
    * name.
    */
-  RevokeSender revocation(String sender) throws StatusException {
+  RevokeSender revocation(String sender, Set<UUID> revoked) throws StatusException {
     boolean listed =
         rows.values().stream().anyMatch(row -> !row.retired() && isNamed(row.profile(), sender));
-    UUID id = find(sender, "", row -> !listed || !row.retired()).get(0).profile().clusterId();
+    UUID id =
+        find(sender, "", row -> !listed || !row.retired(), revoked).get(0).profile().clusterId();
     return new RevokeSender(
         ofCluster(id.toString()).stream().map(TrackedSender::snapshot).toList(),
         rows.values().stream()
@@ -228,8 +236,12 @@ final class SenderTable {
             .toList());
   }
 
-  /** Returns rows of exactly one cluster. */
-  private List<TrackedSender> find(String sender, String pipe, Predicate<TrackedSender> among)
+  /**
+   * Returns rows of exactly one cluster. A refused peer makes its name ambiguous, unless it is
+   * revoked and therefore not listed.
+   */
+  private List<TrackedSender> find(
+      String sender, String pipe, Predicate<TrackedSender> among, Set<UUID> revoked)
       throws StatusException {
     List<TrackedSender> found =
         rows.values().stream()
@@ -243,7 +255,12 @@ final class SenderTable {
               .formatted(sender, pipe.isEmpty() ? "" : " with pipe " + pipe));
     }
     List<String> ids =
-        found.stream().map(row -> row.profile().clusterId().toString()).distinct().toList();
+        Stream.concat(
+                found.stream().map(row -> row.profile().clusterId()),
+                refusedPeers.clustersNamed(sender, pipe).filter(id -> !revoked.contains(id)))
+            .map(UUID::toString)
+            .distinct()
+            .toList();
     if (ids.size() > 1) {
       throw new StatusException(
           StatusCode.PIPE_ERROR,

@@ -8,9 +8,11 @@ import io.sluice.common.rpc.SenderEvent;
 import io.sluice.common.rpc.SenderEventsResp;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
+import io.sluice.common.sync.BoxName;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.ManagementBytes;
 import io.sluice.confignode.core.command.ManagementCommand;
+import io.sluice.confignode.core.metadata.Enrolment;
 import io.sluice.confignode.core.metadata.SenderScope;
 import io.sluice.confignode.core.metadata.StoredDirective;
 import io.sluice.confignode.raft.MetadataGroup;
@@ -60,6 +62,23 @@ abstract class ManagementCalls extends JoinCalls {
                         .filter(stored -> stored.directive() instanceof Directive.Setting)
                         .map(ManagementCalls::info)
                         .toList()),
+        DirectivesResp::new);
+  }
+
+  @Override
+  public DirectivesResp getBoxSettings(String name) {
+    return leading.answer(
+        leader -> {
+          Enrolment box = metadata.currentImage().users().joins().enrolments().get(name);
+          List<Directive> settings = box == null ? List.of() : leader.senders().settingsOf(box);
+          return new DirectivesResp(succeeded())
+              .setDirectives(
+                  List.of(
+                      new DirectivesInfo(
+                          name,
+                          BoxName.PIPE,
+                          ManagementBytes.encode(out -> ManagementBytes.write(out, settings)))));
+        },
         DirectivesResp::new);
   }
 

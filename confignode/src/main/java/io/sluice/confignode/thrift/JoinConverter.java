@@ -83,6 +83,7 @@ public final class JoinConverter {
             UUID.fromString(req.getClusterId()),
             req.getKey(),
             SecretBytes.of(req.getTokenHash())),
-        user.verifier());
+        user.verifier(),
+        req.isReturning());
   }
 }

@@ -28,6 +28,7 @@ import io.sluice.confignode.core.metadata.SenderScope;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -166,7 +167,7 @@ class SenderDirectivesTest {
     assertThat(directives.requests(scope("*"), 0, nowMs))
         .extracting(SenderEvent::getState)
         .containsExactly("PENDING");
-    decide(table.revocation("site1"));
+    decide(table.revocation("site1", Set.of()));
     assertThat(image.revocations()).containsOnlyKeys(box.clusterId());
   }
 

@@ -18,6 +18,7 @@ import io.sluice.confignode.core.command.SaveSenders;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -310,10 +311,10 @@ class SenderTableTest {
   @Test
   void dropSenderNeedsAnUnambiguousNameAndSurvivesARestart() throws StatusException {
     hear(heartbeat(1, "a"), heartbeat(2, "a"), heartbeat(3, "b"));
-    assertThatThrownBy(() -> table.drop("a", "")).hasMessageContainingAll(id(1), id(2));
-    assertThatThrownBy(() -> table.drop("b", "q")).hasMessageContaining("does not exist");
-    table.drop("b", "p");
-    table.drop(id(1), "");
+    assertThatThrownBy(() -> table.drop("a", "", Set.of())).hasMessageContainingAll(id(1), id(2));
+    assertThatThrownBy(() -> table.drop("b", "q", Set.of())).hasMessageContaining("does not exist");
+    table.drop("b", "p", Set.of());
+    table.drop(id(1), "", Set.of());
     pass(10);
     restartAfter(10);
     assertThat(rows()).extracting(row -> row.getPipe().getClusterId()).containsExactly(id(2));
@@ -368,7 +369,7 @@ class SenderTableTest {
     pass(120, fleet);
     assertThat(savedRows).isEqualTo(2 * SavePlan.REFRESHED_ROWS_MAX);
 
-    table.drop("s0", "");
+    table.drop("s0", "", Set.of());
     pass(20, fleet[ROWS_MAX]);
     assertThat(image.senders()).hasSize(ROWS_MAX).containsKey(id(ROWS_MAX) + "/p");
   }
@@ -402,5 +403,21 @@ class SenderTableTest {
         .singleElement()
         .matches(row -> row.getPeer().getUser().equals("edge"))
         .matches(row -> row.getPipe().getCreatedAtMs() != 0);
+  }
+
+  @Test
+  void aReplacedBoxThatReturnsMakesItsNameAmbiguous() throws Exception {
+    SenderContact old = heartbeat(1, "a");
+    hear(old);
+    close(old);
+    pass(200, heartbeat(2, "a"));
+    refuse("", "CN=a", old.getPipe());
+    assertThat(states()).containsExactly("a REFUSED", "a ONLINE");
+    assertThatThrownBy(() -> table.revocation("a", Set.of())).hasMessageContainingAll(id(1), id(2));
+    assertThatThrownBy(() -> table.drop("a", "", Set.of())).hasMessageContainingAll(id(1), id(2));
+    assertThat(table.revocation("a", Set.of(new UUID(0, 1))).own().get(0).profile().clusterId())
+        .hasToString(id(2));
+    table.drop(id(1), "", Set.of());
+    assertThat(states()).containsExactly("a ONLINE");
   }
 }

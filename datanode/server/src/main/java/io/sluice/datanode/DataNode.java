@@ -328,21 +328,30 @@ public final class DataNode implements AutoCloseable {
         new CloudAuthority(
             cluster.catalog::catalog,
             managed,
-            () -> node.certificates.port().identity(),
+            node.certificates::operators,
             new HostPort(client.getHost(), client.getPort()),
             WallClock.SYSTEM);
     authority.maintain();
+    var oldBoxes = new OldBoxesCheck(node.certificates, cluster.configNode);
+    oldBoxes.atStart();
+    node.reconfiguration.onReload(oldBoxes);
     statements.joins().offer(authority);
     pipes.receiver().admit(authority);
     resources.add(
         new JoinTasks(
             node.settings,
-            new OwnCluster(statements, cluster.configNode, cluster.catalog),
+            new OwnCluster(statements, cluster.configNode, cluster.catalog, pipes),
             managed,
             authority,
             node.clock));
     return resources.add(
-        new JoinPort(new JoinAnswers(authority, cluster.configNode, cluster.catalog, senders)));
+        new JoinPort(
+            new JoinAnswers(
+                authority,
+                cluster.configNode,
+                cluster.catalog,
+                senders,
+                pipes.receiver()::deniesBox)));
   }
 
   /** Opens the client port, on which the senders of other clusters connect too. */

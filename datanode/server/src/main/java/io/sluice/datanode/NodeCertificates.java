@@ -3,6 +3,7 @@ package io.sluice.datanode;
 import io.netty.handler.ssl.SslContext;
 import io.sluice.common.collect.LastUsed;
 import io.sluice.common.config.ClientTlsParameters;
+import io.sluice.common.config.Parameters;
 import io.sluice.common.config.RestParameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.config.SettingsException;
@@ -14,9 +15,12 @@ import io.sluice.common.tls.StoreFile;
 import io.sluice.common.tls.TlsIdentity;
 import io.sluice.datanode.join.ManagedCertificates;
 import io.sluice.datanode.rpc.PortSecurity;
+import io.sluice.sync.receiver.MalformedWhiteListException;
+import io.sluice.sync.receiver.WhiteList;
 import io.sluice.sync.sender.port.TlsContexts;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,11 +79,18 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
   }
 
   private PortSecurity port(Settings settings, TlsIdentity identity) throws SettingsException {
+    WhiteList proxies;
+    try {
+      proxies = WhiteList.parse(settings.get(Parameters.PROXY_PROTOCOL_ADDRESSES));
+    } catch (MalformedWhiteListException e) {
+      throw new SettingsException(e.messageFor(Parameters.PROXY_PROTOCOL_ADDRESSES.key()), e);
+    }
     if (!settings.get(ClientTlsParameters.CLIENT_TLS)) {
-      return PortSecurity.NONE;
+      return new PortSecurity(null, true, null, proxies);
     }
     prepareToListen(identity, ClientTlsParameters.CLIENT_TLS.key());
-    return new PortSecurity(identity, settings.get(ClientTlsParameters.PLAIN_CLIENTS));
+    return new PortSecurity(
+        identity, settings.get(ClientTlsParameters.PLAIN_CLIENTS), null, proxies);
   }
 
   private void prepareHttps(TlsIdentity candidate) throws SettingsException {
@@ -126,11 +137,18 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
   /** Returns the client port's settings. A cluster with an authority always offers TLS. */
   PortSecurity port() {
     PortSecurity configured = port;
+    TlsIdentity builtIn = managed.server().orElse(null);
+    Optional<TlsIdentity> operators = operators();
     return new PortSecurity(
-        configured.identity() == null
-            ? managed.server().orElse(null)
-            : orManaged(configured.identity()),
-        configured.plainClients());
+        operators.orElse(builtIn),
+        configured.plainClients(),
+        operators.isPresent() ? builtIn : null,
+        configured.proxies());
+  }
+
+  /** Returns the operator's certificate, if the client port presents one. */
+  Optional<TlsIdentity> operators() {
+    return Optional.ofNullable(port.identity()).filter(configured -> configured.subject() != null);
   }
 
   private TlsIdentity orManaged(TlsIdentity configured) {
@@ -138,7 +156,7 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
   }
 
   PortSecurity httpPort() {
-    return https ? new PortSecurity(orManaged(identity), false) : port();
+    return https ? new PortSecurity(orManaged(identity), false, null, port.proxies()) : port();
   }
 
   /**
@@ -161,6 +179,11 @@ final class NodeCertificates implements Reconfiguration.Listener, TlsContexts {
       bySinksTrust.put(trustStore, known);
     }
     return known.connecting();
+  }
+
+  @Override
+  public Optional<String> joinedTrustStore(String name) {
+    return managed.boxName().filter(own -> own.equals(name)).map(own -> managed.sinkTrustStore());
   }
 
   @Override

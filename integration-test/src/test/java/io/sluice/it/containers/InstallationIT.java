@@ -83,6 +83,32 @@ class InstallationIT {
     }
   }
 
+  @Test
+  void authorityLeavesANodeToItsSupervisorAndAContainerNeedsAName() throws Exception {
+    try (GenericContainer<?> machine = container(TestImage.name())) {
+      machine
+          .withCreateContainerCmdModifier(
+              command -> command.withUser("root").getHostConfig().withInit(true))
+          .withCommand("sleep", "infinity")
+          .start();
+      String output =
+          run(
+              machine,
+              """
+              cd /var/lib/sluice
+              setpriv --reuid sluice --regid sluice --init-groups /opt/sluice/sluice run standalone --home . >/dev/null 2>&1 &
+              until [ -s run/standalone.pid ]; do kill -0 $!; sleep 1; done
+              /opt/sluice/sluice authority --host 192.0.2.1 --listen 127.0.0.2 --home .
+              kill $!; wait $! || true
+              /opt/sluice/sluice authority --host 192.0.2.1 --home . 2>&1 || true
+              /opt/sluice/sluice join 127.0.0.1:1 "$(printf 'sluice1.%08d.%032d.%040d' 1 2 3)" --home . 2>&1 || true
+              """);
+      assertThat(output)
+          .contains("Restart it as usual", "Start it as usual", "container needs a name");
+      assertThat(run(machine, "find /var/lib/sluice ! -user sluice")).isEmpty();
+    }
+  }
+
   private static GenericContainer<?> container(String image) {
     GenericContainer<?> container = new GenericContainer<>(DockerImageName.parse(image));
     container.withNetworkMode("none").withEnv("SLUICE_JAVA_OPTS", QUICK_START);

@@ -174,8 +174,7 @@ class JoinIT {
         sql.run(statement);
         return List.of();
       }
-      Sql.Table table = sql.table(statement);
-      return table.rows().stream().map(row -> String.valueOf(table.value(row, column))).toList();
+      return column(sql, statement, column);
     }
   }
 }

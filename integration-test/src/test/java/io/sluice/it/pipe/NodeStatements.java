@@ -16,9 +16,13 @@ final class NodeStatements {
 
   static List<String> column(LocalNode node, String query, String column) throws Exception {
     try (Sql sql = Sql.at(node)) {
-      Sql.Table table = sql.table(query);
-      return table.rows().stream().map(row -> String.valueOf(table.value(row, column))).toList();
+      return column(sql, query, column);
     }
+  }
+
+  static List<String> column(Sql sql, String query, String column) throws Exception {
+    Sql.Table table = sql.table(query);
+    return table.rows().stream().map(row -> String.valueOf(table.value(row, column))).toList();
   }
 
   static void run(LocalNode node, String... statements) throws Exception {

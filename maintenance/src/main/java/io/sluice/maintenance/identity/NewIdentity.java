@@ -173,6 +173,8 @@ public final class NewIdentity {
       out.println("Its pipes are stopped: " + String.join(", ", pipes) + ".");
       out.println(
           """
+          To admit a revoked box again, start it and run ./sluice join with its former name and a token that has replace=true. Keep its rows and its pipe.
+          If this node is a copy of another one:
           Do not start them: they would write into the series of the original node. Give this node its own
           credentials. Then drop each pipe, delete the original's rows, and create the pipe again with its own
           prefix and a start time.

@@ -8,6 +8,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.sluice.common.net.RefusalLog;
+import io.sluice.common.sync.BoxName;
 import io.sluice.common.sync.SourceCheckpoint;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.FrameDecoder;
@@ -152,6 +153,11 @@ public final class SyncReceiver implements AutoCloseable {
   /** Admits these boxes on new connections, whatever the white lists say. */
   public void admit(EnrolledBoxes enrolled) {
     boxes = enrolled;
+  }
+
+  /** Returns whether the deny list has the certificate of a box with this name. */
+  public boolean deniesBox(String name) {
+    return rules.denied().matches(BoxName.subject(name));
   }
 
   /** Whether the sender of this pipe would be refused, as far as it is known. */

@@ -11,6 +11,9 @@ import java.util.regex.Pattern;
  * IPv4-mapped IPv6 address counts as the IPv4 address. Immutable.
  */
 public final class WhiteList {
+  /** Allows no address. */
+  public static final WhiteList EMPTY = new WhiteList(List.of(), "");
+
   /** Only digits, so that nothing is ever looked up by name. */
   private static final Pattern IPV4 =
       Pattern.compile("(\\d{1,3})\\.(\\d{1,3})\\.(\\d{1,3})\\.(\\d{1,3})");
@@ -51,11 +54,12 @@ public final class WhiteList {
    * @throws MalformedWhiteListException naming the first entry that is neither
    */
   public static WhiteList parse(String text) throws MalformedWhiteListException {
+    if (text.isBlank()) {
+      return EMPTY;
+    }
     List<Network> networks = new ArrayList<>();
-    if (!text.isBlank()) {
-      for (String entry : text.split(",", -1)) {
-        networks.add(network(entry.strip()));
-      }
+    for (String entry : text.split(",", -1)) {
+      networks.add(network(entry.strip()));
     }
     return new WhiteList(networks, text.strip());
   }

@@ -21,6 +21,7 @@ import io.sluice.sync.sender.port.SourceRegion;
 import io.sluice.sync.sender.port.SourceRegions;
 import io.sluice.sync.sender.report.FeedReport;
 import io.sluice.sync.sender.report.PipeConditions;
+import io.sluice.sync.sender.report.Reception;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -113,6 +114,20 @@ final class PipeHeartbeats {
   Health health(long pipeNumber) {
     MonitoredPipe pipe = pipes.get(pipeNumber);
     return pipe == null || pipe.link == null ? Health.NORMAL : pipe.link.health();
+  }
+
+  Reception reception(long pipeNumber) {
+    MonitoredPipe pipe = pipes.get(pipeNumber);
+    return pipe == null || pipe.link == null ? Reception.UNKNOWN : pipe.link.reception();
+  }
+
+  /** Replaces the pipe's link with one that sends a heartbeat now. */
+  void reconnect(long pipeNumber) {
+    MonitoredPipe pipe = pipes.get(pipeNumber);
+    if (pipe != null) {
+      pipe.disconnect();
+      pipe.connect();
+    }
   }
 
   void close() {

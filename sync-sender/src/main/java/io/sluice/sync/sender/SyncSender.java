@@ -34,6 +34,7 @@ import io.sluice.sync.sender.port.SourceRegion;
 import io.sluice.sync.sender.port.SourceRegions;
 import io.sluice.sync.sender.port.TlsContexts;
 import io.sluice.sync.sender.report.FeedReport;
+import io.sluice.sync.sender.report.Reception;
 import io.sluice.sync.sender.report.Shipped;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -486,6 +487,22 @@ public final class SyncSender implements AutoCloseable {
                 options,
                 clock),
         clock);
+  }
+
+  /** Makes a pipe contact its receiver now, and forgets its {@link #reception}. */
+  public synchronized void reconnect(long pipeNumber) {
+    connectNow(pipeNumber);
+    heartbeats.reconnect(pipeNumber);
+  }
+
+  /** Returns how the receiver has answered the pipe's heartbeats. */
+  public synchronized Reception reception(long pipeNumber) {
+    return heartbeats.reception(pipeNumber);
+  }
+
+  /** Returns a sink's address, followed by those of the receiver's other nodes. */
+  public List<HostPort> addresses(HostPort sink) {
+    return receivers.addresses(sink);
   }
 
   /** Returns the cluster that last accepted a pipe of this node through a sink's address. */

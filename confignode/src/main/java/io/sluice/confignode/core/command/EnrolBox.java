@@ -25,8 +25,10 @@ import java.util.stream.Stream;
  *
  * @param box its key is one that the caller has proved to own
  * @param verifier of the password that the box has chosen
+ * @param returning whether the box asks on its own, after a restore has made the cloud forget it
  */
-public record EnrolBox(String tokenId, Enrolment box, Verifier verifier) implements JoinCommand {
+public record EnrolBox(String tokenId, Enrolment box, Verifier verifier, boolean returning)
+    implements JoinCommand {
   private static final String NEW_TOKEN = " Create a new one at the cloud with CREATE JOIN TOKEN.";
 
   @Override
@@ -44,7 +46,7 @@ public record EnrolBox(String tokenId, Enrolment box, Verifier verifier) impleme
         former != null
             && former.clusterId().equals(box.clusterId())
             && former.key().equals(box.key());
-    if (!sameBox) {
+    if (!sameBox || returning) {
       checkName(image, token);
     }
     List<MetadataRecord> records = new ArrayList<>();
@@ -123,10 +125,10 @@ public record EnrolBox(String tokenId, Enrolment box, Verifier verifier) impleme
                 .map(Sender::profile)
                 .anyMatch(
                     sender ->
-                        !sender.clusterId().equals(box.clusterId())
+                        (returning || !sender.clusterId().equals(box.clusterId()))
                             && (sender.clusterName().equals(name)
                                 || isBelowPrefix(sender.prefix())));
-    if (taken && !token.replaces()) {
+    if (taken && (returning || !token.replaces())) {
       throw refused(
           "The name %1$s is taken: the cloud has a box or data of that name. Choose another one with --name. To replace that box, use a token from CREATE JOIN TOKEN WITH name='%1$s', replace=true."
               .formatted(name));

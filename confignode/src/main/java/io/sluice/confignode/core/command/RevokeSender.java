@@ -2,6 +2,7 @@ package io.sluice.confignode.core.command;
 
 import io.sluice.common.feature.Feature;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.BoxName;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.MetadataRecord;
 import io.sluice.confignode.core.metadata.Revocation;
@@ -64,6 +65,10 @@ public record RevokeSender(List<Sender> own, List<Sender> others) implements Com
         sentences.add(
             "The sender has no user, so it can return with a new identity. Set sync_require_credentials=true.");
       } else if (!dropped.contains(user)
+          && image.users().joins().enrolments().containsKey(user)
+          && own.get(0).peer().certificate().equals(BoxName.subject(user))) {
+        sentences.add("User " + user + " remains for the box that has this name now.");
+      } else if (!dropped.contains(user)
           && (user.equals(User.ROOT) || image.users().users().containsKey(user))) {
         sentences.add(
             "The sender still knows the password of user "
@@ -82,8 +87,13 @@ public record RevokeSender(List<Sender> own, List<Sender> others) implements Com
 
   /** Returns the credentials of one kind that no admitted sender shares. */
   private Stream<String> exclusive(ClusterImage image, Function<Sender.Peer, String> kind) {
+    // The replacement of a box has its credentials, whether or not it is listed.
+    Stream<Sender> otherBoxes =
+        image.users().joins().enrolments().values().stream()
+            .filter(box -> !box.clusterId().equals(own.get(0).profile().clusterId()))
+            .map(box -> box.asSender(0));
     Stream<Sender> admitted =
-        others.stream()
+        Stream.concat(others.stream(), otherBoxes)
             .filter(other -> !image.revocations().containsKey(other.profile().clusterId()));
     Set<String> shared = values(admitted, kind).collect(Collectors.toSet());
     return values(own.stream(), kind).filter(value -> !value.isEmpty() && !shared.contains(value));

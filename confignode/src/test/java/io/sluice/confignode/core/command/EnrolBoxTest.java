@@ -41,7 +41,8 @@ class EnrolBoxTest {
     return new EnrolBox(
         "t" + token,
         new Enrolment(name, new UUID(0, box), "key" + box, Images.secret(32, token)),
-        Images.user(name, box).verifier());
+        Images.user(name, box).verifier(),
+        false);
   }
 
   private void assertRefused(Command command, String text) {
@@ -78,7 +79,7 @@ class EnrolBoxTest {
     createToken(1, 1, "*", false);
     apply(join(1, "site1", 1), new JoinCommand.DropToken("t1"));
     User changed = Images.user("site1", 9);
-    apply(new EnrolBox("t1", join(1, "site1", 1).box(), changed.verifier()));
+    apply(new EnrolBox("t1", join(1, "site1", 1).box(), changed.verifier(), false));
     assertThat(image.users().users().get("site1")).isEqualTo(changed);
     assertRefused(join(2, "site1", 1), "wrong, or it was dropped");
     apply(new UserCommand.DropUser("site1"));
@@ -98,7 +99,7 @@ class EnrolBoxTest {
   void aWrongSecretAndAnExpiredTokenAreRefused() {
     createToken(1, 1, "site*", false);
     EnrolBox guess = join(2, "site1", 1);
-    assertRefused(new EnrolBox("t1", guess.box(), guess.verifier()), "wrong");
+    assertRefused(new EnrolBox("t1", guess.box(), guess.verifier(), false), "wrong");
     assertRefused(join(1, "lab", 1), "only for the name 'site*'");
     assertThatThrownBy(() -> join(1, "site1", 1).decide(image, Images.NOW_MS + 1))
         .hasMessageContaining("expired");
@@ -190,5 +191,30 @@ class EnrolBoxTest {
   })
   void namePatterns(String pattern, String name, boolean allowed) {
     assertThat(token(1, 1, pattern, false).allows(name)).isEqualTo(allowed);
+  }
+
+  @Test
+  void revokingAReplacedBoxSparesAReplacementThatIsNotListed() {
+    createToken(1, 2, "site1", true);
+    apply(
+        join(1, "site1", 1),
+        join(1, "site1", 2),
+        new RevokeSender(List.of(sender(1, "site1", "root.site1", "site1")), List.of()));
+    assertThat(image.users().joins().enrolments().keySet()).containsExactly("site1");
+    assertThat(image.revocations().get(new UUID(0, 1)).certificate()).isEmpty();
+  }
+
+  @Test
+  void aBoxReturnsOnItsOwnOnlyToACloudThatHasNoTraceOfItsName() {
+    createToken(1, 9, "*", true);
+    EnrolBox joining = join(1, "site1", 1);
+    var returning = new EnrolBox("t1", joining.box(), joining.verifier(), true);
+    apply(returning, join(1, "site1", 2));
+    assertRefused(returning, "is taken");
+    apply(
+        joining,
+        new SaveSenders(List.of(joining.box().asSender(0)), List.of()),
+        new UserCommand.DropUser("site1"));
+    assertRefused(returning, "is taken");
   }
 }

@@ -523,6 +523,11 @@ public class FakeConfigNode implements ConfigNodeService.Iface {
   }
 
   @Override
+  public DirectivesResp getBoxSettings(String name) {
+    return getSenderSettings();
+  }
+
+  @Override
   public DirectivesResp getSenderSettings() {
     throw new UnsupportedOperationException();
   }

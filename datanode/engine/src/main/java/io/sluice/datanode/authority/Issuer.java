@@ -12,6 +12,7 @@ import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
+import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.security.spec.PKCS8EncodedKeySpec;
@@ -19,6 +20,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Date;
+import java.util.List;
+import java.util.stream.Stream;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.DEROctetString;
 import org.bouncycastle.asn1.x509.BasicConstraints;
@@ -99,6 +102,22 @@ public record Issuer(PrivateKey key, X509Certificate certificate) {
                 KeyPurposeId.id_kp_serverAuth)
             .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names));
     return sign(builder, owner, key, certificate.getPublicKey());
+  }
+
+  /** Returns the names and addresses for which a server's certificate is valid. */
+  public static List<String> hostsOf(X509Certificate server) throws IOException {
+    try {
+      return Stream.ofNullable(server.getSubjectAlternativeNames())
+          .flatMap(Collection::stream)
+          .filter(
+              name ->
+                  name.get(0).equals(GeneralName.dNSName)
+                      || name.get(0).equals(GeneralName.iPAddress))
+          .map(name -> name.get(1).toString())
+          .toList();
+    } catch (CertificateParsingException e) {
+      throw new IOException("cannot read the hosts of a certificate: " + e.getMessage(), e);
+    }
   }
 
   private static GeneralName nameOf(String host) {

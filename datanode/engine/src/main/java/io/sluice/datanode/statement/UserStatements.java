@@ -4,6 +4,7 @@ import io.sluice.common.credential.PasswordKey;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.credential.Verifier;
 import io.sluice.common.rpc.CatalogResp;
+import io.sluice.common.rpc.JoinCatalog;
 import io.sluice.common.rpc.UserInfo;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
@@ -53,11 +54,23 @@ final class UserStatements {
               .orElse(new byte[0]);
       UserInfo user = user(set.name(), set.password(), accountId);
       RemoteFailure.check(configNode.call(node -> node.setPassword(user)));
+      if (isBox(set.name())) {
+        catalog.refresh();
+        return new StatementResult.Done(
+            "Box %s cannot send until its sink has this password, or until it joins with a new token."
+                .formatted(set.name()));
+      }
     } else if (statement instanceof UserStatement.Drop drop) {
       RemoteFailure.check(configNode.call(node -> node.dropUser(drop.name())));
     }
     catalog.refresh();
     return new StatementResult.Done();
+  }
+
+  private boolean isBox(String user) {
+    JoinCatalog joins = catalog.catalog().getJoins();
+    return joins != null
+        && joins.getBoxes().values().stream().anyMatch(box -> box.getName().equals(user));
   }
 
   /** Creates a user with the given account id, or with a new one if that is empty. */

@@ -32,4 +32,9 @@ final class FakeSinkProbe implements SinkProbe {
   public boolean isIotdb(SinkTarget target) {
     return iotdb.contains(target.address().port());
   }
+
+  @Override
+  public Optional<String> joinedTrustStore(String name) {
+    return Optional.empty();
+  }
 }

@@ -23,6 +23,7 @@ import io.sluice.datanode.verify.RowsFiles;
 import io.sluice.sync.sender.SyncSender;
 import io.sluice.sync.sender.config.SinkTarget;
 import io.sluice.sync.sender.net.ReceiverQuestions;
+import io.sluice.sync.sender.port.TlsContexts;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -38,9 +39,11 @@ import java.util.function.ToLongFunction;
 final class PipeReceivers implements Receiver.Reaching, SinkProbe {
   private final UUID clusterId;
   private final SyncSender sender;
+  private final TlsContexts tls;
   private final TimePrecision precision;
 
-  PipeReceivers(UUID clusterId, SyncSender sender, TimePrecision precision) {
+  PipeReceivers(UUID clusterId, SyncSender sender, TlsContexts tls, TimePrecision precision) {
+    this.tls = tls;
     this.precision = precision;
     this.clusterId = clusterId;
     this.sender = sender;
@@ -83,6 +86,11 @@ final class PipeReceivers implements Receiver.Reaching, SinkProbe {
   @Override
   public boolean isIotdb(SinkTarget target) {
     return sender.isIotdb(target);
+  }
+
+  @Override
+  public Optional<String> joinedTrustStore(String name) {
+    return tls.joinedTrustStore(name);
   }
 
   private static StatusException refused(IOException e) {

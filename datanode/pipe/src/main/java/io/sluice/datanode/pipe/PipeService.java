@@ -134,7 +134,9 @@ public final class PipeService implements AutoCloseable {
     upload = new HistoryUpload(sender, clusterRegions);
     backlog = new PipeBacklog(sources::led, sender::shipped, clock);
     table = openTable(options, baselines, clock);
-    receivers = new PipeReceivers(options.clusterId(), sender, clusterRegions.precision());
+    receivers =
+        new PipeReceivers(
+            options.clusterId(), sender, options.contexts(), clusterRegions.precision());
     swaps = new SwapMonitor(localRegions, sender, files, receivers, clock);
     floors =
         new PipeRetention(
@@ -253,6 +255,10 @@ public final class PipeService implements AutoCloseable {
   /** Returns the byte budgets of the pipes that have one, by pipe name. */
   public Map<String, BudgetState> budgets() {
     return sender.budgets();
+  }
+
+  public SyncSender sender() {
+    return sender;
   }
 
   public SyncReceiver receiver() {

@@ -20,4 +20,7 @@ public interface SinkProbe {
 
   /** Returns whether IoTDB answers at the address within a few seconds. Sends no credentials. */
   boolean isIotdb(SinkTarget target);
+
+  /** Returns the trust store of the cloud that this node has joined under a name, if it has. */
+  Optional<String> joinedTrustStore(String name);
 }

@@ -89,7 +89,8 @@ public final class HttpServer implements AutoCloseable {
             clock);
     registerGauges(registry);
     try {
-      listener = TcpListener.bind(loop, options.host(), options.port(), this::admit);
+      listener =
+          TcpListener.bind(loop, options.host(), options.port(), shared.security(), this::admit);
     } catch (IOException e) {
       stopThreads();
       throw e;

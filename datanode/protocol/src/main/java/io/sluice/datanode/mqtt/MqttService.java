@@ -78,7 +78,8 @@ public final class MqttService implements AutoCloseable {
     MqttListener listener = new MqttListener(context, connectionsMax, security);
     InetSocketAddress bound =
         (InetSocketAddress)
-            TcpListener.bind(context.threads().loop(), host, port, listener::admit).localAddress();
+            TcpListener.bind(context.threads().loop(), host, port, security, listener::admit)
+                .localAddress();
     return bound.getPort();
   }
 

@@ -94,7 +94,11 @@ public final class ClientServer implements AutoCloseable {
     try {
       this.listener =
           TcpListener.bind(
-              loops, options.host(), options.port(), channel -> admit(channel, admitted, other));
+              loops,
+              options.host(),
+              options.port(),
+              security,
+              channel -> admit(channel, admitted, other));
     } catch (IOException e) {
       stopThreads();
       throw e;

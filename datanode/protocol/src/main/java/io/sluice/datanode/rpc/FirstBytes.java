@@ -7,6 +7,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
+import io.sluice.common.tls.BoxHello;
 import io.sluice.common.tls.TlsFailure;
 import io.sluice.common.tls.TlsIdentity;
 import io.sluice.datanode.iotdb.IotdbSender;
@@ -84,7 +85,11 @@ final class FirstBytes extends ByteToMessageDecoder {
     int first = in.getInt(in.readerIndex());
     PortSecurity security = connections.security().get();
     if (!encrypted && security.identity() != null && first >>> 24 == TLS_HANDSHAKE) {
-      decrypt(ctx, security.identity());
+      if (security.forBoxes() == null) {
+        decrypt(ctx, security.identity());
+      } else if (BoxHello.isComplete(in)) {
+        decrypt(ctx, BoxHello.isIn(in) ? security.forBoxes() : security.identity());
+      }
       return;
     }
     if (other instanceof ProtocolSwitch.Sync sync && sync.protocolOf(first) != null) {
@@ -144,6 +149,9 @@ final class FirstBytes extends ByteToMessageDecoder {
     }
     if (in.getUnsignedByte(in.readerIndex()) == TLS_HANDSHAKE) {
       return "speaks TLS, which this port does not (enable_thrift_ssl)";
+    }
+    if (ProxyHeader.begins(in)) {
+      return "sent a PROXY header, but is not in proxy_protocol_addresses";
     }
     if (first <= 0) {
       return "sent bytes of no known protocol";

@@ -2,18 +2,20 @@ package io.sluice.datanode.rpc;
 
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.ServerChannel;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioChannelOption;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.sluice.common.net.NetworkBuffers;
 import java.io.IOException;
 import java.net.SocketOption;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import jdk.net.ExtendedSocketOptions;
 
 /** Opens a port for clients, with the socket options that all client protocols share. */
@@ -32,30 +34,40 @@ public final class TcpListener {
   /**
    * Binds the port and returns its channel.
    *
-   * @param admit receives each new connection on its event loop
+   * @param admit receives each new connection on its event loop, once its peer is known
    * @throws IOException naming the host and port if they cannot be bound
    */
   public static Channel bind(
-      EventLoopGroup loops, String host, int port, Consumer<SocketChannel> admit)
+      EventLoopGroup loops,
+      String host,
+      int port,
+      Supplier<PortSecurity> security,
+      Consumer<SocketChannel> admit)
       throws IOException {
     ChannelFuture bound =
         new ServerBootstrap()
             .group(loops)
-            .channel(NioServerSocketChannel.class)
+            .channelFactory((ChannelFactory<ServerChannel>) ProxiedChannel.Listener::new)
             .option(ChannelOption.SO_BACKLOG, BACKLOG)
             .option(ChannelOption.SO_REUSEADDR, true)
             .childOption(ChannelOption.ALLOCATOR, NetworkBuffers.POOL)
             .childOption(ChannelOption.TCP_NODELAY, true)
             .childOption(ChannelOption.SO_KEEPALIVE, true)
             .childHandler(
-                new ChannelInitializer<SocketChannel>() {
+                new ChannelInitializer<ProxiedChannel>() {
                   @Override
-                  protected void initChannel(SocketChannel channel) {
+                  protected void initChannel(ProxiedChannel channel) {
                     // Has no effect on systems that lack these options.
                     KEEP_ALIVE.forEach(
                         (option, value) ->
                             channel.config().setOption(NioChannelOption.of(option), value));
-                    admit.accept(channel);
+                    if (security.get().proxies().allows(channel.remoteAddress().getAddress())) {
+                      channel
+                          .pipeline()
+                          .addLast(new ProxyHeader(channel, () -> admit.accept(channel)));
+                    } else {
+                      admit.accept(channel);
+                    }
                   }
                 })
             .bind(host, port)

@@ -1,6 +1,8 @@
 package io.sluice.datanode.join;
 
 import io.sluice.common.status.StatusException;
+import io.sluice.datanode.join.RequestFile.State;
+import io.sluice.datanode.join.RequestWorker.Report;
 import io.sluice.sql.expression.Attribute;
 import io.sluice.sql.statement.JoinStatement;
 import io.sluice.sql.statement.Secret;
@@ -16,7 +18,7 @@ record AuthorityJob(OwnCluster cluster, CloudAuthority authority) implements Req
   static final String ROOT_PASSWORD = "root_password";
 
   @Override
-  public String run(Map<String, String> request) throws IOException, StatusException {
+  public Report run(Map<String, String> request) throws IOException, StatusException {
     cluster.catalog().refresh();
     if (cluster.hasPassword("root", "root")) {
       cluster.execute(
@@ -25,11 +27,13 @@ record AuthorityJob(OwnCluster cluster, CloudAuthority authority) implements Req
     cluster.execute(
         new JoinStatement.CreateAuthority(List.of(new Attribute("hosts", request.get(HOSTS)))));
     String issuer = authority.authority().getSubjectX500Principal().getName();
-    return "Boxes can join at %s, port %d. They will trust %s."
-        .formatted(
-            String.join(", ", cluster.catalog().catalog().getJoins().getAuthority().getHosts()),
-            authority.port(),
-            issuer);
+    return new Report(
+        State.DONE,
+        "Boxes can join at %s, port %d. They will trust %s."
+            .formatted(
+                String.join(", ", cluster.catalog().catalog().getJoins().getAuthority().getHosts()),
+                authority.port(),
+                issuer));
   }
 
   @Override

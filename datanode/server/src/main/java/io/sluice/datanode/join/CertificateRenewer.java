@@ -3,24 +3,35 @@ package io.sluice.datanode.join;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.config.Settings;
 import io.sluice.common.file.FileTrouble;
+import io.sluice.common.rpc.PipeInfo;
 import io.sluice.common.rpc.PipeSinkInfo;
+import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.HttpProxy;
 import io.sluice.common.sync.LinkAttributes;
 import io.sluice.common.sync.LinkPolicy;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.tls.TlsIdentity;
+import io.sluice.datanode.authority.Token;
+import io.sluice.sync.sender.report.Reception;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Renews the certificate of a box at the address of its sink, after each start and then daily. The
- * expiry is not consulted, because the clock of a box can be wrong. Used by one thread.
+ * Renews the certificate of a box at any node of its cloud: after each start, daily, and when the
+ * cloud begins to refuse its pipe. The expiry is not consulted, because the clock of a box can be
+ * wrong. Used by one thread.
  */
 final class CertificateRenewer {
+  /** The request that has the token of SLUICE_JOIN. */
+  static final String RETURN_KIND = "return";
+
   private static final Logger LOG = LoggerFactory.getLogger(CertificateRenewer.class);
   private static final long RETRY_MS_MAX = TimeUnit.MINUTES.toMillis(5);
   private static final long FIRST_RETRY_MS = 1_000;
@@ -35,6 +46,10 @@ final class CertificateRenewer {
   private long dueAtMs;
   private long retryMs = FIRST_RETRY_MS;
   private String failure = "";
+  private boolean refused;
+
+  /** With this token, the box returns to a cloud whose backup was older than the join. */
+  private Optional<Token> token = Optional.empty();
 
   CertificateRenewer(
       Settings settings, OwnCluster cluster, ManagedCertificates managed, MonotonicClock clock) {
@@ -43,15 +58,16 @@ final class CertificateRenewer {
     this.managed = managed;
     this.clock = clock;
     this.dueAtMs = clock.nowMs() + (managed.box().isPresent() ? 0 : RENEWED_PAUSE_MS);
-  }
-
-  static Optional<HttpProxy> proxyOf(PipeSinkInfo sink) {
-    return LinkPolicy.ofValidated(new LinkAttributes(sink.getLinkAttributes())).proxy();
+    try {
+      takeToken();
+    } catch (IOException e) {
+      warn(e);
+    }
   }
 
   void poll() {
     Optional<TlsIdentity> box = managed.box();
-    if (box.isEmpty() || clock.nowMs() < dueAtMs) {
+    if (box.isEmpty() || (!isNewlyRefused() && clock.nowMs() < dueAtMs)) {
       return;
     }
     long pauseMs;
@@ -68,26 +84,83 @@ final class CertificateRenewer {
     dueAtMs = clock.nowMs() + pauseMs;
   }
 
-  private boolean renew(TlsIdentity box) throws IOException, StatusException, RejectedException {
-    Optional<PipeSinkInfo> sink =
-        cluster.sinks().stream()
+  private boolean isNewlyRefused() {
+    boolean before = refused;
+    refused =
+        cluster
+            .localPipe()
             .filter(
-                each -> each.isSetTrustStore() && managed.forSink(each.getTrustStore()).isPresent())
-            .findFirst();
+                pipe -> cluster.service().sender().reception(pipe.getNumber()) == Reception.REFUSED)
+            .isPresent();
+    return refused && !before;
+  }
+
+  private boolean renew(TlsIdentity box) throws IOException, StatusException, RejectedException {
+
+    Optional<PipeSinkInfo> sink = cluster.sinks().stream().filter(managed::isUsedBy).findFirst();
     if (sink.isEmpty()) {
       return false;
     }
-    var call =
-        new CloudCall(
-            new HostPort(sink.get().getHost(), sink.get().getPort()), proxyOf(sink.get()));
-    managed.replaceBox(
-        ManagedCertificates.boxKey(settings).read().key(),
-        call.certificate(box, JoinMessage.of(JoinMessage.Type.RENEW)));
+    Optional<HttpProxy> proxy =
+        LinkPolicy.ofValidated(new LinkAttributes(sink.get().getLinkAttributes())).proxy();
+    List<IOException> failures = new ArrayList<>();
+    for (HostPort node : cluster.service().sender().addresses(JoinCheck.addressOf(sink.get()))) {
+      try {
+        renewAt(new CloudCall(node, proxy), box);
+        return true;
+      } catch (IOException e) {
+        failures.add(e);
+      }
+    }
+    throw failures.get(0);
+  }
+
+  private void renewAt(CloudCall call, TlsIdentity box) throws IOException, RejectedException {
+    KeyFile.Content key = ManagedCertificates.boxKey(settings).read();
+    JoinMessage answer;
+    try {
+      answer = call.certificate(CallTls.of(box), JoinMessage.of(JoinMessage.Type.RENEW));
+    } catch (RejectedException notEnrolled) {
+      answer = enrolAgain(call, box, key).orElseThrow(() -> notEnrolled);
+    }
+    managed.replaceBox(key.key(), answer);
     failure = "";
     retryMs = FIRST_RETRY_MS;
     LOG.info(
         "Renewed the certificate of this box until {}", managed.box().orElseThrow().expiresAt());
-    return true;
+  }
+
+  private Optional<JoinMessage> enrolAgain(CloudCall call, TlsIdentity box, KeyFile.Content key) {
+    Optional<PipeInfo> running =
+        cluster.localPipe().filter(pipe -> pipe.getStatus() == PipeStatus.RUNNING);
+    if (token.isEmpty() || running.isEmpty()) {
+      return Optional.empty();
+    }
+    String name = managed.boxName().orElseThrow();
+    JoinMessage request =
+        JoinAnswers.request(
+            JoinMessage.Type.RETURN,
+            token.get(),
+            name,
+            cluster.id(),
+            BoxLogin.of(name, key, cluster, managed).verifier());
+    try {
+      JoinMessage answer = call.certificate(CallTls.of(box), request);
+      cluster.service().sender().reconnect(running.get().getNumber());
+      return Optional.of(answer);
+    } catch (IOException | RejectedException e) {
+      LOG.warn(
+          "The cloud does not admit this box again with the token in SLUICE_JOIN: {}",
+          e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  /** Keeps the token only in memory, so that it is gone when the operator removes the variable. */
+  private void takeToken() throws IOException {
+    RequestFile file = RequestFile.of(settings, RETURN_KIND);
+    file.pending().ifPresent(fields -> token = Token.parse(fields.get(JoinRequest.TOKEN)));
+    Files.deleteIfExists(file.request());
   }
 
   private void warn(Exception cause) {

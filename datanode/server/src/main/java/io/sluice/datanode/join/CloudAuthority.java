@@ -34,7 +34,7 @@ public final class CloudAuthority implements EnrolledBoxes, JoinStatements.Serve
 
   private final Supplier<Catalog> catalog;
   private final ManagedCertificates managed;
-  private final Supplier<TlsIdentity> presented;
+  private final Supplier<Optional<TlsIdentity>> operators;
   private final HostPort address;
   private final WallClock clock;
 
@@ -42,26 +42,28 @@ public final class CloudAuthority implements EnrolledBoxes, JoinStatements.Serve
   private volatile Issuer issuer;
 
   /** What the server's certificate was issued for; null before the first one. */
-  private AuthorityInfo certifiedFor;
+  private Subject certifiedFor;
 
   private Instant renewAt = Instant.MIN;
   private String failure = "";
 
+  private record Subject(AuthorityInfo authority, Optional<X509Certificate> operators) {}
+
   /**
    * Creates the view of one DataNode.
    *
-   * @param presented the identity of its client port, which may be the operator's
+   * @param operators the operator's certificate, if the client port presents one
    * @param address its advertised client address
    */
   public CloudAuthority(
       Supplier<Catalog> catalog,
       ManagedCertificates managed,
-      Supplier<TlsIdentity> presented,
+      Supplier<Optional<TlsIdentity>> operators,
       HostPort address,
       WallClock clock) {
     this.catalog = catalog;
     this.managed = managed;
-    this.presented = presented;
+    this.operators = operators;
     this.address = address;
     this.clock = clock;
   }
@@ -82,17 +84,21 @@ public final class CloudAuthority implements EnrolledBoxes, JoinStatements.Serve
 
   private synchronized void certifyServer() throws IOException {
     AuthorityInfo stored = joins().map(JoinCatalog::getAuthority).orElse(null);
-    if (stored == null || (stored.equals(certifiedFor) && now().isBefore(renewAt))) {
+    var subject = new Subject(stored, operators.get().map(TlsIdentity::certificate));
+    if (stored == null || (subject.equals(certifiedFor) && now().isBefore(renewAt))) {
       return;
     }
     issuer = Issuer.of(stored);
     Set<String> hosts = new LinkedHashSet<>(stored.getHosts());
     hosts.addAll(List.of(address.host(), "localhost", "127.0.0.1"));
+    if (subject.operators().isPresent()) {
+      hosts.addAll(Issuer.hostsOf(subject.operators().get()));
+    }
     hosts.removeAll(List.of("0.0.0.0", "::"));
     KeyPair key = Issuer.newKey();
     X509Certificate certificate = issuer.server(key.getPublic(), hosts, now());
     managed.replaceServer(key.getPrivate(), certificate, issuer.certificate());
-    certifiedFor = stored;
+    certifiedFor = subject;
     renewAt = now().plus(Issuer.SERVER_VALIDITY.dividedBy(2));
     LOG.info(
         "Issued a certificate for {} that is valid until {}",
@@ -106,13 +112,12 @@ public final class CloudAuthority implements EnrolledBoxes, JoinStatements.Serve
     if (issuer == null) {
       throw new IOException("The cloud has no authority yet. Run ./sluice authority there.");
     }
-    return presented
-        .get()
-        .authority()
-        .orElseThrow(
-            () ->
-                new IOException(
-                    "The cloud does not know the authority of the certificate in its key_store_path. Add it to the key store or to trust_store_path."));
+    return operators.get().flatMap(TlsIdentity::authority).orElse(builtIn());
+  }
+
+  /** Returns the certificate of the built-in authority, once {@link #authority} has succeeded. */
+  X509Certificate builtIn() {
+    return issuer.certificate();
   }
 
   @Override

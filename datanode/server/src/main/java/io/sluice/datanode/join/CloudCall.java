@@ -6,77 +6,103 @@ import io.sluice.common.config.HostPort;
 import io.sluice.common.net.LogText;
 import io.sluice.common.sync.HttpProxy;
 import io.sluice.common.tls.TlsFailure;
-import io.sluice.common.tls.TlsIdentity;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.net.UnknownHostException;
-import java.security.GeneralSecurityException;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.Optional;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManager;
 
 /** Makes the calls of a box to its cloud. A call blocks, and an IOException means "try again". */
 record CloudCall(HostPort cloud, Optional<HttpProxy> proxy) {
   private static final int TIMEOUT_MS = 20_000;
   private static final int PROXY_ANSWER_CHARS_MAX = 8_192;
+  private static final JoinMessage FACTS_WANTED = JoinMessage.of(JoinMessage.Type.AUTHORITY_WANTED);
 
-  /** Asks for the certificate of the cloud's authority, which the caller must verify. */
-  String authority() throws IOException, RejectedException {
-    return call(
-            Optional.empty(),
-            JoinMessage.of(JoinMessage.Type.AUTHORITY_WANTED),
-            JoinMessage.Type.AUTHORITY)
-        .field(0);
+  /** Asks for the facts before the box trusts the cloud. Anybody may have answered. */
+  CloudFacts unverifiedFacts() throws IOException {
+    JoinMessage answer;
+    try {
+      answer = exchange(Optional.of(CallTls.unverified()), FACTS_WANTED);
+    } catch (SSLException | SocketException withTls) {
+      try {
+        // A cloud without an authority has no certificate, and says so on a plain connection.
+        answer = exchange(Optional.empty(), FACTS_WANTED);
+      } catch (IOException plain) {
+        throw unreachable(plain instanceof EOFException ? plain : withTls);
+      }
+    } catch (IOException e) {
+      throw unreachable(e);
+    }
+    return CloudFacts.of(expect(answer, JoinMessage.Type.AUTHORITY));
+  }
+
+  CloudFacts facts(CallTls tls) throws IOException, RejectedException {
+    return CloudFacts.of(call(tls, FACTS_WANTED, JoinMessage.Type.AUTHORITY));
   }
 
   /**
    * Sends a request once TLS has verified the cloud, and returns the certificates in the answer.
    */
-  JoinMessage certificate(TlsIdentity box, JoinMessage request)
-      throws IOException, RejectedException {
-    return call(Optional.of(box), request, JoinMessage.Type.CERTIFICATE);
+  JoinMessage certificate(CallTls tls, JoinMessage request) throws IOException, RejectedException {
+    return call(tls, request, JoinMessage.Type.CERTIFICATE);
   }
 
-  private JoinMessage call(
-      Optional<TlsIdentity> box, JoinMessage request, JoinMessage.Type expected)
+  private JoinMessage call(CallTls tls, JoinMessage request, JoinMessage.Type expected)
       throws IOException, RejectedException {
     JoinMessage answer;
+    try {
+      answer = exchange(Optional.of(tls), request);
+    } catch (IOException e) {
+      throw unreachable(e);
+    }
+    if (answer.type() == JoinMessage.Type.REJECTED) {
+      throw new RejectedException(textOf(answer));
+    }
+    return expect(answer, expected);
+  }
+
+  private JoinMessage exchange(Optional<CallTls> tls, JoinMessage request) throws IOException {
     try (Socket tcp = new Socket()) {
       connect(tcp);
-      Socket socket = box.isPresent() ? encrypt(tcp, box.get()) : tcp;
+      Socket socket = tls.isPresent() ? tls.get().encrypt(tcp, cloud) : tcp;
       socket.getOutputStream().write(request.toBytes());
-      answer = JoinMessage.read(socket.getInputStream());
-    } catch (IOException e) {
-      throw new IOException("Cannot reach the cloud at %s: %s.".formatted(cloud, reason(e)), e);
+      return JoinMessage.read(socket.getInputStream());
     }
-    if (answer.type() == expected) {
-      return answer;
+  }
+
+  private static JoinMessage expect(JoinMessage answer, JoinMessage.Type expected)
+      throws IOException {
+    if (answer.type() != expected) {
+      throw new IOException(textOf(answer));
     }
-    String text =
-        answer.fields().isEmpty()
-            ? "The cloud sent " + answer
-            : LogText.sanitize(answer.field(0), 500);
-    // Anybody can answer a plain connection, so such an answer must not end the attempts.
-    if (answer.type() == JoinMessage.Type.REJECTED && box.isPresent()) {
-      throw new RejectedException(text);
-    }
-    throw new IOException(text);
+    return answer;
+  }
+
+  private static String textOf(JoinMessage answer) {
+    return answer.fields().isEmpty()
+        ? "The cloud sent " + answer
+        : LogText.sanitize(answer.field(0), 500);
+  }
+
+  private IOException unreachable(IOException cause) {
+    return new IOException(
+        "Cannot reach the cloud at %s%s: %s."
+            .formatted(
+                cloud, proxy.map(via -> " through the proxy " + via).orElse(""), reason(cause)),
+        cause);
   }
 
   private static String reason(IOException failure) {
     if (failure instanceof UnknownHostException) {
       return "the host name is unknown";
     } else if (failure instanceof EOFException) {
-      return "it closed the connection. Check that this is the client port of Sluice 0.4.0 or later";
+      return "it closed the connection. Check that this is the client port of Sluice 0.4.0 or later, and that any load balancer routes this host name to it";
     } else if (!(failure instanceof SSLException)) {
       return failure.getMessage();
     }
@@ -115,31 +141,13 @@ record CloudCall(HostPort cloud, Optional<HttpProxy> proxy) {
     while (head.indexOf("\r\n\r\n", head.length() - 4) < 0) {
       int next = tcp.getInputStream().read();
       if (next < 0 || head.length() > PROXY_ANSWER_CHARS_MAX) {
-        throw new IOException("the proxy " + via + " has not opened a tunnel");
+        throw new IOException("the proxy has not opened a tunnel");
       }
       head.append((char) next);
     }
     String status = head.substring(0, head.indexOf("\r\n"));
     if (!status.matches("HTTP/1\\.[01] 2\\d\\d.*")) {
-      throw new IOException("the proxy " + via + " answered " + LogText.sanitize(status, 100));
+      throw new IOException("the proxy answered " + LogText.sanitize(status, 100));
     }
-  }
-
-  private Socket encrypt(Socket tcp, TlsIdentity box) throws IOException {
-    SSLContext context;
-    try {
-      context = SSLContext.getInstance("TLS");
-      context.init(
-          new KeyManager[] {box.keyManager()}, new TrustManager[] {box.trustManager()}, null);
-    } catch (GeneralSecurityException e) {
-      throw new IOException("TLS cannot be used: " + e.getMessage(), e);
-    }
-    var socket =
-        (SSLSocket) context.getSocketFactory().createSocket(tcp, cloud.host(), cloud.port(), true);
-    SSLParameters parameters = socket.getSSLParameters();
-    parameters.setEndpointIdentificationAlgorithm("HTTPS");
-    socket.setSSLParameters(parameters);
-    socket.startHandshake();
-    return socket;
   }
 }

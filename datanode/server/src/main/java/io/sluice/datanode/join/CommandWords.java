@@ -1,5 +1,7 @@
 package io.sluice.datanode.join;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.sluice.common.config.HostPort;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.credential.PasswordKey;
@@ -8,12 +10,18 @@ import io.sluice.common.sync.BoxName;
 import io.sluice.common.sync.LinkAttribute;
 import io.sluice.common.sync.LinkAttributes;
 import io.sluice.common.sync.LinkPolicy;
+import io.sluice.common.sync.manage.Directive;
 import io.sluice.datanode.authority.Token;
+import io.sluice.datanode.statement.pipe.ManagedSettings;
 import io.sluice.datanode.statement.sender.JoinStatements;
+import io.sluice.sql.expression.Attribute;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
+import java.net.URLDecoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,7 +38,11 @@ import java.util.stream.Stream;
 final class CommandWords {
   static final String LISTEN = "listen";
   private static final String JOIN_USAGE =
-      "usage: sluice join HOST:PORT TOKEN [--name NAME] [--manage PATTERNS]";
+      "usage: sluice join HOST:PORT TOKEN [--name NAME] [--select PATTERNS] [--manage PATTERNS] [--proxy [USER:PASSWORD@]HOST:PORT]";
+  private static final String PROXY_USAGE =
+      "--proxy must name an HTTP proxy as HOST:PORT or USER:PASSWORD@HOST:PORT. Write % in a password as %25.";
+  private static final Pattern QUOTED = Pattern.compile("'([^']*)'|\"([^\"]*)\"");
+  private static final Pattern WORD = Pattern.compile("(?:" + QUOTED + "|\\S)++");
   private static final int PASSWORD_BYTES = 12;
 
   private final List<String> operands = new ArrayList<>();
@@ -60,14 +73,18 @@ final class CommandWords {
   static Map<String, String> join(
       List<String> words, String clusterName, Optional<String> sensorPassword)
       throws RejectedException {
-    var given = new CommandWords(words, List.of("--name", "--manage"));
+    var given = new CommandWords(words, List.of("--name", "--select", "--manage", "--proxy"));
     if (given.operands.size() != 2) {
       throw new RejectedException(JOIN_USAGE);
     }
     HostPort cloud;
     try {
       cloud = HostPort.parse(given.operands.get(0));
-    } catch (IllegalArgumentException e) {
+      ManagedSettings.validate(
+          List.of(
+              new Attribute("host", cloud.host()),
+              new Attribute("port", String.valueOf(cloud.port()))));
+    } catch (IllegalArgumentException | StatusException e) {
       throw new RejectedException(
           "The first argument must be the cloud's host and client port, such as cloud.example.com:6667.");
     }
@@ -86,33 +103,85 @@ final class CommandWords {
     if (problem.isPresent()) {
       throw new RejectedException(problem.get());
     }
-    String manage = given.options.getOrDefault("--manage", "");
-    try {
-      LinkPolicy.of(
-          new LinkAttributes(
-              manage.isEmpty() ? Map.of() : Map.of(LinkAttribute.MANAGED_SELECTION.key(), manage)));
-    } catch (IllegalArgumentException e) {
-      throw new RejectedException("--manage is invalid: " + e.getMessage());
-    }
-    return new HashMap<>(
-        Map.of(
-            JoinJob.CLOUD,
-            cloud.toString(),
-            JoinJob.TOKEN,
-            given.operands.get(1),
-            JoinJob.NAME,
-            name,
-            JoinJob.MANAGE,
-            manage,
-            JoinJob.PASSWORD,
-            Token.randomHex(32),
-            JoinJob.SENSOR_PASSWORD,
-            password(sensorPassword)));
+    Map<String, String> request = new HashMap<>(given.proxy());
+    request.put(JoinRequest.CLOUD, cloud.toString());
+    request.put(JoinRequest.TOKEN, given.operands.get(1));
+    request.put(JoinRequest.NAME, name);
+    request.put(JoinRequest.SELECT, given.patterns("--select"));
+    request.put(JoinRequest.MANAGE, given.patterns("--manage"));
+    request.put(JoinRequest.SENSOR_PASSWORD, password(sensorPassword));
+    return request;
   }
 
-  private static String defaultName(String clusterName) {
+  /**
+   * Splits the value of SLUICE_JOIN as a shell would, and skips the command if it was copied too.
+   */
+  static List<String> split(String line) {
+    // An environment file of Docker keeps the quotes around a value.
+    String words = line.strip().replaceFirst("^(?:" + QUOTED + ")$", "$1$2");
+    return WORD.matcher(words)
+        .results()
+        .map(word -> QUOTED.matcher(word.group()).replaceAll("$1$2"))
+        .dropWhile(word -> word.matches("sudo|(\\./)?sluice|join"))
+        .toList();
+  }
+
+  private String patterns(String option) throws RejectedException {
+    String text = options.getOrDefault(option, "");
+    try {
+      if (!text.isEmpty()) {
+        ManagedSettings.validate(List.of(new Attribute(Directive.Setting.SELECTION, text)));
+      }
+      return text;
+    } catch (StatusException e) {
+      throw new RejectedException(e.getMessage().replace("Attribute selection", option));
+    }
+  }
+
+  /**
+   * Returns the sink attributes for {@code --proxy}, which may be a URL as in {@code https_proxy}.
+   */
+  private Map<String, String> proxy() throws RejectedException {
+    if (!options.containsKey("--proxy")) {
+      return Map.of();
+    }
+    String url = options.get("--proxy").replaceFirst("^http://", "").replaceFirst("/$", "");
+    int at = url.lastIndexOf('@');
+    String[] login = url.substring(0, Math.max(0, at)).split(":", 2);
+    try {
+      Map<String, String> attributes =
+          Map.of(
+              LinkAttribute.PROXY.key(),
+              url.substring(at + 1),
+              LinkAttribute.PROXY_USER.key(),
+              decode(login[0]),
+              LinkAttribute.PROXY_PASSWORD.key(),
+              login.length < 2 ? "" : decode(login[1]));
+      if (url.contains("://")
+          || LinkPolicy.of(LinkAttributes.NONE.with(new LinkAttributes(attributes)))
+              .proxy()
+              .isEmpty()) {
+        throw new RejectedException(PROXY_USAGE);
+      }
+      return attributes;
+    } catch (IllegalArgumentException e) {
+      throw new RejectedException(PROXY_USAGE);
+    }
+  }
+
+  private static String decode(String part) {
+    return URLDecoder.decode(part.replace("+", "%2B"), UTF_8);
+  }
+
+  private static String defaultName(String clusterName) throws RejectedException {
     if (!clusterName.equals(Parameters.CLUSTER_NAME.defaultText())) {
       return clusterName;
+    }
+    boolean container =
+        Files.exists(Path.of("/.dockerenv")) || Files.exists(Path.of("/run/.containerenv"));
+    if (container && hostName().filter(host -> host.matches("[0-9a-f]{12}")).isPresent()) {
+      throw new RejectedException(
+          "A box in a container needs a name, because its host name is a random ID. Add --name NAME, or give the container a host name.");
     }
     return hostName().map(host -> host.replaceFirst("\\..*", "").replace('-', '_')).orElse("");
   }

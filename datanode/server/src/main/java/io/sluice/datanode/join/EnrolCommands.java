@@ -8,6 +8,7 @@ import io.sluice.common.config.SmallBox;
 import io.sluice.common.file.FileTrouble;
 import io.sluice.common.thread.Backoff;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.datanode.authority.Token;
 import io.sluice.datanode.join.RequestFile.Result;
 import io.sluice.datanode.join.RequestFile.State;
 import java.io.IOException;
@@ -17,7 +18,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The process of {@code sluice join} and {@code sluice authority}. It submits a request, has the
@@ -66,28 +66,39 @@ public record EnrolCommands(
 
   /** Leaves the request in SLUICE_JOIN for the node that is about to start. */
   private int joinAtStart() throws IOException, RejectedException {
+    List<String> words = CommandWords.split(environment.get("SLUICE_JOIN"));
+    words.stream()
+        .flatMap(word -> Token.parse(word).stream())
+        .findFirst()
+        .ifPresent(this::offerForReturn);
     RequestFile file = RequestFile.of(settings, JoinJob.KIND);
     boolean commandPending =
-        file.pending().filter(fields -> !fields.containsKey(JoinJob.UNATTENDED)).isPresent();
+        file.pending().filter(fields -> !fields.containsKey(JoinRequest.UNATTENDED)).isPresent();
     if (commandPending || ManagedCertificates.boxKey(settings).exists()) {
       return 0;
     }
-    List<String> words =
-        Stream.of(environment.get("SLUICE_JOIN").strip().split("\\s+"))
-            .map(word -> word.replaceAll("^['\"]|['\"]$", ""))
-            .dropWhile(word -> word.matches("(\\./)?sluice|join"))
-            .toList();
+
     Map<String, String> request;
     try {
       request = joinRequest(words);
     } catch (RejectedException e) {
       throw new RejectedException("SLUICE_JOIN is invalid. " + e.getMessage());
     }
-    request.put(JoinJob.UNATTENDED, "true");
+    request.put(JoinRequest.UNATTENDED, "true");
     // Nobody would see a password that is drawn here.
-    request.put(JoinJob.SENSOR_PASSWORD, variable("SLUICE_SENSOR_PASSWORD").orElse(""));
+    request.put(JoinRequest.SENSOR_PASSWORD, variable("SLUICE_SENSOR_PASSWORD").orElse(""));
     file.submit(request);
     return 0;
+  }
+
+  private void offerForReturn(Token token) {
+    try {
+      RequestFile.of(settings, CertificateRenewer.RETURN_KIND)
+          .submit(Map.of(JoinRequest.TOKEN, token.text()));
+    } catch (IOException e) {
+      // A box with a full disk must still start.
+      err.println("sluice: " + FileTrouble.textOf(e));
+    }
   }
 
   private Path smallBoxMarker() {
@@ -101,7 +112,7 @@ public record EnrolCommands(
         CommandWords.join(
             words, settings.get(Parameters.CLUSTER_NAME), variable("SLUICE_SENSOR_PASSWORD"));
     if (AdoptedSettings.isNewNode(settings)) {
-      AdoptedSettings.adopt(settings, Parameters.CLUSTER_NAME, request.get(JoinJob.NAME));
+      AdoptedSettings.adopt(settings, Parameters.CLUSTER_NAME, request.get(JoinRequest.NAME));
     }
     if (!ManagedCertificates.boxKey(settings).exists()
         && !Files.exists(ManagedCertificates.ownAuthority(settings))) {
@@ -118,12 +129,12 @@ public record EnrolCommands(
       return EXIT_START;
     }
     Result result = await(RequestFile.of(settings, JoinJob.KIND), request);
-    String user = "Sensors write as the user " + JoinJob.SENSOR_USER;
+    String user = "Sensors write as the user " + SensorUser.NAME;
     String password =
         variable("SLUICE_SENSOR_PASSWORD").isPresent()
             ? " with the password in SLUICE_SENSOR_PASSWORD."
             : " with this password, which is not shown again: "
-                + request.get(JoinJob.SENSOR_PASSWORD);
+                + request.get(JoinRequest.SENSOR_PASSWORD);
     if (result.state() == State.FAILED) {
       if (!ManagedCertificates.boxKey(settings).exists()) {
         Files.deleteIfExists(smallBoxMarker());
@@ -142,7 +153,7 @@ public record EnrolCommands(
             + (result.passwordSet()
                 ? password
                 : ", which already existed and keeps its password."));
-    return 0;
+    return result.state() == State.DONE ? 0 : EXIT_PENDING;
   }
 
   private int authority(List<String> words, boolean running)
@@ -186,7 +197,7 @@ public record EnrolCommands(
       return 0;
     }
     AdoptedSettings.adopt(settings, Parameters.DN_RPC_ADDRESS, address);
-    out.println("Restarting the node to listen on " + address + ".");
+    out.println("The node must restart to listen on " + address + ".");
     return EXIT_RESTART;
   }
 

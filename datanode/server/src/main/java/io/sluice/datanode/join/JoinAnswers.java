@@ -2,14 +2,18 @@ package io.sluice.datanode.join;
 
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.credential.Verifier;
+import io.sluice.common.feature.Feature;
 import io.sluice.common.file.FileTrouble;
 import io.sluice.common.net.LogText;
+import io.sluice.common.rpc.DirectivesResp;
 import io.sluice.common.rpc.EnrolReq;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.rpc.UserInfo;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
-import io.sluice.datanode.authority.Pem;
+import io.sluice.common.sync.BoxName;
+import io.sluice.common.sync.manage.Directive;
+import io.sluice.common.sync.manage.ManagementBytes;
 import io.sluice.datanode.authority.Token;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.membership.ConfigNodeClient;
@@ -21,8 +25,11 @@ import java.nio.ByteBuffer;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,17 +40,26 @@ public final class JoinAnswers {
   /** Rejected joins are limited as the logins of this user, which cannot exist. */
   private static final String LIMITED_AS = "";
 
+  /** The option of a box whose pipe sends deletions. */
+  static final String DELETES = "deletes";
+
   private final CloudAuthority authority;
   private final ConfigNodeClient configNode;
   private final CatalogCache catalog;
   private final SenderUsers logins;
+  private final Predicate<String> denied;
 
-  /** Creates the answers of one DataNode; {@code logins} limits the rate of wrong tokens. */
+  /**
+   * Creates the answers of one DataNode; {@code logins} limits the rate of wrong tokens, and {@code
+   * denied} tests a name against the deny list.
+   */
   public JoinAnswers(
       CloudAuthority authority,
       ConfigNodeClient configNode,
       CatalogCache catalog,
-      SenderUsers logins) {
+      SenderUsers logins,
+      Predicate<String> denied) {
+    this.denied = denied;
     this.authority = authority;
     this.configNode = configNode;
     this.catalog = catalog;
@@ -55,9 +71,10 @@ public final class JoinAnswers {
     try {
       X509Certificate trusted = authority.authority();
       if (request.type() == JoinMessage.Type.AUTHORITY_WANTED) {
-        return JoinMessage.of(JoinMessage.Type.AUTHORITY, Pem.of(trusted));
+        return CloudFacts.message(trusted, authority.builtIn(), catalog.catalog());
       }
-      if (peer.isPresent() && request.type() == JoinMessage.Type.JOIN) {
+      if (peer.isPresent()
+          && (request.type() == JoinMessage.Type.JOIN || returns(request, peer.get()))) {
         return join(request, peer.get().getPublicKey(), address);
       }
       if (peer.isPresent() && request.type() == JoinMessage.Type.RENEW) {
@@ -71,6 +88,50 @@ public final class JoinAnswers {
     }
   }
 
+  private boolean returns(JoinMessage request, X509Certificate peer) {
+    return request.type() == JoinMessage.Type.RETURN
+        && authority.hasIssued(peer)
+        && catalog.features().current().supports(Feature.CHECKED_JOINS);
+  }
+
+  /** Returns why this node would refuse the pipe of the box after the join. */
+  private Optional<String> obstacle(JoinMessage request) {
+    String name = request.field(1);
+    if (BoxName.problem(name).isPresent()) {
+      return BoxName.problem(name);
+    }
+    if (denied.test(name)) {
+      return Optional.of(
+          "The name %s is on the cloud's sync_certificate_deny_list. Choose another one with --name."
+              .formatted(name));
+    }
+    return request
+        .option(DELETES)
+        .flatMap(deletes -> logins.lacks(name, BoxName.prefix(name), SenderUsers.Act.DELETE))
+        .map(
+            lack ->
+                "The pipe %s sends deletions, which the user %s may not make at the cloud. Grant DELETE_TIMESERIES to that user, or drop the pipe."
+                    .formatted(BoxName.PIPE, name));
+  }
+
+  /** Returns what ALTER SENDERS has stored for a box, oldest first. */
+  private Map<String, String> settingsOf(String name) throws StatusException {
+    Map<String, String> settings = new LinkedHashMap<>();
+    if (catalog.features().current().supports(Feature.CHECKED_JOINS)) {
+      DirectivesResp answer = configNode.read(node -> node.getBoxSettings(name));
+      RemoteFailure.check(answer.getStatus());
+      for (Directive stored :
+          ManagementBytes.decode(
+              answer.getDirectives().get(0).getDirectives(), ManagementBytes::readDirectives)) {
+        // The box follows an announced address later, after it has checked it.
+        if (stored instanceof Directive.Setting setting && !setting.isAddress()) {
+          settings.put(setting.attribute(), setting.value());
+        }
+      }
+    }
+    return settings;
+  }
+
   private JoinMessage join(JoinMessage request, PublicKey key, String address)
       throws IOException, StatusException {
     long waitMs = logins.waitMs(LIMITED_AS, address);
@@ -81,9 +142,11 @@ public final class JoinAnswers {
               .formatted(address, (waitMs + 999) / 1_000));
     }
     Optional<EnrolReq> parsed = parse(request, key);
+    Optional<String> obstacle =
+        parsed.isEmpty() ? Optional.of("The join request is malformed.") : obstacle(request);
     Status status =
-        parsed.isEmpty()
-            ? new Status(StatusCode.NO_PERMISSION, "The join request is malformed.")
+        obstacle.isPresent()
+            ? new Status(StatusCode.NO_PERMISSION, obstacle.get())
             : configNode.call(node -> node.enrol(parsed.get()));
     if (status.getCode() == StatusCode.NO_PERMISSION
         || status.getCode() == StatusCode.EXECUTE_ERROR) {
@@ -104,13 +167,14 @@ public final class JoinAnswers {
         request.field(1),
         address,
         parsed.get().getTokenId());
-    return authority.certify(key, request.field(1));
+    return authority.certify(key, request.field(1)).with(settingsOf(request.field(1)));
   }
 
   /** Returns the request that a box sends to join; the password itself stays at the box. */
-  static JoinMessage request(Token token, String name, String clusterId, Verifier verifier) {
+  static JoinMessage request(
+      JoinMessage.Type type, Token token, String name, String clusterId, Verifier verifier) {
     return JoinMessage.of(
-        JoinMessage.Type.JOIN,
+        type,
         token.text(),
         name,
         clusterId,
@@ -142,11 +206,12 @@ public final class JoinAnswers {
           .map(
               token ->
                   new EnrolReq(
-                      token.id(),
-                      ByteBuffer.wrap(token.hash()),
-                      user,
-                      clusterId,
-                      Token.fingerprint(key)));
+                          token.id(),
+                          ByteBuffer.wrap(token.hash()),
+                          user,
+                          clusterId,
+                          Token.fingerprint(key))
+                      .setReturning(request.type() == JoinMessage.Type.RETURN));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }

@@ -8,11 +8,14 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A request or an answer of the join protocol; see {@code docs/formats/join.md}. */
-record JoinMessage(Type type, List<String> fields) {
+record JoinMessage(Type type, List<String> fields, Map<String, String> options) {
   /** "SLUJ". */
   static final int MAGIC = 0x534C554A;
 
@@ -23,6 +26,7 @@ record JoinMessage(Type type, List<String> fields) {
     AUTHORITY_WANTED(0x01, 0),
     JOIN(0x02, 7),
     RENEW(0x03, 0),
+    RETURN(0x04, 7),
     AUTHORITY(0x11, 1),
     CERTIFICATE(0x12, 2),
     REJECTED(0x13, 1),
@@ -38,7 +42,15 @@ record JoinMessage(Type type, List<String> fields) {
   }
 
   static JoinMessage of(Type type, String... fields) {
-    return new JoinMessage(type, List.of(fields));
+    return new JoinMessage(type, List.of(fields), Map.of());
+  }
+
+  JoinMessage with(Map<String, String> named) {
+    return new JoinMessage(type, fields, named);
+  }
+
+  Optional<String> option(String name) {
+    return Optional.ofNullable(options.get(name));
   }
 
   String field(int index) {
@@ -52,6 +64,10 @@ record JoinMessage(Type type, List<String> fields) {
     for (String field : fields) {
       out.writeUTF(field);
     }
+    for (Map.Entry<String, String> option : options.entrySet()) {
+      out.writeUTF(option.getKey());
+      out.writeUTF(option.getValue());
+    }
     if (body.size() > BODY_BYTES_MAX) {
       throw new IOException("a join message of " + body.size() + " bytes is too long");
     }
@@ -62,9 +78,7 @@ record JoinMessage(Type type, List<String> fields) {
         .array();
   }
 
-  /**
-   * Reads one message. Bytes after the known fields are ignored, so later versions can add some.
-   */
+  /** Reads one message. Version 0.4.0 ignores the options. */
   static JoinMessage read(InputStream stream) throws IOException {
     var in = new DataInputStream(stream);
     if (in.readInt() != MAGIC) {
@@ -81,7 +95,11 @@ record JoinMessage(Type type, List<String> fields) {
     while (fields.size() < type.fields) {
       fields.add(body.readUTF());
     }
-    return new JoinMessage(type, fields);
+    Map<String, String> options = new LinkedHashMap<>();
+    while (body.available() > 0) {
+      options.put(body.readUTF(), body.readUTF());
+    }
+    return new JoinMessage(type, fields, options);
   }
 
   /** Omits the fields, which may hold a token. */

@@ -27,7 +27,7 @@ public final class JoinTasks implements AutoCloseable {
             clock);
     var joins =
         new RequestWorker(
-            RequestFile.of(settings, JoinJob.KIND), new JoinJob(cluster, managed), clock);
+            RequestFile.of(settings, JoinJob.KIND), new JoinJob(cluster, managed, clock), clock);
     var renewer = new CertificateRenewer(settings, cluster, managed, clock);
     asCloud.repeat(
         0,

@@ -12,6 +12,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import javax.net.ssl.KeyManager;
 
 /**
  * A PKCS12 file with one key that the node manages. Its permissions protect it, not its password.
@@ -51,10 +52,16 @@ record KeyFile(Path path) {
 
   /** Loads the key for connections that trust the authority in a PEM file. */
   TlsIdentity identity(Path authority) throws IOException {
+    return load(StoreFile.of("the authority", authority, ""));
+  }
+
+  KeyManager keyManager() throws IOException {
+    return load(null).keyManager();
+  }
+
+  private TlsIdentity load(StoreFile trust) throws IOException {
     try {
-      return TlsIdentity.load(
-          StoreFile.of("the managed key store", path, PASSWORD),
-          StoreFile.of("the authority", authority, ""));
+      return TlsIdentity.load(StoreFile.of("the managed key store", path, PASSWORD), trust);
     } catch (SettingsException e) {
       throw new IOException(e.getMessage(), e);
     }

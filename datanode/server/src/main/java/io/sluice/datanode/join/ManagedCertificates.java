@@ -5,13 +5,20 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.sluice.common.config.Parameters;
 import io.sluice.common.config.Settings;
 import io.sluice.common.file.DurableFiles;
+import io.sluice.common.rpc.PipeSinkInfo;
+import io.sluice.common.sync.BoxName;
 import io.sluice.common.tls.TlsIdentity;
+import io.sluice.datanode.authority.Issuer;
 import io.sluice.datanode.authority.Pem;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,6 +65,45 @@ public final class ManagedCertificates {
     return box().filter(joined -> settings.belowHome(trustStore).equals(cloudAuthority()));
   }
 
+  /** Returns the name under which this node has joined a cloud. */
+  public Optional<String> boxName() {
+    return box().map(TlsIdentity::subject).flatMap(BoxName::ofSubject);
+  }
+
+  /** Returns whether a sink connects with the key of the box. */
+  boolean isUsedBy(PipeSinkInfo sink) {
+    return sink.isSetTrustStore() && forSink(sink.getTrustStore()).isPresent();
+  }
+
+  /** Returns whether the box trusts one of these authorities. */
+  boolean trustsAny(List<X509Certificate> authorities) throws IOException {
+    return trusted().stream()
+        .anyMatch(
+            own ->
+                authorities.stream()
+                    .anyMatch(other -> other.getPublicKey().equals(own.getPublicKey())));
+  }
+
+  /**
+   * Trusts the authorities of a cloud. Others remain only if it is the same cloud, because the
+   * operator has added them.
+   */
+  void trust(List<X509Certificate> authorities) throws IOException {
+    Set<X509Certificate> all = new LinkedHashSet<>(trustsAny(authorities) ? trusted() : List.of());
+    all.addAll(authorities);
+    var text = new StringBuilder();
+    for (X509Certificate authority : all) {
+      text.append(Pem.of(authority));
+    }
+    DurableFiles.replace(cloudAuthority(), text.toString().getBytes(UTF_8));
+  }
+
+  private List<X509Certificate> trusted() throws IOException {
+    return Files.exists(cloudAuthority())
+        ? Pem.parseAll(Files.readString(cloudAuthority()))
+        : List.of();
+  }
+
   void replaceServer(PrivateKey key, X509Certificate certificate, X509Certificate authority)
       throws IOException {
     DurableFiles.replace(ownAuthority(settings), Pem.of(authority).getBytes(UTF_8));
@@ -76,17 +122,30 @@ public final class ManagedCertificates {
   /**
    * Returns the {@code trust_store_path} of the sink. It stays valid if the home directory moves.
    */
-  String sinkTrustStore() {
+  public String sinkTrustStore() {
     return Path.of(settings.get(Parameters.DN_SYSTEM_DIR), CLOUD_AUTHORITY).toString();
   }
 
-  Path cloudAuthority() {
+  private Path cloudAuthority() {
     return file(settings, CLOUD_AUTHORITY);
   }
 
-  /** Returns the file with the box's key before it is certified. */
-  KeyFile joinKey() {
-    return new KeyFile(file(settings, "join-key.p12"));
+  /**
+   * Returns the file with the box's key before it is certified. The key outlasts attempts, but not
+   * a new identity.
+   */
+  KeyFile joinKey(String clusterId) throws IOException {
+    var file = new KeyFile(file(settings, "join-key.p12"));
+    if (!file.exists()
+        || !file.read()
+            .certificate()
+            .getSubjectX500Principal()
+            .getName()
+            .equals("CN=" + clusterId)) {
+      Issuer own = Issuer.create(clusterId);
+      file.write(own.key(), own.certificate());
+    }
+    return file;
   }
 
   private KeyFile serverKey() {

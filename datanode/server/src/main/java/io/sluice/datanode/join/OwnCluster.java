@@ -7,10 +7,12 @@ import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.rpc.PipeView;
 import io.sluice.common.rpc.PipesResp;
 import io.sluice.common.status.StatusException;
+import io.sluice.common.sync.BoxName;
 import io.sluice.datanode.access.Users;
 import io.sluice.datanode.catalog.CatalogCache;
 import io.sluice.datanode.membership.ConfigNodeClient;
 import io.sluice.datanode.membership.RemoteFailure;
+import io.sluice.datanode.pipe.PipeService;
 import io.sluice.datanode.statement.StatementContext;
 import io.sluice.datanode.statement.StatementExecutor;
 import io.sluice.sql.statement.Statement;
@@ -20,7 +22,10 @@ import java.util.Optional;
 
 /** The cluster of this node, on which the requests of its commands act as root. */
 public record OwnCluster(
-    StatementExecutor statements, ConfigNodeClient configNode, CatalogCache catalog) {
+    StatementExecutor statements,
+    ConfigNodeClient configNode,
+    CatalogCache catalog,
+    PipeService service) {
   void execute(Statement statement) throws StatusException {
     statements.execute(statement, new StatementContext("root", ZoneOffset.UTC));
   }
@@ -35,12 +40,33 @@ public record OwnCluster(
     return answer.getSinks();
   }
 
-  Optional<PipeInfo> pipe(String name) throws StatusException {
+  Optional<PipeSinkInfo> sink() throws StatusException {
+    return sinks().stream().filter(sink -> sink.getName().equals(BoxName.SINK)).findFirst();
+  }
+
+  List<PipeInfo> pipes() throws StatusException {
     PipesResp answer = configNode.read(node -> node.getPipes(""));
     RemoteFailure.check(answer.getStatus());
     return answer.getPipes().stream()
         .map(PipeView::getPipe)
-        .filter(pipe -> pipe.getName().equals(name) && pipe.getStatus() != PipeStatus.DROP)
-        .findFirst();
+        .filter(pipe -> pipe.getStatus() != PipeStatus.DROP)
+        .toList();
+  }
+
+  Optional<PipeInfo> pipe() throws StatusException {
+    return joinedPipe(pipes());
+  }
+
+  /** Returns this node's copy of the pipe of a join, which includes its password key. */
+  Optional<PipeInfo> localPipe() {
+    return joinedPipe(service.pipes());
+  }
+
+  private static Optional<PipeInfo> joinedPipe(List<PipeInfo> pipes) {
+    return pipes.stream().filter(pipe -> pipe.getName().equals(BoxName.PIPE)).findFirst();
+  }
+
+  String id() {
+    return catalog.catalog().getClusterId();
   }
 }

@@ -29,6 +29,8 @@ record RequestFile(Path request, Path result) {
   enum State {
     WAITING,
     DONE,
+    /** The box has joined, but the cloud has not accepted its pipe yet. */
+    UNCONFIRMED,
     FAILED
   }
 

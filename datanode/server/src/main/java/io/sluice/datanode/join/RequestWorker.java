@@ -21,9 +21,12 @@ final class RequestWorker {
   private static final Set<Integer> TEMPORARY =
       Set.of(StatusCode.INTERNAL_ERROR, StatusCode.DISPATCH_ERROR, StatusCode.QUERY_TIMEOUT);
 
+  /** The final state of a request, and the text for the operator. */
+  record Report(State state, String message) {}
+
   /** An idempotent job that returns its report for the operator. */
   interface Job {
-    String run(Map<String, String> request) throws IOException, StatusException, RejectedException;
+    Report run(Map<String, String> request) throws IOException, StatusException, RejectedException;
 
     /** Returns whether the password in the request is in effect. */
     boolean isPasswordSet(Map<String, String> request);
@@ -71,14 +74,19 @@ final class RequestWorker {
 
   private Result attempt() {
     try {
-      return result(State.DONE, job.run(current));
+      Report report = job.run(current);
+      return result(report.state(), report.message());
     } catch (IOException e) {
       return result(State.WAITING, FileTrouble.textOf(e));
     } catch (StatusException e) {
-      return result(TEMPORARY.contains(e.code()) ? State.WAITING : State.FAILED, e.getMessage());
+      return result(isTemporary(e) ? State.WAITING : State.FAILED, e.getMessage());
     } catch (RejectedException e) {
       return result(State.FAILED, e.getMessage());
     }
+  }
+
+  static boolean isTemporary(StatusException failure) {
+    return TEMPORARY.contains(failure.code());
   }
 
   private Result result(State state, String message) {
@@ -92,6 +100,7 @@ final class RequestWorker {
     reported = message;
     switch (state) {
       case DONE -> LOG.info("{}", message);
+      case UNCONFIRMED -> LOG.warn("{}", message);
       case WAITING ->
           LOG.warn("The {} will be repeated: {}", file.request().getFileName(), message);
       case FAILED -> LOG.error("The {} has failed: {}", file.request().getFileName(), message);

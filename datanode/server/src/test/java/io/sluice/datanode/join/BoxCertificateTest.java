@@ -70,11 +70,7 @@ class BoxCertificateTest {
     managed = new ManagedCertificates(settings);
     cloud =
         new CloudAuthority(
-            () -> catalog,
-            managed,
-            () -> managed.server().orElseThrow(),
-            new HostPort("0.0.0.0", 6667),
-            () -> nowMs);
+            () -> catalog, managed, Optional::empty, new HostPort("0.0.0.0", 6667), () -> nowMs);
     cloud.maintain();
   }
 
@@ -146,7 +142,7 @@ class BoxCertificateTest {
   }
 
   private JoinMessage renew(X509Certificate shown) {
-    return new JoinAnswers(cloud, null, null, SenderUsers.NONE)
+    return new JoinAnswers(cloud, null, null, SenderUsers.NONE, name -> false)
         .answer(JoinMessage.of(JoinMessage.Type.RENEW), Optional.of(shown), "127.0.0.1");
   }
 
@@ -193,5 +189,9 @@ class BoxCertificateTest {
     assertThat(HexFormat.of().formatHex(message.toBytes()))
         .isEqualTo("534c554a00081200016100026263");
     assertThat(JoinMessage.read(new ByteArrayInputStream(message.toBytes()))).isEqualTo(message);
+    JoinMessage extended = message.with(Map.of("d", "e"));
+    assertThat(HexFormat.of().formatHex(extended.toBytes()))
+        .isEqualTo("534c554a000e1200016100026263000164000165");
+    assertThat(JoinMessage.read(new ByteArrayInputStream(extended.toBytes()))).isEqualTo(extended);
   }
 }

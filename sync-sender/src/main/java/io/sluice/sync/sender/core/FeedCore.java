@@ -268,7 +268,14 @@ public final class FeedCore {
   // ------------------------------------------------------------------ what the receiver says
 
   private void received(Frame.FromReceiver frame) {
-    if (frame instanceof Frame.Refused refused) {
+    if (frame instanceof Frame.Refused refused
+        && dropped()
+        && receivers.atSink()
+        && Trouble.of(refused.code(), refused.text()).cause() == Trouble.Cause.REFUSED) {
+      // No operator will admit a pipe that no longer exists.
+      told = goal;
+      noticeDone();
+    } else if (frame instanceof Frame.Refused refused) {
       link.refused(refused, dropped(), nowMs);
     } else if (frame instanceof Frame.Greeting greeting) {
       properties.greeted(greeting.version());

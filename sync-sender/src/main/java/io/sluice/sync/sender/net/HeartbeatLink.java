@@ -16,6 +16,7 @@ import io.sluice.sync.sender.core.SinkRoute;
 import io.sluice.sync.sender.core.Trouble;
 import io.sluice.sync.sender.core.link.Allowance;
 import io.sluice.sync.sender.core.link.ConnectTurns;
+import io.sluice.sync.sender.report.Reception;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -101,6 +102,7 @@ public final class HeartbeatLink {
   private long sessionsBefore;
 
   private volatile Health health = Health.NORMAL;
+  private volatile Reception reception = Reception.UNKNOWN;
   private volatile boolean closed;
 
   /** Creates a link, which does nothing until it is started. */
@@ -136,6 +138,11 @@ public final class HeartbeatLink {
   /** Returns ERROR from a refused heartbeat until an accepted one. Any thread. */
   public Health health() {
     return health;
+  }
+
+  /** Returns the receiver's latest answer. Any thread. */
+  public Reception reception() {
+    return reception;
   }
 
   private void scheduleTick() {
@@ -281,6 +288,10 @@ public final class HeartbeatLink {
     // White lists and versions may differ between the receiver's nodes, so only the sink's count.
     if (trouble.cause() == Trouble.Cause.REFUSED && (atSink || receiver != null)) {
       health = new Health(Health.Level.ERROR, trouble.cause() + ": " + trouble.text());
+      reception = Reception.REFUSED;
+      if (pipe.state() == PipeCondition.State.DROPPED) {
+        close();
+      }
     }
     if (refused.code() == Refusal.DUPLICATE && receiver != null) {
       terms.process().ifPresent(own -> own.refusedAsCopyBy(receiver));
@@ -294,6 +305,7 @@ public final class HeartbeatLink {
 
   private void answered(Frame.HeartbeatAck ack) {
     schedule.answered(introduction.interval());
+    reception = Reception.ACCEPTED;
     caller.succeeded();
     caller.handshakeEnded();
     health = Health.NORMAL;

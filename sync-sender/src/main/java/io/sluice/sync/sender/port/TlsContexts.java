@@ -2,6 +2,7 @@ package io.sluice.sync.sender.port;
 
 import io.netty.handler.ssl.SslContext;
 import io.sluice.common.config.SettingsException;
+import java.util.Optional;
 
 /** The TLS settings for connections to receivers. Thread-safe. */
 @FunctionalInterface
@@ -19,4 +20,9 @@ public interface TlsContexts {
    * @throws SettingsException naming the file that cannot be used, and why
    */
   SslContext context(String trustStore) throws SettingsException;
+
+  /** Returns the trust store of the cloud that this node has joined under a name, if it has. */
+  default Optional<String> joinedTrustStore(String name) {
+    return Optional.empty();
+  }
 }

@@ -288,4 +288,14 @@ class FeedCoreTest extends FeedFixture {
         0,
         new SendTurns.Turn(SendTurns.NO_SLICE, 8 << 10));
   }
+
+  @Test
+  void aDroppedPipeGivesUpWhenItIsRefused() {
+    on(new FeedEvent.Drop());
+    on(new FeedEvent.Connected());
+    assertThat(hear(new Frame.Refused(Refusal.WHITE_LIST, "no")))
+        .containsExactly(new Disconnect(), new Finished(true));
+    nowMs += 1_000_000;
+    assertThat(on(new FeedEvent.Tick())).isEmpty();
+  }
 }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The settings of a pipe that its receiver may change (ADR 80). */
@@ -98,6 +99,16 @@ public final class ManagedSettings {
     return values;
   }
 
+  /**
+   * Returns whether a receiver may change this attribute, and it is neither the selection nor a
+   * part of the address.
+   */
+  public static boolean isOfLink(String name) {
+    return NAMES.contains(name)
+        && !Set.of(Directive.Setting.SELECTION, Directive.Setting.HOST, Directive.Setting.PORT)
+            .contains(name);
+  }
+
   /** Parses a list of patterns. */
   public static List<PathPattern> patterns(String selection) throws StatusException {
     try {
@@ -109,11 +120,18 @@ public final class ManagedSettings {
 
   /** Returns the settings that a pipe has, without those that have their default. */
   public static Map<String, String> of(PipeInfo pipe) {
-    PipeSinkInfo sink = pipe.getSink();
+
     Map<String, String> values = new LinkedHashMap<>();
     values.put(
         Directive.Setting.SELECTION,
         PatternList.join(PipeScopeConverter.of(pipe).selection().patterns()));
+    values.putAll(of(pipe.getSink()));
+    return values;
+  }
+
+  /** Returns the settings that a sink has, without those that have their default. */
+  public static Map<String, String> of(PipeSinkInfo sink) {
+    Map<String, String> values = new LinkedHashMap<>();
     values.put(Directive.Setting.HOST, sink.getHost());
     values.put(Directive.Setting.PORT, String.valueOf(sink.getPort()));
     if (sink.isSetCompression()) {

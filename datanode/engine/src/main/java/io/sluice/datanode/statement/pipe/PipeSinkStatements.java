@@ -10,6 +10,7 @@ import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.BacklogOrder;
+import io.sluice.common.sync.BoxName;
 import io.sluice.common.sync.LinkAttribute;
 import io.sluice.common.sync.LinkAttributes;
 import io.sluice.datanode.membership.ConfigNodeClient;
@@ -154,6 +155,12 @@ public final class PipeSinkStatements {
     checkFeatures(change);
     PipeSinkInfo sink =
         found.orElseThrow(() -> refused("PIPESINK [" + alter.name() + "] does not exist"));
+    if (change.isTls() && !change.isSetTrustStore() && sink.getName().equals(BoxName.SINK)) {
+      // A box trusts the authority that its token has pinned.
+      probe
+          .joinedTrustStore(change.isSetUser() ? change.getUser() : sink.getUser())
+          .ifPresent(change::setTrustStore);
+    }
     SinkTarget before = SinkTargets.of(sink);
     SinkTarget after = SinkTargets.after(given, sink);
     checkStoredPasswords(sink, given, before, after);
