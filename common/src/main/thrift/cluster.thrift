@@ -856,6 +856,8 @@ struct EnrolReq {
   5: required string key
   /** The box has joined before, and asks on its own because the cloud does not know it. Since 0.5.0. */
   6: optional bool returning
+  /** Why the DataNode would refuse the box's pipe. Only a valid token learns it. Since 0.5.0. */
+  7: optional string obstacle
 }
 
 struct ContinuousQueriesResp {
@@ -1039,6 +1041,8 @@ service ConfigNodeService {
   Status enrol(1: EnrolReq req)
   /** The stored settings that concern the pipe of an enrolled box. Since 0.5.0. */
   DirectivesResp getBoxSettings(1: string name)
+  /** At a box, the sink of a join with its password key, if there is one. Since 0.5.0. */
+  PipeSinksResp getBoxSink()
 }
 
 // ---------------------------------------------------------------- DataNodeService

@@ -6,6 +6,7 @@ import io.sluice.confignode.core.metadata.Sender;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 
 /** Hides the rows that have a successor. A hidden row returns if its sender is heard again. */
@@ -23,9 +24,9 @@ final class Retirement {
    * Retires the rows of replaced boxes and pipes. A successor must first appear after the last
    * contact of a row, so two senders that were ever in contact at the same time never replace each
    * other. Only a pipe that is known to be dropped is retired in favor of any other pipe of its
-   * cluster.
+   * cluster. An enrolled box is replaced only by a join.
    */
-  static void apply(Collection<TrackedSender> rows) {
+  static void apply(Collection<TrackedSender> rows, Set<UUID> enrolled) {
     Map<UUID, Long> firstContactMs = new HashMap<>();
     for (TrackedSender row : rows) {
       firstContactMs.merge(row.profile().clusterId(), row.firstContactMs(), Math::min);
@@ -48,7 +49,8 @@ final class Retirement {
       boolean replaced =
           newestMs > row.lastContactMs()
               && newestMs > firstContactMs.get(cluster)
-              && row.disconnected();
+              && row.disconnected()
+              && !enrolled.contains(cluster);
       if (replaced || givesWayTo(row, newestPipes.get(cluster))) {
         row.retire();
       }

@@ -53,6 +53,7 @@ final class SenderTable {
   /** The warnings that presumed replacements have not got, by the cluster that they replace. */
   private final Map<String, DeviceOverwrite> withheld;
 
+  private Set<UUID> enrolled = Set.of();
   private long listeningSinceMs;
   private boolean full;
 
@@ -182,6 +183,7 @@ final class SenderTable {
 
   /** Adds a row for each box that has joined and has never been heard, or not before a restore. */
   void expect(Collection<Enrolment> boxes, ClockReading now) {
+    enrolled = boxes.stream().map(Enrolment::clusterId).collect(Collectors.toSet());
     for (Enrolment box : boxes) {
       if (ofCluster(box.clusterId().toString()).isEmpty() && makeRoom()) {
         Sender expected = box.asSender(now.epochMs());
@@ -199,7 +201,7 @@ final class SenderTable {
   void advance(long nowMs) {
     rows.values().forEach(row -> row.advance(nowMs, listeningSinceMs));
     refusedPeers.advance(nowMs);
-    Retirement.apply(rows.values());
+    Retirement.apply(rows.values(), enrolled);
     full = full && rows.values().stream().noneMatch(TrackedSender::retired);
   }
 

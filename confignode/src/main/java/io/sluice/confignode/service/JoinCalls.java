@@ -5,11 +5,15 @@ import io.sluice.common.rpc.AuthorityInfo;
 import io.sluice.common.rpc.EnrolReq;
 import io.sluice.common.rpc.JoinTokenInfo;
 import io.sluice.common.rpc.JoinTokensResp;
+import io.sluice.common.rpc.PipeSinksResp;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
+import io.sluice.common.sync.BoxName;
 import io.sluice.confignode.core.command.JoinCommand;
 import io.sluice.confignode.raft.MetadataGroup;
 import io.sluice.confignode.thrift.JoinConverter;
+import io.sluice.confignode.thrift.SinkConverter;
+import java.util.stream.Stream;
 
 /** Calls about the authority, join tokens and the boxes that use them. */
 abstract class JoinCalls extends RightsCalls {
@@ -53,5 +57,17 @@ abstract class JoinCalls extends RightsCalls {
   @Override
   public Status enrol(EnrolReq req) {
     return leading.run(leader -> leader.decideForAll(JoinConverter.command(req)));
+  }
+
+  @Override
+  public PipeSinksResp getBoxSink() {
+    return leading.answer(
+        leader ->
+            new PipeSinksResp(new Status(StatusCode.SUCCESS, ""))
+                .setSinks(
+                    Stream.ofNullable(metadata.currentImage().pipes().sinks().get(BoxName.SINK))
+                        .map(SinkConverter::ofPipe)
+                        .toList()),
+        PipeSinksResp::new);
   }
 }

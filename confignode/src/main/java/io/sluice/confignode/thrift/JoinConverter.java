@@ -14,6 +14,7 @@ import io.sluice.confignode.core.metadata.JoinsImage;
 import io.sluice.confignode.core.metadata.User;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.Optional;
 import java.util.UUID;
 
 /** Converts the authority, join tokens and enrolments to and from {@code cluster.thrift}. */
@@ -84,6 +85,7 @@ public final class JoinConverter {
             req.getKey(),
             SecretBytes.of(req.getTokenHash())),
         user.verifier(),
-        req.isReturning());
+        req.isReturning(),
+        Optional.ofNullable(req.getObstacle()));
   }
 }

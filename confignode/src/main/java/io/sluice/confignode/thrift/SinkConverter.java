@@ -45,7 +45,7 @@ public final class SinkConverter {
   }
 
   /** As senders need it. */
-  static PipeSinkInfo ofPipe(PipeSink sink) {
+  public static PipeSinkInfo ofPipe(PipeSink sink) {
     PipeSinkInfo info = shown(sink);
     sink.options().login().ifPresent(login -> info.setPasswordKey(login.key().bytes().toArray()));
     sink.options().password().ifPresent(password -> info.setPassword(password.toArray()));

@@ -3,6 +3,7 @@ package io.sluice.confignode.senders;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.rpc.DeviceOverwrite;
 import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.rpc.RefusedPeer;
@@ -16,6 +17,7 @@ import io.sluice.common.rpc.SendersReport;
 import io.sluice.common.status.StatusException;
 import io.sluice.confignode.core.command.SaveSenders;
 import io.sluice.confignode.core.metadata.ClusterImage;
+import io.sluice.confignode.core.metadata.Enrolment;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -419,5 +421,17 @@ class SenderTableTest {
         .hasToString(id(2));
     table.drop(id(1), "", Set.of());
     assertThat(states()).containsExactly("a ONLINE");
+  }
+
+  @Test
+  void aNamesakeDoesNotReplaceAnEnrolledBox() {
+    SenderContact box = heartbeat(1, "a");
+    hear(box);
+    table.expect(
+        List.of(new Enrolment("a", new UUID(0, 1), "key", SecretBytes.of(new byte[32]))),
+        new ClockReading(nowMs, nowMs));
+    close(box);
+    pass(200, heartbeat(2, "a"));
+    assertThat(states()).containsExactly("a SILENT", "a ONLINE");
   }
 }

@@ -29,7 +29,7 @@ abstract class PipesCases extends ConsoleSteps {
   @Test
   @Order(2)
   void aPipeIsCreatedVerifiedAndStoppedAndItsWarningResolved() throws Exception {
-    run(fleet.cloud(), "CREATE TIMESERIES root.site01.plant.door.open WITH DATATYPE=BOOLEAN");
+    run(fleet.cloud(), "CREATE TIMESERIES root.annex.plant.door.open WITH DATATYPE=BOOLEAN");
     run(
         fleet.edge(1),
         "DROP PIPE to_cloud",
@@ -44,11 +44,11 @@ abstract class PipesCases extends ConsoleSteps {
     browser.type("[name=prefix]", "not a path", Keys.ENTER);
     browser.awaitText("dialog [role=alert]", "prefix");
     run(fleet.edge(1), "ALTER PIPESINK `it's ``second``` (heartbeat_interval_seconds=1)");
-    browser.type("[name=prefix]", "root.site01", Keys.ENTER);
+    browser.type("[name=prefix]", "root.annex", Keys.ENTER);
 
     browser.awaitText("main .notice", "rejects some series", "RETRY PIPE `to_cloud` QUARANTINE");
     screenshot("pipe-warning");
-    run(fleet.cloud(), "DELETE TIMESERIES root.site01.plant.door.open");
+    run(fleet.cloud(), "DELETE TIMESERIES root.annex.plant.door.open");
     browser.press("Open in Query");
     browser.press("Run");
     browser.awaitText(".output", "Done in");

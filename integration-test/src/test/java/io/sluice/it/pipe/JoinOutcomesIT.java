@@ -133,8 +133,12 @@ class JoinOutcomesIT {
     assertArrives(1, "root.narrow");
     cloud.awaitColumn("SHOW TIMESERIES root.narrow.**", "Attributes", "{\"unit\":\"K\"}");
 
+    cloud.awaitColumn(
+        "SHOW SENDERS WHERE Name = 'narrow' AND Settings IS NOT NULL", "Pending", "null");
     String backup = backUp(box, "narrow-backup");
+    run(box, "ALTER PIPESINK cloud (compression='zstd')", "STOP PIPE to_cloud");
     join(token, "--name narrow");
+    assertThat(column(box, "SHOW PIPESINKS", "Attributes").get(0)).contains("zstd");
     loseAndRestore(box, backup);
     assertArrives(2, "root.narrow");
     assertThat(Files.getPosixFilePermissions(cloud.node().home().resolve("data/confignode/system")))
@@ -171,10 +175,16 @@ class JoinOutcomesIT {
                 .contains("belong to a box"));
     cloud.awaitColumn("SELECT t FROM root.late.line.oven", "Time", "1", "2");
 
-    join(cloud.token("name='late', replace=true"), "--name late --manage root.**");
+    String replacing = cloud.token("name='late', replace=true");
+    cloud.run("REVOKE USER late PRIVILEGES INSERT_TIMESERIES ON root.late.**");
+    assertRejected(replacing, "late", "Grant INSERT_TIMESERIES");
+    cloud.run("GRANT USER late PRIVILEGES INSERT_TIMESERIES ON root.late.**");
+    join(replacing, "--name late --manage root.**");
     assertArrives(4, "root.late");
     cloud.awaitColumn("SHOW SENDERS WHERE Name = 'late'", "State", "ONLINE");
     cloud.run("VERIFY SENDERS late");
     cloud.awaitColumn("SHOW SENDER REQUESTS late", "State", "DONE");
+    assertThat(cloud.column("SHOW SENDER REQUESTS late", "Result").get(0))
+        .contains("older rows of 1 devices");
   }
 }

@@ -140,6 +140,9 @@ class ManagementIT {
     run(cloud, "ALTER SENDERS site1 SET host='localhost', port=" + site2.port("dn_rpc_port"));
     eventually(
         () -> assertThat(senders("Failures").get(0)).contains("Rolled back", "another cluster"));
+    run(cloud, "ALTER SENDERS site1 SET port=" + site2.port("cn_internal_port"));
+    eventually(
+        () -> assertThat(senders("Failures").get(0)).contains("this cluster: check the address"));
     assertThat(senders("Settings").get(0)).contains("host='127.0.0.1'");
     run(cloud, "ALTER SENDERS site1 SET port=" + cloud.port("dn_rpc_port"));
     eventually(() -> assertThat(senders("Settings").get(0)).contains("host='localhost'"));

@@ -88,7 +88,7 @@ final class LaterAccess {
           Locale.ROOT,
           """
           WARNING: It is not known which senders were locked out after %s, because this node's former data was not found or is unreadable.
-          Such senders can connect again, and join tokens that were used since then are valid again. Repeat every later REVOKE SENDER, DROP USER and change of a password, and drop the join tokens, before you open the cluster to senders. Boxes that joined since then must join again. If you have the former data, restore again with --previous DIR.
+          Such senders can connect again, and join tokens that were used since then are valid again. Repeat every later REVOKE SENDER, DROP USER and change of a password, and drop the join tokens, before you open the cluster to senders. Boxes that joined since then must join again, and those with SLUICE_JOIN do so on their own while their token is valid. If you have the former data, restore again with --previous DIR.
           """,
           Instant.ofEpochMilli(newest.map(State::atMs).orElse(startedAtMs(index))));
     }

@@ -26,8 +26,10 @@ import java.util.stream.Stream;
  * @param box its key is one that the caller has proved to own
  * @param verifier of the password that the box has chosen
  * @param returning whether the box asks on its own, after a restore has made the cloud forget it
+ * @param obstacle why the DataNode would refuse the pipe; it is reported only for a valid token
  */
-public record EnrolBox(String tokenId, Enrolment box, Verifier verifier, boolean returning)
+public record EnrolBox(
+    String tokenId, Enrolment box, Verifier verifier, boolean returning, Optional<String> obstacle)
     implements JoinCommand {
   private static final String NEW_TOKEN = " Create a new one at the cloud with CREATE JOIN TOKEN.";
 
@@ -38,6 +40,7 @@ public record EnrolBox(String tokenId, Enrolment box, Verifier verifier, boolean
     Enrolment former = image.users().joins().enrolments().get(name);
     if (box.equals(former) && !image.revocations().containsKey(box.clusterId())) {
       // The box has not received the answer to its join.
+      requireNoObstacle();
       return List.of(user);
     }
     JoinToken token = validToken(image, nowMs);
@@ -49,6 +52,7 @@ public record EnrolBox(String tokenId, Enrolment box, Verifier verifier, boolean
     if (!sameBox || returning) {
       checkName(image, token);
     }
+    requireNoObstacle();
     List<MetadataRecord> records = new ArrayList<>();
     records.add(new MetadataRecord.JoinTokenSet(token.usedAgain()));
     if (image.users().users().containsKey(name)) {
@@ -65,6 +69,12 @@ public record EnrolBox(String tokenId, Enrolment box, Verifier verifier, boolean
     revocationsOfName(image)
         .forEach(old -> records.add(new MetadataRecord.RevocationSet(old.replaced())));
     return records;
+  }
+
+  private void requireNoObstacle() throws StatusException {
+    if (obstacle.isPresent()) {
+      throw refused(obstacle.get());
+    }
   }
 
   private JoinToken validToken(ClusterImage image, long nowMs) throws StatusException {

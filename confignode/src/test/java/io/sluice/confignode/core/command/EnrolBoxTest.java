@@ -15,6 +15,7 @@ import io.sluice.confignode.core.metadata.Sender;
 import io.sluice.confignode.core.metadata.User;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,8 @@ class EnrolBoxTest {
         "t" + token,
         new Enrolment(name, new UUID(0, box), "key" + box, Images.secret(32, token)),
         Images.user(name, box).verifier(),
-        false);
+        false,
+        Optional.empty());
   }
 
   private void assertRefused(Command command, String text) {
@@ -79,7 +81,8 @@ class EnrolBoxTest {
     createToken(1, 1, "*", false);
     apply(join(1, "site1", 1), new JoinCommand.DropToken("t1"));
     User changed = Images.user("site1", 9);
-    apply(new EnrolBox("t1", join(1, "site1", 1).box(), changed.verifier(), false));
+    apply(
+        new EnrolBox("t1", join(1, "site1", 1).box(), changed.verifier(), false, Optional.empty()));
     assertThat(image.users().users().get("site1")).isEqualTo(changed);
     assertRefused(join(2, "site1", 1), "wrong, or it was dropped");
     apply(new UserCommand.DropUser("site1"));
@@ -99,7 +102,8 @@ class EnrolBoxTest {
   void aWrongSecretAndAnExpiredTokenAreRefused() {
     createToken(1, 1, "site*", false);
     EnrolBox guess = join(2, "site1", 1);
-    assertRefused(new EnrolBox("t1", guess.box(), guess.verifier(), false), "wrong");
+    assertRefused(
+        new EnrolBox("t1", guess.box(), guess.verifier(), false, Optional.of("denied")), "wrong");
     assertRefused(join(1, "lab", 1), "only for the name 'site*'");
     assertThatThrownBy(() -> join(1, "site1", 1).decide(image, Images.NOW_MS + 1))
         .hasMessageContaining("expired");
@@ -208,7 +212,7 @@ class EnrolBoxTest {
   void aBoxReturnsOnItsOwnOnlyToACloudThatHasNoTraceOfItsName() {
     createToken(1, 9, "*", true);
     EnrolBox joining = join(1, "site1", 1);
-    var returning = new EnrolBox("t1", joining.box(), joining.verifier(), true);
+    var returning = new EnrolBox("t1", joining.box(), joining.verifier(), true, Optional.empty());
     apply(returning, join(1, "site1", 2));
     assertRefused(returning, "is taken");
     apply(

@@ -51,6 +51,7 @@ import io.sluice.common.rpc.TemplateInfo;
 import io.sluice.common.rpc.UserInfo;
 import io.sluice.common.rpc.VariablesResp;
 import io.sluice.common.status.StatusCode;
+import io.sluice.common.sync.BoxName;
 import io.sluice.common.time.TimePrecision;
 import java.util.ArrayList;
 import java.util.List;
@@ -525,6 +526,11 @@ public class FakeConfigNode implements ConfigNodeService.Iface {
   @Override
   public DirectivesResp getBoxSettings(String name) {
     return getSenderSettings();
+  }
+
+  @Override
+  public PipeSinksResp getBoxSink() {
+    return getPipeSinks(BoxName.SINK);
   }
 
   @Override

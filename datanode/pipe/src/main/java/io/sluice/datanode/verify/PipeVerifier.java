@@ -121,6 +121,7 @@ public final class PipeVerifier {
     parts.addAll(
         RegionParts.of(region.ask(new DeletedSeriesRequest()).stream().filter(selected).toList()));
     List<RowDifference> differences = new ArrayList<>();
+    Set<String> inherited = new HashSet<>();
     int unsettled = 0;
     long rows = 0;
     int compared = 0;
@@ -159,6 +160,7 @@ public final class PipeVerifier {
         }
         comparison.finish();
         rows += comparison.rows();
+        inherited.addAll(comparison.inherited());
         Outcome outcome =
             confirm(comparison.found(), region, database, receiver, cutoffs, progress);
         differences.addAll(outcome.confirmed());
@@ -176,7 +178,8 @@ public final class PipeVerifier {
           unsettled,
           completeFromMs(Long.MIN_VALUE, database),
           !expiry.ttl(database).uniform(),
-          cutoffs.report());
+          cutoffs.report(),
+          inherited.size());
     }
   }
 

@@ -12,7 +12,9 @@ import io.sluice.storage.digest.DigestAnswer;
 import io.sluice.storage.digest.DigestQuery;
 import io.sluice.storage.digest.SpanDigest;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Compares parts of a region with the receiver: first hashes of large cuts, many per request; cuts
@@ -42,13 +44,14 @@ final class RegionComparison {
   /** Cuts hashed here but not yet requested from the receiver. */
   private final List<Cut> waiting = new ArrayList<>();
 
+  private final Set<String> inherited = new HashSet<>();
   private int waitingChars;
   private long rows;
 
   /** Single rows requested from the receiver. */
   private long rowsAsked;
 
-  private record Cut(DigestPart part, SpanDigest digest) {}
+  private record Cut(DigestPart part, SpanDigest digest, boolean skipped) {}
 
   /**
    * @param runsMax approximate limit of differences; beyond it, cuts are no longer divided
@@ -68,6 +71,10 @@ final class RegionComparison {
       RowDigest own = new RowCursor(span, times -> here.rows(part, times)).row();
       first = own == null ? inheritedBefore : Math.min(inheritedBefore, own.time());
     }
+    if (first > span.first()) {
+      var skipped = new TimeRange(span.first(), Math.min(first - 1, span.last()));
+      wait(new Cut(part, new SpanDigest(skipped, RangeHash.NONE), true));
+    }
     if (first <= span.last()) {
       compare(part, new TimeRange(first, span.last()));
     }
@@ -82,7 +89,7 @@ final class RegionComparison {
       DigestAnswer answer = here.digest(DigestQuery.everyRows(part, left, rowsPerCut));
       for (SpanDigest digest : answer.digests()) {
         rows += digest.hash().rows();
-        wait(new Cut(part, digest));
+        wait(new Cut(part, digest, false));
       }
       left = answer.rest(left);
     }
@@ -107,7 +114,11 @@ final class RegionComparison {
     List<RangeHash> hashes = ask(asked);
     for (int i = 0; i < asked.size(); i++) {
       Cut cut = asked.get(i);
-      if (!cut.digest().hash().equals(hashes.get(i))) {
+      if (cut.skipped()) {
+        if (hashes.get(i).rows() != 0) {
+          inherited.add(cut.part().device());
+        }
+      } else if (!cut.digest().hash().equals(hashes.get(i))) {
         narrow(cut, hashes.get(i));
       }
     }
@@ -179,7 +190,7 @@ final class RegionComparison {
       DigestAnswer answer = here.digest(DigestQuery.everyRows(cut.part(), left, rowsPerCut));
       left = answer.rest(left);
       List<Cut> finer =
-          answer.digests().stream().map(digest -> new Cut(cut.part(), digest)).toList();
+          answer.digests().stream().map(digest -> new Cut(cut.part(), digest, false)).toList();
       List<RangeHash> hashes = ask(finer);
       for (int i = 0; i < finer.size(); i++) {
         if (!finer.get(i).digest().hash().equals(hashes.get(i))) {
@@ -223,5 +234,10 @@ final class RegionComparison {
   /** Number of local rows compared so far. */
   long rows() {
     return rows;
+  }
+
+  /** Returns the devices of which the receiver has rows that {@link #compareOwn} has skipped. */
+  Set<String> inherited() {
+    return inherited;
   }
 }

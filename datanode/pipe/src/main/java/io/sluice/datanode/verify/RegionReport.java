@@ -19,6 +19,7 @@ import java.util.List;
  * @param firstShownTime earlier rows have expired here and were not compared; Long.MIN_VALUE if the
  *     database has no TTL
  * @param ttlVaries whether some devices have a longer TTL, and were compared from an earlier time
+ * @param inheritedDevices of these, the receiver has older rows that were not compared
  */
 public record RegionReport(
     List<RowDifference> differences,
@@ -32,7 +33,8 @@ public record RegionReport(
     int unsettled,
     long firstShownTime,
     boolean ttlVaries,
-    ReceiverExpiry receiverExpiry) {
+    ReceiverExpiry receiverExpiry,
+    int inheritedDevices) {
   public RegionReport {
     differences = List.copyOf(differences);
     leftOut = List.copyOf(leftOut);

@@ -42,6 +42,7 @@ class ProxyHeaderTest {
                               new LineBasedFrameDecoder(100),
                               new Echo(channel.remoteAddress().getAddress().getHostAddress())))
               .localAddress());
+      socket.setSoTimeout(20_000);
       socket.getOutputStream().write(sent.getBytes(ISO_8859_1));
       return new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
     } finally {

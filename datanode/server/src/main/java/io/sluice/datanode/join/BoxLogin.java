@@ -6,7 +6,7 @@ import io.sluice.common.credential.Challenge;
 import io.sluice.common.credential.PasswordKey;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.credential.Verifier;
-import io.sluice.common.rpc.PipeInfo;
+import io.sluice.common.status.StatusException;
 import io.sluice.sql.expression.Attribute;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
@@ -25,7 +25,8 @@ import java.util.Optional;
 record BoxLogin(Verifier verifier, List<Attribute> attributes) {
   /** Keeps the password with which the box already sends, or derives one from its key. */
   static BoxLogin of(
-      String name, KeyFile.Content key, OwnCluster cluster, ManagedCertificates managed) {
+      String name, KeyFile.Content key, OwnCluster cluster, ManagedCertificates managed)
+      throws StatusException {
     boolean certified =
         managed
             .box()
@@ -34,8 +35,7 @@ record BoxLogin(Verifier verifier, List<Attribute> attributes) {
             .isPresent();
     Optional<PasswordKey> present =
         cluster
-            .localPipe()
-            .map(PipeInfo::getSink)
+            .sink()
             .filter(sink -> certified && managed.isUsedBy(sink) && name.equals(sink.getUser()))
             .map(sink -> new PasswordKey(SecretBytes.of(sink.getPasswordKey())));
     String password = HexFormat.of().formatHex(derive(key.key(), "password of " + name));

@@ -14,6 +14,7 @@ import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.tls.TlsIdentity;
 import io.sluice.datanode.authority.Token;
 import io.sluice.sync.sender.report.Reception;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -115,7 +116,8 @@ final class CertificateRenewer {
     throw failures.get(0);
   }
 
-  private void renewAt(CloudCall call, TlsIdentity box) throws IOException, RejectedException {
+  private void renewAt(CloudCall call, TlsIdentity box)
+      throws IOException, StatusException, RejectedException {
     KeyFile.Content key = ManagedCertificates.boxKey(settings).read();
     JoinMessage answer;
     try {
@@ -130,7 +132,8 @@ final class CertificateRenewer {
         "Renewed the certificate of this box until {}", managed.box().orElseThrow().expiresAt());
   }
 
-  private Optional<JoinMessage> enrolAgain(CloudCall call, TlsIdentity box, KeyFile.Content key) {
+  private Optional<JoinMessage> enrolAgain(CloudCall call, TlsIdentity box, KeyFile.Content key)
+      throws IOException, StatusException {
     Optional<PipeInfo> running =
         cluster.localPipe().filter(pipe -> pipe.getStatus() == PipeStatus.RUNNING);
     if (token.isEmpty() || running.isEmpty()) {
@@ -149,6 +152,10 @@ final class CertificateRenewer {
       cluster.service().sender().reconnect(running.get().getNumber());
       return Optional.of(answer);
     } catch (IOException | RejectedException e) {
+      // A cloud of version 0.4.0 closes the connection.
+      if (e instanceof IOException temporary && !(e.getCause() instanceof EOFException)) {
+        throw temporary;
+      }
       LOG.warn(
           "The cloud does not admit this box again with the token in SLUICE_JOIN: {}",
           e.getMessage());

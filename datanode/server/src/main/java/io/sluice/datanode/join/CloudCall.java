@@ -147,7 +147,10 @@ record CloudCall(HostPort cloud, Optional<HttpProxy> proxy) {
     }
     String status = head.substring(0, head.indexOf("\r\n"));
     if (!status.matches("HTTP/1\\.[01] 2\\d\\d.*")) {
-      throw new IOException("the proxy answered " + LogText.sanitize(status, 100));
+      throw new IOException(
+          "the proxy answered "
+              + LogText.sanitize(status, 100)
+              + ". Check the credentials in --proxy, and that the proxy allows this host and port");
     }
   }
 }

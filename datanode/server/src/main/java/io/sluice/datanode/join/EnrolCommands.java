@@ -101,6 +101,14 @@ public record EnrolCommands(
     }
   }
 
+  /** Returns the configured name of the cluster, or else the name of an earlier join. */
+  private String knownName() {
+    String configured = settings.get(Parameters.CLUSTER_NAME);
+    return configured.equals(Parameters.CLUSTER_NAME.defaultText())
+        ? new ManagedCertificates(settings).boxName().orElse(configured)
+        : configured;
+  }
+
   private Path smallBoxMarker() {
     return settings.home().resolve(SmallBox.MARKER);
   }
@@ -109,8 +117,7 @@ public record EnrolCommands(
   private Map<String, String> joinRequest(List<String> words)
       throws IOException, RejectedException {
     Map<String, String> request =
-        CommandWords.join(
-            words, settings.get(Parameters.CLUSTER_NAME), variable("SLUICE_SENSOR_PASSWORD"));
+        CommandWords.join(words, knownName(), variable("SLUICE_SENSOR_PASSWORD"));
     if (AdoptedSettings.isNewNode(settings)) {
       AdoptedSettings.adopt(settings, Parameters.CLUSTER_NAME, request.get(JoinRequest.NAME));
     }
@@ -143,7 +150,7 @@ public record EnrolCommands(
     }
     if (result.state() == State.WAITING) {
       err.println(
-          "sluice: The box has not joined yet. It keeps trying in the background, also after a restart, and logs the result in node.log. Another join command replaces this one.");
+          "sluice: The join has not succeeded yet. The box keeps trying in the background, also after a restart, and logs the result in node.log. Another join command replaces this one and its password.");
       out.println("After the join, unless that user exists: " + user + password);
       return EXIT_PENDING;
     }

@@ -105,6 +105,12 @@ public final class JoinAnswers {
           "The name %s is on the cloud's sync_certificate_deny_list. Choose another one with --name."
               .formatted(name));
     }
+    if (catalog.user(name).isPresent()
+        && logins.lacks(name, BoxName.prefix(name), SenderUsers.Act.WRITE).isPresent()) {
+      return Optional.of(
+          "The user %1$s exists at the cloud, but may not write. Grant INSERT_TIMESERIES on %2$s.** to it."
+              .formatted(name, BoxName.prefix(name)));
+    }
     return request
         .option(DELETES)
         .flatMap(deletes -> logins.lacks(name, BoxName.prefix(name), SenderUsers.Act.DELETE))
@@ -142,11 +148,10 @@ public final class JoinAnswers {
               .formatted(address, (waitMs + 999) / 1_000));
     }
     Optional<EnrolReq> parsed = parse(request, key);
-    Optional<String> obstacle =
-        parsed.isEmpty() ? Optional.of("The join request is malformed.") : obstacle(request);
+    parsed.ifPresent(enrol -> obstacle(request).ifPresent(enrol::setObstacle));
     Status status =
-        obstacle.isPresent()
-            ? new Status(StatusCode.NO_PERMISSION, obstacle.get())
+        parsed.isEmpty()
+            ? new Status(StatusCode.NO_PERMISSION, "The join request is malformed.")
             : configNode.call(node -> node.enrol(parsed.get()));
     if (status.getCode() == StatusCode.NO_PERMISSION
         || status.getCode() == StatusCode.EXECUTE_ERROR) {

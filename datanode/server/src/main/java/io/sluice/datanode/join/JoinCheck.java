@@ -7,6 +7,7 @@ import io.sluice.common.rpc.PipeSinkInfo;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.BoxName;
 import io.sluice.common.time.TimePrecision;
+import io.sluice.common.tls.PeerCertificate;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.UUID;
@@ -29,6 +30,12 @@ record JoinCheck(OwnCluster cluster, ManagedCertificates managed, JoinRequest re
       PipeSinkInfo sink = pipe.getSink();
       boolean sameSink = sink.getName().equals(BoxName.SINK);
       if (pipe.getName().equals(BoxName.PIPE)) {
+        if (managed.isUsedBy(sink)
+            && managed.boxName().filter(name -> !name.equals(request.name())).isPresent()) {
+          throw new RejectedException(
+              "This box has joined as %1$s. To repeat that join, pass --name %1$s. If this is a copy of that box, run DROP PIPE to_cloud after ./sluice new-identity."
+                  .formatted(managed.boxName().get()));
+        }
         if (!sameSink || !PipeScopeConverter.of(pipe).prefix().toString().equals(prefix)) {
           throw new RejectedException(
               "This box already has a pipe %s that does not send to %s through the sink %s."
@@ -54,7 +61,13 @@ record JoinCheck(OwnCluster cluster, ManagedCertificates managed, JoinRequest re
                   own.plural(), cloud.precision().get().plural(), cloud.precision().get().word()));
     }
     if (cluster.sink().filter(managed::isUsedBy).isPresent()
-        && !managed.trustsAny(cloud.authorities())) {
+        && !managed.trustsAny(cloud.authorities())
+        && cloud
+            .builtIn()
+            .filter(
+                issuer ->
+                    PeerCertificate.hasSigned(issuer, managed.box().orElseThrow().certificate()))
+            .isEmpty()) {
       throw new RejectedException(
           "This box has joined a cloud with another authority than that of the token."
               + START_OVER);
@@ -65,6 +78,14 @@ record JoinCheck(OwnCluster cluster, ManagedCertificates managed, JoinRequest re
   }
 
   private void checkReceivers(UUID cloud) throws StatusException, RejectedException {
+    if (cluster
+        .sink()
+        .map(PipeSinkInfo::getReceiverCluster)
+        .filter(pinned -> !pinned.equals(cloud.toString()))
+        .isPresent()) {
+      throw new RejectedException(
+          "The sink cloud of this box belongs to another cluster." + START_OVER);
+    }
     for (PipeInfo pipe : cluster.pipes()) {
       Optional<UUID> receiver = receiverOf(pipe.getSink());
       if (!pipe.getName().equals(BoxName.PIPE) && receiver.equals(Optional.of(cloud))) {

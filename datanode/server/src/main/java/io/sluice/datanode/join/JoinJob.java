@@ -8,16 +8,18 @@ import io.sluice.common.sync.BoxName;
 import io.sluice.common.sync.LinkPolicy;
 import io.sluice.common.thread.Backoff;
 import io.sluice.common.time.MonotonicClock;
+import io.sluice.datanode.authority.Pem;
 import io.sluice.datanode.join.RequestFile.State;
 import io.sluice.datanode.join.RequestWorker.Report;
+import io.sluice.datanode.statement.pipe.ManagedSettings;
 import io.sluice.sync.sender.SyncSender;
 import io.sluice.sync.sender.core.Health;
 import io.sluice.sync.sender.report.Reception;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -55,18 +57,22 @@ record JoinJob(OwnCluster cluster, ManagedCertificates managed, MonotonicClock c
             CallTls.trusting(cloud.authorities().get(0), cloud, keyFile.keyManager()),
             message(request, login));
     managed.trust(
-        cloud.authorities().stream()
-            .filter(
-                each ->
-                    request.token().pins(each.getPublicKey())
-                        || cloud.builtIn().equals(Optional.of(each)))
+        Stream.concat(
+                Stream.of(Pem.parse(answer.field(1))),
+                cloud.authorities().stream()
+                    .filter(each -> request.token().pins(each.getPublicKey())))
             .toList());
     managed.replaceBox(key.key(), answer);
     try {
       var joined = new JoinedPipe(cluster, request, answer.options());
       PipeInfo pipe = joined.start(login, managed.sinkTrustStore());
       sensors.create();
-      return report(request, pipe, joined.warnings());
+      List<String> warnings = new ArrayList<>(joined.warnings());
+      if (cloud.builtIn().isEmpty() && ManagedSettings.allowed(pipe).isPresent()) {
+        warnings.add(
+            "The cloud runs version 0.4.0, so its stored settings apply only after the first rows.");
+      }
+      return report(request, pipe, warnings);
     } catch (StatusException e) {
       throw new IOException(
           "The cloud has enrolled this box, but its pipe is not set up yet: " + e.getMessage(), e);
@@ -82,7 +88,7 @@ record JoinJob(OwnCluster cluster, ManagedCertificates managed, MonotonicClock c
       }
     }
     String problem =
-        "The server at %s is not the cloud that made this token: it has another authority. The token was not sent. Check the address and the token."
+        "The server at %s is not the cloud that made this token: it has another authority. The token was not sent. Check the address and the token. If the cloud has changed its own certificate, create a new token."
             .formatted(request.cloud());
     // Anybody may have answered, and nobody would repeat an unattended join.
     if (request.unattended()) {

@@ -60,17 +60,20 @@ final class JoinedPipe {
   /** Starts the pipe once it has all its settings, and returns it. */
   PipeInfo start(BoxLogin login, String trustStore) throws StatusException {
     boolean first = sink.filter(present -> trustStore.equals(present.getTrustStore())).isEmpty();
-    if (first && isRunning()) {
-      cluster.execute(new PipeStatement.Stop(BoxName.PIPE));
-    }
-    writeSink(login, trustStore, first);
+    // Stored settings apply once, so they precede the step that marks a join as carried out.
     if (cluster.pipe().isEmpty()) {
+      writeSink(login, trustStore, first);
+      applyStored();
       create();
-    } else if (!request.select().isEmpty() || !isRunning()) {
-      select(wanted());
+    } else {
+      if (first) {
+        takeOver();
+      } else if (!request.select().isEmpty() && wanted().equals(request.select())) {
+        select(request.select());
+      }
+      writeSink(login, trustStore, first);
     }
     if (!isRunning()) {
-      applyStored();
       cluster.execute(new PipeStatement.Start(BoxName.PIPE));
     }
     PipeInfo pipe = cluster.pipe().orElseThrow();
@@ -81,6 +84,10 @@ final class JoinedPipe {
                 warnings.add(
                     "The pipe sends %s, which is more than --manage allows. To send less, repeat the join with --select '%s'."
                         .formatted(outside, allowed.get())));
+    if (!PipeScopeConverter.of(pipe).syncProperties()) {
+      warnings.add(
+          "The existing pipe sends no tags and units. To change that, create it again with SyncProperties=true.");
+    }
     return pipe;
   }
 
@@ -92,9 +99,18 @@ final class JoinedPipe {
     return cluster.pipe().filter(pipe -> pipe.getStatus() == PipeStatus.RUNNING).isPresent();
   }
 
+  private void takeOver() throws StatusException {
+    if (isRunning()) {
+      cluster.execute(new PipeStatement.Stop(BoxName.PIPE));
+    }
+    select(wanted());
+    applyStored();
+  }
+
   private void writeSink(BoxLogin login, String trustStore, boolean first) throws StatusException {
     Map<String, String> values = new HashMap<>(first ? METERED_LINK : Map.of());
     sink.ifPresent(present -> values.keySet().removeAll(ManagedSettings.of(present).keySet()));
+    values.keySet().removeAll(stored.keySet());
     values.putAll(request.link().texts());
     values.putAll(
         Map.of(
@@ -143,7 +159,8 @@ final class JoinedPipe {
           .firstOutside(new PipeSelection(patterns, TimeRange.ALL))
           .isEmpty()) {
         if (!request.select().isEmpty() && !request.select().equals(patterns)) {
-          warnings.add("The cloud's selection for this box replaces --select.");
+          warnings.add(
+              "--select was ignored, because the cloud has stored a selection for this box. Change it with ALTER SENDERS.");
         }
         return patterns;
       }

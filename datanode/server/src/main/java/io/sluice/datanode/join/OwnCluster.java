@@ -40,8 +40,11 @@ public record OwnCluster(
     return answer.getSinks();
   }
 
+  /** Returns the sink of a join, including its password key. */
   Optional<PipeSinkInfo> sink() throws StatusException {
-    return sinks().stream().filter(sink -> sink.getName().equals(BoxName.SINK)).findFirst();
+    PipeSinksResp answer = configNode.read(node -> node.getBoxSink());
+    RemoteFailure.check(answer.getStatus());
+    return answer.getSinks().stream().findFirst();
   }
 
   List<PipeInfo> pipes() throws StatusException {
@@ -57,7 +60,7 @@ public record OwnCluster(
     return joinedPipe(pipes());
   }
 
-  /** Returns this node's copy of the pipe of a join, which includes its password key. */
+  /** Returns this node's copy of the pipe of a join, without asking the ConfigNode. */
   Optional<PipeInfo> localPipe() {
     return joinedPipe(service.pipes());
   }

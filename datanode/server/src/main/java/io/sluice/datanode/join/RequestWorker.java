@@ -17,7 +17,14 @@ import org.slf4j.LoggerFactory;
 final class RequestWorker {
   private static final Logger LOG = LoggerFactory.getLogger(RequestWorker.class);
   private static final long FIRST_PAUSE_MS = 1_000;
-  private static final long PAUSE_MS_MAX = 30_000;
+  private static final long EARLY_PAUSE_MS_MAX = 30_000;
+
+  /**
+   * An attempt costs TLS handshakes on a link that may be metered, so the pause grows to a tenth of
+   * the wait.
+   */
+  private static final long PAUSE_MS_MAX = 600_000;
+
   private static final Set<Integer> TEMPORARY =
       Set.of(StatusCode.INTERNAL_ERROR, StatusCode.DISPATCH_ERROR, StatusCode.QUERY_TIMEOUT);
 
@@ -38,6 +45,7 @@ final class RequestWorker {
   private Map<String, String> current = Map.of();
   private String reported = "";
   private long pauseMs;
+  private long beganAtMs;
   private long dueAtMs;
 
   RequestWorker(RequestFile file, Job job, MonotonicClock clock) {
@@ -57,12 +65,16 @@ final class RequestWorker {
         current = pending.get();
         reported = "";
         pauseMs = FIRST_PAUSE_MS;
+        beganAtMs = clock.nowMs();
       } else if (clock.nowMs() < dueAtMs) {
         return;
       }
       Result result = attempt();
       dueAtMs = clock.nowMs() + pauseMs;
-      pauseMs = Math.min(PAUSE_MS_MAX, 2 * pauseMs);
+      pauseMs =
+          Math.max(
+              Math.min(EARLY_PAUSE_MS_MAX, 2 * pauseMs),
+              Math.min(PAUSE_MS_MAX, (clock.nowMs() - beganAtMs) / 10));
       if (result.state() != State.WAITING || !result.message().equals(reported)) {
         file.answer(current, result);
         log(result.state(), result.message());

@@ -3,6 +3,7 @@ package io.sluice.sync.receiver.net;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
+import io.sluice.common.sync.BoxName;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Refusal;
 import io.sluice.sync.receiver.port.EnrolledBoxes;
@@ -47,7 +48,11 @@ public final class BoxGate extends ChannelDuplexHandler {
       if (frame instanceof Frame.Introduction sender
           && box.stream().allMatch(known -> known.clusterId().equals(cluster))) {
         // The rest is checked with the next frame, so that SHOW SENDERS can list a refusal.
-        passed = box.map(known -> named(sender, known.name())).orElse(sender);
+        passed =
+            box.map(EnrolledBoxes.Box::name)
+                .or(() -> BoxName.ofSubject(certificate.getSubjectX500Principal().getName()))
+                .map(name -> named(sender, name))
+                .orElse(sender);
       } else {
         problem(frame, box)
             .ifPresent(

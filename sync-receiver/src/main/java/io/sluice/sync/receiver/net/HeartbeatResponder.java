@@ -71,7 +71,7 @@ final class HeartbeatResponder {
     if (sender.pipeName().isEmpty()) {
       return new Frame.Refused(Refusal.PROTOCOL, "the INTRODUCTION names no pipe");
     }
-    Frame.Refused missing = session.missingCredentials();
+    Frame.Refused missing = session.missingCredentials(sender.prefix());
     return missing == null ? precision.refusal() : missing;
   }
 

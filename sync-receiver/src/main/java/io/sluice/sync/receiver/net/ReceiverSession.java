@@ -200,8 +200,12 @@ public final class ReceiverSession {
   }
 
   /** Returns the refusal if a sender of heartbeats lacks valid credentials, or null. Any thread. */
-  Frame.Refused missingCredentials() {
-    return identity.missing();
+  Frame.Refused missingCredentials(String prefix) {
+    Frame.Refused missing = identity.missing();
+    // A sender without a user must not be listed in the place of a box.
+    return missing != null || identity.hasUser() || prefix.isEmpty()
+        ? missing
+        : identity.lacking(prefix, SenderUsers.Act.WRITE);
   }
 
   /** Takes over {@code content} and releases it. */

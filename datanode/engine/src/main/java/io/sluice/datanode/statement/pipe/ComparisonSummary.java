@@ -29,6 +29,10 @@ record ComparisonSummary(List<RegionReport> repaired, List<RegionReport> verifie
             + (equal ? "equal" : differences())
             + ": %d rows of %d devices compared"
                 .formatted(total(RegionReport::rows), total(RegionReport::devices));
+    long inherited = total(RegionReport::inheritedDevices);
+    if (inherited > 0) {
+      text += "; the receiver also has older rows of %d devices".formatted(inherited);
+    }
     return Outcome.of(request, equal ? Outcome.State.DONE : Outcome.State.DIFFERENT, text);
   }
 

@@ -94,13 +94,14 @@ public final class DirectedPipes {
       }
       problem = "another cluster answers there";
     } catch (IOException e) {
-      problem = e.getMessage();
+      // The cause would let the receiver tell open, closed and silent ports apart.
+      LOG.warn(
+          "Cannot move the sink {} to {}: {}", after.sinkName(), after.address(), e.getMessage());
+      problem = "check the address, the firewall and the hosts in the certificate";
     }
-    // The cause would let the receiver explore the sender's network.
-    LOG.warn("Cannot move the sink {} to {}: {}", after.sinkName(), after.address(), problem);
     throw SinkAttributes.refused(
-        "Rolled back to %s, because %s does not answer as this cluster: check the address, the firewall and the hosts in the certificate."
-            .formatted(before.address(), after.address()));
+        "Rolled back to %s, because %s does not answer as this cluster: %s"
+            .formatted(before.address(), after.address(), problem));
   }
 
   /** Carries out a request, and returns its result. */

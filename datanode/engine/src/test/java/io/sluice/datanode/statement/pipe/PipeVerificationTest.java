@@ -30,7 +30,8 @@ class PipeVerificationTest {
             0,
             Long.MIN_VALUE,
             false,
-            expiry),
+            expiry,
+            0),
         TimeBase.UTC_MS);
   }
 
