@@ -123,8 +123,8 @@ public final class Parameters {
           "",
           AT_LOAD_CONFIGURATION,
           "The load balancers that may name the real peer of a connection with the PROXY"
-              + " protocol, on the client, HTTP and MQTT ports. Whoever can connect from such"
-              + " an address can claim any other one.");
+              + " protocol, on the client, HTTP and MQTT ports. A client that connects from a"
+              + " listed address can claim any other address.");
   public static final Parameter<Boolean> SYNC_REQUIRE_CREDENTIALS =
       listed(
           "sync_require_credentials",

@@ -143,7 +143,7 @@ public final class Rights {
 
   /** Whether the user has the privilege for something that {@code asked} could match. */
   public boolean reach(Permission privilege, PathPattern asked) {
-    if (root) {
+    if (!excluded.isEmpty()) {
       return asked.fixedNodes().size() < 2 || !excluded.overlap(asked);
     }
     return everywhere(privilege)

@@ -7,12 +7,11 @@ import io.sluice.common.rpc.PipeInfo;
 import io.sluice.common.rpc.PipeSinkInfo;
 import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.status.StatusException;
-import io.sluice.common.sync.HttpProxy;
-import io.sluice.common.sync.LinkAttributes;
-import io.sluice.common.sync.LinkPolicy;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.tls.TlsIdentity;
 import io.sluice.datanode.authority.Token;
+import io.sluice.datanode.statement.pipe.SinkTargets;
+import io.sluice.sync.sender.config.SinkTarget;
 import io.sluice.sync.sender.report.Reception;
 import java.io.EOFException;
 import java.io.IOException;
@@ -102,12 +101,11 @@ final class CertificateRenewer {
     if (sink.isEmpty()) {
       return false;
     }
-    Optional<HttpProxy> proxy =
-        LinkPolicy.ofValidated(new LinkAttributes(sink.get().getLinkAttributes())).proxy();
+    SinkTarget target = SinkTargets.of(sink.get());
     List<IOException> failures = new ArrayList<>();
-    for (HostPort node : cluster.service().sender().addresses(JoinCheck.addressOf(sink.get()))) {
+    for (HostPort node : cluster.service().sender().addresses(target.address())) {
       try {
-        renewAt(new CloudCall(node, proxy), box);
+        renewAt(new CloudCall(node, target.link().proxy()), box);
         return true;
       } catch (IOException e) {
         failures.add(e);

@@ -1,6 +1,5 @@
 package io.sluice.datanode.join;
 
-import io.sluice.common.config.HostPort;
 import io.sluice.common.pipe.PipeScopeConverter;
 import io.sluice.common.rpc.PipeInfo;
 import io.sluice.common.rpc.PipeSinkInfo;
@@ -8,6 +7,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.BoxName;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.common.tls.PeerCertificate;
+import io.sluice.datanode.statement.pipe.SinkTargets;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.UUID;
@@ -42,7 +42,7 @@ record JoinCheck(OwnCluster cluster, ManagedCertificates managed, JoinRequest re
                       .formatted(BoxName.PIPE, prefix, BoxName.SINK)
                   + START_OVER);
         }
-      } else if (addressOf(sink).equals(request.cloud())) {
+      } else if (SinkTargets.of(sink).address().equals(request.cloud())) {
         throw inTheWay(pipe, "already sends to this cloud");
       } else if (sameSink || managed.isUsedBy(sink)) {
         throw inTheWay(
@@ -103,11 +103,7 @@ record JoinCheck(OwnCluster cluster, ManagedCertificates managed, JoinRequest re
   private Optional<UUID> receiverOf(PipeSinkInfo sink) {
     return Optional.ofNullable(sink.getReceiverCluster())
         .map(UUID::fromString)
-        .or(() -> cluster.service().sinkProbe().lastClusterAt(addressOf(sink)));
-  }
-
-  static HostPort addressOf(PipeSinkInfo sink) {
-    return new HostPort(sink.getHost(), sink.getPort());
+        .or(() -> cluster.service().sinkProbe().lastClusterAt(SinkTargets.of(sink).address()));
   }
 
   private RejectedException inTheWay(PipeInfo pipe, String why) {

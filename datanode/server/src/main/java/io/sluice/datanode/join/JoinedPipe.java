@@ -9,6 +9,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.BoxName;
 import io.sluice.common.sync.LinkAttribute;
 import io.sluice.common.sync.ManagedSelection;
+import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.PipeSelection;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.time.TimeRange;
@@ -77,18 +78,22 @@ final class JoinedPipe {
       cluster.execute(new PipeStatement.Start(BoxName.PIPE));
     }
     PipeInfo pipe = cluster.pipe().orElseThrow();
+    warnAbout(PipeScopeConverter.of(pipe));
+    return pipe;
+  }
+
+  private void warnAbout(PipeScope scope) {
     allowed
-        .flatMap(limit -> limit.firstOutside(PipeScopeConverter.of(pipe).selection()))
+        .flatMap(limit -> limit.firstOutside(scope.selection()))
         .ifPresent(
             outside ->
                 warnings.add(
                     "The pipe sends %s, which is more than --manage allows. To send less, repeat the join with --select '%s'."
                         .formatted(outside, allowed.get())));
-    if (!PipeScopeConverter.of(pipe).syncProperties()) {
+    if (!scope.syncProperties()) {
       warnings.add(
           "The existing pipe sends no tags and units. To change that, create it again with SyncProperties=true.");
     }
-    return pipe;
   }
 
   List<String> warnings() {

@@ -11,10 +11,11 @@ import io.sluice.sync.sender.config.SinkTarget;
 import java.util.Optional;
 
 /** Derives how a sink reaches its receiver, before and after a statement. */
-final class SinkTargets {
+public final class SinkTargets {
   private SinkTargets() {}
 
-  static SinkTarget of(PipeSinkInfo sink) {
+  /** Returns how a sink reaches its receiver now. */
+  public static SinkTarget of(PipeSinkInfo sink) {
     return new SinkTarget(
         sink.getName(),
         new HostPort(sink.getHost(), sink.getPort()),
