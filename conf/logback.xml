@@ -22,6 +22,16 @@
     <encoder><pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %msg%n</pattern></encoder>
   </appender>
 
+  <!-- Who has changed access rights or pipes, or deleted data. These lines are also in node.log, but are kept longer here. -->
+  <appender name="AUDIT" class="ch.qos.logback.core.rolling.RollingFileAppender">
+    <file>${LOGS}/audit.log</file>
+    <rollingPolicy class="ch.qos.logback.core.rolling.SizeAndTimeBasedRollingPolicy">
+      <fileNamePattern>${LOGS}/audit-%d{yyyy-MM}.%i.log.gz</fileNamePattern>
+      <maxFileSize>20MB</maxFileSize><maxHistory>13</maxHistory><totalSizeCap>100MB</totalSizeCap>
+    </rollingPolicy>
+    <encoder><pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %msg%n</pattern></encoder>
+  </appender>
+
   <!-- A copy of both logs on standard output. It is off unless the property is set, as it is in containers. -->
   <appender name="CONSOLE" class="ch.qos.logback.core.ConsoleAppender">
     <filter class="ch.qos.logback.classic.filter.ThresholdFilter"><level>${sluice.console.level:-OFF}</level></filter>
@@ -30,5 +40,6 @@
 
   <logger name="sync" level="INFO" additivity="false"><appender-ref ref="SYNC"/><appender-ref ref="CONSOLE"/></logger>
   <logger name="io.sluice" level="INFO"/>
+  <logger name="io.sluice.audit" level="INFO"><appender-ref ref="AUDIT"/></logger>
   <root level="WARN"><appender-ref ref="NODE"/><appender-ref ref="CONSOLE"/></root>
 </configuration>

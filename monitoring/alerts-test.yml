@@ -281,3 +281,25 @@ tests:
             exp_annotations:
               summary: Node n:9092 has a problem of kind mqtt_broker.
               description: SHOW CONTINUOUS QUERIES or the node's log gives the cause.
+  - interval: 1m
+    input_series:
+      - {series: 'sluice_problem{cluster="c",code="BACKUP_OVERDUE",severity="warning",kind="node",name="DataNode 1",silenced="false"}', values: _x10 1x300}
+      - {series: 'sluice_problem{cluster="c",code="CLOCK",severity="critical",kind="edge",name="site09",silenced="false"}', values: _x10 1x300}
+      - {series: 'sluice_problem{cluster="c",code="CLOCK",severity="critical",kind="edge",name="site17",silenced="true"}', values: 1x300}
+    alert_rule_test:
+      - {alertname: SluiceBackupOverdue, eval_time: 14m, exp_alerts: []}
+      - alertname: SluiceBackupOverdue
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: c, name: DataNode 1}
+            exp_annotations:
+              summary: The backup of DataNode 1 is overdue.
+              description: Run sluice backup, and check its schedule.
+      - {alertname: SluiceEdgeProblem, eval_time: 14m, exp_alerts: []}
+      - alertname: SluiceEdgeProblem
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: c, name: site09, code: CLOCK}
+            exp_annotations:
+              summary: Edge site09 has the problem CLOCK.
+              description: SHOW PROBLEMS gives the cause and the remedy.

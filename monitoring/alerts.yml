@@ -17,6 +17,12 @@ groups:
         annotations:
           summary: Cluster {{ $labels.cluster }} refuses senders.
           description: SHOW SENDERS names them and gives the cause.
+      - alert: SluiceEdgeProblem
+        expr: max by (cluster, name, code, severity) (sluice_problem{kind="edge",silenced="false",code!~"SILENT|REFUSED|BACKLOG|BACKUP_OVERDUE"}) > 0
+        for: 5m
+        annotations:
+          summary: Edge {{ $labels.name }} has the problem {{ $labels.code }}.
+          description: SHOW PROBLEMS gives the cause and the remedy.
       - alert: SluiceEdgeBehind
         expr: max by (cluster, name, pipe) (sluice_sender_problem{state="behind"}) == 1
         for: 30m
@@ -104,6 +110,13 @@ groups:
         annotations:
           summary: Node {{ $labels.instance }} has a problem of kind {{ $labels.kind }}.
           description: SHOW CONTINUOUS QUERIES or the node's log gives the cause.
+      - alert: SluiceBackupOverdue
+        expr: max by (cluster, name) (sluice_problem{code="BACKUP_OVERDUE",silenced="false"}) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: The backup of {{ $labels.name }} is overdue.
+          description: Run sluice backup, and check its schedule.
       - alert: SluiceCertificateExpiring
         expr: min by (cluster, instance) ({__name__=~"sluice_(internal_)?certificate_seconds_left"}) < 14 * 86400
         labels: {severity: warning}

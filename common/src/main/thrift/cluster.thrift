@@ -322,12 +322,20 @@ enum PipeOperation { CREATE = 1, START = 2, STOP = 3, DROP = 4, ALTER = 5 }
 
 enum PipeHealth { NORMAL = 1, WARN = 2, ERROR = 3 }
 
+/** The name of a ProblemCode, and a text. */
+struct FindingInfo {
+  1: required string code
+  2: required string text
+}
+
 /** One pipe as one DataNode sees its own senders of it. */
 struct PipeReport {
   1: required i64 number
   2: required PipeHealth health
   /** Cause of WARN or ERROR, for logs and SHOW PIPE ... DETAILS; empty when NORMAL. */
   3: required string cause
+  /** What the cause describes. Since 0.5.0. */
+  4: optional list<FindingInfo> findings
 }
 
 struct PipeView {
@@ -458,6 +466,9 @@ struct SenderContact {
   11: optional SenderBacklog backlog
   /** The latest SenderStatus of a heartbeat connection (ManagementBytes). Since 0.4.0. */
   12: optional binary report
+  /** These two come from a PROBLEMS frame. Since 0.5.0. */
+  13: optional list<FindingInfo> findings
+  14: optional i32 summarySeconds
 }
 
 /** A peer that was refused before it had authenticated. Only its address can be trusted. */
@@ -907,6 +918,61 @@ struct BalanceRow {
   9: optional string message
 }
 
+struct ProblemInfo {
+  1: required FindingInfo finding
+  2: required string kind
+  3: required string subject
+  4: required i64 sinceMs
+  /** Of an edge. */
+  5: optional string clusterId
+  6: optional i64 silencedUntilMs
+}
+
+struct ProblemsResp {
+  1: required Status status
+  /** The most severe first. */
+  2: optional list<ProblemInfo> problems
+}
+
+struct WebhookInfo {
+  1: required string name
+  2: required string format
+  /** In an answer, only the scheme, the host and the port. */
+  3: required string url
+  /** The value of the HTTP header. Empty for none, and in an answer. */
+  4: required string authorization
+  5: required string severity
+  /** The time for collecting changes, or between two pings. */
+  6: required i64 intervalMs
+  /** These three are set only in an answer. */
+  7: optional i64 pending
+  8: optional i64 deliveredAtMs
+  9: optional string failure
+}
+
+struct SilenceInfo {
+  1: required string name
+  2: required string subjects
+  /** Empty for all codes. */
+  3: required string code
+  4: required i64 untilMs
+  5: required string creator
+}
+
+struct NotificationsResp {
+  1: required Status status
+  2: optional list<WebhookInfo> webhooks
+  3: optional list<SilenceInfo> silences
+}
+
+union NotificationCall {
+  1: WebhookInfo createWebhook
+  2: string dropWebhook
+  3: string verifyWebhook
+  4: SilenceInfo createSilence
+  5: string dropSilence
+}
+
 struct BalancerResp {
   1: required Status status
   2: optional list<BalanceRow> rows
@@ -1043,6 +1109,11 @@ service ConfigNodeService {
   DirectivesResp getBoxSettings(1: string name)
   /** At a box, the sink of a join with its password key, if there is one. Since 0.5.0. */
   PipeSinksResp getBoxSink()
+
+  /** These three exist since 0.5.0. */
+  ProblemsResp getProblems()
+  NotificationsResp getNotifications()
+  Status manageNotifications(1: NotificationCall call)
 }
 
 // ---------------------------------------------------------------- DataNodeService
@@ -1057,6 +1128,9 @@ struct HeartbeatReq {
   6: optional FeatureLevelInfo features
   /** Describes the continuous queries whose latest run has failed; absent if there are none. */
   7: optional string continuousQueryFailure
+  /** For the receivers of pipes: the problems of the cluster, and the longest interval of its continuous queries. Since 0.5.0. */
+  8: optional list<FindingInfo> findings
+  9: optional i32 summarySeconds
 }
 /** A DataNode that takes part in a region, at the address of its Raft server. */
 struct RegionPeer {
@@ -1111,6 +1185,8 @@ struct HeartbeatResp {
   20: optional i64 schemaBytesFree
   /** The number of data directories; absent before 0.4.0. */
   21: optional i32 disks
+  /** The problems of the node. Since 0.5.0. */
+  22: optional list<FindingInfo> findings
 }
 
 struct FeedDetailsResp {

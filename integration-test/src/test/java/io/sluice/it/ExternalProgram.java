@@ -20,6 +20,7 @@ public enum ExternalProgram {
   MOSQUITTO("mosquitto"),
   MOSQUITTO_PUB("mosquitto-clients"),
   PROMETHEUS("prometheus"),
+  PROMETHEUS_ALERTMANAGER("prometheus-alertmanager"),
   TINYPROXY("tinyproxy-bin");
 
   private final String debianPackage;
@@ -56,7 +57,9 @@ public enum ExternalProgram {
             directory ->
                 Path.of(
                     directory,
-                    this == DOCKER_COMPOSE ? debianPackage : name().toLowerCase(Locale.ROOT)))
+                    this == DOCKER_COMPOSE || this == PROMETHEUS_ALERTMANAGER
+                        ? debianPackage
+                        : name().toLowerCase(Locale.ROOT)))
         .filter(Files::isExecutable)
         .findFirst();
   }

@@ -368,6 +368,7 @@ class LayersTest {
             resideInAnyPackage(
                     "io.sluice.sync.*.core..",
                     "io.sluice.common.collect",
+                    "io.sluice.common.problem",
                     "io.sluice.common.state",
                     "io.sluice.common.sync",
                     "java.lang",

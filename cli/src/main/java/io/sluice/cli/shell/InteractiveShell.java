@@ -31,7 +31,8 @@ public final class InteractiveShell {
    * messages by a pattern of its own, since the command line shares no code with it.
    */
   private static final Pattern MENTIONS_PASSWORD =
-      Pattern.compile("password|[_-]pwd|(create|alter)\\s+user", Pattern.CASE_INSENSITIVE);
+      Pattern.compile(
+          "password|[_-]pwd|(create|alter)\\s+(user|webhook)", Pattern.CASE_INSENSITIVE);
 
   private final Terminal terminal;
   private final LineReader reader;

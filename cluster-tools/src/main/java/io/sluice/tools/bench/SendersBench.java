@@ -1,5 +1,7 @@
 package io.sluice.tools.bench;
 
+import io.sluice.common.problem.Finding;
+import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.tools.figures.Figures;
 import io.sluice.tools.local.LocalCluster;
@@ -25,7 +27,7 @@ import picocli.CommandLine;
     name = "bench --senders",
     mixinStandardHelpOptions = true,
     description =
-        "Measures SHOW SENDERS and ALTER SENDERS at a standalone node with many simulated senders.")
+        "Measures SHOW SENDERS, SHOW PROBLEMS and ALTER SENDERS at a standalone node with many simulated senders.")
 final class SendersBench implements Callable<Integer> {
   static final String FLAG = "--senders";
 
@@ -97,8 +99,32 @@ final class SendersBench implements Callable<Integer> {
       System.err.println("bench: no figures: the change has not reached all senders");
       return 1;
     }
+    if (!measureProblems(node, client, figures)) {
+      System.err.println(
+          "bench: no figures: SHOW PROBLEMS does not list one problem for each sender");
+      return 1;
+    }
     System.out.println(figures.json(""));
     return 0;
+  }
+
+  /** Measures the list while every sender has a problem. */
+  private boolean measureProblems(LocalNode node, BenchClient client, Figures figures)
+      throws Exception {
+    fleet.forEach(
+        sender -> sender.report(new Finding(ProblemCode.DISK_LOW, "the data disk is nearly full")));
+    round(node);
+    List<Double> seconds = new ArrayList<>();
+    for (int query = 0; query < QUERIES_PER_ROUND * rounds; query++) {
+      long fromNs = System.nanoTime();
+      if (client.rows("SHOW PROBLEMS WHERE Kind = 'EDGE'") != senders) {
+        return false;
+      }
+      seconds.add((System.nanoTime() - fromNs) / 1e9);
+    }
+    figures.put("show_problems_median_s", Figures.percentile(seconds, 50));
+    figures.put("show_problems_max_s", Figures.percentile(seconds, 100));
+    return true;
   }
 
   /** Spreads the heartbeats evenly over the interval, as those of a real fleet are. */

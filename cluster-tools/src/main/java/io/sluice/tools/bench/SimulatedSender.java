@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.sluice.common.problem.Finding;
 import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.common.sync.PipeCondition;
 import io.sluice.common.sync.frame.Frame;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -31,10 +33,16 @@ public final class SimulatedSender {
   private final int number;
   private final Map<String, String> settings = new LinkedHashMap<>();
   private Outcomes outcomes = Outcomes.NONE;
+  private List<Finding> findings = List.of();
 
   public SimulatedSender(int number) {
     this.number = number;
     settings.put(Directive.Setting.SELECTION, "root.**");
+  }
+
+  /** Sets the problems that the following heartbeats report. */
+  public void report(Finding... problems) {
+    findings = List.of(problems);
   }
 
   /** Returns whether a receiver has changed this attribute. */
@@ -72,6 +80,7 @@ public final class SimulatedSender {
     FrameEncoder.write(
         new Frame.Status(new SenderStatus("root.**", settings, outcomes, FREE_DISK_BYTES, 0)),
         bytes);
+    FrameEncoder.write(new Frame.Problems(System.currentTimeMillis(), 0, findings), bytes);
     FrameEncoder.write(
         new Frame.Heartbeat(new PipeCondition(PipeCondition.State.CURRENT, "", backlog)), bytes);
     return ByteBufUtil.getBytes(bytes);

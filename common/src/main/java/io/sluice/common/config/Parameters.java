@@ -193,6 +193,22 @@ public final class Parameters {
           AT_RESTART,
           "A DataNode becomes ReadOnly when the free fraction of its disk falls below"
               + " this value.");
+  public static final Parameter<Long> SENDER_PAUSE_MS_MAX =
+      listed(
+          "sender_pause_max_in_ms",
+          COMMON,
+          Parameter.longInteger(1_000, 1L << 40),
+          "120000",
+          AT_LOAD_CONFIGURATION,
+          "SHOW PROBLEMS lists a sender whose points have stopped arriving, or whose backlog has not shrunk, for this long. A sender whose points arrive less often gets three times its usual pause.");
+  public static final Parameter<Long> BACKUP_AGE_MS_MAX =
+      listed(
+          "backup_age_max_in_ms",
+          COMMON,
+          Parameter.longInteger(0, 1L << 40),
+          "172800000",
+          AT_LOAD_CONFIGURATION,
+          "SHOW PROBLEMS lists a DataNode whose last backup is older than this. A node without any backup is listed only if its cluster has an authority for edges. 0 turns the check off.");
   public static final Parameter<Boolean> TIMES_CHECKED =
       listed(
           "timestamp_precision_check_enabled",

@@ -111,7 +111,8 @@ public final class ClusterCertificates implements AutoCloseable, Reconfiguration
         .register(registry);
   }
 
-  private double secondsLeft() {
+  /** Returns the time until the certificate expires, or NaN without TLS. */
+  public double secondsLeft() {
     return watch == null ? Double.NaN : watch.secondsLeft();
   }
 

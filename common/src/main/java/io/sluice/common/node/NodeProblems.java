@@ -1,43 +1,61 @@
 package io.sluice.common.node;
 
+import io.sluice.common.problem.Finding;
+import io.sluice.common.problem.ProblemCode;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * The standing problems of a DataNode that endanger its data or keep it from its pipes. Components
- * report them here, and metrics and the pipes' heartbeats publish them. Thread-safe.
+ * The standing problems of a DataNode. Components report them here, and the heartbeats carry them
+ * to the leading ConfigNode and to the receivers of pipes. Thread-safe.
  */
 public final class NodeProblems {
-  private final Map<Kind, String> problems = new ConcurrentSkipListMap<>();
+  private final Map<ProblemCode, Finding> own = new ConcurrentSkipListMap<>();
+  private volatile OfCluster cluster = new OfCluster(List.of(), 0);
 
-  /** The component that has a problem. The names appear in messages and in a metric's label. */
-  public enum Kind {
-    MQTT_BROKER,
-    MQTT_RULES,
-    MQTT_WEAR,
-    CONTINUOUS_QUERY
+  /**
+   * What the leading ConfigNode wants the receivers of pipes to know.
+   *
+   * @param summarySeconds the longest interval of a continuous query; 0 if there is none
+   */
+  public record OfCluster(List<Finding> findings, int summarySeconds) {}
+
+  /** Sets a problem, which stands until it is replaced or cleared. */
+  public void report(ProblemCode code, String text) {
+    own.put(code, new Finding(code, text));
   }
 
-  /** Sets a component's problem, which stands until it is replaced or cleared. */
-  public void report(Kind kind, String text) {
-    problems.put(kind, text);
+  /** Ends a problem, if it stands. */
+  public void clear(ProblemCode code) {
+    own.remove(code);
   }
 
-  /** Ends a component's problem, if it has one. */
-  public void clear(Kind kind) {
-    problems.remove(kind);
+  /** Reports a problem if there is a text, and clears it otherwise. */
+  public void set(ProblemCode code, Optional<String> text) {
+    text.ifPresentOrElse(found -> report(code, found), () -> clear(code));
   }
 
-  /** Returns whether a component has a problem. */
-  public boolean has(Kind kind) {
-    return problems.containsKey(kind);
+  public boolean has(ProblemCode code) {
+    return own.containsKey(code);
   }
 
-  /** Returns each problem as {@code KIND: text}. */
+  /** Returns what the components of this node have reported. */
+  public List<Finding> findings() {
+    return List.copyOf(own.values());
+  }
+
+  /** Returns the findings as the Cause columns show them. */
   public List<String> messages() {
-    return problems.entrySet().stream()
-        .map(problem -> problem.getKey() + ": " + problem.getValue())
-        .toList();
+    return own.values().stream().flatMap(finding -> finding.asCause().stream()).toList();
+  }
+
+  public OfCluster cluster() {
+    return cluster;
+  }
+
+  public void setCluster(OfCluster latest) {
+    cluster = latest;
   }
 }

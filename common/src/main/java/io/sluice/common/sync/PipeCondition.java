@@ -1,14 +1,16 @@
 package io.sluice.common.sync;
 
+import io.sluice.common.problem.Finding;
+import io.sluice.common.problem.ProblemCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What one DataNode of a sender reports about a pipe in a heartbeat.
  *
- * @param cause the pipe's warning or error; empty if there is none
+ * @param cause the pipe's warning or error; empty if there is none, and since protocol version 6,
+ *     in which a PROBLEMS frame replaces it
  * @param backlog empty if the sender does not know what the receiver has
  */
 public record PipeCondition(State state, String cause, Optional<Unsent> backlog) {
@@ -19,13 +21,20 @@ public record PipeCondition(State state, String cause, Optional<Unsent> backlog)
     cause = cause.length() <= CAUSE_CHARS_MAX ? cause : cause.substring(0, CAUSE_CHARS_MAX);
   }
 
-  /** Returns this condition with further problems appended to its cause. */
-  public PipeCondition withWarnings(List<String> warnings) {
-    String all =
-        Stream.concat(Stream.of(cause), warnings.stream())
-            .filter(text -> !text.isEmpty())
-            .collect(Collectors.joining("; "));
-    return new PipeCondition(state, all, backlog);
+  /** Returns this condition with the cause that describes these findings. */
+  public PipeCondition describing(List<Finding> findings) {
+    return new PipeCondition(
+        state,
+        findings.stream()
+            .flatMap(finding -> shown(finding).stream())
+            .collect(Collectors.joining("; ")),
+        backlog);
+  }
+
+  private Optional<String> shown(Finding finding) {
+    boolean refusal =
+        finding.code() == ProblemCode.REFUSED || finding.code() == ProblemCode.DATABASE;
+    return state == State.REFUSED && refusal ? Optional.of(finding.text()) : finding.asCause();
   }
 
   /** Returns this condition as a receiver before protocol version 5 can read it. */

@@ -62,6 +62,11 @@ record BalanceReport(
     return rows;
   }
 
+  /** Returns whether a row other than the summary describes a step that has begun. */
+  static boolean isUnderWay(BalanceRow step) {
+    return step.getStatus().equals("Running") || step.getStatus().equals("Waiting");
+  }
+
   private long rate() {
     return bytesPerSecondMax > 0 ? bytesPerSecondMax : USUAL_BYTES_PER_SECOND;
   }

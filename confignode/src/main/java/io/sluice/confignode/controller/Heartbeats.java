@@ -13,11 +13,11 @@ import io.sluice.confignode.core.metadata.DataNodeMember;
 import io.sluice.confignode.thrift.ImageConverter;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.thrift.TException;
 import org.slf4j.Logger;
@@ -43,7 +43,7 @@ final class Heartbeats implements AutoCloseable {
   private final DataNodeCalls calls;
   private final NodeHealth health;
   private final FeatureLevelTracker featureLevels;
-  private final Supplier<Optional<String>> continuousQueryFailure;
+  private final Consumer<HeartbeatReq> addProblems;
   private final MonotonicClock clock;
   private final WallClock wallClock;
   private final Lane rounds = Lane.serial("heartbeat-round");
@@ -58,10 +58,10 @@ final class Heartbeats implements AutoCloseable {
       DataNodeCalls calls,
       NodeHealth health,
       FeatureLevelTracker featureLevels,
-      Supplier<Optional<String>> continuousQueryFailure,
+      Consumer<HeartbeatReq> addProblems,
       MonotonicClock clock,
       WallClock wallClock) {
-    this.continuousQueryFailure = continuousQueryFailure;
+    this.addProblems = addProblems;
     this.image = image;
     this.calls = calls;
     this.health = health;
@@ -128,7 +128,7 @@ final class Heartbeats implements AutoCloseable {
       HeartbeatReq question =
           ImageConverter.heartbeat(now, wallClock.nowMs())
               .setFeatures(featureLevels.current().toWire());
-      continuousQueryFailure.get().ifPresent(question::setContinuousQueryFailure);
+      addProblems.accept(question);
       HeartbeatResp answer = calls.heartbeat(node, client -> client.heartbeat(question));
       if (answer.getStatus().getCode() != StatusCode.SUCCESS || answer.getNodeId() != node.id()) {
         failed(node, "it answered as node " + answer.getNodeId() + ": " + answer.getStatus());

@@ -5,6 +5,8 @@ import io.sluice.common.feature.ClusterFeatures;
 import io.sluice.common.feature.Feature;
 import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.net.NodeTls;
+import io.sluice.common.pipe.FindingConverter;
+import io.sluice.common.rpc.HeartbeatReq;
 import io.sluice.common.rpc.SetConfigurationReq;
 import io.sluice.common.rpc.Status;
 import io.sluice.common.status.StatusCode;
@@ -17,7 +19,9 @@ import io.sluice.confignode.core.command.Command;
 import io.sluice.confignode.core.command.PipeRequest;
 import io.sluice.confignode.core.command.RegionCommand;
 import io.sluice.confignode.core.command.RemovalCommand;
+import io.sluice.confignode.core.metadata.ContinuousQuery;
 import io.sluice.confignode.core.statement.MilestoneListener;
+import io.sluice.confignode.problems.ProblemMonitor;
 import io.sluice.confignode.raft.Decider;
 import io.sluice.confignode.raft.MetadataGroup;
 import io.sluice.confignode.raft.NotLeadingException;
@@ -119,6 +123,7 @@ public final class LeaderTasks implements AutoCloseable {
   private final PipeHealthCheck pipeHealth;
   private final ContinuousQueryRuns continuousQueries;
   private final SenderMonitor senders;
+  private final ProblemWatch problems;
   private final CompletableFuture<Void> firstRound = new CompletableFuture<>();
 
   /**
@@ -164,13 +169,7 @@ public final class LeaderTasks implements AutoCloseable {
             group::image, calls, health, this::decide, registry, clock, wallClock);
     this.heartbeats =
         new Heartbeats(
-            group::image,
-            calls,
-            health,
-            featureLevels,
-            continuousQueries::failureSummary,
-            clock,
-            wallClock);
+            group::image, calls, health, featureLevels, this::addProblems, clock, wallClock);
     this.broadcast = new CatalogBroadcast(group::image, calls, health, workers);
     this.silence = new UnresponsiveNodes(group::image, health, decider::submit);
     this.regions = new RegionKeeper(group::image, calls, health, decider::submit);
@@ -225,6 +224,31 @@ public final class LeaderTasks implements AutoCloseable {
     this.senders =
         new SenderMonitor(
             group::image, command -> decider.submit(command, term), registry, clock, wallClock);
+    this.problems =
+        new ProblemWatch(
+            group,
+            self,
+            health,
+            balancer,
+            senders,
+            options.settings(),
+            new ProblemMonitor(
+                group::image, command -> decider.submit(command, term), registry, clock, wallClock),
+            clock,
+            wallClock);
+  }
+
+  /** Tells a DataNode what only the leader knows, for the heartbeats of its pipes. */
+  private void addProblems(HeartbeatReq heartbeat) {
+    continuousQueries.failureSummary().ifPresent(heartbeat::setContinuousQueryFailure);
+    long everyMs =
+        group.image().continuousQueries().values().stream()
+            .mapToLong(ContinuousQuery::everyMs)
+            .max()
+            .orElse(0);
+    heartbeat
+        .setFindings(FindingConverter.toWire(problems.forReceivers()))
+        .setSummarySeconds((int) Math.min(everyMs / 1_000, Integer.MAX_VALUE));
   }
 
   public void start() {
@@ -239,6 +263,7 @@ public final class LeaderTasks implements AutoCloseable {
               pipes.firstRoundOver();
             });
     duties.repeat(options.heartbeatMs(), options.heartbeatMs(), this::tick);
+    problems.start();
   }
 
   private void tick() {
@@ -271,6 +296,10 @@ public final class LeaderTasks implements AutoCloseable {
   /** How pipes are; ask after {@link #awaitFirstRound}. */
   public PipeHealthCheck pipeHealth() {
     return pipeHealth;
+  }
+
+  public ProblemWatch problems() {
+    return problems;
   }
 
   public Balancer balancer() {
@@ -493,6 +522,7 @@ public final class LeaderTasks implements AutoCloseable {
     regions.close();
     pipes.close();
     continuousQueries.close();
+    problems.close();
     senders.close();
     callers.shutdown();
     configuration.close();

@@ -1,6 +1,8 @@
 package io.sluice.confignode.controller;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.pipe.FindingConverter;
+import io.sluice.common.problem.Finding;
 import io.sluice.common.rpc.HeartbeatResp;
 import io.sluice.common.rpc.NodeStatus;
 import io.sluice.common.rpc.PipeReport;
@@ -61,7 +63,8 @@ public final class NodeHealth {
       long schemaBytesFree,
       Map<UUID, Long> schemaBytes,
       Map<UUID, ReplicaSeen> replicas,
-      Map<Long, PipeReport> pipes) {}
+      Map<Long, PipeReport> pipes,
+      List<Finding> findings) {}
 
   /**
    * @param heard nodes that were not Unknown when this ConfigNode began to lead: they count as
@@ -97,7 +100,8 @@ public final class NodeHealth {
             answer.isSetSchemaBytesFree() ? answer.getSchemaBytesFree() : Long.MAX_VALUE,
             schemaBytes(answer),
             replicas,
-            reports));
+            reports,
+            FindingConverter.fromWire(answer.getFindings())));
   }
 
   private static Map<UUID, Long> schemaBytes(HeartbeatResp answer) {
@@ -253,6 +257,16 @@ public final class NodeHealth {
         .map(entry -> entry.getValue().pipes().get(pipeNumber))
         .filter(java.util.Objects::nonNull)
         .max(java.util.Comparator.comparingInt(report -> report.getHealth().getValue()));
+  }
+
+  /** What a DataNode has reported about itself, and about its pipes by number. */
+  record Report(List<Finding> findings, Map<Long, PipeReport> pipes) {}
+
+  /** Returns a node's latest report, unless it is Unknown or has not answered this leader. */
+  Optional<Report> report(int node) {
+    return Optional.ofNullable(answers.get(node))
+        .filter(answer -> status(node) != NodeStatus.UNKNOWN)
+        .map(answer -> new Report(answer.findings(), answer.pipes()));
   }
 
   /** A log's leader, and how long ago it was heard to say so. */

@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -273,10 +272,5 @@ final class RegionChanges {
     RegionChange change = image.get().databases().changes().get(logId);
     return Optional.ofNullable(troubles.get(logId))
         .filter(why -> change != null && why.startsWith(change.text()));
-  }
-
-  /** Regions that cannot be moved or settled now. */
-  SortedSet<Integer> troubled() {
-    return new TreeSet<>(troubles.keySet());
   }
 }

@@ -150,6 +150,8 @@ final class RecordPayload {
       return JoinPayload.type(joins);
     } else if (record instanceof MetadataRecord.OfManagement management) {
       return ManagementPayload.type(management);
+    } else if (record instanceof MetadataRecord.OfProblems problems) {
+      return ProblemPayload.type(problems);
     } else if (record instanceof MetadataRecord.OfBalance balance) {
       return BalancePayload.type(balance);
     }
@@ -281,6 +283,8 @@ final class RecordPayload {
       JoinPayload.write(out, joins);
     } else if (record instanceof MetadataRecord.OfManagement management) {
       ManagementPayload.write(out, management);
+    } else if (record instanceof MetadataRecord.OfProblems problems) {
+      ProblemPayload.write(out, problems);
     } else if (record instanceof MetadataRecord.OfBalance balance) {
       BalancePayload.write(out, balance);
     } else if (record instanceof MetadataRecord.RoleGone gone) {
@@ -373,6 +377,7 @@ final class RecordPayload {
         record = record == null ? UserPayload.readOrNull(in, type) : record;
         record = record == null ? JoinPayload.readOrNull(in, type) : record;
         record = record == null ? ManagementPayload.readOrNull(in, type) : record;
+        record = record == null ? ProblemPayload.readOrNull(in, type) : record;
         record = record == null ? BalancePayload.readOrNull(in, type) : record;
         record = record == null ? TemplatePayload.readOrNull(in, type) : record;
         record = record == null ? ContinuousQueryPayload.readOrNull(in, type) : record;

@@ -80,7 +80,7 @@ record ManagedSender(
   }
 
   /** Lists the failed settings, and the latest request if it has failed or found differences. */
-  private String failures() {
+  String failures() {
     if (!history.isManaged()) {
       return open().findAny().isPresent() ? whyNotManaged() : "";
     }

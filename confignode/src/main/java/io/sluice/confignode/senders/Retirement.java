@@ -91,7 +91,7 @@ final class Retirement {
                             || other.profile().clusterName().equals(name)));
   }
 
-  private static boolean isChosen(String name) {
+  static boolean isChosen(String name) {
     return !name.isEmpty() && !name.equals(Parameters.CLUSTER_NAME.defaultText());
   }
 }

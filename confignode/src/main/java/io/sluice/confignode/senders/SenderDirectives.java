@@ -109,6 +109,11 @@ final class SenderDirectives {
     }
   }
 
+  /** Returns the column Failures of a row. */
+  String failures(Sender row, long nowMs) {
+    return isActive(row) ? managed(row, nowMs).failures() : "";
+  }
+
   /** Lists the requests in a scope; {@code id} is 0 for all of them. */
   List<SenderEvent> requests(SenderScope scope, long id, long nowMs) throws StatusException {
     return newestFirst(

@@ -20,12 +20,15 @@ import io.sluice.confignode.core.command.RevokeSender;
 import io.sluice.confignode.core.command.SaveSenders;
 import io.sluice.confignode.core.metadata.ClusterImage;
 import io.sluice.confignode.core.metadata.Enrolment;
+import io.sluice.confignode.core.metadata.ProblemMemo;
 import io.sluice.confignode.core.metadata.Sender;
 import io.sluice.confignode.core.metadata.SenderScope;
+import io.sluice.confignode.core.problem.Survey;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -78,6 +81,10 @@ public final class SenderMonitor implements AutoCloseable {
     this.arbiter = new ProcessArbiter(new SecureRandom().nextLong(), ROWS_MAX, tickedAtMs);
     this.plan = new SavePlan(tickedAtMs);
     this.meters = new SenderMeters(registry);
+    for (ProblemMemo.Flow flow : image.get().problems().memos(ProblemMemo.Flow.class)) {
+      Optional.ofNullable(table.tracked().get(flow.sender()))
+          .ifPresent(row -> row.watch().flow().restore(flow));
+    }
     expectBoxes();
     meters.update(marked(table.unsorted()));
   }
@@ -102,6 +109,13 @@ public final class SenderMonitor implements AutoCloseable {
     List<SenderInfo> rows = marked(table.unsorted());
     directives.addColumns(rows, wallClock.nowMs());
     return rows.stream().sorted(SenderTable.PROBLEMS_FIRST).toList();
+  }
+
+  /**
+   * Adds the senders' problems, and returns what the next leader needs to know about their flows.
+   */
+  public synchronized List<ProblemMemo> survey(Survey survey, long pauseMsMax) {
+    return new FleetSurvey(image.get(), table, histories, directives).run(survey, pauseMsMax);
   }
 
   /** Returns the command that stores the directives of a statement, with their ID. */

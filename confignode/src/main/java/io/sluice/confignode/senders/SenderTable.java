@@ -16,6 +16,7 @@ import io.sluice.confignode.core.metadata.Pipe;
 import io.sluice.confignode.core.metadata.Sender;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -137,6 +138,7 @@ final class SenderTable {
       if (row.heard(contact, at)) {
         refusedPeers.accepted(row);
       }
+      row.watchFlow(at.monotonicMs());
     }
     return row;
   }
@@ -296,5 +298,14 @@ final class SenderTable {
     Map<String, Sender> snapshot = new HashMap<>();
     rows.forEach((key, row) -> snapshot.put(key, row.snapshot()));
     return snapshot;
+  }
+
+  /** Returns the rows by key. */
+  Map<String, TrackedSender> tracked() {
+    return Collections.unmodifiableMap(rows);
+  }
+
+  List<SenderInfo> refusedPeers() {
+    return refusedPeers.list();
   }
 }

@@ -47,6 +47,10 @@ final class TrackedSender {
   private State reportedState = State.ONLINE;
   private String reportedCause = "";
   private Sender.Backlog backlog;
+  private SenderWatch watch = new SenderWatch();
+
+  /** Whether this leader has accepted a connection that describes the sender. */
+  private boolean described;
 
   /** Null unless the receiver has refused the sender recently. */
   private Refusal refusal;
@@ -146,6 +150,7 @@ final class TrackedSender {
             || refusal.channel().equals(contact.getChannel()))) {
       refusal = null;
     }
+    described = true;
     boolean first = connections.put(contact.getChannel(), new Connection(contact, atMs)) == null;
     connectedAtMs = first ? atMs : connectedAtMs;
     summarizeHeartbeats(atMs);
@@ -161,6 +166,7 @@ final class TrackedSender {
     reportedCause = "";
     backlog = null;
     if (!sendsHeartbeats()) {
+      watch.heartbeats(List.of(), snapshot(), timeoutMs());
       return;
     }
     List<SenderContact> heartbeats =
@@ -189,10 +195,26 @@ final class TrackedSender {
                   .max()
                   .orElse(0));
     }
+    watch.heartbeats(heartbeats, snapshot(), timeoutMs());
+  }
+
+  /** Follows {@link #heard}. */
+  void watchFlow(long atMs) {
+    watch.contact(snapshot(), atMs, sendsHeartbeats() ? interval().ms() + LATE_MS : timeoutMs());
   }
 
   void dataArrived(long epochMs) {
     lastDataMs = epochMs;
+    watch.flow().pointsArrived();
+  }
+
+  SenderWatch watch() {
+    return watch;
+  }
+
+  /** Returns whether the sender's latest report of its problems still holds. */
+  boolean isDescribed() {
+    return described && !silent && refusal == null;
   }
 
   void closed(String channel) {
@@ -270,6 +292,7 @@ final class TrackedSender {
   }
 
   void retire() {
+    watch = retired ? watch : new SenderWatch();
     retired = true;
   }
 

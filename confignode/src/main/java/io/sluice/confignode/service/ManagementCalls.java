@@ -109,7 +109,7 @@ abstract class ManagementCalls extends JoinCalls {
         SenderEventsResp::new);
   }
 
-  private static Status succeeded() {
+  static Status succeeded() {
     return new Status(StatusCode.SUCCESS, "");
   }
 }

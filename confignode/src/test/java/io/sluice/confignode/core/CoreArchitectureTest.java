@@ -34,6 +34,7 @@ class CoreArchitectureTest {
                     "io.sluice.common.credential..",
                     "io.sluice.common.feature",
                     "io.sluice.common.path..",
+                    "io.sluice.common.problem",
                     "io.sluice.common.rights..",
                     "io.sluice.common.sync",
                     "io.sluice.common.sync.manage",

@@ -13,6 +13,9 @@ import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.credential.Verifier;
 import io.sluice.common.feature.FeatureLevels;
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.problem.Finding;
+import io.sluice.common.problem.ProblemCode;
+import io.sluice.common.problem.WebhookFormat;
 import io.sluice.common.rights.Grants;
 import io.sluice.common.rights.Privilege;
 import io.sluice.common.sync.Compression;
@@ -21,6 +24,7 @@ import io.sluice.common.sync.DropBytes;
 import io.sluice.common.sync.HeartbeatInterval;
 import io.sluice.common.sync.Linger;
 import io.sluice.common.sync.LinkAttributes;
+import io.sluice.common.sync.NamePattern;
 import io.sluice.common.sync.PipeScope;
 import io.sluice.common.sync.manage.Directive;
 import io.sluice.common.sync.manage.Outcomes;
@@ -44,20 +48,25 @@ import io.sluice.confignode.core.metadata.PendingDrop;
 import io.sluice.confignode.core.metadata.Pipe;
 import io.sluice.confignode.core.metadata.PipeProcedure;
 import io.sluice.confignode.core.metadata.PipeSink;
+import io.sluice.confignode.core.metadata.Problem;
+import io.sluice.confignode.core.metadata.ProblemMemo;
 import io.sluice.confignode.core.metadata.Region;
 import io.sluice.confignode.core.metadata.RegionChange;
 import io.sluice.confignode.core.metadata.Revocation;
 import io.sluice.confignode.core.metadata.Sender;
 import io.sluice.confignode.core.metadata.SenderHistory;
 import io.sluice.confignode.core.metadata.SenderScope;
+import io.sluice.confignode.core.metadata.Silence;
 import io.sluice.confignode.core.metadata.SinkOptions;
 import io.sluice.confignode.core.metadata.SpaceQuota;
 import io.sluice.confignode.core.metadata.StaleReplica;
 import io.sluice.confignode.core.metadata.StoredDirective;
+import io.sluice.confignode.core.metadata.Subject;
 import io.sluice.confignode.core.metadata.Template;
 import io.sluice.confignode.core.metadata.TemplatePath;
 import io.sluice.confignode.core.metadata.User;
 import io.sluice.confignode.core.metadata.UserRights;
+import io.sluice.confignode.core.metadata.Webhook;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -406,6 +415,22 @@ class RecordBytesTest {
           new MetadataRecord.LogPinned(5, true),
           new MetadataRecord.DatabaseResizing("root.a", true));
 
+  private static final Problem SILENT_EDGE =
+      new Problem(
+          new Subject(Subject.Kind.EDGE, "i", "n"), new Finding(ProblemCode.SILENT, "t"), 5);
+
+  private static final List<MetadataRecord> PROBLEMS =
+      List.of(
+          new MetadataRecord.WebhookSet(
+              new Webhook("w", WebhookFormat.SLACK, "u", "a", ProblemCode.Severity.WARNING, 1, 2)),
+          new MetadataRecord.WebhookGone("v"),
+          new MetadataRecord.SilenceSet(new Silence("s", new NamePattern("a*"), "CLOCK", 3, "u")),
+          new MetadataRecord.SilenceGone("r"),
+          new MetadataRecord.MemoSet(SILENT_EDGE),
+          new MetadataRecord.MemoSet(new ProblemMemo.Notice("2:w", SILENT_EDGE, true, 6)),
+          new MetadataRecord.MemoSet(new ProblemMemo.Flow("k", 7, true, false)),
+          new MetadataRecord.MemoGone("k"));
+
   private static final Proposal PROPOSAL = new Proposal(ID, 5, 29, RECORDS);
 
   @Test
@@ -432,6 +457,7 @@ class RecordBytesTest {
                 MANAGEMENT,
                 QUERY_PROGRESS,
                 BALANCE,
+                PROBLEMS,
                 List.of(new MetadataRecord.FeatureLevelSet(3)))
             .flatMap(List::stream)
             .map(MetadataRecord::getClass)
@@ -625,6 +651,17 @@ class RecordBytesTest {
         .isEqualTo(golden("query-state-v1.hex"));
     ClusterImage image =
         ClusterImage.EMPTY.replay(RECORDS).replay(CONTINUOUS_QUERIES).replay(records);
+    assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
+  }
+
+  @Test
+  void recordsAboutProblemsAreTheGoldenBytesAndSurviveSnapshots() throws IOException {
+    Proposal proposal = new Proposal(ID, 5, 40, PROBLEMS);
+    assertThat(hex(proposal.toBytes())).isEqualTo(golden("problems-v1.hex"));
+    assertThat(Proposal.fromBytes(ByteBuffer.wrap(proposal.toBytes()), "entry"))
+        .isEqualTo(proposal);
+    ClusterImage image = ClusterImage.EMPTY.replay(RECORDS).replay(PROBLEMS);
+    assertThat(image.problems().memos()).hasSize(3);
     assertThat(SnapshotBytes.read(SnapshotBytes.of(image), "snapshot")).isEqualTo(image);
   }
 

@@ -12,7 +12,6 @@ import io.sluice.common.node.NodeProblems;
 import io.sluice.common.node.Reconfiguration;
 import io.sluice.common.rpc.DataNodeService;
 import io.sluice.common.rpc.Endpoint;
-import io.sluice.common.rpc.HeartbeatReq;
 import io.sluice.common.rpc.MetadataVersions;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.frame.Opening;
@@ -131,7 +130,8 @@ public final class DataNode implements AutoCloseable {
           }
         });
     QueryMemory memory = new QueryMemory(node.options.queries());
-    serveNodes(pipes, tasks, resources.add(engine.continuousRuns(memory, node.clock)));
+    var checks = new NodeChecks(node, cluster.catalog, regions, pipes, problems);
+    serveNodes(pipes, tasks, checks, resources.add(engine.continuousRuns(memory, node.clock)));
     // DELETE DATABASE took this node for stopped until its internal port opened (ADR 37).
     cluster.awaitCurrentCatalog();
     provision(engine.statements());
@@ -139,6 +139,7 @@ public final class DataNode implements AutoCloseable {
     Sessions sessions =
         engine.sessions(
             users, node.options.clients().sessions(), memory, node.metrics.registry(), node.clock);
+    checks.start(resources.addLane("node-problems"), sessions.writeProblems(), unknown);
     ClientServer clients =
         serveClients(sessions, pipes, serveBoxes(engine.statements(), pipes, senders));
     LineWriter lines =
@@ -261,7 +262,8 @@ public final class DataNode implements AutoCloseable {
         WallClock.SYSTEM);
   }
 
-  private void serveNodes(PipeService pipes, BackgroundTasks tasks, StartedRuns continuousQueries)
+  private void serveNodes(
+      PipeService pipes, BackgroundTasks tasks, NodeChecks checks, StartedRuns continuousQueries)
       throws IOException {
     MetadataVersionWatch versions = resources.add(watchMetadataVersions(pipes));
     InternalService service =
@@ -275,14 +277,15 @@ public final class DataNode implements AutoCloseable {
                     heartbeat -> {
                       cluster.heartbeatReceived();
                       versions.heartbeatReceived(heartbeat);
-                      noteContinuousQueries(heartbeat);
+                      checks.heartbeatReceived(heartbeat);
                     },
                     regions.peers,
                     pipes.control(),
                     tasks,
                     continuousQueries,
                     NodeConfiguration.of(node.reconfiguration),
-                    pipes.receiver()::refuses),
+                    pipes.receiver()::refuses,
+                    problems),
                 InternalService.Options.DEFAULT,
                 node.checks,
                 node.clock));
@@ -296,17 +299,6 @@ public final class DataNode implements AutoCloseable {
                 new DataNodeService.Processor<>(service)))
         .start();
     cluster.identity.start();
-  }
-
-  /**
-   * Only the leading ConfigNode knows whether a continuous query fails, since any node may run it.
-   */
-  private void noteContinuousQueries(HeartbeatReq heartbeat) {
-    if (heartbeat.isSetContinuousQueryFailure()) {
-      problems.report(NodeProblems.Kind.CONTINUOUS_QUERY, heartbeat.getContinuousQueryFailure());
-    } else {
-      problems.clear(NodeProblems.Kind.CONTINUOUS_QUERY);
-    }
   }
 
   private MetadataVersionWatch watchMetadataVersions(PipeService pipes) {
@@ -343,6 +335,7 @@ public final class DataNode implements AutoCloseable {
             new OwnCluster(statements, cluster.configNode, cluster.catalog, pipes),
             managed,
             authority,
+            problems,
             node.clock));
     return resources.add(
         new JoinPort(

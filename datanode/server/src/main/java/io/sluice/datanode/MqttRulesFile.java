@@ -8,6 +8,7 @@ import io.sluice.common.file.DurableFiles;
 import io.sluice.common.file.FileTrouble;
 import io.sluice.common.node.NodeProblems;
 import io.sluice.common.node.Reconfiguration;
+import io.sluice.common.problem.ProblemCode;
 import io.sluice.datanode.mqtt.rule.Rules;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -59,7 +60,7 @@ final class MqttRulesFile implements Reconfiguration.Listener, Supplier<Rules> {
           e.getMessage()
               + ". The last accepted rules apply. Correct the file and run LOAD CONFIGURATION.";
       LOG.error("{}", problem);
-      problems.report(NodeProblems.Kind.MQTT_RULES, problem);
+      problems.report(ProblemCode.MQTT_RULES, problem);
     }
   }
 
@@ -107,7 +108,7 @@ final class MqttRulesFile implements Reconfiguration.Listener, Supplier<Rules> {
       LOG.info("Using {} MQTT rules from {}", content.rules().list().size(), file);
     }
     rules = content.rules();
-    problems.clear(NodeProblems.Kind.MQTT_RULES);
+    problems.clear(ProblemCode.MQTT_RULES);
     try {
       byte[] bytes = content.text().getBytes(StandardCharsets.UTF_8);
       if (!Files.exists(copy) || !Arrays.equals(Files.readAllBytes(copy), bytes)) {

@@ -33,6 +33,7 @@ final class NodeEnvironment {
   /** Secures connections of clients and pipes. */
   final NodeCertificates certificates;
 
+  final ClusterCertificates clusterCertificates;
   final MetricsEndpoint metrics;
 
   /** Runs short periodic checks. */
@@ -46,7 +47,8 @@ final class NodeEnvironment {
       throws IOException {
     this.settings = settings;
     this.reconfiguration = reconfiguration;
-    tls = resources.add(clusterCertificates).tls();
+    this.clusterCertificates = resources.add(clusterCertificates);
+    tls = clusterCertificates.tls();
     options = new NodeOptions(settings);
     options.requireFreePorts();
     warnIfReduced(options.connections());

@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.sluice.common.metrics.MetricsEndpoint;
 import io.sluice.common.node.NodeProblems;
+import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.sync.PipeCondition;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TrustedTime;
@@ -156,7 +157,12 @@ final class NodeMeters {
   }
 
   NodeMeters withProblems(NodeProblems problems) {
-    for (NodeProblems.Kind kind : NodeProblems.Kind.values()) {
+    for (ProblemCode kind :
+        List.of(
+            ProblemCode.MQTT_BROKER,
+            ProblemCode.MQTT_RULES,
+            ProblemCode.MQTT_WEAR,
+            ProblemCode.CONTINUOUS_QUERY)) {
       Gauge.builder("sluice.node.problem", () -> problems.has(kind) ? 1 : 0)
           .description("1 while a component of this node has a standing problem")
           .tag("kind", kind.name().toLowerCase(Locale.ROOT))

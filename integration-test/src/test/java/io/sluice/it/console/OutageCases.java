@@ -2,6 +2,8 @@ package io.sluice.it.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.problem.Finding;
+import io.sluice.common.problem.ProblemCode;
 import io.sluice.tools.bench.SimulatedSender;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -37,7 +39,7 @@ abstract class OutageCases extends ConsoleSteps {
   @Order(2)
   void theEdgeHasAnOutageAndIsRevokedAndRemoved() throws Exception {
     openEdge();
-    browser.awaitText("main .notice", "no contact for more than", "Check the edge's power");
+    browser.awaitText("main .notice", "no contact for more than", "Check the power");
     browser.awaitText("[aria-label=Outages]", "Ongoing", "Silent");
     screenshot("fleet-silent");
 
@@ -46,10 +48,28 @@ abstract class OutageCases extends ConsoleSteps {
     browser.awaitText(".page-header .badge", "Revoked");
     screenshot("fleet-revoked");
     open(fleet.cloud(), "fleet?state=Revoked");
-    browser.awaitText(".verdict", "All 999 edges are online");
+    browser.awaitText(".verdict", "All 999 edges are online", "default password");
+    assertThat(browser.count(".verdict.ok")).isZero();
     browser.click("tbody a");
     browser.press("Remove from list");
     browser.click("dialog .danger");
     browser.awaitText(".tiles", "0\nRevoked");
+  }
+
+  @Test
+  @Order(3)
+  void anOnlineEdgeWithAProblemIsListedAsTextAndSilenced() throws Exception {
+    var edge = new SimulatedSender(500);
+    edge.report(new Finding(ProblemCode.READ_ONLY, "<b>full</b>"));
+    edge.heartbeat(fleet.cloud().clientAddress().getPort());
+    open(fleet.cloud(), "fleet");
+    browser.awaitText(".verdict.error", "site500: <b>full</b>");
+
+    open(fleet.cloud(), "problems");
+    browser.awaitText("tbody tr", "READ_ONLY", "site500", "<b>full</b>", "Free disk space");
+    screenshot("problems");
+    browser.click("tbody tr button");
+    browser.click("dialog .primary");
+    browser.awaitText("tbody tr", "site500", "Silenced");
   }
 }

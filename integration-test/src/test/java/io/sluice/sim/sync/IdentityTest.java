@@ -92,10 +92,10 @@ class IdentityTest {
     for (int i = 0; i < 100; i++) {
       write(i % 2 == 0 ? edge : other, 1);
       world.runUntil(world.nowMs() + 300);
-      worst.merge(edge, edge.current().core.health(), Health::worse);
-      worst.merge(other, other.current().core.health(), Health::worse);
+      worst.merge(edge, edge.current().core.health(), Health::and);
+      worst.merge(other, other.current().core.health(), Health::and);
     }
-    assertThat(worst.get(edge).worse(worst.get(other)).level()).isNotEqualTo(Health.Level.NORMAL);
+    assertThat(worst.get(edge).and(worst.get(other)).level()).isNotEqualTo(Health.Level.NORMAL);
     other.stop();
     settle();
     allThere(other);

@@ -108,6 +108,7 @@ statement
   | DROP SENDER (sender=identifier | STRING) (PIPE pipe=identifier)?                      # dropSender
   | REVOKE SENDER (sender=identifier | STRING)                                            # revokeSender
   | management                                                                            # managementStatement
+  | problems                                                                              # problemStatement
   | FETCH PIPE identifier WHERE condition DETACHED?                                       # fetchPipe
   | SHOW TASKS                                                                            # showTasks
   | CREATE AUTHORITY (WITH attribute (COMMA? attribute)*)?                                # createAuthority
@@ -131,6 +132,16 @@ statement
   | LIST USER                                                                             # listUsers
   | rights                                                                                # rightsStatement
   | (START | STOP | SHOW) PIPESERVER                                                      # pipeServer
+  ;
+
+// ---- problems and their notifications
+
+problems
+  : SHOW PROBLEMS (WHERE condition)? limits                                               # showProblems
+  | CREATE (WEBHOOK | SILENCE) identifier (WITH attribute (COMMA? attribute)*)?           # createNotification
+  | DROP (WEBHOOK | SILENCE) identifier                                                   # dropNotification
+  | VERIFY WEBHOOK identifier                                                             # verifyWebhook
+  | SHOW (WEBHOOKS | SILENCES)                                                            # showNotifications
   ;
 
 // ---- management of senders
@@ -280,5 +291,6 @@ keyword
   | THEN | TIMEOUT | TIMESERIES | TIME_ZONE | TO | TRIGGER | TRIGGERS | TRUE | TTL | UNSET | UPSERT | URLS | USER
   | AUTHORITY | JOIN | TOKEN | TOKENS | OUTAGES | REQUEST | REQUESTS | RESET | SETTINGS
   | ANALYZE | ESCAPE | VERBOSE | TYPE | BALANCER | CANCEL | MIGRATIONS | UNPIN | USAGE
+  | PROBLEMS | SILENCE | SILENCES | WEBHOOK | WEBHOOKS
   | USING | VALUES | VARIABLES | VERIFY | VERSION | WHEN | WHERE | WITH
   ;

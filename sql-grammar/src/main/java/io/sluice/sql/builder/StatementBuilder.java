@@ -417,6 +417,11 @@ public final class StatementBuilder extends ClusterBuilder {
   }
 
   @Override
+  public Statement visitProblemStatement(SqlGrammar.ProblemStatementContext context) {
+    return new ProblemBuilder(moment).of(context.problems());
+  }
+
+  @Override
   public Statement visitRevokeSender(SqlGrammar.RevokeSenderContext context) {
     return new SenderStatement.Revoke(
         context.sender == null

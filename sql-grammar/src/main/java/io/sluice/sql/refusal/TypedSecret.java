@@ -14,7 +14,8 @@ final class TypedSecret {
   private static final int LOOKED_BACK_CHARS = 200;
   private static final Pattern ANNOUNCED =
       Pattern.compile(
-          "\\b((create|alter)\\s+user|\\w*password|\\w*pwd)\\b", Pattern.CASE_INSENSITIVE);
+          "\\b((create|alter)\\s+(user|webhook)|authorization|\\w*password|\\w*pwd)\\b",
+          Pattern.CASE_INSENSITIVE);
 
   private TypedSecret() {}
 

@@ -22,6 +22,7 @@ public sealed interface Statement
         QueryStatement,
         QuotaStatement,
         RightsStatement,
+        ProblemStatement,
         SenderStatement,
         TaskStatement,
         TemplateStatement,

@@ -62,7 +62,10 @@ class MeteredLinkTest extends LoopbackPair {
     await()
         .atMost(PATIENCE)
         .untilAsserted(
-            () -> assertThat(sender.health(pipe)).isEqualTo(new Health(Health.Level.WARN, cause)));
+            () ->
+                assertThat(sender.health(pipe))
+                    .extracting(Health::level, Health::cause)
+                    .containsExactly(Health.Level.WARN, cause));
     awaitSilence();
   }
 

@@ -203,7 +203,7 @@ final class PipeFeeds {
   Health health() {
     Health worst = feeds.isEmpty() ? terms.restriction().health() : Health.NORMAL;
     for (Feed feed : feeds.values()) {
-      worst = worst.worse(feed.health());
+      worst = worst.and(feed.health());
     }
     return worst;
   }

@@ -2,8 +2,9 @@ package io.sluice.sync.sender;
 
 import io.sluice.common.config.HostPort;
 import io.sluice.common.node.NodeProblems;
+import io.sluice.common.problem.Finding;
+import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.sync.PathPrefix;
-import io.sluice.common.sync.PipeCondition;
 import io.sluice.common.sync.PipeCondition.State;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.manage.Directive;
@@ -20,15 +21,20 @@ import io.sluice.sync.sender.port.SenderRuntime;
 import io.sluice.sync.sender.port.SourceRegion;
 import io.sluice.sync.sender.port.SourceRegions;
 import io.sluice.sync.sender.report.FeedReport;
+import io.sluice.sync.sender.report.Measurement;
 import io.sluice.sync.sender.report.PipeConditions;
 import io.sluice.sync.sender.report.Reception;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -51,6 +57,7 @@ final class PipeHeartbeats {
   private String clusterName;
 
   private String version;
+  private final LongAdder answers = new LongAdder();
   private volatile NodeProblems problems = new NodeProblems();
   private volatile PipeManagement management = PipeManagement.NONE;
 
@@ -114,6 +121,10 @@ final class PipeHeartbeats {
   Health health(long pipeNumber) {
     MonitoredPipe pipe = pipes.get(pipeNumber);
     return pipe == null || pipe.link == null ? Health.NORMAL : pipe.link.health();
+  }
+
+  OptionalLong answers() {
+    return pipes.isEmpty() ? OptionalLong.empty() : OptionalLong.of(answers.sum());
   }
 
   Reception reception(long pipeNumber) {
@@ -198,25 +209,34 @@ final class PipeHeartbeats {
     }
 
     @Override
-    public boolean warns() {
-      return !warnings().isEmpty();
-    }
-
-    private List<String> warnings() {
-      return Stream.concat(
-              Stream.of(sender.finding(spec.number()).cause()), problems.messages().stream())
-          .filter(text -> !text.isEmpty())
-          .toList();
+    public Set<ProblemCode> problems() {
+      return Stream.concat(sender.health(spec.number()).findings().stream(), generalFindings())
+          .map(Finding::code)
+          .filter(code -> !code.isRoutine())
+          .collect(Collectors.toSet());
     }
 
     @Override
-    public void measure(Consumer<PipeCondition> result) {
-      measurements.execute(() -> result.accept(condition().withWarnings(warnings())));
+    public int summarySeconds() {
+      return problems.cluster().summarySeconds();
     }
 
-    private PipeCondition condition() {
+    private Stream<Finding> generalFindings() {
+      return Stream.of(
+              sender.finding(spec.number()).findings(),
+              problems.findings(),
+              problems.cluster().findings())
+          .flatMap(List::stream);
+    }
+
+    @Override
+    public void measure(Consumer<Measurement> result) {
+      measurements.execute(() -> result.accept(condition().and(generalFindings())));
+    }
+
+    private Measurement condition() {
       if (dropped) {
-        return new PipeCondition(State.DROPPED, "", Optional.empty());
+        return new Measurement(State.DROPPED, List.of(), Optional.empty());
       }
       long number = spec.number();
       List<SourceRegion> shipped =
@@ -230,12 +250,12 @@ final class PipeHeartbeats {
       // A region without a feed has no known position.
       boolean complete = feeds.size() >= shipped.size();
       if (!running) {
-        return new PipeCondition(
-            State.STOPPED, "", complete ? conditions.backlog(feeds) : Optional.empty());
+        return new Measurement(
+            State.STOPPED, List.of(), complete ? conditions.backlog(feeds) : Optional.empty());
       }
       boolean quarantined = shipped.stream().anyMatch(region -> region.quarantined(number) > 0);
       Health paused = sender.resting() ? sender.health(number) : terms.restriction().health();
-      PipeCondition condition =
+      Measurement condition =
           conditions.running(
               feeds,
               paused,
@@ -243,7 +263,12 @@ final class PipeHeartbeats {
               spec.terms().heartbeatInterval().timeoutMs() + spec.terms().linger().ms());
       return complete
           ? condition
-          : new PipeCondition(condition.state(), condition.cause(), Optional.empty());
+          : new Measurement(condition.state(), condition.findings(), Optional.empty());
+    }
+
+    @Override
+    public void answered() {
+      answers.increment();
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.sluice.sync.sender;
 
 import io.sluice.common.config.HostPort;
 import io.sluice.common.node.NodeProblems;
+import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.PathPrefix;
 import io.sluice.common.sync.frame.Frame;
@@ -46,6 +47,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
@@ -64,8 +66,8 @@ public final class SyncSender implements AutoCloseable {
   private static final long CLOSE_WAIT_MS = 5_000;
 
   private static final Health RESTING =
-      new Health(
-          Health.Level.WARN,
+      Health.warning(
+          ProblemCode.PAUSED,
           "sending is paused: no ConfigNode has confirmed the pipe table for too long");
 
   private final SourceRegions regions;
@@ -377,8 +379,7 @@ public final class SyncSender implements AutoCloseable {
     if (pipe == null || !pipe.running()) {
       return Health.NORMAL;
     }
-    return (resting ? RESTING.worse(pipe.health()) : pipe.health())
-        .worse(generalHealth(pipeNumber));
+    return (resting ? RESTING.and(pipe.health()) : pipe.health()).and(generalHealth(pipeNumber));
   }
 
   /** Returns the part of a pipe's {@link #health} that concerns no single region. */
@@ -386,7 +387,7 @@ public final class SyncSender implements AutoCloseable {
     PipeFeeds pipe = pipes.get(pipeNumber);
     return pipe == null || !pipe.running()
         ? Health.NORMAL
-        : heartbeats.health(pipeNumber).worse(finding(pipeNumber));
+        : heartbeats.health(pipeNumber).and(finding(pipeNumber));
   }
 
   /**
@@ -498,6 +499,14 @@ public final class SyncSender implements AutoCloseable {
   /** Returns how the receiver has answered the pipe's heartbeats. */
   public synchronized Reception reception(long pipeNumber) {
     return heartbeats.reception(pipeNumber);
+  }
+
+  /**
+   * Returns how many heartbeats receivers have answered since the node started, if any pipe sends
+   * them.
+   */
+  public synchronized OptionalLong answeredHeartbeats() {
+    return heartbeats.answers();
   }
 
   /** Returns a sink's address, followed by those of the receiver's other nodes. */

@@ -3,6 +3,7 @@ package io.sluice.common.sync.frame;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.problem.Finding;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.Coverage;
 import io.sluice.common.sync.EpochHistory;
@@ -204,6 +205,22 @@ public sealed interface Frame {
 
   /** Precedes the first heartbeat of a connection, and the first one after a change. */
   record Status(SenderStatus status) implements FromSender, OfManagement {}
+
+  /**
+   * The sender's problems, which stand for the following heartbeats of the connection. Since
+   * version 6.
+   *
+   * @param clockMs the sender's system clock, in epoch milliseconds
+   * @param summarySeconds the longest interval of its continuous queries; 0 if it has none
+   */
+  record Problems(long clockMs, int summarySeconds, List<Finding> findings)
+      implements FromSender, OfManagement {
+    private static final int FINDINGS_MAX = 24;
+
+    public Problems {
+      findings = findings.stream().limit(FINDINGS_MAX).map(Finding::sanitized).toList();
+    }
+  }
 
   /** The directives that are open for a sender. They replace those that it has received before. */
   record Directives(List<Directive> open) implements FromReceiver, OfManagement {

@@ -336,6 +336,7 @@ final class FrameBody {
       case ProcessBody.LIVENESS_CHECK -> new Frame.LivenessCheck();
       case ProcessBody.ALIVE -> new Frame.Alive();
       case ManagementBody.STATUS, ManagementBody.DIRECTIVES -> ManagementBody.read(type, in);
+      case ManagementBody.PROBLEMS -> ManagementBody.readProblems(in);
       case NOTICE -> readNotice(in);
       case PreambleBody.CURRENT_PIPES -> PreambleBody.readCurrentPipes(in);
       case PreambleBody.LOG_HISTORY -> new Frame.LogHistory(readEpochHistory(in), in.readLong());

@@ -1,18 +1,25 @@
 package io.sluice.common.sync.frame;
 
+import io.sluice.common.problem.Finding;
 import io.sluice.common.sync.manage.ManagementBytes;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Types and bodies of the frames by which a receiver manages a sender. */
 final class ManagementBody {
   static final int STATUS = 0x78;
   static final int DIRECTIVES = 0x79;
+  static final int PROBLEMS = 0x7D;
 
   private ManagementBody() {}
 
   static int type(Frame.OfManagement frame) {
+    if (frame instanceof Frame.Problems) {
+      return PROBLEMS;
+    }
     return frame instanceof Frame.Status ? STATUS : DIRECTIVES;
   }
 
@@ -21,6 +28,14 @@ final class ManagementBody {
       ManagementBytes.write(out, report.status());
     } else if (frame instanceof Frame.Directives directives) {
       ManagementBytes.write(out, directives.open());
+    } else if (frame instanceof Frame.Problems problems) {
+      out.writeLong(problems.clockMs());
+      out.writeInt(problems.summarySeconds());
+      out.writeByte(problems.findings().size());
+      for (Finding finding : problems.findings()) {
+        out.writeUTF(finding.code().name());
+        out.writeUTF(finding.text());
+      }
     }
   }
 
@@ -28,5 +43,15 @@ final class ManagementBody {
     return type == STATUS
         ? new Frame.Status(ManagementBytes.readStatus(in))
         : new Frame.Directives(ManagementBytes.readDirectives(in));
+  }
+
+  static Frame readProblems(DataInput in) throws IOException {
+    long clockMs = in.readLong();
+    int summarySeconds = in.readInt();
+    List<Finding> findings = new ArrayList<>();
+    for (int left = in.readUnsignedByte(); left > 0; left--) {
+      findings.add(Finding.received(in.readUTF(), in.readUTF()));
+    }
+    return new Frame.Problems(clockMs, summarySeconds, findings);
   }
 }

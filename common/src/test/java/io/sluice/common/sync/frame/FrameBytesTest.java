@@ -10,6 +10,8 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.credential.SecretBytes;
 import io.sluice.common.path.PathPattern;
+import io.sluice.common.problem.Finding;
+import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.sync.Compression;
 import io.sluice.common.sync.Coverage;
 import io.sluice.common.sync.EpochHistory;
@@ -131,6 +133,8 @@ class FrameBytesTest {
     frames.put(
         "status",
         new Frame.Status(new SenderStatus("root.**", Map.of("port", "2"), outcomes, 7, 8)));
+    frames.put(
+        "problems", new Frame.Problems(5, 60, List.of(new Finding(ProblemCode.READ_ONLY, "x"))));
     frames.put("directives", new Frame.Directives(List.of(setting, request)));
     var uploaded =
         new StoredSeries(

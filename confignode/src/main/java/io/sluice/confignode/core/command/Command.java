@@ -22,6 +22,7 @@ public sealed interface Command
         PendingDropCommand,
         PipeCommand,
         PipeSinkCommand,
+        ProblemCommand,
         RegionCommand,
         RemovalCommand,
         RightsCommand,

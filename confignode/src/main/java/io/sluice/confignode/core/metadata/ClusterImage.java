@@ -41,6 +41,7 @@ public record ClusterImage(
     PersistentMap<UUID, Revocation> revocations,
     ManagementImage management,
     BalanceImage balance,
+    ProblemsImage problems,
     int featureLevel,
     long catalogVersion,
     long revision) {
@@ -62,6 +63,7 @@ public record ClusterImage(
           PersistentMap.empty(),
           ManagementImage.EMPTY,
           BalanceImage.EMPTY,
+          ProblemsImage.EMPTY,
           FeatureLevels.OF_0_1_0,
           0,
           0);
@@ -131,6 +133,7 @@ public record ClusterImage(
     revocations.values().forEach(r -> records.add(new MetadataRecord.RevocationSet(r)));
     records.addAll(management.asRecords());
     records.addAll(balance.asRecords());
+    records.addAll(problems.asRecords());
     deliveredDrops.drops().forEach(drop -> records.add(new MetadataRecord.DropDelivered(drop)));
     records.add(
         new MetadataRecord.CountersSet(
@@ -208,6 +211,12 @@ public record ClusterImage(
     return next.image();
   }
 
+  ClusterImage with(ProblemsImage changed) {
+    Draft next = new Draft();
+    next.problems = changed;
+    return next.image();
+  }
+
   ClusterImage with(UsersImage changed) {
     Draft next = new Draft();
     next.users = changed;
@@ -280,6 +289,7 @@ public record ClusterImage(
     private PersistentMap<UUID, Revocation> revocations = ClusterImage.this.revocations;
     private ManagementImage management = ClusterImage.this.management;
     private BalanceImage balance = ClusterImage.this.balance;
+    private ProblemsImage problems = ClusterImage.this.problems;
     private int featureLevel = ClusterImage.this.featureLevel;
     private long catalogVersion = ClusterImage.this.catalogVersion;
     private long revision = ClusterImage.this.revision;
@@ -301,6 +311,7 @@ public record ClusterImage(
           revocations,
           management,
           balance,
+          problems,
           featureLevel,
           catalogVersion,
           revision);

@@ -286,6 +286,7 @@ public sealed interface MetadataRecord {
           image.revocations(),
           image.management(),
           image.balance(),
+          image.problems(),
           image.featureLevel(),
           catalogVersion,
           revision);
@@ -537,4 +538,24 @@ public sealed interface MetadataRecord {
       return image.with(image.balance().withResizing(database, resizing));
     }
   }
+
+  /** A change of the {@link ProblemsImage}. */
+  sealed interface OfProblems extends MetadataRecord {
+    @Override
+    default ClusterImage replayOn(ClusterImage image) {
+      return image.with(image.problems().after(this));
+    }
+  }
+
+  record WebhookSet(Webhook webhook) implements OfProblems {}
+
+  record WebhookGone(String name) implements OfProblems {}
+
+  record SilenceSet(Silence silence) implements OfProblems {}
+
+  record SilenceGone(String name) implements OfProblems {}
+
+  record MemoSet(ProblemMemo memo) implements OfProblems {}
+
+  record MemoGone(String key) implements OfProblems {}
 }

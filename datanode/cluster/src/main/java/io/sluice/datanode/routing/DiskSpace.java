@@ -29,6 +29,9 @@ public final class DiskSpace {
   private static final String READ_ONLY =
       "Fail to do non-query operations because system is read-only: ";
 
+  private static final String DISK_FULL = "its disk is nearly full";
+  private static final String BACKLOG_FULL = "pipes have too much to send";
+
   private final FreeBytes source;
   private final long freeBytesMin;
   private final MonotonicClock clock;
@@ -146,6 +149,16 @@ public final class DiskSpace {
     return Optional.ofNullable(refusal);
   }
 
+  /** Returns why writes are refused, without figures that keep changing. */
+  public Optional<String> reason() {
+    return readOnly() ? Optional.of(full ? DISK_FULL : BACKLOG_FULL) : Optional.empty();
+  }
+
+  /** Returns how many bytes can be written before writes are refused. */
+  public long spareBytes() {
+    return freeBytes() - freeBytesMin;
+  }
+
   /** How many bytes should be freed to avoid refusing writes; 0 when there is enough space. */
   public long missingBytes() {
     checkSometimes();
@@ -180,7 +193,7 @@ public final class DiskSpace {
       memory.sealSoon();
     }
     warn(neededBytes);
-    say(full ? "its disk is nearly full" : backlog.full() ? "pipes have too much to send" : null);
+    say(full ? DISK_FULL : backlog.full() ? BACKLOG_FULL : null);
   }
 
   private void warn(long neededBytes) {

@@ -4,6 +4,7 @@ import io.sluice.common.Patience;
 import io.sluice.common.net.InternalServer;
 import io.sluice.common.net.NodeTls;
 import io.sluice.common.node.NodeConfiguration;
+import io.sluice.common.node.NodeProblems;
 import io.sluice.common.node.SeenConfigNodes;
 import io.sluice.common.rpc.DataNodeService;
 import io.sluice.common.rpc.Endpoint;
@@ -211,7 +212,8 @@ public abstract class LoopbackNode {
                     tasks,
                     new FakeContinuousRuns(),
                     List::of,
-                    refusedSenders::contains),
+                    refusedSenders::contains,
+                    new NodeProblems()),
                 tuning().service(),
                 executor,
                 tuning().serviceClock()));

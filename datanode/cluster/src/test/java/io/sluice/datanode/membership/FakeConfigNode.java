@@ -22,6 +22,8 @@ import io.sluice.common.rpc.EnrolReq;
 import io.sluice.common.rpc.IdentityResp;
 import io.sluice.common.rpc.JoinTokenInfo;
 import io.sluice.common.rpc.JoinTokensResp;
+import io.sluice.common.rpc.NotificationCall;
+import io.sluice.common.rpc.NotificationsResp;
 import io.sluice.common.rpc.PipeDetailsResp;
 import io.sluice.common.rpc.PipeSelectionInfo;
 import io.sluice.common.rpc.PipeSinkChange;
@@ -29,6 +31,7 @@ import io.sluice.common.rpc.PipeSinksResp;
 import io.sluice.common.rpc.PipeTable;
 import io.sluice.common.rpc.PipesResp;
 import io.sluice.common.rpc.PrivilegesReq;
+import io.sluice.common.rpc.ProblemsResp;
 import io.sluice.common.rpc.ProcessReport;
 import io.sluice.common.rpc.ProcessReportResp;
 import io.sluice.common.rpc.Receipt;
@@ -569,6 +572,21 @@ public class FakeConfigNode implements ConfigNodeService.Iface {
 
   @Override
   public BalancerResp getBalancer() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public ProblemsResp getProblems() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public NotificationsResp getNotifications() {
+    throw new UnsupportedOperationException();
+  }
+
+  @Override
+  public Status manageNotifications(NotificationCall call) {
     throw new UnsupportedOperationException();
   }
 }

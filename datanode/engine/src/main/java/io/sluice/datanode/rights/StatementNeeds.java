@@ -17,6 +17,7 @@ import io.sluice.sql.statement.LoadFiles;
 import io.sluice.sql.statement.ManagementStatement;
 import io.sluice.sql.statement.PipeSinkStatement;
 import io.sluice.sql.statement.PipeStatement;
+import io.sluice.sql.statement.ProblemStatement;
 import io.sluice.sql.statement.QueryStatement;
 import io.sluice.sql.statement.QuotaStatement;
 import io.sluice.sql.statement.RightsStatement;
@@ -124,6 +125,14 @@ public final class StatementNeeds {
           Map.entry(PipeStatement.Details.class, Need.of(Privilege.SHOW_PIPES)),
           Map.entry(PipeStatement.Quarantine.class, Need.of(Privilege.SHOW_PIPES)),
           Map.entry(SenderStatement.Show.class, Need.of(Privilege.SHOW_PIPES)),
+          Map.entry(ProblemStatement.Show.class, Need.of(Privilege.SHOW_PIPES)),
+          Map.entry(ProblemStatement.ShowWebhooks.class, Need.of(Privilege.SHOW_PIPES)),
+          Map.entry(ProblemStatement.ShowSilences.class, Need.of(Privilege.SHOW_PIPES)),
+          Map.entry(ProblemStatement.CreateWebhook.class, Need.of(Privilege.MAINTAIN)),
+          Map.entry(ProblemStatement.DropWebhook.class, Need.of(Privilege.MAINTAIN)),
+          Map.entry(ProblemStatement.VerifyWebhook.class, Need.of(Privilege.MAINTAIN)),
+          Map.entry(ProblemStatement.CreateSilence.class, Need.of(Privilege.MAINTAIN)),
+          Map.entry(ProblemStatement.DropSilence.class, Need.of(Privilege.MAINTAIN)),
           Map.entry(ManagementStatement.Set.class, Need.of(Privilege.CREATE_PIPE)),
           Map.entry(ManagementStatement.Reset.class, Need.of(Privilege.CREATE_PIPE)),
           Map.entry(ManagementStatement.Compare.class, Need.of(Privilege.MAINTAIN)),

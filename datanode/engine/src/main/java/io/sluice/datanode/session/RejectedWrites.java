@@ -44,6 +44,7 @@ final class RejectedWrites {
 
   private final MeterRegistry registry;
   private final MonotonicClock clock;
+  private final WriteProblems problems;
   private final Map<Integer, Counter> counters = new ConcurrentHashMap<>();
 
   /** The pairs that were logged in the current interval. Guarded by this, like its start. */
@@ -54,29 +55,24 @@ final class RejectedWrites {
   private record Cause(String address, int code) {}
 
   /** Receives the rejected writes of one session. */
-  @FunctionalInterface
-  interface Recorder {
+  final class Recorder {
+    private final String user;
+    private final String address;
+
+    private Recorder(String user, String address) {
+      this.user = user;
+      this.address = address;
+    }
+
     /**
      * Records one rejection.
      *
      * @param target the device or the beginning of the statement; null if it is not known
      * @param writes number of rows, tablets or statements that were rejected
      */
-    void record(String target, int writes, WriteOutcome outcome);
-  }
-
-  RejectedWrites(MeterRegistry registry, MonotonicClock clock) {
-    this.registry = registry;
-    this.clock = clock;
-    for (int code : COMMON_CODES) {
-      counters.put(code, register(code));
-    }
-  }
-
-  /** Returns the recorder for one client. */
-  Recorder of(String user, String address) {
-    return (target, writes, outcome) -> {
-      counters.computeIfAbsent(outcome.code(), this::register).increment(writes);
+    void record(String target, int writes, WriteOutcome outcome) {
+      problems.rejected(user, address, outcome);
+      counters.computeIfAbsent(outcome.code(), RejectedWrites.this::register).increment(writes);
       if (shouldLog(new Cause(address, outcome.code()))) {
         LOG.warn(
             "Rejected a write of user '{}' from {}{} with status {}: {} (logged at most once a"
@@ -87,7 +83,29 @@ final class RejectedWrites {
             outcome.code(),
             LogText.sanitize(outcome.text(), LOGGED_CHARS_MAX));
       }
-    };
+    }
+
+    void implausibleTime(String cause) {
+      problems.implausibleTime(user, address, cause);
+    }
+  }
+
+  RejectedWrites(MeterRegistry registry, MonotonicClock clock) {
+    this.registry = registry;
+    this.clock = clock;
+    this.problems = new WriteProblems(clock);
+    for (int code : COMMON_CODES) {
+      counters.put(code, register(code));
+    }
+  }
+
+  /** Returns the recorder for one client. */
+  Recorder of(String user, String address) {
+    return new Recorder(user, address);
+  }
+
+  WriteProblems problems() {
+    return problems;
   }
 
   private Counter register(int code) {

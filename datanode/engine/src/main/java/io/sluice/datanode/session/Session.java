@@ -12,6 +12,7 @@ import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.rights.Account;
 import io.sluice.datanode.rights.Need;
 import io.sluice.datanode.rights.Operation;
+import io.sluice.datanode.statement.AuditLog;
 import io.sluice.datanode.statement.StatementContext;
 import io.sluice.datanode.statement.StatementExecutor;
 import io.sluice.datanode.statement.UserView;
@@ -57,6 +58,7 @@ public final class Session implements AutoCloseable {
   private final HeapBudget heap;
   private final OpenCursors cursors;
   private final RejectedWrites.Recorder rejections;
+  private final AuditLog audit;
   private final Runnable onClose;
   private final MonotonicClock clock;
   private final SessionWriter writer;
@@ -77,6 +79,7 @@ public final class Session implements AutoCloseable {
       HeapBudget heap,
       OpenCursors cursors,
       RejectedWrites.Recorder rejections,
+      AuditLog audit,
       Runnable onClose,
       MonotonicClock clock) {
     this.account = account;
@@ -85,12 +88,13 @@ public final class Session implements AutoCloseable {
     this.heap = heap;
     this.cursors = cursors;
     this.rejections = rejections;
+    this.audit = audit;
     this.onClose = onClose;
     this.clock = clock;
     this.writer =
         new SessionWriter(
             this::authorize, new WriteValidator(services.storage(), this::zone), heap, rejections);
-    this.schema = new SessionSchema(this::authorize, account.name());
+    this.schema = new SessionSchema(this::authorize, account.name(), audit);
   }
 
   /** Returns the operations that write points without SQL. */
@@ -181,14 +185,18 @@ public final class Session implements AutoCloseable {
 
   private StatementContext context(QueryMemory.Share memory) {
     return new StatementContext(
-        account, zone, memory, cause -> rejections.record("LOAD", 1, WriteOutcome.refused(cause)));
+        account,
+        zone,
+        memory,
+        cause -> rejections.record("LOAD", 1, WriteOutcome.refused(cause)),
+        audit);
   }
 
   private StatementResult plan(String sql, StatementContext context) throws StatusException {
     StatementExecutor executor = services.statements();
     Statement statement = executor.parse(sql, context);
     if (!(statement instanceof SelectInto)) {
-      return executor.execute(statement, context);
+      return executor.execute(sql, statement, context);
     }
     Consumer<StatusException> onFailure =
         cause -> rejections.record("SELECT INTO", 1, WriteOutcome.refused(cause));

@@ -10,6 +10,7 @@ import io.sluice.datanode.result.StatementResult;
 import io.sluice.datanode.rights.Need;
 import io.sluice.datanode.rights.Operation;
 import io.sluice.datanode.rights.StatementNeeds;
+import io.sluice.datanode.statement.AuditLog;
 import io.sluice.datanode.statement.UserView;
 import io.sluice.datanode.statement.schema.LegalPath;
 import io.sluice.datanode.statement.schema.SchemaStatements;
@@ -36,8 +37,10 @@ public final class SessionSchema {
 
   private final Session.Authorizer authorizer;
   private final String user;
+  private final AuditLog audit;
 
-  SessionSchema(Session.Authorizer authorizer, String user) {
+  SessionSchema(Session.Authorizer authorizer, String user, AuditLog audit) {
+    this.audit = audit;
     this.authorizer = authorizer;
     this.user = user;
   }
@@ -72,6 +75,10 @@ public final class SessionSchema {
    */
   public List<WriteOutcome> deleteSeries(List<String> paths) throws StatusException {
     List<PathPattern> patterns = distinctPatterns(paths);
+    return audit.call("DELETE TIMESERIES " + patterns, () -> deleteEach(patterns));
+  }
+
+  private List<WriteOutcome> deleteEach(List<PathPattern> patterns) throws StatusException {
     SchemaStatements schema = authorize(Operation.DROP_SERIES, patterns).schema();
     List<WriteOutcome> outcomes = new ArrayList<>();
     for (PathPattern pattern : patterns) {
@@ -90,7 +97,10 @@ public final class SessionSchema {
   /** Deletes the points of the matching series in a time range. */
   public void deleteData(List<String> paths, TimeRange times) throws StatusException {
     List<PathPattern> patterns = distinctPatterns(paths);
-    authorize(Operation.DELETE_POINTS, patterns).schema().deleteData(patterns, times);
+    audit.run(
+        "DELETE FROM %s WHERE time BETWEEN %d AND %d"
+            .formatted(patterns, times.first(), times.last()),
+        () -> authorize(Operation.DELETE_POINTS, patterns).schema().deleteData(patterns, times));
   }
 
   /** Creates a database with the default settings. */
@@ -104,7 +114,9 @@ public final class SessionSchema {
   /** Deletes the databases that match. */
   public void deleteDatabases(List<String> paths) throws StatusException {
     List<PathPattern> patterns = distinctPatterns(paths);
-    authorize(Privilege.DELETE_DATABASE, patterns).databases().delete(patterns, false);
+    audit.run(
+        "DELETE DATABASE " + patterns,
+        () -> authorize(Privilege.DELETE_DATABASE, patterns).databases().delete(patterns, false));
   }
 
   /** Creates a template. */

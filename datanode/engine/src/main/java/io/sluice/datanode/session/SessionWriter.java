@@ -269,6 +269,11 @@ public final class SessionWriter {
     record(null, rejection);
   }
 
+  /** Tells the operator that a device has sent an implausible timestamp. */
+  public void reportImplausibleTime(String cause) {
+    rejections.implausibleTime(cause);
+  }
+
   PointWriter authorizeSeries(Collection<SeriesKey> series) throws StatusException {
     return authorize(
         List.copyOf(series), key -> new Target(key.device(), Stream.of(key.measurement())));

@@ -9,6 +9,7 @@ import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.time.TimePrecision;
 import io.sluice.datanode.access.Credentials;
 import io.sluice.datanode.rights.Account;
+import io.sluice.datanode.statement.AuditLog;
 import io.sluice.datanode.statement.StatementExecutor;
 import io.sluice.datanode.statement.UserViews;
 import io.sluice.datanode.statement.running.QueryLimit;
@@ -131,6 +132,7 @@ public final class Sessions {
         executing,
         new OpenCursors(options.cursorIdleMs()),
         rejectedWrites.of(account.name(), address),
+        new AuditLog(account.name(), address),
         onClose,
         clock);
   }
@@ -148,5 +150,10 @@ public final class Sessions {
   /** Returns the validator that creates the series definitions for {@link SessionSchema}. */
   public SeriesDefinitions definitions() {
     return definitions;
+  }
+
+  /** Returns what has recently gone wrong with the writes of all sessions. */
+  public WriteProblems writeProblems() {
+    return rejectedWrites.problems();
   }
 }

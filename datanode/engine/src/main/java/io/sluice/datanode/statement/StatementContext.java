@@ -18,10 +18,16 @@ public record StatementContext(
     Account account,
     ZoneId zone,
     QueryMemory.Share memory,
-    Consumer<StatusException> lateFailures) {
+    Consumer<StatusException> lateFailures,
+    AuditLog audit) {
   /** Without a limit of memory. */
   public StatementContext(String user, ZoneId zone) {
-    this(Account.named(user), zone, QueryMemory.unlimited(), failure -> {});
+    this(
+        Account.named(user),
+        zone,
+        QueryMemory.unlimited(),
+        failure -> {},
+        new AuditLog(user, "this node"));
   }
 
   /** Returns the name of the session's user. */

@@ -36,6 +36,7 @@ import io.sluice.datanode.statement.running.QueryStatements;
 import io.sluice.datanode.statement.running.RunningQueries;
 import io.sluice.datanode.statement.schema.QuotaStatements;
 import io.sluice.datanode.statement.sender.JoinStatements;
+import io.sluice.datanode.statement.sender.ProblemStatements;
 import io.sluice.datanode.statement.sender.ReceiptLedger;
 import io.sluice.datanode.statement.sender.RetentionPolicies;
 import io.sluice.datanode.statement.sender.SenderStatements;
@@ -60,6 +61,7 @@ import io.sluice.sql.statement.LoadFiles;
 import io.sluice.sql.statement.ManagementStatement;
 import io.sluice.sql.statement.PipeSinkStatement;
 import io.sluice.sql.statement.PipeStatement;
+import io.sluice.sql.statement.ProblemStatement;
 import io.sluice.sql.statement.QueryStatement;
 import io.sluice.sql.statement.QuotaStatement;
 import io.sluice.sql.statement.RightsStatement;
@@ -78,6 +80,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -94,6 +97,7 @@ public final class StatementExecutor {
   private final PipeStatements pipes;
   private final SenderStatements senders;
   private final JoinStatements joins;
+  private final ProblemStatements problems;
   private final ManagementStatements management;
   private final DirectedPipes directed;
   private final ReceiptLedger receipts;
@@ -213,6 +217,7 @@ public final class StatementExecutor {
     PipeRegions sent = new PipeRegions(ports.configNode(), ports.regions(), ports.received());
     this.senders = new SenderStatements(ports.configNode(), ports.regions());
     this.joins = new JoinStatements(ports.configNode(), ports.regions(), clock);
+    this.problems = new ProblemStatements(ports.configNode(), ports.regions(), clock);
     this.receipts = new ReceiptLedger(ports.configNode(), ports.regions()::features);
     this.policies = new RetentionPolicies(regions, receipts);
     this.pipes =
@@ -251,7 +256,19 @@ public final class StatementExecutor {
    * @throws StatusException with the code and text for the client
    */
   public StatementResult execute(String sql, StatementContext context) throws StatusException {
-    return execute(parse(sql, context), context);
+    return execute(sql, parse(sql, context), context);
+  }
+
+  /**
+   * Executes the statement that {@link #parse} has returned for {@code sql}, and logs it if it is
+   * audited.
+   */
+  public StatementResult execute(String sql, Statement statement, StatementContext context)
+      throws StatusException {
+    Optional<String> action = AuditedStatements.describe(statement, sql);
+    return action.isEmpty()
+        ? execute(statement, context)
+        : context.audit().call(action.get(), () -> execute(statement, context));
   }
 
   /** Executes a statement that {@link #parse} has returned. */
@@ -311,6 +328,9 @@ public final class StatementExecutor {
     if (statement instanceof JoinStatement join) {
       return joins.execute(join, context.user(), context.zone());
     }
+    if (statement instanceof ProblemStatement problem) {
+      return problems.execute(problem, context.user(), context.zone());
+    }
     if (statement instanceof UserStatement user) {
       return users.execute(user);
     }
@@ -366,7 +386,7 @@ public final class StatementExecutor {
           continue;
         }
         insertAll(inserts, writer, context.zone(), outcomes);
-        if (execute(statement, context) instanceof StatementResult.Rows rows) {
+        if (execute(sql, statement, context) instanceof StatementResult.Rows rows) {
           rows.blocks().close();
           outcomes.add(
               new WriteOutcome(

@@ -1,6 +1,7 @@
 package io.sluice.datanode.pipe;
 
 import io.sluice.common.file.FileTrouble;
+import io.sluice.common.pipe.FindingConverter;
 import io.sluice.common.rpc.FeedDetails;
 import io.sluice.common.rpc.PipeInfo;
 import io.sluice.common.rpc.PipeOperation;
@@ -287,7 +288,9 @@ public final class PipeTableHolder implements PipeControl {
     for (KnownPipe<PipeInfo> pipe : known.pipes().values()) {
       if (pipe.state() == KnownPipe.State.RUNNING) {
         Health health = sender.health(pipe.number());
-        reports.add(new PipeReport(pipe.number(), FeedRows.level(health), health.cause()));
+        reports.add(
+            new PipeReport(pipe.number(), FeedRows.level(health), health.cause())
+                .setFindings(FindingConverter.toWire(health.findings())));
       }
     }
     return reports;

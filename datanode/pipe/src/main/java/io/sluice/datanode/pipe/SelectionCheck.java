@@ -2,6 +2,7 @@ package io.sluice.datanode.pipe;
 
 import io.sluice.common.path.PathPattern;
 import io.sluice.common.path.PatternSet;
+import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.sync.BacklogOrder;
 import io.sluice.common.sync.PipeSelection;
@@ -37,9 +38,9 @@ final class SelectionCheck implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger("sync.sender");
 
   private static final Health NO_SERIES =
-      new Health(
-          Health.Level.WARN,
-          "SELECTION: the pipe's selection matches no series. Compare SHOW CREATE PIPE with SHOW TIMESERIES.");
+      Health.warning(
+          ProblemCode.SELECTION,
+          "the pipe's selection matches no series. Compare SHOW CREATE PIPE with SHOW TIMESERIES.");
 
   private static final long TICK_MS = 1_000;
   private static final long MATCHED_INTERVAL_MS = 60_000;
@@ -126,9 +127,9 @@ final class SelectionCheck implements AutoCloseable {
       PathPattern below = PathPattern.parse(pattern + ".**");
       if (!matchesSeries(new PipeSelection(List.of(pattern), TimeRange.ALL))
           && matchesSeries(new PipeSelection(List.of(below), TimeRange.ALL))) {
-        return new Health(
-            Health.Level.WARN,
-            "SELECTION: the sink's priority %s matches no series. For the series below it, use %s"
+        return Health.warning(
+            ProblemCode.SELECTION,
+            "the sink's priority %s matches no series. For the series below it, use %s"
                 .formatted(pattern, below));
       }
     }

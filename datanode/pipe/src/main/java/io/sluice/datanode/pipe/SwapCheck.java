@@ -1,6 +1,7 @@
 package io.sluice.datanode.pipe;
 
 import io.sluice.common.path.PatternSet;
+import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeRange;
 import io.sluice.datanode.verify.Receiver;
@@ -110,7 +111,7 @@ final class SwapCheck {
     Map.Entry<Long, Finding> first = findings.firstEntry();
     return first == null
         ? Health.NORMAL
-        : new Health(Health.Level.WARN, "DIVERGED: " + first.getValue().message());
+        : Health.warning(ProblemCode.DIVERGED, first.getValue().message());
   }
 
   /** Returns the ends of the files that a merge would make impossible to check. */

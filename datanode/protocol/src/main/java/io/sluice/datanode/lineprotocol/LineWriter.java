@@ -93,7 +93,7 @@ public final class LineWriter {
       } catch (StatusException e) {
         outcomes.stop(WriteOutcome.refused(e));
       }
-      warnOfImplausibleTimes(devices, stored.toMs(now));
+      warnOfImplausibleTimes(writer, devices, stored.toMs(now));
       collided += outcomes.stopped() ? 0 : countCollisions(devices);
     }
     LineReport report = outcomes.report(collided, parser.gaveUp());
@@ -176,11 +176,12 @@ public final class LineWriter {
     }
   }
 
-  private void warnOfImplausibleTimes(List<List<Line>> devices, long nowMs) {
+  private void warnOfImplausibleTimes(SessionWriter writer, List<List<Line>> devices, long nowMs) {
     for (List<Line> lines : devices) {
       for (Line line : lines) {
         Optional<String> cause = ImplausibleTimes.check(stored.toMs(line.time), nowMs);
         if (cause.isPresent()) {
+          writer.reportImplausibleTime(cause.get());
           if (logged.isNews("time")) {
             LOG.warn(
                 "Line protocol for {}: {}. Without the parameter precision, timestamps are nanoseconds. (logged at most once a minute)",

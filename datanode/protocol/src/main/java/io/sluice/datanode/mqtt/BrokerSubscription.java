@@ -15,6 +15,7 @@ import io.netty.handler.ssl.SslContext;
 import io.sluice.common.net.NetworkBuffers;
 import io.sluice.common.net.RefusalLog;
 import io.sluice.common.node.NodeProblems;
+import io.sluice.common.problem.ProblemCode;
 import io.sluice.datanode.mqtt.sparkplug.SparkplugCodec;
 import io.sluice.datanode.mqtt.sparkplug.SparkplugHost;
 import io.sluice.datanode.session.Session;
@@ -206,10 +207,10 @@ final class BrokerSubscription {
     }
     subscribed = granted.stream().allMatch(code -> code < MqttQoS.FAILURE.value());
     if (subscribed) {
-      problems.clear(NodeProblems.Kind.MQTT_BROKER);
+      problems.clear(ProblemCode.MQTT_BROKER);
     } else {
       problems.report(
-          NodeProblems.Kind.MQTT_BROKER,
+          ProblemCode.MQTT_BROKER,
           options.url() + " has refused a subscription. Check its access rules.");
     }
     reconnectMs = RECONNECT_MS_FIRST;
@@ -230,8 +231,7 @@ final class BrokerSubscription {
   /** Records that the connection has ended or could not be made. */
   void failed(String cause) {
     subscribed = false;
-    problems.report(
-        NodeProblems.Kind.MQTT_BROKER, "not connected to " + options.url() + ": " + cause);
+    problems.report(ProblemCode.MQTT_BROKER, "not connected to " + options.url() + ": " + cause);
     if (!context.threads().loop().isShuttingDown() && logged.isNews(cause)) {
       LOG.warn("Not connected to the MQTT broker {}, retrying: {}", options.url(), cause);
     }

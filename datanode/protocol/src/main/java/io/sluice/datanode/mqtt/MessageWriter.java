@@ -151,6 +151,9 @@ final class MessageWriter {
         payload.noticesAt(context.wallClock().nowMs(), context.parser().precision());
     if (!doubts.isEmpty()) {
       doubtful.increment();
+      payload
+          .implausibleTime(context.wallClock().nowMs(), context.parser().precision())
+          .ifPresent(writer::reportImplausibleTime);
       doubts.forEach(cause -> context.log().warn(message.topic, cause));
     }
     return new MessageOutcome(

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.Counter;
 import io.sluice.common.collect.LastUsed;
 import io.sluice.common.net.LogText;
 import io.sluice.common.node.NodeProblems;
+import io.sluice.common.problem.ProblemCode;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Map;
@@ -59,7 +60,7 @@ final class WearWatch {
           Collections.max(tallies.values(), Comparator.comparingLong(Tally::syncs)).latest(),
           perSecond);
     } else {
-      problems.clear(NodeProblems.Kind.MQTT_WEAR);
+      problems.clear(ProblemCode.MQTT_WEAR);
     }
     tallies.clear();
   }
@@ -69,7 +70,7 @@ final class WearWatch {
         LogText.sanitize(
             worst.name() + " needs frequent syncs, which wear flash storage. " + worst.remedy(),
             TEXT_CHARS_MAX);
-    problems.report(NodeProblems.Kind.MQTT_WEAR, text);
+    problems.report(ProblemCode.MQTT_WEAR, text);
     if (periodsUntilLogLine == 0) {
       periodsUntilLogLine = PERIODS_PER_LOG_LINE;
       LOG.warn(

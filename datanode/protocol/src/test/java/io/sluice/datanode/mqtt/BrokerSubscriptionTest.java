@@ -16,7 +16,7 @@ import io.netty.handler.codec.mqtt.MqttProperties;
 import io.netty.handler.codec.mqtt.MqttQoS;
 import io.netty.handler.codec.mqtt.MqttVersion;
 import io.sluice.common.config.BrokerUrl;
-import io.sluice.common.node.NodeProblems;
+import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.status.StatusCode;
 import io.sluice.datanode.mqtt.rule.Rules;
 import io.sluice.datanode.mqtt.sparkplug.TahuPayloads;
@@ -91,7 +91,7 @@ class BrokerSubscriptionTest extends MqttFixture {
     first.send(message(1, 1, "plant/t", "1"));
     eventually(() -> subscribed() && region.pointsOf("root.plant", "t") == 1);
     first.close();
-    eventually(() -> !subscribed() && problems.has(NodeProblems.Kind.MQTT_BROKER));
+    eventually(() -> !subscribed() && problems.has(ProblemCode.MQTT_BROKER));
     disk.complete(null);
     MqttPeer second = accept(MqttQoS.AT_LEAST_ONCE);
     eventually(() -> problems.messages().isEmpty());
@@ -233,6 +233,6 @@ class BrokerSubscriptionTest extends MqttFixture {
         .isEqualTo(4);
     assertThat(problems.messages()).isEmpty();
     second.close();
-    eventually(() -> problems.has(NodeProblems.Kind.MQTT_BROKER));
+    eventually(() -> problems.has(ProblemCode.MQTT_BROKER));
   }
 }

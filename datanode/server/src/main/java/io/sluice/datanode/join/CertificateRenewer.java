@@ -3,6 +3,7 @@ package io.sluice.datanode.join;
 import io.sluice.common.config.HostPort;
 import io.sluice.common.config.Settings;
 import io.sluice.common.file.FileTrouble;
+import io.sluice.common.node.NodeProblems;
 import io.sluice.common.rpc.PipeInfo;
 import io.sluice.common.rpc.PipeSinkInfo;
 import io.sluice.common.rpc.PipeStatus;
@@ -10,6 +11,7 @@ import io.sluice.common.status.StatusException;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.common.tls.TlsIdentity;
 import io.sluice.datanode.authority.Token;
+import io.sluice.datanode.problem.RenewalWatch;
 import io.sluice.datanode.statement.pipe.SinkTargets;
 import io.sluice.sync.sender.config.SinkTarget;
 import io.sluice.sync.sender.report.Reception;
@@ -43,6 +45,7 @@ final class CertificateRenewer {
   private final OwnCluster cluster;
   private final ManagedCertificates managed;
   private final MonotonicClock clock;
+  private final RenewalWatch watch;
   private long dueAtMs;
   private long retryMs = FIRST_RETRY_MS;
   private String failure = "";
@@ -52,7 +55,12 @@ final class CertificateRenewer {
   private Optional<Token> token = Optional.empty();
 
   CertificateRenewer(
-      Settings settings, OwnCluster cluster, ManagedCertificates managed, MonotonicClock clock) {
+      Settings settings,
+      OwnCluster cluster,
+      ManagedCertificates managed,
+      NodeProblems problems,
+      MonotonicClock clock) {
+    this.watch = new RenewalWatch(problems);
     this.settings = settings;
     this.cluster = cluster;
     this.managed = managed;
@@ -73,13 +81,18 @@ final class CertificateRenewer {
     long pauseMs;
     try {
       pauseMs = renew(box.get()) ? RENEWED_PAUSE_MS : RETRY_MS_MAX;
+      watch.succeeded();
     } catch (IOException | StatusException e) {
       pauseMs = retryMs;
       retryMs = Math.min(RETRY_MS_MAX, 2 * retryMs);
       warn(e);
+      watch.failed(failure, cluster.service().sender().answeredHeartbeats().orElse(0));
     } catch (RejectedException e) {
       pauseMs = REJECTED_PAUSE_MS;
       warn(e);
+      if (!refused) {
+        watch.rejected(failure);
+      }
     }
     dueAtMs = clock.nowMs() + pauseMs;
   }

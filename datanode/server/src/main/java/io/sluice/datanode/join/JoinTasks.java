@@ -1,6 +1,7 @@
 package io.sluice.datanode.join;
 
 import io.sluice.common.config.Settings;
+import io.sluice.common.node.NodeProblems;
 import io.sluice.common.thread.Lane;
 import io.sluice.common.time.MonotonicClock;
 
@@ -19,6 +20,7 @@ public final class JoinTasks implements AutoCloseable {
       OwnCluster cluster,
       ManagedCertificates managed,
       CloudAuthority authority,
+      NodeProblems problems,
       MonotonicClock clock) {
     var authorities =
         new RequestWorker(
@@ -28,7 +30,7 @@ public final class JoinTasks implements AutoCloseable {
     var joins =
         new RequestWorker(
             RequestFile.of(settings, JoinJob.KIND), new JoinJob(cluster, managed, clock), clock);
-    var renewer = new CertificateRenewer(settings, cluster, managed, clock);
+    var renewer = new CertificateRenewer(settings, cluster, managed, problems, clock);
     asCloud.repeat(
         0,
         INTERVAL_MS,

@@ -4,6 +4,8 @@ import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.sluice.common.feature.FeatureLevels;
+import io.sluice.common.pipe.FindingConverter;
+import io.sluice.common.problem.Finding;
 import io.sluice.common.rpc.DeviceOverwrite;
 import io.sluice.common.rpc.PipeStatus;
 import io.sluice.common.rpc.RefusedPeer;
@@ -17,8 +19,10 @@ import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
 import io.sluice.common.sync.manage.ManagementBytes;
+import io.sluice.common.time.WallClock;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -55,6 +59,9 @@ public final class ContactRecorder extends ChannelDuplexHandler {
   private String channelId;
   private PipeCondition condition;
   private Frame.Notice notice;
+
+  /** Null if the sender describes its problems only as the text of a cause. */
+  private ReportedProblems problems;
 
   /** The encoded status of the sender; null until it has sent one. */
   private ByteBuffer status;
@@ -133,6 +140,8 @@ public final class ContactRecorder extends ChannelDuplexHandler {
               .setHeartbeatIntervalSeconds(sender.interval().seconds());
     } else if (message instanceof Frame.Heartbeat heartbeat) {
       condition = heartbeat.condition();
+    } else if (message instanceof Frame.Problems report) {
+      problems = new ReportedProblems(report, contacts.nowMs());
     } else if (message instanceof Frame.Status report) {
       status = ManagementBytes.encode(out -> ManagementBytes.write(out, report.status()));
       // A sender that opts out discards its directives.
@@ -231,6 +240,13 @@ public final class ContactRecorder extends ChannelDuplexHandler {
 
   private SenderContact heartbeat() {
     SenderContact contact = heard().setCause(text(condition.cause(), Integer.MAX_VALUE));
+    if (problems != null) {
+      List<Finding> findings = problems.findings(contacts.nowMs(), WallClock.SYSTEM.nowMs());
+      contact
+          .setCause(condition.describing(findings).cause())
+          .setFindings(FindingConverter.toWire(findings))
+          .setSummarySeconds(problems.frame().summarySeconds());
+    }
     condition
         .backlog()
         .map(

@@ -163,6 +163,7 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
     } else if (message instanceof Frame.Introduction
         || message instanceof Frame.Heartbeat
         || message instanceof Frame.Status
+        || message instanceof Frame.Problems
         || heartbeats != null
             && !(message instanceof Frame.Identify
                 || message instanceof Frame.Proof
@@ -211,8 +212,8 @@ public final class ReceiverConnection extends ChannelInboundHandlerAdapter imple
     if (unused && frame instanceof Frame.Introduction sender) {
       heartbeats = new HeartbeatResponder(host, channel, this, session, sender, precision);
     } else if (heartbeats != null
-        && frame instanceof Frame.Status
-        && version >= Opening.VERSION_5) {
+        && ((frame instanceof Frame.Status && version >= Opening.VERSION_5)
+            || (frame instanceof Frame.Problems && version >= Opening.VERSION_6))) {
       // ContactRecorder reports it with the next accepted heartbeat.
       return;
     } else if (heartbeats == null || !(frame instanceof Frame.Heartbeat)) {

@@ -1,5 +1,6 @@
 package io.sluice.sync.sender.budget;
 
+import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.sync.BacklogOrder;
 import io.sluice.common.sync.LinkPolicy;
 import io.sluice.common.sync.RateSchedule;
@@ -16,11 +17,10 @@ import java.util.OptionalLong;
 /**
  * What a sink's budget and schedule allow a pipe to send at one time.
  *
- * @param notice tells the operator what is held back and until when; empty if there is nothing to
- *     tell
+ * @param health tells the operator what is not sent and until when
  */
-public record Restriction(Allowance mode, String notice) {
-  public static final Restriction NONE = new Restriction(Allowance.EVERYTHING, "");
+public record Restriction(Allowance mode, Health health) {
+  public static final Restriction NONE = new Restriction(Allowance.EVERYTHING, Health.NORMAL);
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mmXXX", Locale.ROOT);
@@ -35,29 +35,40 @@ public record Restriction(Allowance mode, String notice) {
     Optional<BudgetState> usedUp = budget.filter(BudgetState::usedUp);
     boolean priorities = !iotdb && !policy.backlogOrder().priorities().isEmpty();
     Allowance mode = Allowance.EVERYTHING;
-    List<String> notices = new ArrayList<>();
+    List<Health> notices = new ArrayList<>();
     if (usedUp.isPresent() && !priorities) {
       mode = Allowance.NOTHING;
       notices.add(
-          "the sink's byte_budget is used up, so sending is paused until "
-              + resumption(policy, usedUp.get().renewsAtMs()));
+          Health.warning(
+              ProblemCode.BUDGET_USED,
+              "the sink's byte_budget is used up, so sending is paused until "
+                  + resumption(policy, usedUp.get().renewsAtMs())));
     } else {
       if (scheduled) {
         mode = Allowance.NOTHING;
-        notices.add("the sink's rate_schedule pauses sending until " + resumption(policy, nowMs));
+        notices.add(
+            Health.warning(
+                policy.schedule().resumesAt(nowMs, policy.zone()).isPresent()
+                    ? ProblemCode.SCHEDULED_PAUSE
+                    : ProblemCode.PAUSED,
+                "the sink's rate_schedule pauses sending until " + resumption(policy, nowMs)));
       }
       if (usedUp.isPresent()) {
         mode = scheduled ? Allowance.NOTHING : Allowance.PRIORITY_ONLY;
         notices.add(
-            "the sink's byte_budget is used up, so only priority series are sent until "
-                + resumption(policy, usedUp.get().renewsAtMs()));
+            Health.warning(
+                ProblemCode.BUDGET_USED,
+                "the sink's byte_budget is used up, so only priority series are sent until "
+                    + resumption(policy, usedUp.get().renewsAtMs())));
       }
     }
     if (iotdb && !policy.backlogOrder().equals(BacklogOrder.IN_ORDER)) {
       notices.add(
-          "backlog_order and priority have no effect because the receiver is IoTDB, so data is sent in order");
+          Health.warning(
+              ProblemCode.ORDER_IGNORED,
+              "backlog_order and priority have no effect because the receiver is IoTDB, so data is sent in order"));
     }
-    return new Restriction(mode, String.join("; ", notices));
+    return new Restriction(mode, notices.stream().reduce(Health.NORMAL, Health::and));
   }
 
   private static String resumption(LinkPolicy policy, long fromMs) {
@@ -65,10 +76,5 @@ public record Restriction(Allowance mode, String notice) {
     return atMs.isEmpty()
         ? "the rate_schedule is changed"
         : TIME.format(Instant.ofEpochMilli(atMs.getAsLong()).atZone(policy.zone()));
-  }
-
-  /** Returns a warning if there is a notice. */
-  public Health health() {
-    return notice.isEmpty() ? Health.NORMAL : new Health(Health.Level.WARN, notice);
   }
 }

@@ -67,7 +67,8 @@ public final class SinkMeter {
               return new BudgetState(
                   now.bytes(budget.period()),
                   budget.bytes(),
-                  now.renewsAtMs(nowMs, policy.zone(), budget.period()));
+                  now.renewsAtMs(nowMs, policy.zone(), budget.period()),
+                  budget.period());
             });
   }
 

@@ -576,7 +576,7 @@ public final class FeedCore {
   /** Always normal for a pipe that does not run. */
   public Health health() {
     return goal == Goal.RUN
-        ? health.health().worse(properties.health()).and(restrictionNotice)
+        ? health.health().and(properties.health()).and(restrictionNotice)
         : Health.NORMAL;
   }
 

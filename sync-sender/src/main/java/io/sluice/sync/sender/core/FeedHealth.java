@@ -1,5 +1,6 @@
 package io.sluice.sync.sender.core;
 
+import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.sync.sender.config.SyncSenderOptions;
 import java.util.EnumMap;
@@ -27,6 +28,16 @@ public final class FeedHealth {
   /** How long health mentions that another cluster's sender writes to the same device. */
   private static final long SHARED_MS = 600_000;
 
+  /**
+   * How long health mentions diverged logs. The session that has found them can last for months.
+   */
+  private static final long DIVERGED_MS = 600_000;
+
+  private static final Health REWOUND =
+      Health.warning(
+          ProblemCode.LOG_REWOUND,
+          "the logs of the sender and the receiver diverged: data is sent again from that point");
+
   private final SyncSenderOptions options;
   private final Map<Trouble.Cause, Long> counts = new EnumMap<>(Trouble.Cause.class);
   private int retriesMax;
@@ -44,6 +55,9 @@ public final class FeedHealth {
   private boolean refusedAfterWelcome;
 
   private boolean diverged;
+
+  /** Set by the first tick after the handshake. */
+  private long divergedUntilMs = Long.MAX_VALUE;
 
   /** Names a device that another cluster's sender writes too; null when there was none lately. */
   private String shared;
@@ -80,6 +94,7 @@ public final class FeedHealth {
   /** A handshake succeeded. */
   public void welcomed(boolean epochHistoryDiverged) {
     diverged = epochHistoryDiverged;
+    divergedUntilMs = Long.MAX_VALUE;
     if (trouble != null && trouble.endsWithWelcome() && !refusedAfterWelcome) {
       trouble = null;
     }
@@ -117,6 +132,8 @@ public final class FeedHealth {
   }
 
   void tick(long nowMs) {
+    divergedUntilMs = Math.min(divergedUntilMs, nowMs + DIVERGED_MS);
+    diverged &= nowMs < divergedUntilMs;
     if (shared != null && nowMs - sharedAtMs >= SHARED_MS) {
       shared = null;
     }
@@ -165,24 +182,21 @@ public final class FeedHealth {
           case UNREACHABLE, TRANSFER, SOURCE ->
               failuresInRow > retriesMax ? Health.Level.ERROR : Health.Level.WARN;
         };
-    return new Health(level, trouble.cause() + ": " + trouble.text());
+    return trouble.at(level).and(withoutTrouble());
   }
 
   private Health withoutTrouble() {
+    Health health = Health.NORMAL;
     if (quarantinedSeries > 0) {
-      String text =
-          "CONFLICT: " + quarantinedSeries + " series held back, see SHOW PIPE ... QUARANTINE";
-      return new Health(Health.Level.WARN, text);
+      health =
+          Health.warning(
+              ProblemCode.CONFLICT,
+              quarantinedSeries + " series held back, see SHOW PIPE ... QUARANTINE");
     }
     if (shared != null) {
-      return new Health(Health.Level.WARN, "SHARED: " + shared);
+      health = health.and(Health.warning(ProblemCode.SHARED, shared));
     }
-    return diverged
-        ? new Health(
-            Health.Level.WARN,
-            "the logs of the sender and the receiver diverged: data is sent again from"
-                + " that point")
-        : Health.NORMAL;
+    return diverged ? health.and(REWOUND) : health;
   }
 
   public Trouble lastTrouble() {

@@ -1,5 +1,6 @@
 package io.sluice.sync.sender.core;
 
+import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.sync.PropertyPosition;
 import io.sluice.common.sync.frame.Frame;
 import java.util.List;
@@ -140,9 +141,7 @@ final class PropertyFlow {
   }
 
   Health health() {
-    return warning().isEmpty()
-        ? Health.NORMAL
-        : new Health(Health.Level.WARN, "PROPERTIES: " + warning());
+    return warning().isEmpty() ? Health.NORMAL : Health.warning(ProblemCode.PROPERTIES, warning());
   }
 
   private String warning() {

@@ -1,6 +1,9 @@
 package io.sluice.sync.sender.core;
 
+import io.sluice.common.problem.Finding;
+import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.sync.frame.Refusal;
+import java.util.List;
 
 /**
  * Why a feed has failed.
@@ -9,7 +12,7 @@ import io.sluice.common.sync.frame.Refusal;
  */
 public record Trouble(Cause cause, String text) {
 
-  /** Causes, as they are counted and shown. */
+  /** Causes, as they are counted and shown. Each has the name of a {@link ProblemCode}. */
   public enum Cause {
     /** No connection, or it was lost. */
     UNREACHABLE,
@@ -49,5 +52,10 @@ public record Trouble(Cause cause, String text) {
   /** Whether a successful handshake ends it; the others end when data is applied. */
   boolean endsWithWelcome() {
     return cause == Cause.UNREACHABLE || cause == Cause.REFUSED || cause == Cause.DATABASE;
+  }
+
+  /** Returns the health of a pipe that has this failure. */
+  public Health at(Health.Level level) {
+    return new Health(level, List.of(new Finding(ProblemCode.valueOf(cause.name()), text)));
   }
 }

@@ -1,5 +1,6 @@
 package io.sluice.sync.sender.iotdb;
 
+import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.sender.config.PipeSpec;
 import io.sluice.sync.sender.config.SyncSenderOptions;
@@ -31,8 +32,8 @@ public final class IotdbFeed implements Feed {
 
   private static final long DELAY_CHECK_MS = 1_000;
   private static final Health NO_PROPERTIES =
-      new Health(
-          Health.Level.WARN,
+      Health.warning(
+          ProblemCode.PROPERTIES_IGNORED,
           "tags, attributes and aliases are not sent, because the receiver is IoTDB");
 
   private final SyncSenderOptions options;
@@ -288,7 +289,7 @@ public final class IotdbFeed implements Feed {
     health.quarantined(region.quarantined(pipe.number()));
     return health
         .health()
-        .worse(pipe.scope().syncProperties() ? NO_PROPERTIES : Health.NORMAL)
+        .and(pipe.scope().syncProperties() ? NO_PROPERTIES : Health.NORMAL)
         .and(link.restriction().health());
   }
 

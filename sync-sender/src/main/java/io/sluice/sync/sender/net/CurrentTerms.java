@@ -234,7 +234,7 @@ public final class CurrentTerms {
     Restriction now = restriction();
     if (now.mode() != Allowance.EVERYTHING) {
       throw new IOException(
-          now.notice() + ". Wait until then, or change the attribute with ALTER PIPESINK");
+          now.health().cause() + ". Wait until then, or change the attribute with ALTER PIPESINK");
     }
   }
 

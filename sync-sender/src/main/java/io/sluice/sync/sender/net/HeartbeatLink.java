@@ -2,6 +2,7 @@ package io.sluice.sync.sender.net;
 
 import io.netty.channel.EventLoop;
 import io.sluice.common.config.HostPort;
+import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.sync.PipeCondition;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
@@ -12,13 +13,16 @@ import io.sluice.common.time.MonotonicClock;
 import io.sluice.sync.sender.core.FeedEvent;
 import io.sluice.sync.sender.core.Health;
 import io.sluice.sync.sender.core.HeartbeatSchedule;
+import io.sluice.sync.sender.core.ProblemFrames;
 import io.sluice.sync.sender.core.SinkRoute;
 import io.sluice.sync.sender.core.Trouble;
 import io.sluice.sync.sender.core.link.Allowance;
 import io.sluice.sync.sender.core.link.ConnectTurns;
+import io.sluice.sync.sender.report.Measurement;
 import io.sluice.sync.sender.report.Reception;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -42,11 +46,17 @@ public final class HeartbeatLink {
     /** Returns the state as far as it is known without measuring the backlog. */
     PipeCondition.State state();
 
-    /** Returns whether the pipe or its node has a problem that no feed reports. */
-    boolean warns();
+    /** Returns the codes of the problems that are worth an early heartbeat. */
+    Set<ProblemCode> problems();
+
+    /** See {@link Frame.Problems}. */
+    int summarySeconds();
+
+    /** Handles the receiver's answer to a heartbeat. */
+    void answered();
 
     /** Measures the condition, and passes it to {@code result} on any thread. */
-    void measure(Consumer<PipeCondition> result);
+    void measure(Consumer<Measurement> result);
 
     /** Handles the news that another sender has written one of the pipe's devices. */
     void overwritten(Frame.Shared shared);
@@ -86,8 +96,10 @@ public final class HeartbeatLink {
   private boolean first = true;
   private boolean provisional;
 
-  /** The result of {@link Pipe#warns} when the latest heartbeat was sent. */
-  private boolean sentWarning;
+  /** The result of {@link Pipe#problems} when the latest heartbeat was sent. */
+  private Set<ProblemCode> sentProblems = Set.of();
+
+  private final ProblemFrames problemFrames = new ProblemFrames();
 
   /** The result of {@link Pipe#status} when the latest heartbeat was sent. */
   private Optional<SenderStatus> sentStatus = Optional.empty();
@@ -179,7 +191,7 @@ public final class HeartbeatLink {
   private boolean hasNews() {
     return provisional
         || pipe.state() != sentState
-        || pipe.warns() != sentWarning
+        || !pipe.problems().equals(sentProblems)
         || (version >= Opening.VERSION_5 && !pipe.status().equals(sentStatus));
   }
 
@@ -232,13 +244,13 @@ public final class HeartbeatLink {
   private void sendHeartbeat() {
     FeedConnection current = connection;
     sentState = pipe.state();
-    sentWarning = pipe.warns();
+    sentProblems = pipe.problems();
     pipe.measure(condition -> on(current, () -> send(condition)));
   }
 
-  private void send(PipeCondition condition) {
+  private void send(Measurement measured) {
     // The first heartbeat can precede the handshakes of the feeds. Then it is repeated soon.
-    provisional = first && condition.backlog().isEmpty();
+    provisional = first && measured.backlog().isEmpty();
     first = false;
     version = connection.version();
     Optional<SenderStatus> status = pipe.status();
@@ -247,8 +259,19 @@ public final class HeartbeatLink {
     }
     sentStatus = status;
     used = true;
-    connection.send(
-        new Frame.Heartbeat(version >= Opening.VERSION_5 ? condition : condition.withoutLiveLag()));
+    if (version >= Opening.VERSION_6) {
+      problemFrames
+          .ifNew(
+              new Frame.Problems(terms.epochMs(), pipe.summarySeconds(), measured.findings()),
+              clock.nowMs())
+          .ifPresent(connection::send);
+      connection.send(new Frame.Heartbeat(measured.condition()));
+    } else {
+      PipeCondition condition = measured.described();
+      connection.send(
+          new Frame.Heartbeat(
+              version >= Opening.VERSION_5 ? condition : condition.withoutLiveLag()));
+    }
   }
 
   private void handle(FeedEvent event) {
@@ -287,7 +310,7 @@ public final class HeartbeatLink {
     Trouble trouble = Trouble.of(refused.code(), refused.text());
     // White lists and versions may differ between the receiver's nodes, so only the sink's count.
     if (trouble.cause() == Trouble.Cause.REFUSED && (atSink || receiver != null)) {
-      health = new Health(Health.Level.ERROR, trouble.cause() + ": " + trouble.text());
+      health = trouble.at(Health.Level.ERROR);
       reception = Reception.REFUSED;
       if (pipe.state() == PipeCondition.State.DROPPED) {
         close();
@@ -306,6 +329,7 @@ public final class HeartbeatLink {
   private void answered(Frame.HeartbeatAck ack) {
     schedule.answered(introduction.interval());
     reception = Reception.ACCEPTED;
+    pipe.answered();
     caller.succeeded();
     caller.handshakeEnded();
     health = Health.NORMAL;
@@ -346,6 +370,7 @@ public final class HeartbeatLink {
     caller.handshakeEnded();
     connection = null;
     used = false;
+    problemFrames.forget();
     receiver = null;
   }
 }

@@ -266,7 +266,7 @@ public final class RegionFeed implements Feed {
   /** What is wrong with it; a moment old. Any thread. */
   @Override
   public Health health() {
-    return state.health().worse(finding);
+    return state.health().and(finding);
   }
 
   /** Sets the problem that the host has found with the delivered data. Any thread. */
@@ -324,7 +324,7 @@ public final class RegionFeed implements Feed {
         pipe.number(),
         region.id(),
         region.database(),
-        now.health().worse(finding),
+        now.health().and(finding),
         now.receiver(),
         now.connected(),
         Math.min(completeTo, Math.max(inheritedCompleteTo, now.completeTo())),

@@ -1,5 +1,7 @@
 package io.sluice.sync.sender.report;
 
+import io.sluice.common.problem.Finding;
+import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.sync.PipeCondition;
 import io.sluice.common.sync.PipeCondition.State;
 import io.sluice.sync.sender.core.Health;
@@ -21,25 +23,33 @@ public record PipeConditions(long monotonicMs, long epochMs) {
    * @param quarantined whether the pipe has quarantined series
    * @param lagMsMax the lag above which the pipe is behind
    */
-  public PipeCondition running(
+  public Measurement running(
       List<FeedReport> feeds, Health paused, boolean quarantined, long lagMsMax) {
     Optional<PipeCondition.Unsent> backlog = backlog(feeds);
     Health health = paused;
     for (FeedReport feed : feeds) {
-      if (isRefused(feed)) {
-        return new PipeCondition(State.REFUSED, feed.lastTrouble().text(), backlog);
-      }
+
       // A feed that is still reconnecting after a restart of the receiver may have nothing to send.
       if (feed.connected() || feed.backlog().files() > 0 || feed.backlog().unsealedRows() > 0) {
-        health = health.worse(feed.health());
+        health = health.and(feed.health());
       }
+    }
+    Optional<FeedReport> refused = feeds.stream().filter(PipeConditions::isRefused).findFirst();
+    if (refused.isPresent()) {
+      return new Measurement(
+          State.REFUSED,
+          refused.get().lastTrouble().at(Health.Level.ERROR).and(health).findings(),
+          backlog);
     }
     boolean heldBack = quarantined || !paused.equals(Health.NORMAL);
     long seconds = backlog.map(PipeCondition.Unsent::seconds).orElse(0);
     boolean late = seconds * 1_000 > lagMsMax || feeds.stream().anyMatch(FeedReport::hasGap);
     boolean behind = late || heldBack || health.level() == Health.Level.ERROR;
-    String cause = late && health.cause().isEmpty() ? "the sender has a backlog" : health.cause();
-    return new PipeCondition(behind ? State.BEHIND : State.CURRENT, cause, backlog);
+    List<Finding> findings =
+        late && health.findings().isEmpty()
+            ? List.of(new Finding(ProblemCode.BACKLOG, "the sender has a backlog"))
+            : health.findings();
+    return new Measurement(behind ? State.BEHIND : State.CURRENT, findings, backlog);
   }
 
   private static boolean isRefused(FeedReport feed) {

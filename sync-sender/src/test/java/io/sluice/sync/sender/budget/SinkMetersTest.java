@@ -2,6 +2,7 @@ package io.sluice.sync.sender.budget;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.sluice.common.sync.ByteBudget;
 import io.sluice.common.sync.LinkAttributes;
 import io.sluice.common.sync.LinkPolicy;
 import java.io.IOException;
@@ -65,11 +66,15 @@ class SinkMetersTest {
   void aDayEndsAtLocalMidnightAlsoWhenItHas23Hours() {
     count(10_000_000);
     assertThat(state())
-        .isEqualTo(new BudgetState(10_000_000, 10_000_000, ms("2026-03-29T00:00+01:00")));
+        .isEqualTo(
+            new BudgetState(
+                10_000_000, 10_000_000, ms("2026-03-29T00:00+01:00"), ByteBudget.Period.DAY));
     runFor(12 * HOUR_MS - 1);
     assertThat(state().usedUp()).isTrue();
     runFor(1);
-    assertThat(state()).isEqualTo(new BudgetState(0, 10_000_000, ms("2026-03-30T00:00+02:00")));
+    assertThat(state())
+        .isEqualTo(
+            new BudgetState(0, 10_000_000, ms("2026-03-30T00:00+02:00"), ByteBudget.Period.DAY));
   }
 
   @Test
@@ -78,7 +83,10 @@ class SinkMetersTest {
     runFor(24 * HOUR_MS);
     count(4);
     policy = policy("1GB/month");
-    assertThat(state()).isEqualTo(new BudgetState(7, 1_000_000_000, ms("2026-04-01T00:00+02:00")));
+    assertThat(state())
+        .isEqualTo(
+            new BudgetState(
+                7, 1_000_000_000, ms("2026-04-01T00:00+02:00"), ByteBudget.Period.MONTH));
     runFor(72 * HOUR_MS);
     assertThat(state().usedBytes()).isZero();
   }
@@ -126,7 +134,9 @@ class SinkMetersTest {
     wallMs = trueMs;
     runFor(14 * HOUR_MS);
     restart();
-    assertThat(state()).isEqualTo(new BudgetState(10_000_000, 10_000_000, wallMs + 10 * HOUR_MS));
+    assertThat(state())
+        .isEqualTo(
+            new BudgetState(10_000_000, 10_000_000, wallMs + 10 * HOUR_MS, ByteBudget.Period.DAY));
     runFor(10 * HOUR_MS);
     assertThat(state().usedBytes()).isZero();
   }
@@ -138,7 +148,8 @@ class SinkMetersTest {
     wallMs = ms("2026-12-30T12:00+01:00");
     restart();
     assertThat(meters.of("cloud").state(policy("1kB/month")))
-        .contains(new BudgetState(20_338, 1_000, ms("2027-01-01T00:00+01:00")));
+        .contains(
+            new BudgetState(20_338, 1_000, ms("2027-01-01T00:00+01:00"), ByteBudget.Period.MONTH));
   }
 
   @Test

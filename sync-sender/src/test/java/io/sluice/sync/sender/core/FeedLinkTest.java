@@ -3,6 +3,7 @@ package io.sluice.sync.sender.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.common.sync.frame.Opening;
 import io.sluice.common.sync.frame.Refusal;
@@ -93,7 +94,8 @@ class FeedLinkTest extends FeedFixture {
     on(new FeedEvent.Connected());
     hear(new Frame.Refused(Refusal.WHITE_LIST, "10.0.0.1 is not on it"));
     assertThat(core.health())
-        .isEqualTo(new Health(Health.Level.ERROR, "REFUSED: 10.0.0.1 is not on it"));
+        .isEqualTo(
+            new Trouble(Trouble.Cause.REFUSED, "10.0.0.1 is not on it").at(Health.Level.ERROR));
   }
 
   @Test
@@ -230,7 +232,7 @@ class FeedLinkTest extends FeedFixture {
     on(new FeedEvent.Run());
     connect();
     hear(new Frame.Refused(Refusal.DATABASE, "root.a.b is one"));
-    assertThat(core.health()).isEqualTo(new Health(Health.Level.WARN, "DATABASE: root.a.b is one"));
+    assertThat(core.health()).isEqualTo(Health.warning(ProblemCode.DATABASE, "root.a.b is one"));
     assertThat(core.state().databaseRefused()).isTrue();
     nowMs += 10_000;
     on(new FeedEvent.Tick());

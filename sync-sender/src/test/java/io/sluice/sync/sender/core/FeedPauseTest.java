@@ -3,6 +3,7 @@ package io.sluice.sync.sender.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.sluice.common.config.HostPort;
+import io.sluice.common.problem.ProblemCode;
 import io.sluice.common.sync.frame.Frame;
 import io.sluice.sync.sender.core.link.Allowance;
 import java.util.List;
@@ -11,7 +12,8 @@ import org.junit.jupiter.api.Test;
 
 /** A feed whose sink's budget or schedule holds data back. */
 class FeedPauseTest extends FeedFixture {
-  private static final Health NOTICE = new Health(Health.Level.WARN, "paused until noon");
+  private static final Health NOTICE =
+      Health.warning(ProblemCode.SCHEDULED_PAUSE, "paused until noon");
   private static final FeedEvent PAUSE = new FeedEvent.Restricted(Allowance.NOTHING, true, NOTICE);
   private static final FeedEvent PRIORITY_ONLY =
       new FeedEvent.Restricted(Allowance.PRIORITY_ONLY, true, NOTICE);

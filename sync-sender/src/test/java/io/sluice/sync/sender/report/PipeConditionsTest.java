@@ -24,8 +24,7 @@ class PipeConditionsTest {
 
   private static FeedReport feed(
       boolean connected, Backlog backlog, long caughtUpAtMs, Trouble trouble) {
-    Health health =
-        trouble == null ? Health.NORMAL : new Health(Health.Level.ERROR, trouble.text());
+    Health health = trouble == null ? Health.NORMAL : trouble.at(Health.Level.ERROR);
     var receiver = new HostPort("127.0.0.1", 1);
     return new FeedReport(
         "p",
@@ -53,7 +52,8 @@ class PipeConditionsTest {
 
   private static PipeCondition of(FeedReport... feeds) {
     return new PipeConditions(NOW_MS, NOW_MS)
-        .running(List.of(feeds), Health.NORMAL, false, HeartbeatInterval.DEFAULT.timeoutMs());
+        .running(List.of(feeds), Health.NORMAL, false, HeartbeatInterval.DEFAULT.timeoutMs())
+        .described();
   }
 
   @Test

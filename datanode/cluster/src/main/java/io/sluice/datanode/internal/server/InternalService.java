@@ -4,6 +4,7 @@ import static io.sluice.datanode.internal.server.StatusAnswers.answer;
 import static io.sluice.datanode.internal.server.StatusAnswers.done;
 
 import io.sluice.common.node.NodeConfiguration;
+import io.sluice.common.node.NodeProblems;
 import io.sluice.common.rpc.BackgroundTasksResp;
 import io.sluice.common.rpc.ChangeRegionMembersReq;
 import io.sluice.common.rpc.ContinuousQueryRun;
@@ -83,7 +84,8 @@ public final class InternalService extends RegionCalls {
       TaskTable tasks,
       ContinuousRuns continuous,
       NodeConfiguration configuration,
-      Predicate<SourceCheckpoint.PipeFacts> refused) {}
+      Predicate<SourceCheckpoint.PipeFacts> refused,
+      NodeProblems problems) {}
 
   /**
    * @param scansMax open scans of other nodes

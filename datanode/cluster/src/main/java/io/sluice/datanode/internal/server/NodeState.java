@@ -1,6 +1,7 @@
 package io.sluice.datanode.internal.server;
 
 import io.sluice.common.feature.FeatureLevels;
+import io.sluice.common.pipe.FindingConverter;
 import io.sluice.common.rpc.HeartbeatResp;
 import io.sluice.common.rpc.RegionInfo;
 import io.sluice.common.rpc.ReplicaState;
@@ -32,6 +33,7 @@ record NodeState(InternalService.Identity identity, InternalService.Ports ports)
         .setSchemaBytesFree(ports.local().regions().schemaBytesFree())
         .setProcessId(identity.processId())
         .setSharedLogs(true)
+        .setFindings(FindingConverter.toWire(ports.problems().findings()))
         .setDisks(ports.local().regions().diskCount())
         .setFeatureLevel(FeatureLevels.SUPPORTED)
         .setClusterFeatureLevel(ports.catalog().features().current().level())

@@ -69,7 +69,7 @@ record TokenAttributes(
     return values;
   }
 
-  private static long expiry(String duration, long nowMs) throws StatusException {
+  static long expiry(String duration, long nowMs) throws StatusException {
     long atMs =
         duration.matches("([0-9]{1,6}(y|mo|w|d|h|m|s)){1,4}")
             ? DurationText.shift(nowMs, false, duration, TimeBase.UTC_MS)

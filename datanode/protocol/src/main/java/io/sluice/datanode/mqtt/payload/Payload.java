@@ -49,14 +49,21 @@ public record Payload(
 
   /** Returns the notices, and one about the first timestamp that is implausible. */
   public List<String> noticesAt(long nowMs, TimePrecision precision) {
+    return implausibleTime(nowMs, precision)
+        .map(cause -> Stream.concat(notices.stream(), Stream.of(cause)).toList())
+        .orElse(notices);
+  }
+
+  /** Describes the first timestamp that is implausible. */
+  public Optional<String> implausibleTime(long nowMs, TimePrecision precision) {
     for (int row = 0; row < rowCount(); row++) {
       long time = isTyped() ? typed.get(row).time() : texts.get(row).time();
       Optional<String> implausible = ImplausibleTimes.check(precision.toMs(time), nowMs);
       if (implausible.isPresent()) {
-        return Stream.concat(notices.stream(), implausible.stream()).toList();
+        return implausible;
       }
     }
-    return notices;
+    return Optional.empty();
   }
 
   /** Returns the same rows with notices. */

@@ -3,6 +3,8 @@ import { explorePage } from "../explore/page.js";
 import { fleetPage } from "../fleet/page.js";
 import { nodesPage } from "../nodes/page.js";
 import { pipesPage } from "../pipes/page.js";
+import { problemsPage } from "../problems/page.js";
+import { loadProblems, toneOf } from "../problems/problems.js";
 import { queryPage } from "../query/page.js";
 import { button, iconButton } from "../ui/controls.js";
 import { h, render } from "../ui/dom.js";
@@ -12,9 +14,9 @@ import { loadingState, notice, pollerState } from "../ui/states.js";
 import { changePassword } from "../users/forms.js";
 import { usersPage } from "../users/page.js";
 import { loadAccess, may, maySeeCluster } from "./access.js";
-import { currentLogin, logOut, selectRows } from "./api.js";
-import { loadProblems, startPage } from "./health.js";
+import { currentLogin, ifForbidden, logOut, selectRows } from "./api.js";
 import { currentRoute, href } from "./route.js";
+import { startPage } from "./start-page.js";
 import { toggleTheme } from "./theme.js";
 
 /**
@@ -27,6 +29,7 @@ import { toggleTheme } from "./theme.js";
 
 /** @type {PageEntry[]} */
 const PAGES = [
+  { id: "problems", title: "Problems", create: problemsPage, allowed: () => may("SHOW_PIPES") },
   { id: "fleet", title: "Fleet", create: fleetPage, allowed: () => may("SHOW_PIPES") },
   { id: "pipes", title: "Pipes", create: pipesPage, allowed: () => may("SHOW_PIPES") },
   { id: "nodes", title: "Nodes", create: nodesPage, allowed: maySeeCluster },
@@ -46,7 +49,12 @@ export function shell(signal, onLogout) {
   const nav = h("nav", { "aria-label": "Pages" });
   const main = h("main", { tabindex: -1 });
   const cluster = h("span", { class: "muted truncate" }, location.host);
-  const problems = new Poller(loadProblems, drawNavigation, PROBLEMS_INTERVAL_MS, signal);
+  const problems = new Poller(
+    (request) => loadProblems(request).catch(ifForbidden([])),
+    drawNavigation,
+    PROBLEMS_INTERVAL_MS,
+    signal,
+  );
   const warning = h("div", { class: "banner optional" });
   const access = new Poller(loadAccess, accessLoaded, ACCESS_INTERVAL_MS, signal);
   const user = currentLogin()?.user ?? "";
@@ -65,8 +73,7 @@ export function shell(signal, onLogout) {
 
   function drawNavigation() {
     const current = PAGES.find(({ id }) => id === currentRoute().page);
-    const byPage = problems.value ?? {};
-    const total = Object.values(byPage).reduce((sum, { count }) => sum + count, 0);
+    const total = problems.value?.length ?? 0;
     document.title = `${total > 0 ? `(${total}) ` : ""}${current?.title ?? "Console"} · Sluice`;
     render(
       nav,
@@ -76,7 +83,7 @@ export function shell(signal, onLogout) {
           { href: href(id), "aria-current": id === current?.id && "page" },
           icon(id),
           h("span", {}, title),
-          problemCount(byPage[id]),
+          id === "problems" && problemCount(problems.value ?? []),
         ),
       ),
     );
@@ -151,13 +158,10 @@ function rootPasswordWarning(user) {
   );
 }
 
-/** @param {import("./health.js").Problems | undefined} problems */
+/** @param {import("./api.js").Row[]} problems the most severe first */
 function problemCount(problems) {
-  if (!problems?.count) {
-    return null;
-  }
-  const { count, tone } = problems;
-  return h("span", { class: `count ${tone}`, title: `Problems: ${count}` }, count);
+  const [worst] = problems;
+  return worst && h("span", { class: `count ${toneOf(worst)}` }, problems.length);
 }
 
 /**

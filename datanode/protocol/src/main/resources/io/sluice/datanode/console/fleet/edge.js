@@ -2,6 +2,7 @@
 import { may } from "../app/access.js";
 import { execute } from "../app/api.js";
 import { href } from "../app/route.js";
+import { toneOf } from "../problems/problems.js";
 import { quoteName, quoteText } from "../sql/quote.js";
 import { snippet } from "../sql/snippet.js";
 import { badge, button, definitions, section } from "../ui/controls.js";
@@ -18,7 +19,7 @@ import {
 import { emptyState, notice } from "../ui/states.js";
 import { Table } from "../ui/table.js";
 import { requestButtons, requestTable } from "./requests.js";
-import { loadSenders } from "./senders.js";
+import { loadFleet } from "./senders.js";
 import { changeSettings, settingsList } from "./settings.js";
 import { liveView, showRows, timeColumn } from "./view.js";
 
@@ -29,7 +30,6 @@ import { liveView, showRows, timeColumn } from "./view.js";
 
 /** @type {Record<string, string>} */
 const ADVICE = {
-  Silent: "Check the edge's power and network link. It sends its backlog when it is back.",
   Refused: "Correct the cause. The edge retries automatically.",
   Behind: "The edge is alive, but data is waiting there. This statement shows the details:",
   Revoked: "To admit the machine again, run ./sluice new-identity on it, and add it as a new edge.",
@@ -65,7 +65,7 @@ export function edgePage(parameters, signal) {
     const mayAsk = isManaged(sender) && may("MAINTAIN");
     return [
       header(sender, view.refresh),
-      h("div", { class: "stack optional" }, problems(sender)),
+      h("div", { class: "stack optional" }, notices(sender)),
       h("section", { class: "card padded" }, figures(sender)),
       h(
         "div",
@@ -102,7 +102,7 @@ export function edgePage(parameters, signal) {
  */
 async function loadEdge(parameters, signal) {
   const clusterId = parameters.get("edge");
-  const senders = await loadSenders(
+  const { senders } = await loadFleet(
     signal,
     clusterId ? `WHERE ClusterId = ${quoteText(clusterId)}` : "",
   );
@@ -148,7 +148,7 @@ function header(sender, onChanged) {
       row.Prefix &&
         h("a", { class: "button", href: href("explore", { open: row.Prefix }) }, "Explore data"),
       isKnown &&
-        (tone === "error" || isRevoked) &&
+        (row.State === "SILENT" || row.State === "REFUSED" || isRevoked) &&
         may("DROP_PIPE") &&
         button("Remove from list", () => remove(sender)),
       isKnown &&
@@ -160,22 +160,22 @@ function header(sender, onChanged) {
 }
 
 /** @param {Sender} sender */
-function problems({ state, tone, row }) {
+function notices({ state, tone, row, problems }) {
   return [
-    tone === "ok"
-      ? row.Cause && notice("info", row.Cause)
-      : notice(
-          tone,
-          h("strong", {}, row.Cause),
-          h("p", {}, ADVICE[state]),
-          state === "Behind" &&
-            snippet(`SHOW PIPE ${quoteName(row.Pipe ?? "")} DETAILS`, "the edge"),
-        ),
-    row.Failures &&
+    ...problems.map((problem) =>
       notice(
-        "warn",
-        h("strong", {}, "A change or a request has failed"),
-        h("p", { class: "cause" }, row.Failures),
+        toneOf(problem),
+        h("strong", {}, (problem.Code === "CHANGE_FAILED" && row.Failures) || problem.Text),
+        h("p", {}, problem.Remedy),
+      ),
+    ),
+    problems.length === 0 &&
+      row.Cause &&
+      notice(
+        tone === "ok" ? "info" : tone,
+        h("strong", {}, row.Cause),
+        h("p", {}, ADVICE[state]),
+        state === "Behind" && snippet(`SHOW PIPE ${quoteName(row.Pipe ?? "")} DETAILS`, "the edge"),
       ),
     row.Pending &&
       notice(

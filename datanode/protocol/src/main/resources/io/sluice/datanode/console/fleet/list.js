@@ -5,7 +5,7 @@ import { h } from "../ui/dom.js";
 import { formatAge, formatBytes, formatDuration } from "../ui/format.js";
 import { emptyState } from "../ui/states.js";
 import { Table } from "../ui/table.js";
-import { loadSenders } from "./senders.js";
+import { loadFleet } from "./senders.js";
 import { fleetSummary } from "./summary.js";
 import { liveView } from "./view.js";
 
@@ -45,9 +45,10 @@ const COLUMNS = [
   {
     title: "Note",
     style: "wrap",
-    cell: ({ row }) => [
-      row.Cause && h("div", {}, row.Cause),
-      row.Failures && h("div", { class: "toned warn" }, `Failed: ${row.Failures}`),
+    cell: ({ row, problems }) => [
+      ...(problems.length > 0 ? problems.map(({ Text }) => Text) : [row.Cause]).map(
+        (text) => text && h("div", {}, text),
+      ),
       row.Pending && h("div", { class: "muted" }, `Pending: ${row.Pending}`),
     ],
   },
@@ -63,7 +64,7 @@ const COLUMNS = [
 export function edgeList(parameters, signal) {
   const filter = { search: parameters.get("search") ?? "", state: parameters.get("state") ?? "" };
   /** @type {import("./view.js").LiveView} */
-  const view = liveView(loadSenders, content, signal);
+  const view = liveView(loadFleet, content, signal);
   const table = new Table({
     label: "Edges",
     columns: COLUMNS,
@@ -87,8 +88,8 @@ export function edgeList(parameters, signal) {
     view.draw();
   }
 
-  /** @param {Sender[]} all */
-  function content(all) {
+  /** @param {Awaited<ReturnType<typeof loadFleet>>} fleet */
+  function content({ senders: all, problems }) {
     if (all.length === 0) {
       return emptyState(
         "fleet",
@@ -100,7 +101,7 @@ export function edgeList(parameters, signal) {
     const shown = all.filter((sender) => matches(sender, filter));
     const onFilter = (/** @type {string} */ state) => changeFilter({ state });
     return [
-      fleetSummary(all, { state: filter.state, onFilter, onOpen: open }),
+      fleetSummary(all, problems, { state: filter.state, onFilter, onOpen: open }),
       h(
         "section",
         { class: "card edges" },
@@ -126,7 +127,7 @@ function open({ link }) {
  * @param {Sender} sender
  * @param {{search: string, state: string}} filter
  */
-function matches({ name, state, row }, filter) {
+function matches({ name, state, row, problems }, filter) {
   const search = filter.search.toLowerCase();
   const texts = [
     name,
@@ -135,7 +136,7 @@ function matches({ name, state, row }, filter) {
     row.Address,
     row.Version,
     row.Cause,
-    row.Failures,
+    ...problems.flatMap(({ Code, Text }) => [Code, Text]),
     row.ClusterId,
   ];
   return (

@@ -1,6 +1,8 @@
 /** @file Reads the edges of this cluster from SHOW SENDERS. */
 import { execute, namedRows } from "../app/api.js";
 import { href } from "../app/route.js";
+import { loadProblems, toneOf } from "../problems/problems.js";
+import { SEVERITY } from "../ui/controls.js";
 import { parseUtc, toNumber } from "../ui/format.js";
 import { compareNames } from "../ui/table.js";
 
@@ -18,6 +20,7 @@ import { compareNames } from "../ui/table.js";
  * @property {number | null} freeDiskBytes
  * @property {number | null} contactAgeMs
  * @property {number | null} dataAgeMs
+ * @property {import("../app/api.js").Row[]} problems of its edge, the most severe first
  * @property {import("../app/api.js").Row} row
  */
 
@@ -34,28 +37,32 @@ export const STATES = [
 ];
 
 /**
- * Returns the senders, problems first.
+ * Returns the senders, those with problems first, and the problems.
  * @param {AbortSignal} signal
- * @param {string} [where] a WHERE clause
+ * @param {string} [where] a WHERE clause that suits both
  */
-export async function loadSenders(signal, where = "") {
-  const result = await execute(`SHOW SENDERS ${where}`, { signal, timeZone: "UTC" });
-  return namedRows(result)
-    .map((row) => toSender(row, result.serverTime))
-    .sort(
-      (a, b) =>
-        a.rank - b.rank ||
-        Number(!a.row.Failures) - Number(!b.row.Failures) ||
-        compareNames(a.name, b.name),
-    );
+export async function loadFleet(signal, where = "") {
+  const [result, problems] = await Promise.all([
+    execute(`SHOW SENDERS ${where}`, { signal, timeZone: "UTC" }),
+    loadProblems(signal, where),
+  ]);
+  const byEdge = Map.groupBy(problems, (problem) => problem.ClusterId);
+  const urgency = (/** @type {Sender} */ { tone }) => Math.min(SEVERITY[tone], SEVERITY.info);
+  const senders = namedRows(result)
+    .map((row) =>
+      toSender(row, row.Status ? (byEdge.get(row.ClusterId) ?? []) : [], result.serverTime),
+    )
+    .sort((a, b) => urgency(a) - urgency(b) || a.rank - b.rank || compareNames(a.name, b.name));
+  return { senders, problems };
 }
 
 /**
  * @param {import("../app/api.js").Row} row
+ * @param {import("../app/api.js").Row[]} problems
  * @param {number} now
  * @returns {Sender}
  */
-function toSender(row, now) {
+function toSender(row, problems, now) {
   const rank = STATES.findIndex(({ name }) => name.toUpperCase() === row.State);
   const state = STATES[rank] ?? { name: row.State ?? "Unknown", tone: "warn" };
   const age = (/** @type {typeof row.State} */ time) => {
@@ -69,7 +76,8 @@ function toSender(row, now) {
     link: href("fleet", row.Status ? identity : { ...identity, address: row.Address ?? "" }),
     name: row.Name ?? row.Address ?? "unnamed",
     state: state.name,
-    tone: state.tone,
+    tone: problems[0] ? toneOf(problems[0]) : state.tone,
+    problems,
     rank,
     liveLagSeconds: isCurrent ? toNumber(row.LiveLagSeconds) : null,
     backlogSeconds: isCurrent ? toNumber(row.BacklogSeconds) : null,

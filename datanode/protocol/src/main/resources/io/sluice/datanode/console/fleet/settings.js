@@ -7,7 +7,7 @@ import { confirmAction, openForm } from "../ui/dialog.js";
 import { h } from "../ui/dom.js";
 import { emptyState } from "../ui/states.js";
 import { Table } from "../ui/table.js";
-import { loadSenders } from "./senders.js";
+import { loadFleet } from "./senders.js";
 import { edgeTarget } from "./target.js";
 import { liveView, showRows, timeColumn } from "./view.js";
 
@@ -143,7 +143,7 @@ function pipeClause(row) {
 async function loadStored(signal) {
   const [settings, senders] = await Promise.all([
     showRows("SHOW SENDER SETTINGS", signal),
-    loadSenders(signal),
+    loadFleet(signal).then((fleet) => fleet.senders),
   ]);
   const names = new Map(senders.map(({ name, row }) => [row.ClusterId, name]));
   return settings.map((row) => ({ ...row, Name: names.get(row.Senders) }));

@@ -1,4 +1,6 @@
 /** @file The top of the fleet page: the verdict in one sentence, a count for each state, and a map of all edges. */
+import { href } from "../app/route.js";
+import { toneOf } from "../problems/problems.js";
 import { h } from "../ui/dom.js";
 import { formatAge, formatCount, plural } from "../ui/format.js";
 import { icon } from "../ui/icons.js";
@@ -11,12 +13,13 @@ const MAP_CELLS_MAX = 2000;
 
 /**
  * @param {Sender[]} senders problems first
+ * @param {import("../app/api.js").Row[]} problems
  * @param {object} options
  * @param {string} options.state the state by which the table is filtered, or ""
  * @param {(state: string) => void} options.onFilter
  * @param {(sender: Sender) => void} options.onOpen
  */
-export function fleetSummary(senders, { state, onFilter, onOpen }) {
+export function fleetSummary(senders, problems, { state, onFilter, onOpen }) {
   const tiles = STATES.map(({ name, tone }) => {
     const count = senders.filter((sender) => sender.state === name).length;
     return h(
@@ -41,33 +44,45 @@ export function fleetSummary(senders, { state, onFilter, onOpen }) {
   return h(
     "section",
     { class: "card fleet-summary" },
-    verdict(senders.filter(({ row }) => row.State !== "REVOKED")),
+    verdict(
+      senders.filter(({ row }) => row.State !== "REVOKED"),
+      problems,
+    ),
     h("div", { class: "tiles", role: "group", "aria-label": "Filter by state" }, tiles),
     senders.length > 12 && h("div", { class: "fleet-map", "aria-hidden": "true" }, cells),
   );
 }
 
-/** @param {Sender[]} senders problems first */
-function verdict(senders) {
-  const problems = senders.filter(({ tone }) => tone !== "ok");
-  const [worst] = problems;
+/**
+ * Is green only if there is no problem at all.
+ * @param {Sender[]} senders problems first
+ * @param {import("../app/api.js").Row[]} problems the most severe first
+ */
+function verdict(senders, problems) {
+  const troubled = senders.filter(({ tone }) => tone !== "ok");
+  const [worst] = troubled;
+  const [problem] = problems;
   const total = edgeCount(senders);
-  const affected = edgeCount(problems);
   let title = total === 1 ? "The edge is online" : `All ${formatCount(total)} edges are online`;
-  const failed = edgeCount(senders.filter(({ row }) => row.Failures));
-  let detail =
-    failed > 0
-      ? `A change or a request has failed at ${plural(failed, "edge")}.`
-      : "No edge reports a delay.";
+  /** @type {import("../ui/dom.js").Content} */
+  let detail = problem
+    ? h(
+        "a",
+        { href: href("problems") },
+        `This cluster has ${plural(problems.length, "problem")}: ${problem.Text}`,
+      )
+    : "There are no problems.";
   if (total === 0) {
     title = "All edges are revoked";
-    detail = "No edge sends to this cluster.";
   } else if (worst) {
-    const verb = affected === 1 ? "needs" : "need";
-    title = `${formatCount(affected)} of ${formatCount(total)} edges ${verb} attention`;
-    detail = `${worst.name} is ${worst.state.toLowerCase()}. Last contact: ${formatAge(worst.contactAgeMs)}.`;
+    const affected = edgeCount(troubled);
+    title = `${formatCount(affected)} of ${formatCount(total)} edges ${affected === 1 ? "needs" : "need"} attention`;
+    detail =
+      worst.row.State === "ONLINE"
+        ? `${worst.name}: ${worst.problems[0]?.Text}`
+        : `${worst.name} is ${worst.state.toLowerCase()}. Last contact: ${formatAge(worst.contactAgeMs)}.`;
   }
-  const tone = worst?.tone ?? (failed > 0 ? "warn" : "ok");
+  const tone = problem ? toneOf(problem) : (worst?.tone ?? "ok");
   return h(
     "div",
     { class: `verdict ${tone}` },

@@ -1,19 +1,13 @@
 /** @file Everything about one pipe: its actions, its problems with their remedies, its progress and its history. */
 import { may } from "../app/access.js";
 import { execute } from "../app/api.js";
+import { toneOf } from "../problems/problems.js";
 import { highlight } from "../sql/highlight.js";
 import { quoteName } from "../sql/quote.js";
 import { snippet } from "../sql/snippet.js";
 import { badge, button, definitions, section } from "../ui/controls.js";
 import { h, render } from "../ui/dom.js";
-import {
-  formatBytes,
-  formatCount,
-  formatDuration,
-  formatRate,
-  plural,
-  toNumber,
-} from "../ui/format.js";
+import { formatBytes, formatCount, formatDuration, formatRate, toNumber } from "../ui/format.js";
 import { historyCharts } from "../ui/history-charts.js";
 import { Poller } from "../ui/poller.js";
 import { errorNotice, notice, pollerState } from "../ui/states.js";
@@ -124,7 +118,7 @@ export class PipePanel {
         this.#failure !== undefined && errorNotice(this.#failure),
         pollerState(this.#progress),
         progress && [
-          ...problems(this.#pipe, rows),
+          ...notices(this.#pipe, progress.problems, rows),
           figures(regions),
           h(
             "code",
@@ -182,32 +176,27 @@ function figures(regions) {
 }
 
 /**
- * Returns one notice for each kind of problem, however many regions have it.
+ * Returns one notice for each problem, or else for a region that waits, as it does for a schedule.
  * @param {Pipe} pipe
+ * @param {Row[]} problems
  * @param {Row[]} regions
  */
-function problems(pipe, regions) {
+function notices(pipe, problems, regions) {
   if (!pipe.running) {
     return [notice("warn", "The pipe sends nothing. Its backlog grows until you start it.")];
   }
-  const affected = regions
-    .filter((region) => region.Message !== "NORMAL")
-    .map((region) => ({ region, remedy: remedyFor(pipe, region) }));
-  return [...Map.groupBy(affected, ({ remedy }) => remedy.title).values()].map(
-    ([first, ...others]) =>
-      first &&
-      notice(
-        stateOf(first.region).tone,
-        h("strong", {}, first.remedy.title),
-        h(
-          "p",
-          { class: "cause" },
-          first.region.Database &&
-            `${first.region.Database}${others.length > 0 ? ` and ${plural(others.length, "more region")}` : ""}: `,
-          first.region.Cause,
-        ),
-        h("p", {}, first.remedy.advice),
-        first.remedy.statements?.map(({ sql, place }) => snippet(sql, place)),
-      ),
-  );
+  if (problems.length === 0) {
+    const waiting = regions.find((region) => region.Message !== "NORMAL");
+    return [waiting && notice(stateOf(waiting).tone, waiting.Cause)];
+  }
+  return problems.map((problem) => {
+    const { title, statements } = remedyFor(pipe, problem);
+    return notice(
+      toneOf(problem),
+      title && h("strong", {}, title),
+      h("p", { class: "cause" }, problem.Text),
+      h("p", {}, problem.Remedy),
+      statements?.map(({ sql, place }) => snippet(sql, place)),
+    );
+  });
 }

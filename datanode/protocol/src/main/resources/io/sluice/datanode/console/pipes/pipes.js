@@ -1,6 +1,7 @@
 /** @file Reads the pipes that this cluster sends through, and their progress. */
 import { selectRows } from "../app/api.js";
-import { quoteName } from "../sql/quote.js";
+import { loadProblems } from "../problems/problems.js";
+import { quoteName, quoteText } from "../sql/quote.js";
 import { SEVERITY } from "../ui/controls.js";
 import { toNumber } from "../ui/format.js";
 import { compareNames } from "../ui/table.js";
@@ -53,12 +54,13 @@ export async function loadPipes(signal) {
  * @param {AbortSignal} signal
  */
 export async function loadProgress(name, signal) {
-  const [regions, [definition]] = await Promise.all([
+  const [regions, [definition], problems] = await Promise.all([
     selectRows(`SHOW PIPE ${quoteName(name)} DETAILS`, { signal }),
     selectRows(`SHOW CREATE PIPE ${quoteName(name)}`, { signal }),
+    loadProblems(signal, `WHERE Kind = 'PIPE' AND Subject = ${quoteText(name)}`),
   ]);
   regions.sort((a, b) => SEVERITY[stateOf(a).tone] - SEVERITY[stateOf(b).tone]);
-  return { regions, statement: definition?.Statement ?? "" };
+  return { regions, problems, statement: definition?.Statement ?? "" };
 }
 
 /**

@@ -106,5 +106,5 @@ export function withoutPosition(message) {
  * @param {string} text
  */
 export function mayContainPassword(text) {
-  return /passw|\b(?:user|pipesink)\b[^;]*['"]/i.test(text);
+  return /passw|\b(?:user|pipesink|webhook)\b[^;]*['"]/i.test(text);
 }

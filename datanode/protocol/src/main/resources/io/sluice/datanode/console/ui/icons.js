@@ -5,6 +5,7 @@ const CIRCLE = "M8 1.75a6.25 6.25 0 1 0 0 12.5a6.25 6.25 0 0 0 0-12.5";
 
 const PATHS = {
   fleet: "M2 2h4.5v4.5H2zM9.5 2H14v4.5H9.5zM2 9.5h4.5V14H2zM9.5 9.5H14V14H9.5z",
+  problems: "M2.5 11.5h11L12 9.5V6a4 4 0 0 0-8 0v3.5zM6.5 14h3",
   pipes: "M1.5 5h10M9 2.5L11.5 5L9 7.5M4.5 11h10M12 8.5l2.5 2.5l-2.5 2.5",
   nodes: "M2 2.5h12V7H2zM2 9h12v4.5H2zM4.5 4.75h.1M4.5 11.25h.1",
   explore: "M1.5 9h2.5l2-6l3.5 10l2-5h3",

@@ -1,6 +1,5 @@
 package io.sluice.datanode.statement.sender;
 
-import io.sluice.common.rpc.SenderInfo;
 import io.sluice.common.status.StatusCode;
 import io.sluice.common.status.StatusException;
 import io.sluice.common.time.TimeBase;
@@ -20,27 +19,29 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 
 /**
- * Compiles the WHERE clause of SHOW SENDERS, in which columns are compared with constants. As in
- * SQL, a comparison with an unknown value is neither true nor false, so negations are moved down to
- * the comparisons.
+ * Compiles the WHERE clause of a {@link Listing}, in which columns are compared with constants. As
+ * in SQL, a comparison with an unknown value is neither true nor false, so negations are moved down
+ * to the comparisons.
  */
-final class SenderFilter {
+final class ListFilter<T> {
+  private final Listing<T> listing;
   private final TimeContext dates;
 
   /** The unit of parsed dates. The columns are in milliseconds. */
   private final TimePrecision precision;
 
-  private SenderFilter(TimeBase base) {
+  ListFilter(Listing<T> listing, TimeBase base) {
+    this.listing = listing;
     this.precision = base.precision();
     this.dates = new TimeContext(new TimeBase(base.zone(), TimePrecision.MILLISECOND), 0);
   }
 
-  static Predicate<SenderInfo> of(Expression where, TimeBase base) throws StatusException {
-    return where == null ? row -> true : new SenderFilter(base).rows(where, true);
+  Predicate<T> of(Expression where) throws StatusException {
+    return where == null ? row -> true : rows(where, true);
   }
 
   /** Returns the rows for which a condition has the given truth value. */
-  private Predicate<SenderInfo> rows(Expression condition, boolean truth) throws StatusException {
+  private Predicate<T> rows(Expression condition, boolean truth) throws StatusException {
     if (condition instanceof Expression.Not not) {
       return rows(not.value(), !truth);
     } else if (condition instanceof Expression.And and) {
@@ -60,7 +61,7 @@ final class SenderFilter {
               option -> options.add(new Expression.Compare(in.value(), Comparison.EQUAL, option)));
       return rows(new Expression.Or(options), truth != in.negated());
     } else if (condition instanceof Expression.IsNull isNull) {
-      SenderColumn column = column(isNull.value());
+      Listing.Column<T> column = column(isNull.value());
       return row -> (column.value().apply(row) == null) == (truth != isNull.negated());
     } else if (condition instanceof Expression.Matches matches) {
       return matching(matches, truth != matches.negated());
@@ -69,12 +70,13 @@ final class SenderFilter {
           ? comparing(column(compare.right()), compare.operator().turned(), compare.left(), truth)
           : comparing(column(compare.left()), compare.operator(), compare.right(), truth);
     }
-    throw invalid("each condition must compare a column with a constant, as in State = 'SILENT'");
+    throw invalid(
+        "each condition must compare a column with a constant, as in " + listing.example());
   }
 
-  private Predicate<SenderInfo> combine(List<Expression> parts, boolean truth, boolean all)
+  private Predicate<T> combine(List<Expression> parts, boolean truth, boolean all)
       throws StatusException {
-    List<Predicate<SenderInfo>> tests = new ArrayList<>();
+    List<Predicate<T>> tests = new ArrayList<>();
     for (Expression part : parts) {
       tests.add(rows(part, truth));
     }
@@ -83,10 +85,9 @@ final class SenderFilter {
         : row -> tests.stream().anyMatch(test -> test.test(row));
   }
 
-  private static Predicate<SenderInfo> matching(Expression.Matches matches, boolean truth)
-      throws StatusException {
-    SenderColumn column = column(matches.value());
-    if (column.type() != SenderColumn.Type.TEXT) {
+  private Predicate<T> matching(Expression.Matches matches, boolean truth) throws StatusException {
+    Listing.Column<T> column = column(matches.value());
+    if (!column.isText()) {
       throw invalid("LIKE and REGEXP need a text column, and " + column.name() + " is not one");
     }
     try {
@@ -97,11 +98,11 @@ final class SenderFilter {
     }
   }
 
-  private Predicate<SenderInfo> comparing(
-      SenderColumn column, Comparison operator, Expression operand, boolean truth)
+  private Predicate<T> comparing(
+      Listing.Column<T> column, Comparison operator, Expression operand, boolean truth)
       throws StatusException {
     Literal literal = operand instanceof Expression.Constant constant ? constant.value() : null;
-    if (column.type() == SenderColumn.Type.TEXT) {
+    if (column.isText()) {
       String wanted = text(column, literal);
       return row ->
           column.value().apply(row) instanceof String text
@@ -113,16 +114,16 @@ final class SenderFilter {
             && operator.holds(BigDecimal.valueOf(number).compareTo(wanted)) == truth;
   }
 
-  private static String text(SenderColumn column, Literal literal) throws StatusException {
+  private String text(Listing.Column<T> column, Literal literal) throws StatusException {
     if (!(literal instanceof Literal.Text text)) {
       throw invalid(column.name() + " must be compared with a text in quotes");
     }
-    boolean keyword = column.name().equals("State") || column.name().equals("Status");
+    boolean keyword = column.type() == Listing.Type.KEYWORD;
     return keyword ? text.value().toUpperCase(Locale.ROOT) : text.value();
   }
 
-  private BigDecimal number(SenderColumn column, Literal literal) throws StatusException {
-    boolean time = column.type() == SenderColumn.Type.TIME;
+  private BigDecimal number(Listing.Column<T> column, Literal literal) throws StatusException {
+    boolean time = column.type() == Listing.Type.TIME;
     if (literal instanceof Literal.Number number
         && Double.isFinite(Double.parseDouble(number.text()))) {
       return number.whole()
@@ -144,9 +145,9 @@ final class SenderFilter {
     return BigDecimal.valueOf(date.getAsLong());
   }
 
-  private static SenderColumn column(Expression operand) throws StatusException {
+  private Listing.Column<T> column(Expression operand) throws StatusException {
     String name = operand instanceof Expression.Path path ? String.join(".", path.nodes()) : null;
-    for (SenderColumn column : SenderColumn.ALL) {
+    for (Listing.Column<T> column : listing.columns()) {
       if (column.name().equalsIgnoreCase(name)) {
         return column;
       }
@@ -154,11 +155,14 @@ final class SenderFilter {
     throw invalid(
         (name == null ? "each condition must name a column" : "there is no column " + name)
             + ". The columns are "
-            + SenderColumn.ALL.stream().map(SenderColumn::name).collect(Collectors.joining(", ")));
+            + listing.columns().stream()
+                .map(Listing.Column::name)
+                .collect(Collectors.joining(", ")));
   }
 
-  private static StatusException invalid(String reason) {
+  private StatusException invalid(String reason) {
     return new StatusException(
-        StatusCode.SEMANTIC_ERROR, "Invalid WHERE clause in SHOW SENDERS: " + reason + ".");
+        StatusCode.SEMANTIC_ERROR,
+        "Invalid WHERE clause in " + listing.statement() + ": " + reason + ".");
   }
 }

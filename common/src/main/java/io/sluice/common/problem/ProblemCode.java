@@ -1,0 +1,385 @@
+package io.sluice.common.problem;
+
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The kinds of problems. The names are sent, stored and shown, so they must not change. */
+public enum ProblemCode {
+  SILENT(
+      Origin.OBSERVER,
+      Severity.CRITICAL,
+      InCause.NONE,
+      0,
+      "Check the power and the network link of the edge. If it is gone permanently, run DROP SENDER."),
+  REFUSED(
+      Origin.OBSERVER,
+      Severity.CRITICAL,
+      InCause.LABELLED,
+      10,
+      "Correct what the text names at the receiver. The pipe retries automatically."),
+  PEER_REFUSED(
+      Origin.OBSERVER,
+      Severity.WARNING,
+      InCause.NONE,
+      30,
+      "Find the peer in SHOW SENDERS. Switch it off or admit it. If it is a clone, run sluice new-identity on it."),
+  PIPE_STOPPED(
+      Origin.OBSERVER,
+      Severity.CRITICAL,
+      InCause.NONE,
+      20,
+      "Run START PIPE at the sender. If the pipe was dropped, create it again, or run DROP SENDER at the receiver."),
+  DATA_STOPPED(
+      Origin.OBSERVER,
+      Severity.CRITICAL,
+      InCause.NONE,
+      10,
+      "Check the sensors, their collector and the selection of the pipe. If such pauses are normal, raise sender_pause_max_in_ms."),
+  BACKLOG(
+      Origin.OBSERVER,
+      Severity.WARNING,
+      InCause.PLAIN,
+      10,
+      "Check the network link and the rate limit of the sink, or narrow the selection."),
+  CHANGE_FAILED(
+      Origin.OBSERVER,
+      Severity.WARNING,
+      InCause.NONE,
+      30,
+      "Correct and repeat the statement, or withdraw it with ALTER SENDERS ... RESET or STOP SENDER REQUEST."),
+  WEBHOOK_FAILING(
+      Origin.OBSERVER,
+      Severity.WARNING,
+      InCause.NONE,
+      60,
+      "Check the receiving service, and run VERIFY WEBHOOK. Messages are retried automatically."),
+  UNREACHABLE(
+      Origin.PIPE,
+      Severity.WARNING,
+      InCause.LABELLED,
+      60,
+      "Check the network link and the address of the sink. The pipe keeps its backlog and retries automatically."),
+  TRANSFER(
+      Origin.PIPE,
+      Severity.WARNING,
+      InCause.LABELLED,
+      60,
+      "Check the disks, quotas and regions of the receiver. The pipe retries automatically."),
+  DATABASE(
+      Origin.PIPE,
+      Severity.CRITICAL,
+      InCause.LABELLED,
+      10,
+      "Remove the conflicting database at the receiver, or use a pipe with another prefix."),
+  CONFLICT(
+      Origin.PIPE,
+      Severity.CRITICAL,
+      InCause.LABELLED,
+      10,
+      "Run SHOW PIPE ... QUARANTINE at the sender, resolve the conflict at either end, and run RETRY PIPE ... QUARANTINE."),
+  SOURCE(
+      Origin.PIPE,
+      Severity.CRITICAL,
+      InCause.LABELLED,
+      30,
+      "Run SCRUB REGIONS at the sender, and check its disk."),
+  SELECTION(
+      Origin.PIPE,
+      Severity.WARNING,
+      InCause.LABELLED,
+      60,
+      "Correct the paths with ALTER SENDERS or ALTER PIPE, unless the series have yet to be written."),
+  SHARED(
+      Origin.PIPE,
+      Severity.CRITICAL,
+      InCause.LABELLED,
+      10,
+      "Give each sender a pipe with its own prefix."),
+  DIVERGED(
+      Origin.PIPE,
+      Severity.WARNING,
+      InCause.LABELLED,
+      10,
+      "Run VERIFY PIPE, and then REPAIR PIPE at the end that has the values to keep."),
+  LOG_REWOUND(
+      Origin.PIPE,
+      Severity.WARNING,
+      InCause.PLAIN,
+      10,
+      "If the sender was restored from a backup, FETCH PIPE returns the points that it has lost."),
+  PROPERTIES(
+      Origin.PIPE,
+      Severity.WARNING,
+      InCause.LABELLED,
+      60,
+      "Correct what the text names. Points are not affected."),
+  ORDER_IGNORED(
+      Origin.PIPE,
+      Severity.WARNING,
+      InCause.PLAIN,
+      10,
+      "Remove backlog_order and priority from the sink."),
+  PROPERTIES_IGNORED(
+      Origin.PIPE, Severity.WARNING, InCause.PLAIN, 10, "Use a pipe without SyncProperties."),
+  BUDGET_LOW(
+      Origin.NODE,
+      Severity.WARNING,
+      InCause.NONE,
+      10,
+      "Raise byte_budget, narrow the selection, or raise linger_ms."),
+  BUDGET_USED(
+      Origin.PIPE,
+      Severity.CRITICAL,
+      InCause.PLAIN,
+      10,
+      "Raise byte_budget, or wait for the next period. The sender keeps its backlog."),
+  PAUSED(
+      Origin.PIPE,
+      Severity.CRITICAL,
+      InCause.PLAIN,
+      30,
+      "Give rate_schedule a time for sending, or check the ConfigNodes of the sender if the text names them."),
+  SCHEDULED_PAUSE(Origin.PIPE, Severity.NONE, InCause.PLAIN, 0, ""),
+  READ_ONLY(
+      Origin.NODE,
+      Severity.CRITICAL,
+      InCause.LABELLED,
+      10,
+      "Free disk space, shorten a TTL, or let the pipes catch up. Writes are then accepted automatically."),
+  DISK_LOW(
+      Origin.NODE,
+      Severity.WARNING,
+      InCause.NONE,
+      10,
+      "Free or add disk space, or set a shorter TTL."),
+  WRITES_REJECTED(
+      Origin.NODE,
+      Severity.CRITICAL,
+      InCause.NONE,
+      10,
+      "Correct the client. The file node.log of that node names the series and the cause."),
+  DATA_LOST(
+      Origin.NODE,
+      Severity.CRITICAL,
+      InCause.NONE,
+      0,
+      "The points cannot be recovered. Add disk space or bandwidth, or change sync_backlog_policy."),
+  CORRUPT_FILE(
+      Origin.NODE,
+      Severity.CRITICAL,
+      InCause.NONE,
+      30,
+      "Run SCRUB REGIONS to list the files. Repair them from a replica, a sender or a backup."),
+  UNKNOWN_REGIONS(
+      Origin.NODE,
+      Severity.WARNING,
+      InCause.NONE,
+      60,
+      "Restore the ConfigNodes from a newer backup, or load the files of these regions. The file node.log lists them."),
+  SCHEMA_MEMORY(
+      Origin.NODE,
+      Severity.WARNING,
+      InCause.NONE,
+      10,
+      "Delete series that are not needed, or give the node a larger heap."),
+  CLOCK(
+      Origin.NODE,
+      Severity.CRITICAL,
+      InCause.LABELLED,
+      10,
+      "Synchronize the clock, for example with NTP. If all edges are affected, check the clock of the receiver."),
+  TIMESTAMPS(
+      Origin.NODE,
+      Severity.WARNING,
+      InCause.NONE,
+      10,
+      "Check the clock, the time zone and the timestamp unit of the device. The file node.log of that node names it."),
+  RENEWAL(
+      Origin.NODE,
+      Severity.WARNING,
+      InCause.NONE,
+      30,
+      "Correct what the text names, or run sluice join again, before the certificate expires."),
+  CERTIFICATE(
+      Origin.NODE,
+      Severity.WARNING,
+      InCause.NONE,
+      30,
+      "Renew the certificate, and run LOAD CONFIGURATION."),
+  BACKUP_OVERDUE(
+      Origin.NODE,
+      Severity.WARNING,
+      InCause.NONE,
+      10,
+      "Run sluice backup, and check its schedule. If the node needs no backups, set backup_age_max_in_ms to 0."),
+  MQTT_BROKER(
+      Origin.NODE,
+      Severity.CRITICAL,
+      InCause.LABELLED,
+      20,
+      "Check the broker and the mqtt_broker parameters. The node reconnects automatically."),
+  MQTT_RULES(
+      Origin.NODE,
+      Severity.WARNING,
+      InCause.LABELLED,
+      10,
+      "Correct the rules file, and run LOAD CONFIGURATION."),
+  MQTT_WEAR(
+      Origin.NODE,
+      Severity.WARNING,
+      InCause.LABELLED,
+      60,
+      "Change the publisher as the text describes."),
+  NO_CONFIG_NODE(
+      Origin.NODE, Severity.CRITICAL, InCause.NONE, 10, "Start a majority of the ConfigNodes."),
+  REPLICA_DOWN(
+      Origin.NODE,
+      Severity.WARNING,
+      InCause.NONE,
+      60,
+      "Run SHOW REGIONS, and check the disk of the node."),
+  NODE_DOWN(
+      Origin.CLUSTER,
+      Severity.CRITICAL,
+      InCause.NONE,
+      10,
+      "Start the node, or remove it from the cluster."),
+  REGION_UNAVAILABLE(
+      Origin.CLUSTER,
+      Severity.CRITICAL,
+      InCause.NONE,
+      20,
+      "Run SHOW REGIONS, and start the DataNodes that are down."),
+  MOVE_STUCK(
+      Origin.CLUSTER,
+      Severity.WARNING,
+      InCause.NONE,
+      0,
+      "Run SHOW BALANCER. Remove the obstacle, or run CANCEL ALL MIGRATIONS."),
+  CONTINUOUS_QUERY(
+      Origin.CLUSTER,
+      Severity.WARNING,
+      InCause.LABELLED,
+      30,
+      "Read LastError in SHOW CONTINUOUS QUERIES, and correct the query or the privileges of its user."),
+  DEFAULT_PASSWORD(
+      Origin.CLUSTER, Severity.WARNING, InCause.NONE, 60, "Run ALTER USER root SET PASSWORD."),
+  OTHER(
+      Origin.NODE,
+      Severity.WARNING,
+      InCause.PLAIN,
+      60,
+      "Follow the text. It comes from another version of Sluice.");
+
+  /** Who can tell whether a problem stands. */
+  public enum Origin {
+    /** The leading ConfigNode, even if the subject is silent. */
+    OBSERVER,
+    /** A running pipe. */
+    PIPE,
+    /** A DataNode, about itself. */
+    NODE,
+    /** Any node of a cluster, about all of it. */
+    CLUSTER
+  }
+
+  /** In ascending order. */
+  public enum Severity {
+    /** The operator has asked for this condition, so it is not listed. */
+    NONE,
+    WARNING,
+    /** Points are lost, wrong or not delivered. */
+    CRITICAL
+  }
+
+  /** How the Cause columns show a finding. */
+  enum InCause {
+    NONE,
+    PLAIN,
+    LABELLED
+  }
+
+  private final Origin origin;
+  private final Severity severity;
+  private final InCause inCause;
+  private final int holdSeconds;
+  private final String remedy;
+
+  ProblemCode(Origin origin, Severity severity, InCause inCause, int holdSeconds, String remedy) {
+    this.origin = origin;
+    this.severity = severity;
+    this.inCause = inCause;
+    this.holdSeconds = holdSeconds;
+    this.remedy = remedy;
+  }
+
+  /** Returns the code with this name, if this version knows it. */
+  public static Optional<ProblemCode> named(String name) {
+    return Stream.of(values()).filter(code -> code.name().equals(name)).findFirst();
+  }
+
+  public Origin origin() {
+    return origin;
+  }
+
+  public Severity severity() {
+    return severity;
+  }
+
+  InCause inCause() {
+    return inCause;
+  }
+
+  /** Returns how long a problem must last before it is worth a notification. */
+  public long holdMs() {
+    return holdSeconds * 1_000L;
+  }
+
+  public String remedy() {
+    return remedy;
+  }
+
+  /**
+   * Returns whether a mobile link causes this routinely, so that only its effect on the backlog
+   * counts.
+   */
+  public boolean isRoutine() {
+    return this == UNREACHABLE || this == TRANSFER || this == BACKLOG;
+  }
+
+  /** Returns the problems of the same subject that can cause this one. */
+  public Set<ProblemCode> causes() {
+    return switch (this) {
+      case DATA_STOPPED ->
+          EnumSet.of(
+              SILENT,
+              REFUSED,
+              PIPE_STOPPED,
+              BACKLOG,
+              CONFLICT,
+              SOURCE,
+              SELECTION,
+              BUDGET_USED,
+              PAUSED,
+              READ_ONLY,
+              WRITES_REJECTED,
+              MQTT_BROKER,
+              MQTT_RULES,
+              NO_CONFIG_NODE,
+              REGION_UNAVAILABLE,
+              CONTINUOUS_QUERY,
+              OTHER);
+      case BACKLOG -> EnumSet.of(SOURCE, BUDGET_USED, PAUSED);
+      case SOURCE -> EnumSet.of(CORRUPT_FILE);
+      case WRITES_REJECTED, CONTINUOUS_QUERY, MQTT_BROKER ->
+          EnumSet.of(READ_ONLY, REGION_UNAVAILABLE);
+      case DISK_LOW -> EnumSet.of(READ_ONLY);
+      case BUDGET_LOW -> EnumSet.of(BUDGET_USED);
+      case PEER_REFUSED, RENEWAL -> EnumSet.of(REFUSED);
+      case CERTIFICATE, BACKUP_OVERDUE, TIMESTAMPS -> EnumSet.of(CLOCK);
+      default -> Set.of();
+    };
+  }
+}

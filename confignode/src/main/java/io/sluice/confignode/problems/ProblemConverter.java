@@ -1,0 +1,73 @@
+package io.sluice.confignode.problems;
+
+import io.sluice.common.problem.ProblemCode;
+import io.sluice.common.problem.WebhookFormat;
+import io.sluice.common.rpc.FindingInfo;
+import io.sluice.common.rpc.ProblemInfo;
+import io.sluice.common.rpc.SilenceInfo;
+import io.sluice.common.rpc.WebhookInfo;
+import io.sluice.common.sync.NamePattern;
+import io.sluice.confignode.core.metadata.Problem;
+import io.sluice.confignode.core.metadata.Silence;
+import io.sluice.confignode.core.metadata.Subject;
+import io.sluice.confignode.core.metadata.Webhook;
+import java.net.URI;
+import java.util.OptionalLong;
+
+/** Converts between problems, webhooks and silences and the structs of {@code cluster.thrift}. */
+public final class ProblemConverter {
+  private ProblemConverter() {}
+
+  static ProblemInfo info(Problem problem, OptionalLong silencedUntilMs) {
+    Subject subject = problem.subject();
+    var info =
+        new ProblemInfo(
+            new FindingInfo(problem.code().name(), problem.finding().text()),
+            subject.kind().name(),
+            subject.name(),
+            problem.sinceMs());
+    silencedUntilMs.ifPresent(info::setSilencedUntilMs);
+    return subject.kind() == Subject.Kind.EDGE ? info.setClusterId(subject.id()) : info;
+  }
+
+  public static SilenceInfo info(Silence silence) {
+    return new SilenceInfo(
+        silence.name(),
+        silence.subjects().text(),
+        silence.code(),
+        silence.untilMs(),
+        silence.creator());
+  }
+
+  /** Omits the secrets. */
+  static WebhookInfo shown(Webhook webhook) {
+    URI url = URI.create(webhook.url());
+    return new WebhookInfo(
+        webhook.name(),
+        webhook.format().name(),
+        url.getScheme() + "://" + url.getRawAuthority(),
+        "",
+        webhook.severity().name(),
+        webhook.intervalMs());
+  }
+
+  public static Webhook webhook(WebhookInfo info, long nowMs) {
+    return new Webhook(
+        info.getName(),
+        WebhookFormat.valueOf(info.getFormat()),
+        info.getUrl(),
+        info.getAuthorization(),
+        ProblemCode.Severity.valueOf(info.getSeverity()),
+        info.getIntervalMs(),
+        nowMs);
+  }
+
+  public static Silence silence(SilenceInfo info) {
+    return new Silence(
+        info.getName(),
+        new NamePattern(info.getSubjects()),
+        info.getCode(),
+        info.getUntilMs(),
+        info.getCreator());
+  }
+}

@@ -1,0 +1,74 @@
+package io.sluice.confignode.senders;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.sluice.common.problem.Finding;
+import io.sluice.common.problem.ProblemCode;
+import io.sluice.common.rpc.SenderInfo;
+import io.sluice.common.rpc.SenderState;
+import io.sluice.confignode.core.metadata.ClusterImage;
+import io.sluice.confignode.core.metadata.ProblemMemo;
+import io.sluice.confignode.core.metadata.Sender;
+import io.sluice.confignode.core.metadata.Subject;
+import io.sluice.confignode.core.problem.Survey;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Finds the problems of all senders. */
+record FleetSurvey(
+    ClusterImage image, SenderTable table, SenderHistories histories, SenderDirectives directives) {
+  /** Adds the problems, and returns what the next leader needs to know about the flows. */
+  List<ProblemMemo> run(Survey survey, long pauseMsMax) {
+    List<ProblemMemo> flows = new ArrayList<>();
+    Map<String, Subject> edges = new HashMap<>();
+    for (TrackedSender tracked : table.tracked().values()) {
+      Sender row = tracked.snapshot();
+      if (row.retired() || image.revocations().containsKey(row.profile().clusterId())) {
+        continue;
+      }
+      Subject edge =
+          edges.computeIfAbsent(
+              row.profile().clusterId().toString(), id -> subject(id, row.profile().clusterName()));
+      ProblemMemo.Flow flow = tracked.watch().judge(row, histories.of(row.key()), pauseMsMax);
+      if (flow.usualPauseMs() > 0 || flow.stalled()) {
+        flows.add(flow);
+      }
+      tracked.watch().survey(survey, edge, row, flow, tracked.isDescribed());
+      String failures = directives.failures(row, survey.epochMs());
+      if (!failures.isEmpty()) {
+        survey.add(edge, new Finding(ProblemCode.CHANGE_FAILED, failures));
+      }
+    }
+    addRefusedPeers(survey, edges);
+    return flows;
+  }
+
+  /**
+   * A name with half a surrogate pair would differ from its stored form, and be stored again and
+   * again.
+   */
+  private static Subject subject(String id, String name) {
+    return new Subject(
+        Subject.Kind.EDGE,
+        id,
+        Retirement.isChosen(name) ? new String(name.getBytes(UTF_8), UTF_8) : id);
+  }
+
+  /**
+   * A peer that has not authenticated cannot create a subject, so it cannot cause many messages.
+   */
+  private void addRefusedPeers(Survey survey, Map<String, Subject> edges) {
+    for (SenderInfo peer : RevokedRows.mark(table.refusedPeers(), image.revocations().values())) {
+      if (peer.getState() == SenderState.REFUSED) {
+        survey.add(
+            edges.getOrDefault(peer.getPipe().getClusterId(), Subject.cluster(image)),
+            new Finding(
+                ProblemCode.PEER_REFUSED,
+                "a sender at %s is refused: %s"
+                    .formatted(peer.getPeer().getAddress(), peer.getCause())));
+      }
+    }
+  }
+}

@@ -1,0 +1,184 @@
+package io.sluice.confignode.senders;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.sluice.common.problem.ProblemCode;
+import io.sluice.common.rpc.PipeStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each fault of an edge causes one message when it begins, and one when it ends. */
+class FleetProblemsTest {
+  private final WatchedFleet fleet = new WatchedFleet(1);
+  private final WatchedFleet.Edge edge = fleet.edges.get(0);
+
+  @BeforeEach
+  void aHealthyEdgeCausesNothing() {
+    expect(5);
+    assertThat(fleet.listed()).isEmpty();
+  }
+
+  private void expect(int minutes, String... messages) {
+    assertThat(fleet.pass(minutes)).containsExactly(messages);
+  }
+
+  private void stopPoints(ProblemCode... causes) {
+    edge.pauseSeconds = 0;
+    edge.problems = Set.of(causes);
+  }
+
+  private void heal() {
+    edge.online = true;
+    edge.status = PipeStatus.RUNNING;
+    edge.pauseSeconds = 1;
+    edge.problems = Set.of();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 50})
+  void anOutageOfAllEdgesIsOneMessage(int size) {
+    var all = new WatchedFleet(size);
+    assertThat(all.pass(2)).isEmpty();
+    all.edges.forEach(each -> each.online = false);
+    assertThat(all.pass(10)).containsExactly("+SILENT ".repeat(size).strip());
+    all.edges.forEach(each -> each.online = true);
+    assertThat(all.pass(5)).containsExactly("-SILENT ".repeat(size).strip());
+  }
+
+  @Test
+  void aLongFailureDoesNotDelayTheReportOfTheNext() {
+    stopPoints();
+    expect(4, "+DATA_STOPPED");
+    expect(120);
+    heal();
+    expect(2, "-DATA_STOPPED");
+    stopPoints();
+    expect(4, "+DATA_STOPPED");
+  }
+
+  @Test
+  void aSymptomIsListedButOnlyItsCauseIsSent() {
+    stopPoints(ProblemCode.READ_ONLY, ProblemCode.DISK_LOW);
+    expect(10, "+READ_ONLY");
+    assertThat(fleet.listed()).contains(ProblemCode.DATA_STOPPED);
+    heal();
+    expect(5, "-READ_ONLY");
+  }
+
+  @Test
+  void anOldProblemDoesNotHideThatPointsStop() {
+    edge.problems = Set.of(ProblemCode.WRITES_REJECTED);
+    expect(10, "+WRITES_REJECTED");
+    edge.pauseSeconds = 0;
+    expect(4, "+DATA_STOPPED");
+  }
+
+  @Test
+  void neitherSilenceNorAStoppedPipeEndsOtherProblems() {
+    edge.problems = Set.of(ProblemCode.CONFLICT);
+    expect(2, "+CONFLICT");
+    edge.online = false;
+    expect(10, "+SILENT");
+    heal();
+    edge.status = PipeStatus.STOP;
+    expect(10, "-SILENT +PIPE_STOPPED");
+    heal();
+    expect(5, "-PIPE_STOPPED -CONFLICT");
+  }
+
+  @Test
+  void aNewLeaderNeitherRepeatsNorForgets() {
+    stopPoints(ProblemCode.CLOCK);
+    fleet.changeLeader();
+    expect(5, "+CLOCK", "+DATA_STOPPED");
+    edge.online = false;
+    fleet.changeLeader();
+    expect(5, "+SILENT");
+    fleet.changeLeader();
+    heal();
+    expect(5, "-SILENT -DATA_STOPPED -CLOCK");
+  }
+
+  @Test
+  void aWebhookThatWasDownLearnsWhatItHasMissed() {
+    fleet.webhookAnswers = false;
+    edge.online = false;
+    expect(10);
+    heal();
+    edge.problems = Set.of(ProblemCode.CLOCK);
+    expect(10);
+    fleet.changeLeader();
+    expect(5);
+    fleet.webhookAnswers = true;
+    expect(2, "+-SILENT +CLOCK");
+  }
+
+  @Test
+  void aProblemIsSentWhenItsSilenceEnds() {
+    fleet.silenced = problem -> true;
+    edge.online = false;
+    expect(10);
+    fleet.silenced = problem -> false;
+    expect(1, "+SILENT");
+    fleet.silenced = problem -> true;
+    heal();
+    expect(2, "-SILENT");
+  }
+
+  @Test
+  void aFlappingLinkStopsCausingMessages() {
+    List<String> messages = new ArrayList<>();
+    for (int i = 0; i < 20; i++) {
+      edge.online = !edge.online;
+      messages.addAll(fleet.pass(5));
+    }
+    assertThat(messages).containsExactly("+SILENT", "-SILENT", "+SILENT", "-SILENT", "+SILENT");
+    expect(20, "-SILENT");
+  }
+
+  @Test
+  void aScheduledPauseAndItsBacklogAreNoProblem() {
+    stopPoints(ProblemCode.SCHEDULED_PAUSE);
+    edge.lagGrowth = 1;
+    expect(60);
+    assertThat(fleet.listed()).isEmpty();
+    heal();
+    edge.lagGrowth = -2;
+    expect(40);
+  }
+
+  @Test
+  void aLinkThatIsTooSlowIsAProblemUntilTheBacklogIsGone() {
+    edge.lagGrowth = 1;
+    expect(10, "+BACKLOG");
+    fleet.changeLeader();
+    edge.lagGrowth = -1;
+    expect(7);
+    expect(5, "-BACKLOG");
+  }
+
+  @Test
+  void aChangeToHourlySummariesIsNoProblemButTheirEndIs() {
+    edge.summarySeconds = 3_600;
+    expect(5);
+    edge.selection = "root.summary.**";
+    edge.pauseSeconds = 3_600;
+    expect(300);
+    stopPoints();
+    expect(190, "+DATA_STOPPED");
+  }
+
+  @Test
+  void anEdgeThatNeverSentRegularlyIsIdle() {
+    var idle = new WatchedFleet(1);
+    idle.edges.get(0).pauseSeconds = 60;
+    assertThat(idle.pass(2)).isEmpty();
+    idle.edges.get(0).pauseSeconds = 0;
+    assertThat(idle.pass(60)).isEmpty();
+  }
+}

@@ -1,0 +1,136 @@
+package io.sluice.datanode.statement.sender;
+
+import io.sluice.common.feature.Feature;
+import io.sluice.common.problem.ProblemCode;
+import io.sluice.common.rpc.NotificationCall;
+import io.sluice.common.rpc.NotificationsResp;
+import io.sluice.common.rpc.ProblemInfo;
+import io.sluice.common.rpc.ProblemsResp;
+import io.sluice.common.rpc.SilenceInfo;
+import io.sluice.common.rpc.WebhookInfo;
+import io.sluice.common.status.StatusException;
+import io.sluice.common.time.ShownTime;
+import io.sluice.common.time.TimeBase;
+import io.sluice.common.time.WallClock;
+import io.sluice.datanode.membership.ConfigNodeClient;
+import io.sluice.datanode.membership.RemoteFailure;
+import io.sluice.datanode.result.ResultTable;
+import io.sluice.datanode.result.StatementResult;
+import io.sluice.datanode.routing.ClusterRegions;
+import io.sluice.datanode.statement.sender.Listing.Column;
+import io.sluice.sql.statement.ProblemStatement;
+import java.time.ZoneId;
+import java.util.List;
+import org.apache.tsfile.enums.TSDataType;
+
+/** Executes SHOW PROBLEMS and the statements about webhooks and silences. Thread-safe. */
+public final class ProblemStatements {
+  private static final Listing<ProblemInfo> PROBLEMS =
+      new Listing<>(
+          "SHOW PROBLEMS",
+          "Severity = 'CRITICAL'",
+          List.of(
+              new Column<>("Severity", Listing.Type.KEYWORD, row -> code(row).severity().name()),
+              new Column<>("Code", Listing.Type.KEYWORD, row -> row.getFinding().getCode()),
+              new Column<>("Kind", Listing.Type.KEYWORD, ProblemInfo::getKind),
+              new Column<>("Subject", Listing.Type.TEXT, ProblemInfo::getSubject),
+              new Column<>("Since", Listing.Type.TIME, ProblemInfo::getSinceMs),
+              new Column<>("Text", Listing.Type.TEXT, row -> row.getFinding().getText()),
+              new Column<>("Remedy", Listing.Type.TEXT, row -> code(row).remedy()),
+              new Column<>(
+                  "SilencedUntil",
+                  Listing.Type.TIME,
+                  row -> row.isSetSilencedUntilMs() ? row.getSilencedUntilMs() : null),
+              new Column<>("ClusterId", Listing.Type.TEXT, ProblemInfo::getClusterId)));
+
+  private final ConfigNodeClient configNode;
+  private final ClusterRegions cluster;
+  private final WallClock clock;
+
+  public ProblemStatements(ConfigNodeClient configNode, ClusterRegions cluster, WallClock clock) {
+    this.configNode = configNode;
+    this.cluster = cluster;
+    this.clock = clock;
+  }
+
+  /** Executes a statement of a user; times are shown in {@code zone}. */
+  public StatementResult execute(ProblemStatement statement, String user, ZoneId zone)
+      throws StatusException {
+    cluster.features().require(Feature.PROBLEMS);
+    if (statement instanceof ProblemStatement.Show show) {
+      ProblemsResp answer = configNode.read(node -> node.getProblems());
+      RemoteFailure.check(answer.getStatus());
+      return PROBLEMS.show(
+          answer.getProblems().stream(),
+          show.where(),
+          show.rows(),
+          new TimeBase(zone, cluster.precision()));
+    } else if (statement instanceof ProblemStatement.ShowWebhooks) {
+      return webhooks(zone);
+    } else if (statement instanceof ProblemStatement.ShowSilences) {
+      return silences(zone);
+    }
+    NotificationCall call = call(statement, user);
+    RemoteFailure.check(configNode.call(node -> node.manageNotifications(call)));
+    return new StatementResult.Done();
+  }
+
+  private NotificationCall call(ProblemStatement statement, String user) throws StatusException {
+    if (statement instanceof ProblemStatement.CreateWebhook create) {
+      return NotificationCall.createWebhook(NotificationAttributes.webhook(create));
+    } else if (statement instanceof ProblemStatement.CreateSilence create) {
+      return NotificationCall.createSilence(
+          NotificationAttributes.silence(create, user, clock.nowMs()));
+    } else if (statement instanceof ProblemStatement.VerifyWebhook verify) {
+      return NotificationCall.verifyWebhook(verify.name());
+    } else if (statement instanceof ProblemStatement.DropWebhook drop) {
+      return NotificationCall.dropWebhook(drop.name());
+    }
+    return NotificationCall.dropSilence(((ProblemStatement.DropSilence) statement).name());
+  }
+
+  private StatementResult webhooks(ZoneId zone) throws StatusException {
+    ResultTable table =
+        new ResultTable()
+            .text("Name", "Format", "Server", "Severity")
+            .columns(TSDataType.INT64, "IntervalSeconds", "Pending")
+            .text("LastDelivery", "Failure");
+    for (WebhookInfo hook : notifications().getWebhooks()) {
+      table.row(
+          hook.getName(),
+          hook.getFormat(),
+          hook.getUrl(),
+          hook.getSeverity(),
+          hook.getIntervalMs() / 1_000,
+          hook.getPending(),
+          hook.getDeliveredAtMs() == 0 ? null : ShownTime.of(hook.getDeliveredAtMs(), zone),
+          hook.getFailure());
+    }
+    return table.result();
+  }
+
+  private StatementResult silences(ZoneId zone) throws StatusException {
+    ResultTable table = new ResultTable().text("Name", "Subject", "Code", "Expires", "CreatedBy");
+    for (SilenceInfo silence : notifications().getSilences()) {
+      if (silence.getUntilMs() > clock.nowMs()) {
+        table.row(
+            silence.getName(),
+            silence.getSubjects(),
+            silence.getCode().isEmpty() ? null : silence.getCode(),
+            ShownTime.of(silence.getUntilMs(), zone),
+            silence.getCreator());
+      }
+    }
+    return table.result();
+  }
+
+  private NotificationsResp notifications() throws StatusException {
+    NotificationsResp answer = configNode.read(node -> node.getNotifications());
+    RemoteFailure.check(answer.getStatus());
+    return answer;
+  }
+
+  private static ProblemCode code(ProblemInfo row) {
+    return ProblemCode.named(row.getFinding().getCode()).orElse(ProblemCode.OTHER);
+  }
+}

@@ -1,0 +1,118 @@
+/** @file The problems page: everything that is wrong in this cluster and at its edges. */
+import { may } from "../app/access.js";
+import { execute } from "../app/api.js";
+import { href } from "../app/route.js";
+import { liveView, showRows, timeColumn } from "../fleet/view.js";
+import { quoteText } from "../sql/quote.js";
+import { snippet } from "../sql/snippet.js";
+import { badge, button, field, pageHeader } from "../ui/controls.js";
+import { openForm } from "../ui/dialog.js";
+import { h } from "../ui/dom.js";
+import { formatUtc } from "../ui/format.js";
+import { emptyState, notice } from "../ui/states.js";
+import { Table } from "../ui/table.js";
+import { toneOf } from "./problems.js";
+
+/** @typedef {import("../app/api.js").Row} Row */
+
+const DURATIONS = { "2h": "2 hours", "24h": "24 hours", "7d": "7 days", "1y": "1 year" };
+
+/** @type {import("../app/route.js").Page} */
+export function problemsPage(_parameters, signal) {
+  /** @type {import("../fleet/view.js").LiveView} */
+  const view = liveView(
+    (request) =>
+      Promise.all([showRows("SHOW PROBLEMS", request), showRows("SHOW WEBHOOKS", request)]),
+    content,
+    signal,
+  );
+  /** @type {Table<Row>} */
+  const table = new Table({
+    label: "Problems",
+    columns: [
+      {
+        title: "Problem",
+        cell: (row) => badge(toneOf(row), row.Code ?? ""),
+        sortKey: (row) => row.Code ?? null,
+      },
+      { title: "Subject", cell: subject, sortKey: (row) => row.Subject ?? null },
+      timeColumn("Since", "Since"),
+      {
+        title: "Cause and remedy",
+        style: "wrap",
+        cell: (row) => [h("div", {}, row.Text), h("div", { class: "muted" }, row.Remedy)],
+      },
+      {
+        title: "",
+        style: "action",
+        cell: (row) =>
+          row.SilencedUntil
+            ? h(
+                "span",
+                { class: "muted", title: `Until ${formatUtc(row.SilencedUntil)}` },
+                "Silenced",
+              )
+            : may("MAINTAIN") && button("Silence", () => silence(row, view.refresh)),
+      },
+    ],
+    redraw: view.draw,
+  });
+
+  /** @param {[Row[], Row[]]} lists */
+  function content([problems, webhooks]) {
+    return [
+      problems.length > 0
+        ? h("section", { class: "card" }, table.view(problems))
+        : emptyState("ok", "No problems", "Nothing is wrong in this cluster or at its edges."),
+      webhooks.length === 0 &&
+        may("MAINTAIN") &&
+        notice(
+          "info",
+          h("p", {}, "Nobody is notified of problems. This statement sends them to Slack:"),
+          snippet("CREATE WEBHOOK ops WITH format='slack', url='<url>'"),
+        ),
+    ];
+  }
+
+  return h("div", { class: "page" }, pageHeader("Problems"), view.element);
+}
+
+/** @param {Row} problem */
+function subject({ Kind, Subject, ClusterId }) {
+  /** @type {Record<string, string>} */
+  const links = {
+    EDGE: href("fleet", { search: ClusterId ?? "" }),
+    PIPE: href("pipes", { pipe: Subject ?? "" }),
+    NODE: href("nodes"),
+  };
+  const link = links[Kind ?? ""];
+  return link
+    ? h("a", { class: "name", href: link }, Subject)
+    : h("span", { class: "name" }, Subject);
+}
+
+/**
+ * @param {Row} problem
+ * @param {() => Promise<void>} onSilenced
+ */
+function silence({ Code, Subject, ClusterId }, onSilenced) {
+  const expires = h(
+    "select",
+    { name: "expires" },
+    Object.entries(DURATIONS).map(([value, text]) => h("option", { value }, text)),
+  );
+  const scope = `subject=${quoteText(ClusterId ?? Subject ?? "")}, code=${quoteText(Code ?? "")}`;
+  openForm({
+    title: `Silence ${Code} of ${Subject}`,
+    content: field(
+      "For",
+      expires,
+      "The problem stays in the list, but causes no new notification.",
+    ),
+    action: "Silence",
+    onSubmit: () =>
+      execute(
+        `CREATE SILENCE console_${Date.now()} WITH ${scope}, expires=${quoteText(expires.value)}`,
+      ).then(onSilenced),
+  });
+}

@@ -1,0 +1,237 @@
+package io.sluice.datanode;
+
+import io.micrometer.core.instrument.Gauge;
+import io.sluice.common.config.MqttParameters;
+import io.sluice.common.config.Parameters;
+import io.sluice.common.config.Settings;
+import io.sluice.common.node.LastBackup;
+import io.sluice.common.node.NodeProblems;
+import io.sluice.common.pipe.FindingConverter;
+import io.sluice.common.problem.Durations;
+import io.sluice.common.problem.ProblemCode;
+import io.sluice.common.rpc.Catalog;
+import io.sluice.common.rpc.HeartbeatReq;
+import io.sluice.common.thread.Lane;
+import io.sluice.common.time.ImplausibleTimes;
+import io.sluice.common.time.WallClock;
+import io.sluice.common.tls.CertificateWatch;
+import io.sluice.datanode.access.DefaultRootPassword;
+import io.sluice.datanode.catalog.CatalogCache;
+import io.sluice.datanode.pipe.PipeService;
+import io.sluice.datanode.problem.BudgetWatch;
+import io.sluice.datanode.problem.Forecast;
+import io.sluice.datanode.problem.LossWatch;
+import io.sluice.datanode.session.WriteProblems;
+import io.sluice.storage.region.UnsentDrop;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.function.Supplier;
+
+/** Looks regularly for the problems of a DataNode that no component reports by itself. */
+final class NodeChecks {
+  private static final long INTERVAL_MS = 2_000;
+  private static final long LEADERLESS_MS_MAX = 60_000;
+  private static final long CERTIFICATE_MS_MIN = 14 * 86_400_000L;
+  private static final double SPARE_DISK_SHARE_MIN = 0.05;
+  private static final double SCHEMA_SHARE_MAX = 0.9;
+
+  private final NodeEnvironment node;
+  private final CatalogCache catalog;
+  private final RegionServices regions;
+  private final PipeService pipes;
+  private final NodeProblems problems;
+  private final Forecast disk = new Forecast();
+  private final BudgetWatch budgets = new BudgetWatch();
+  private final LossWatch losses;
+  private final DefaultRootPassword rootPassword;
+  private final LastBackup lastBackup;
+  private final long startedAtMs;
+  private volatile long heartbeatAtMs;
+
+  NodeChecks(
+      NodeEnvironment node,
+      CatalogCache catalog,
+      RegionServices regions,
+      PipeService pipes,
+      NodeProblems problems) {
+    this.node = node;
+    this.catalog = catalog;
+    this.regions = regions;
+    this.pipes = pipes;
+    this.problems = problems;
+    this.losses =
+        new LossWatch(node.settings.folder(Parameters.DN_SYSTEM_DIR).resolve("reported-losses"));
+    this.rootPassword = new DefaultRootPassword(catalog);
+    this.lastBackup = new LastBackup(node.settings);
+    this.startedAtMs = node.clock.nowMs();
+    this.heartbeatAtMs = startedAtMs;
+  }
+
+  /** Takes over what only the leading ConfigNode knows. */
+  void heartbeatReceived(HeartbeatReq heartbeat) {
+    heartbeatAtMs = node.clock.nowMs();
+    problems.set(
+        ProblemCode.CONTINUOUS_QUERY, Optional.ofNullable(heartbeat.getContinuousQueryFailure()));
+    problems.setCluster(
+        new NodeProblems.OfCluster(
+            FindingConverter.fromWire(heartbeat.getFindings()), heartbeat.getSummarySeconds()));
+  }
+
+  void start(Lane lane, WriteProblems writes, UnknownRegions unknown) {
+    Gauge.builder(
+            "sluice.backup.age.seconds", () -> backupAgeMs().map(ms -> ms / 1e3).orElse(Double.NaN))
+        .register(node.metrics.registry());
+    Map<ProblemCode, Supplier<Optional<String>>> checks = new EnumMap<>(ProblemCode.class);
+    checks.put(
+        ProblemCode.READ_ONLY,
+        () -> regions.disk.reason().map(reason -> "the node rejects all writes because " + reason));
+    checks.put(ProblemCode.DISK_LOW, this::lowDisk);
+    checks.put(
+        ProblemCode.BUDGET_LOW,
+        () -> budgets.check(pipes.budgets(), node.clock.nowMs(), WallClock.SYSTEM.nowMs()));
+    checks.put(ProblemCode.WRITES_REJECTED, writes::rejections);
+    checks.put(ProblemCode.TIMESTAMPS, writes::implausibleTimes);
+    checks.put(ProblemCode.DATA_LOST, this::lostData);
+    checks.put(
+        ProblemCode.CORRUPT_FILE,
+        () ->
+            when(
+                regions.host.scrubFigures().corrupt() > 0,
+                "a data file does not match its checksum"));
+    checks.put(
+        ProblemCode.UNKNOWN_REGIONS,
+        () -> when(unknown.count() > 0, "the disk has regions that belong to no database"));
+    checks.put(ProblemCode.SCHEMA_MEMORY, this::fullSchemaMemory);
+    checks.put(ProblemCode.REPLICA_DOWN, this::failedReplica);
+    checks.put(
+        ProblemCode.CLOCK,
+        () ->
+            when(
+                WallClock.SYSTEM.nowMs() < ImplausibleTimes.CLOCK_SET_MS,
+                "the system clock is not set"));
+    checks.put(ProblemCode.CERTIFICATE, this::expiringCertificate);
+    checks.put(ProblemCode.BACKUP_OVERDUE, this::overdueBackup);
+    checks.put(
+        ProblemCode.DEFAULT_PASSWORD,
+        () ->
+            when(
+                !isClosedEdge() && rootPassword.inUse(), "the user root has the default password"));
+    checks.put(
+        ProblemCode.NO_CONFIG_NODE,
+        () ->
+            when(
+                node.clock.nowMs() - heartbeatAtMs > LEADERLESS_MS_MAX,
+                "no leading ConfigNode contacts the DataNode"));
+    lane.repeat(
+        0, INTERVAL_MS, () -> checks.forEach((code, check) -> problems.set(code, check.get())));
+  }
+
+  private static Optional<String> when(boolean wrong, String text) {
+    return wrong ? Optional.of(text) : Optional.empty();
+  }
+
+  private Optional<String> lowDisk() {
+    long spareBytes = regions.disk.spareBytes();
+    long totalBytes =
+        node.settings.folders(Parameters.DN_DATA_DIR).stream()
+            .mapToLong(folder -> folder.toFile().getTotalSpace())
+            .min()
+            .orElseThrow();
+    OptionalLong leftMs = disk.update(spareBytes, node.clock.nowMs());
+    if (leftMs.isPresent() && spareBytes > 0) {
+      return Optional.of(
+          "at the present rate, the data disk is full in about "
+              + Durations.roughly(leftMs.getAsLong()));
+    }
+    return when(
+        spareBytes < SPARE_DISK_SHARE_MIN * (double) totalBytes,
+        "less than 5% of the data disk is left for writes");
+  }
+
+  private Optional<String> lostData() {
+    Map<UUID, List<UnsentDrop>> drops = new HashMap<>();
+    regions.host.all().forEach(region -> drops.put(region.id(), region.image().unsentDrops()));
+    return losses.check(drops, pipes.sender().answeredHeartbeats(), WallClock.SYSTEM.nowMs());
+  }
+
+  private Optional<String> fullSchemaMemory() {
+    var memory = regions.host.schemaMemory();
+    return when(
+        memory.usedBytes() > SCHEMA_SHARE_MAX * (double) memory.limitBytes(),
+        "more than 90% of the memory for series is used");
+  }
+
+  private Optional<String> failedReplica() {
+    return regions.host.failed().values().stream()
+        .sorted()
+        .findFirst()
+        .map(cause -> "a replica cannot be opened: " + cause)
+        .or(
+            () ->
+                when(
+                    regions.host.logs().stream().anyMatch(log -> !log.running()),
+                    "a Raft log has stopped"));
+  }
+
+  private Optional<String> expiringCertificate() {
+    double forClients =
+        new CertificateWatch(node.certificates::watched, WallClock.SYSTEM).secondsLeft();
+    return expiry("the certificate for clients and pipes", forClients)
+        .or(
+            () ->
+                expiry("the certificate for other nodes", node.clusterCertificates.secondsLeft()));
+  }
+
+  private static Optional<String> expiry(String certificate, double secondsLeft) {
+    return when(
+        secondsLeft * 1e3 < CERTIFICATE_MS_MIN,
+        certificate
+            + (secondsLeft > 0
+                ? " expires in " + Durations.roughly(Math.round(secondsLeft * 1e3))
+                : " has expired"));
+  }
+
+  private Optional<Long> backupAgeMs() {
+    return lastBackup.read().map(time -> WallClock.SYSTEM.nowMs() - time.toEpochMilli());
+  }
+
+  private Optional<String> overdueBackup() {
+    long ageMsMax = node.reconfiguration.running().get(Parameters.BACKUP_AGE_MS_MAX);
+    if (ageMsMax == 0) {
+      return Optional.empty();
+    }
+    return backupAgeMs()
+        .map(
+            ageMs ->
+                when(
+                    ageMs > ageMsMax,
+                    "the last backup is older than " + Durations.roughly(ageMsMax)))
+        .orElseGet(
+            () ->
+                when(
+                    hasAuthority() && node.clock.nowMs() - startedAtMs > ageMsMax,
+                    "the node has never been backed up"));
+  }
+
+  private boolean hasAuthority() {
+    Catalog current = catalog.catalog();
+    return current.isSetJoins() && current.getJoins().isSetAuthority();
+  }
+
+  /** Returns whether this node sends its data and accepts logins only from its own machine. */
+  private boolean isClosedEdge() {
+    Settings settings = node.settings;
+    return !pipes.pipes().isEmpty()
+        && isLoopback(settings.get(Parameters.DN_RPC_ADDRESS))
+        && (!settings.get(MqttParameters.ENABLED) || isLoopback(settings.get(MqttParameters.HOST)));
+  }
+
+  private static boolean isLoopback(String host) {
+    return host.equals("localhost") || host.equals("::1") || host.startsWith("127.");
+  }
+}
